@@ -110,6 +110,46 @@ STORY(winners_are_too_few_so_an_appointee_stays)
     expect_running("board", "null");
 }
 
+/* Expects the line of a result in mail and chat. */
+static void expect_announced(const char *poll, const char *expected)
+{
+    assert_string_equal(
+        answer_text(words_poll_outcomes(stage_ask("poll.get", "{'id':'%s'}", poll)), "0"),
+        expected);
+}
+
+STORY(winners_of_a_seat_that_is_gone_are_not_announced)
+{
+    found("m1 m2");
+    propose("ada", "a", EFFECTS(ADD("board", "m3")));
+    propose("ada", "b", EFFECTS(ADD("board", "m4")));
+    vote("ada", "yes", "a");
+    decide("b", "ada", "");
+    expect_announced("a-vote", "Passed");
+    expect_answer("poll.get", "{'id':'b-vote'}", "questions.0.unenacted.reason", "'group_full'");
+    expect_announced("b-vote",
+                     TEXT("Without effect (a check failed: %s)",
+                          answer_text(stage_ask("proposal.get", "{'id':'b'}"), "step.why")));
+    resign("m1", "board");
+    act("ada", "proposal.revise", "{'id':'b','body':'Again'}");
+    settle("b", "ada", "");
+    expect_holders("board", "m2..m4");
+    expect_announced("b-vote", "Without effect");
+}
+
+STORY(winners_of_a_delayed_appointment_are_told_that_it_waits)
+{
+    write_in("tracks.office", "steps",
+             "[{'name':'vote','kind':'vote','policy':'majority','open_for':86400000},"
+             "{'name':'enact','kind':'enact','after':86400000}]");
+    found("m1 m2");
+    propose("ada", "a", EFFECTS(ADD("board", "m3")));
+    settle("a", "ada", "");
+    expect_announced("a-vote", "Passed, but not in force yet");
+    wait_for(DAY);
+    expect_announced("a-vote", "Passed");
+}
+
 #define RANKED "{'method':'ranked','unranked':'skip','none':false}"
 
 STORY(winners_can_be_ranked_alone)

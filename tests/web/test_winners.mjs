@@ -24,7 +24,7 @@ const names = {
 };
 const file = {
   title: 'Bylaws',
-  groups: { board: { title: 'Board', seats: 3, cap: 1 } },
+  groups: { board: { title: 'Board', seats: 3, cap: 1 }, clerk: { seats: 1 } },
   policies: {
     count: { method: 'approval', pass: [0, 1, '>'] },
     majority: { method: 'yesno', pass: [1, 2, '>'] },
@@ -33,6 +33,7 @@ const file = {
     election: { elects: { group: 'board' }, steps: [names, vote('count')] },
     nominate: { effects: [{ 'option.add': { member: '$member' } }], steps: [] },
     call: { may: ['group.call-election'], steps: [vote('majority')] },
+    office: { may: ['group:clerk'], steps: [vote('majority')] },
     amend: { may: ['rules'], steps: [{ ...vote('majority'), open_for: 86_400_000 }] },
   },
 };
@@ -103,4 +104,28 @@ test('of two clear winners beside a tie, the cap skips one', { timeout: 300_000 
   await choose(page, 'What happens', 'elect board all whole');
   await press(page, 'Submit the proposal');
   await shows(page, 'call', 'calls an election to all seats of the group Board, for a whole term');
+
+  await t.test('the second of two appointments to one seat is not called adopted', async () => {
+    for (const id of ['cy', 'dan']) {
+      const effects = [{ 'group.add': { group: 'clerk', members: [id] } }];
+      await team.submit(id, 'proposal.submit', { id, title: `Appoint ${id}`, body: '', effects });
+      await team.submit(id, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a: 'yes' }] });
+    }
+    clock.set(3 * STEP_MS);
+    await until(
+      'the return',
+      async () => (await cluster.json(['proposal', 'show', 'dan'])).stage === 'revision',
+    );
+    for (const args of [
+      ['poll', 'show', 'dan-vote'],
+      ['decision', 'show', 'dan-vote/dan'],
+      ['decision', 'list'],
+    ])
+      assert.match((await cluster.conclave(args)).out, /without\s+effect/);
+    await page.goto(`${site}/decisions/dan-vote/dan`);
+    await shows(page, 'void', 'had enough votes, but did not take effect');
+    assert.doesNotMatch(await page.evaluate(() => document.body.innerText), /adopted|we decided/i);
+    await page.goto(site);
+    await shows(page, 'home', 'Without effect');
+  });
 });

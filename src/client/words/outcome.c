@@ -9,11 +9,30 @@
 #include "client/words/name.h"
 #include "client/words/restore.h"
 #include "client/words/result.h"
+#include "client/words/step.h"
 #include "client/words/time.h"
 
 const char *words_outcome(struct scope *scope, const char *outcome)
 {
     return words_lookup(scope, "outcome.final.", outcome, outcome);
+}
+
+const char *words_verdict(struct answer tally, const char *outcome)
+{
+    const char *id = answer_has(tally, "unenacted.waits") ? "outcome.waits" : "outcome.void";
+    return answer_has(tally, "unenacted") ? words_say(tally.scope, id)
+                                          : words_outcome(tally.scope, outcome);
+}
+
+const char *words_unenacted(struct words_question question)
+{
+    struct answer state = answer_at(question.tally, "unenacted");
+    if (state.json == NULL || answer_has(state, "waits")) {
+        return state.json == NULL ? "" : words_say(state.scope, "step.awaits_enactment");
+    }
+    /* The reason can have a member's text, which agents get only as a quote, with the proposal. */
+    return words_note(state.scope, words_say(state.scope, "outcome.void_reason"),
+                      question.names == WORDS_IDS ? "" : words_step_why(state));
 }
 
 const char *words_outcome_so_far(struct scope *scope, const char *outcome)
@@ -43,6 +62,9 @@ const char *words_reason(struct words_question question)
     if (result_has_options(tally)) {
         return words_winners(question);
     }
+    if (answer_has(tally, "unenacted")) {
+        return scope_join(tally.scope, "; ", words_support(tally), words_unenacted(question));
+    }
     if (words_conditions_reason(tally)[0] != '\0') {
         return words_conditions_reason(tally);
     }
@@ -60,7 +82,9 @@ struct answer words_poll_outcomes(struct answer poll)
     struct scope *scope = poll.scope;
     struct answer lines = words_list(scope);
     answer_foreach (tally, poll, "questions") {
-        const char *outcome = words_outcome(scope, answer_text(tally, "verdict.outcome"));
+        const char *outcome =
+            words_note(scope, words_verdict(tally, answer_text(tally, "verdict.outcome")),
+                       scope_safe(scope, words_step_why(answer_at(tally, "unenacted"))));
         if (answer_is(tally, "verdict.outcome", "not_opened")) {
             outcome = words_note(scope, outcome, words_uncounted(tally));
         } else if (result_has_options(tally) && !answer_is(poll, "state", "cancelled")) {

@@ -8,6 +8,12 @@
  * is. */
 const char *words_outcome(struct scope *scope, const char *outcome);
 
+/* Like words_outcome, but says just "passed" only if the tally's proposal has taken effect. */
+const char *words_verdict(struct answer tally, const char *outcome);
+
+/* Says that a vote has passed but has not taken effect, and why. Otherwise returns "". */
+const char *words_unenacted(struct words_question question);
+
 /* Returns the outcome that an open question would have now: "would pass now". */
 const char *words_outcome_so_far(struct scope *scope, const char *outcome);
 

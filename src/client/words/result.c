@@ -8,6 +8,7 @@
 #include "client/words/count.h"
 #include "client/words/election.h"
 #include "client/words/hidden.h"
+#include "client/words/outcome.h"
 #include "client/words/result_parts.h"
 
 #define TITLES_SHOWN 3u
@@ -141,8 +142,9 @@ static const char *ending(struct words_question question)
     const char *text = leaders(question);
     text = id == NULL ? text : words_count(scope, id, count, "options", text);
     text = answer_is(outcome, "", "passed") ? explain_passed(tally, text) : text;
-    return scope_join(scope, "; ", words_note(scope, text, words_tie_note(tally)),
-                      words_seated_instead(tally));
+    return scope_join(
+        scope, "; ", words_note(scope, text, words_tie_note(tally)),
+        scope_join(scope, "; ", words_seated_instead(tally), words_unenacted(question)));
 }
 
 /* Says which options were withdrawn, because one of them may have had the most votes. */

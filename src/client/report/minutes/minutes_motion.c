@@ -155,7 +155,7 @@ static const char *verdict_of(struct answer poll)
     const char *outcome = answer_text(poll, "questions.0.verdict.outcome");
     return answer_is(poll, "state", "open") || outcome[0] == '\0'
                ? words_say(poll.scope, "minutes.vote_open")
-               : words_outcome(poll.scope, outcome);
+               : words_verdict(answer_at(poll, "questions.0"), outcome);
 }
 
 /* --- Entries --- */
@@ -238,7 +238,7 @@ static const char *enactment_of(const struct motion *motion, struct answer enact
     }
     bool waits = answer_is(enact, "end", "") || answer_is(enact, "end", "restarted");
     *tone = waits ? "good" : "bad";
-    return words_say(scope, waits ? "minutes.awaits_enactment" : "minutes.not_carried_out");
+    return words_say(scope, waits ? "outcome.waits" : "outcome.void");
 }
 
 /* Returns the index of the motion's last step in the sitting. If only attached proposals came up,

@@ -39,6 +39,12 @@ const struct shape shapes_of_tallies[] = {
         MAY("effects", LIST(NAMED("effect")), "Under a constitution: those of its proposal"),
         MAY("chosen", FLAG, "`proposal`, `replaces` and `effects` are those of the text that won"),
         MAY("election", NULLABLE(NAMED("election")), "After a vote of a track on options"),
+        MAY("unenacted", OBJECT(
+            F("waits", FLAG, "False: the vote is without effect"),
+            MAY("why", NULLABLE(TEXT), "As in the proposal's step, until it is revised"),
+            MAY("reason", TEXT, ""),
+            MAY("details", BY_KEY(ONE_OF(OR(TEXT), OR(SIGNED))), "")),
+          "The vote has passed, but its text is not enacted"),
         MAY("after_tie", OBJECT(
             F("next", WORD("vote, step, stuck, returned, rejected or postponed"),
               "`vote`, `step`: the proposal went on to a vote, or to another kind of step"),

@@ -9,6 +9,7 @@
 #include "governance/query/poll/query_contest.h"
 #include "governance/query/poll/query_note.h"
 #include "governance/query/poll/query_poll.h"
+#include "governance/query/proposal/query_run.h"
 #include "governance/query/proposal/query_standing.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/election/election.h"
@@ -146,6 +147,18 @@ static enum conclave_code write_election(const struct query *query, struct buffe
     return election_write(query->transaction, proposal.number, buffer);
 }
 
+static enum conclave_code write_unenacted(const struct query *query, struct buffer *buffer,
+                                          const struct poll *poll, uint32_t question,
+                                          const struct poll_question *chosen)
+{
+    struct decision decision;
+    TRY(load_decision(query, poll, question, &decision));
+    return decision.verdict.outcome == TALLY_PASSED
+               ? workflow_write_unenacted(query, poll->questions[question].proposal,
+                                          chosen->proposal, chosen->proposal_revision, buffer)
+               : CONCLAVE_OK;
+}
+
 /* Writes all pairs of the map "tally" but those of write_result. `is_final` is false for the first
  * of two rounds, which chooses no text and seats nobody. */
 static enum conclave_code write_question(const struct query *query, struct buffer *buffer,
@@ -201,6 +214,9 @@ static enum conclave_code write_question(const struct query *query, struct buffe
     TRY(code);
     if (may_elect) {
         TRY(write_election(query, buffer, asked->proposal));
+    }
+    if (is_decided && poll->constitution != 0 && asked->proposal.size > 0) {
+        TRY(write_unenacted(query, buffer, poll, question, asked));
     }
     return write_effects(query, buffer, poll, asked, is_chosen);
 }

@@ -34,6 +34,30 @@ static enum conclave_code write_why(struct buffer *buffer, const struct refusal 
     return code == CONCLAVE_BAD_REQUEST ? CONCLAVE_CORRUPT : code;
 }
 
+enum conclave_code workflow_write_unenacted(const struct query *query, struct slice asked,
+                                            struct slice chosen, uint32_t revision,
+                                            struct buffer *buffer)
+{
+    struct proposal proposal;
+    struct workflow_run run;
+    TRY(proposal_load(query->transaction, chosen, &proposal));
+    bool is_current = proposal.revision == revision;
+    if (is_current && proposal.stage == PROPOSAL_ACCEPTED) {
+        return CONCLAVE_OK;
+    }
+    TRY(proposal_load(query->transaction, asked, &proposal));
+    TRY(workflow_run_load(query->transaction, proposal.number, NULL, &run));
+    bool is_active = run.state == RUN_ACTIVE;
+    codec_write_text(buffer, "unenacted");
+    struct codec_map map = codec_map_begin(buffer);
+    pair_bool(buffer, "waits", is_current && is_active && run.passed.size > 0);
+    if (is_current && !is_active) {
+        TRY(write_why(buffer, &run.why));
+    }
+    codec_map_end(map);
+    return CONCLAVE_OK;
+}
+
 /* Returns the earliest time at which a review with `at_least` or a discussion with `quiet` can end.
  * Returns 0 for other steps. */
 static uint64_t earliest_ms(const struct workflow_run *run, const struct track_step *step)

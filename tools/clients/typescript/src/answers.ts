@@ -7823,6 +7823,15 @@ export type Tally = {
   chosen?: boolean;
   /** After a vote of a track on options */
   election?: Election | null;
+  /** The vote has passed, but its text is not enacted */
+  unenacted?: {
+    /** False: the vote is without effect */
+    waits: boolean;
+    /** As in the proposal's step, until it is revised */
+    why?: string | null;
+    reason?: string;
+    details?: Record<string, string | Integer>;
+  };
   /** What followed the tie in a vote of a track */
   after_tie?: {
     /** `vote`, `step`: the proposal went on to a vote, or to another kind of step */

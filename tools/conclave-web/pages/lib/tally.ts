@@ -57,3 +57,7 @@ export function averageOf(tally: Api.Tally) {
   const { scored, scoreSum } = votesOn(tally);
   return scored.weight === 0 ? null : Math.round((scoreSum / scored.weight) * 100) / 100;
 }
+
+/** Returns true if the vote has passed, and its proposal neither waits nor has failed since. */
+export const isAdopted = ({ verdict, unenacted }: Api.Tally) =>
+  verdict.outcome === 'passed' && !unenacted;

@@ -9,7 +9,7 @@ import {
   titleOf,
   type OptionTally,
 } from '../lib/options.ts';
-import { averageOf } from '../lib/tally.ts';
+import { averageOf, isAdopted } from '../lib/tally.ts';
 import { fullTime, longDate } from '../lib/time.tsx';
 import { Icon } from './icon.tsx';
 import { Face, Name } from './person.tsx';
@@ -20,6 +20,7 @@ function outcomeWords(tally: Api.Tally, date: string) {
   const { straw, verdict, options } = tally;
   if (verdict.outcome === 'cancelled') return t('Cancelled on {date}', { date });
   if (straw) return t('Straw poll of {date}', { date });
+  if (tally.unenacted) return `${tally.words?.outcome ?? ''} · ${date}`;
   if (verdict.outcome === 'passed' || seatedOf(tally)) return t('We decided on {date}', { date });
   return options || ['no_quorum', 'tied', 'not_opened'].includes(verdict.outcome)
     ? t('Nothing was decided on {date}', { date })
@@ -58,10 +59,10 @@ function Picture({ tally }: { tally: Api.Tally }) {
 
 /** Returns the reason for the outcome, as far as the picture does not show it. */
 function summaryOf(tally: Api.Tally) {
-  if (tally.method === 'yesno' && tally.verdict.outcome === 'passed') return undefined;
+  if (tally.method === 'yesno' && isAdopted(tally)) return undefined;
   const isPlain =
     tally.method === 'stv' &&
-    tally.verdict.outcome === 'passed' &&
+    isAdopted(tally) &&
     tally.result?.winners.length === Number(tally.seats) &&
     !seatedOf(tally) &&
     !tally.tiebreaks?.length;
@@ -75,9 +76,9 @@ export function Decided({ tally, time, title }: { tally: Api.Tally; time: string
   const { outcome } = tally.verdict;
   const summary = summaryOf(tally);
   return (
-    <header class={outcome === 'passed' ? 'decided deep' : 'decided undecided'}>
+    <header class={isAdopted(tally) ? 'decided deep' : 'decided undecided'}>
       <p class="eyebrow">
-        {outcome === 'passed' && <Icon name="check" />}
+        {isAdopted(tally) && <Icon name="check" />}
         {outcomeWords(tally, longDate(Number(time)))}
       </p>
       <h1 tabindex={-1} dir="auto">

@@ -4,7 +4,7 @@ import { pathOf } from '../lib/api.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { seatedOf } from '../lib/options.ts';
 import { votesOn } from '../lib/tally.ts';
-import { outcomeTone } from '../lib/tone.ts';
+import { tallyTone } from '../lib/tone.ts';
 import { capital } from '../lib/words.ts';
 import { Glyph } from './icon.tsx';
 import { Item } from './parts.tsx';
@@ -20,6 +20,7 @@ const winnersOf = (tally: Api.Tally) =>
 
 /** Returns the outcome and the count in a few words: "Adopted, 31 to 8". */
 export function outcomeText({ outcome, tally, straw, words }: Api.Decision) {
+  if (tally.unenacted) return words?.outcome ?? outcome;
   const winners = winnersOf(tally);
   if (winners.length > 0)
     return t('Chosen: {winners}', { winners: new Intl.ListFormat(locale).format(winners) });
@@ -38,7 +39,7 @@ export function outcomeText({ outcome, tally, straw, words }: Api.Decision) {
 /** Like `outcomeText`, but the title of each winner keeps its own direction. */
 export function outcomeOf(decision: Api.Decision) {
   const winners = winnersOf(decision.tally);
-  if (winners.length === 0) return outcomeText(decision);
+  if (winners.length === 0 || decision.tally.unenacted) return outcomeText(decision);
   const parts = new Intl.ListFormat(locale).formatToParts(winners);
   return tx('Chosen: {winners}', {
     winners: parts.map(({ type, value }) => (type === 'element' ? <bdi>{value}</bdi> : value)),
@@ -49,8 +50,12 @@ export const DecisionItem = ({ decision }: { decision: Api.Decision }) => (
   <Item
     lead={
       <Glyph
-        name={decision.outcome === 'passed' ? 'check' : 'cross'}
-        tone={outcomeTone(decision.outcome)}
+        name={
+          decision.outcome === 'passed' && decision.tally.unenacted?.waits !== false
+            ? 'check'
+            : 'cross'
+        }
+        tone={tallyTone(decision.tally)}
       />
     }
     href={decisionPage(decision)}

@@ -4,7 +4,7 @@ import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { isOpening, isSecondRound } from '../lib/phase.ts';
 import { longDate, Time } from '../lib/time.tsx';
-import { outcomeTone } from '../lib/tone.ts';
+import { tallyTone } from '../lib/tone.ts';
 import { Glyph } from './icon.tsx';
 import { Badge, Item } from './parts.tsx';
 
@@ -42,8 +42,8 @@ function Outcomes({ decisions }: { decisions: Api.Decision[] }) {
         {t('{count} of {of} passed', { count, of: decisions.length })}
       </Badge>
     );
-  return decisions.map(({ outcome, words }) => (
-    <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
+  return decisions.map(({ tally, words }) => (
+    <Badge tone={tallyTone(tally)}>{words?.outcome}</Badge>
   ));
 }
 

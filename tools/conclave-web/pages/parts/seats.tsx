@@ -87,7 +87,7 @@ function answersTo(tally: Api.Tally): [Kind, number, string][] {
 export function VoteSeats({ tally }: { tally: Api.Tally }) {
   const { yes, no } = votesOn(tally);
   const answers = answersTo(tally);
-  const isAdopted = tally.verdict.outcome === 'passed' && !tally.straw;
+  const isAdopted = tally.verdict.outcome === 'passed' && !tally.straw && !tally.unenacted;
   const isWeighted = tally.roll.weight !== tally.roll.heads;
   return (
     <Seats

@@ -3,7 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { locale, t } from '../lib/language.tsx';
 import { hasOptions } from '../lib/options.ts';
 import { averageOf, baseOf, passingShare, quorumOf, votesOn } from '../lib/tally.ts';
-import { outcomeTone } from '../lib/tone.ts';
+import { tallyTone } from '../lib/tone.ts';
 import { Badge } from './parts.tsx';
 import { Quoting } from './quoting.tsx';
 import { OptionFigures } from './result.tsx';
@@ -98,7 +98,7 @@ export function TallyOf({
     <div class="stack tight">
       {hasOutcome && (
         <p>
-          {!isUncounted && <Badge tone={outcomeTone(verdict.outcome)}>{words?.outcome}</Badge>}{' '}
+          {!isUncounted && <Badge tone={tallyTone(tally)}>{words?.outcome}</Badge>}{' '}
           <Quoting text={reason} />
         </p>
       )}

@@ -140,7 +140,7 @@ function Minutes({ decision, poll }: Props) {
           {(proposals.length > 0 || tally.supersedes) && (
             <Section
               title={
-                outcome === 'passed' && tally.proposal
+                outcome === 'passed' && tally.proposal && !tally.unenacted
                   ? t('What we adopted')
                   : t('What was proposed')
               }

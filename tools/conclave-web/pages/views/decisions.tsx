@@ -11,7 +11,7 @@ import { listFields } from '../lib/pages.ts';
 import { navigate } from '../lib/router.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { longDate } from '../lib/time.tsx';
-import { outcomeTone } from '../lib/tone.ts';
+import { tallyTone } from '../lib/tone.ts';
 import { Glyph } from '../parts/icon.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
 import { Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
@@ -57,14 +57,14 @@ async function load({ all, words, after }: { all: boolean; words: string[]; afte
 
 function Decision({ decision }: { decision: Api.Decision }) {
   const { poll, question, outcome, tally, time, words } = decision;
-  const hasPassed = outcome === 'passed';
+  const hasPassed = outcome === 'passed' && tally.unenacted?.waits !== false;
   const date = longDate(Number(time));
   const end = decision.straw ? (
     <Badge>{t('Straw poll')}</Badge>
   ) : hasPassed && !isInForce(decision) ? (
     <Badge>{isUnenacted(decision) ? t('Not enacted') : t('Replaced')}</Badge>
   ) : (
-    !hasPassed && <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
+    !hasPassed && <Badge tone={tallyTone(tally)}>{words?.outcome}</Badge>
   );
   return (
     <Item

@@ -6,6 +6,7 @@ import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
 import { seatedOf } from '../lib/options.ts';
 import { useCloseProofs } from '../lib/own_proofs.ts';
+import { isAdopted } from '../lib/tally.ts';
 import { dayAndMonth, DateTile, dayAndTime } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { DecisionItem, decisionPage, outcomeOf } from '../parts/outcome.tsx';
@@ -53,11 +54,11 @@ export function Decided() {
   const decisions = useLoaded(
     'decided lately',
     loadDecisions,
-    (event) => event.type === 'poll.closed',
+    (event) => event.type === 'poll.closed' || event.type === 'proposal.enacted',
   );
   const all = decisions.value ?? [];
   useCloseProofs(all);
-  const latest = all.find(({ outcome }) => outcome === 'passed');
+  const latest = all.find(({ tally }) => isAdopted(tally));
   if (all.length === 0)
     return (
       <Section title={t('Decided')}>

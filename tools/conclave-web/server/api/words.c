@@ -73,7 +73,7 @@ static void set_outcome(struct answer words, struct words_question question)
     const char *outcome = answer_text(question.tally, "verdict.outcome");
     set_text(words, "outcome",
              words_capital(words.scope, question.is_final
-                                            ? words_outcome(words.scope, outcome)
+                                            ? words_verdict(question.tally, outcome)
                                             : words_outcome_so_far(words.scope, outcome)));
     set_sentence(words, "reason", words_reason(question));
 }

@@ -80,7 +80,8 @@ const char *standing_of_decision(struct answer decision)
     struct answer upheld_by = answer_at(decision, "upheld_by");
     size_t upheld = answer_count(upheld_by, "");
     const char *tie = words_tie_note(answer_at(decision, "tally"));
-    builder_add(&text, words_outcome(decision.scope, answer_text(decision, "outcome")));
+    builder_add(&text,
+                words_verdict(answer_at(decision, "tally"), answer_text(decision, "outcome")));
     if (answer_is(decision, "outcome", "passed")) {
         add_winners(&text, words_chosen(answer_at(decision, "tally")));
     }

@@ -183,7 +183,8 @@ static int print_decision(struct cli *cli, struct answer decision)
     const char *early = words_closed_early(decision);
     output_field(output, "decision", answer_text(decision, "id"));
     output_print(output, OUTPUT_DIM, "%-14s", "outcome");
-    output_safe(output, count_outcome_style(outcome), words_outcome(decision.scope, outcome));
+    output_safe(output, count_outcome_style(outcome),
+                words_verdict(answer_at(decision, "tally"), outcome));
     output_print(output, OUTPUT_PLAIN, "\n");
     output_field(
         output, "kind",

@@ -148,7 +148,7 @@ static void print_outcome(const struct output *output, struct answer tally, bool
     bool is_counted = final || !result_has_options(tally) || !result_is(tally, "stv");
     count_name(output, label);
     output_safe(output, is_counted ? count_outcome_style(outcome) : OUTPUT_DIM,
-                is_counted ? words_outcome(tally.scope, outcome)
+                is_counted ? words_verdict(tally, outcome)
                            : words_say(tally.scope, "outcome.not_counted"));
     output_print(output, OUTPUT_PLAIN, "\n");
     if (result_has_options(tally)) {

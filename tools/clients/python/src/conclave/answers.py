@@ -871,6 +871,8 @@ Effect = TypedDict("Effect", {"cluster.archive": NotRequired[ClusterArchiveQuote
 Election = TypedDict("Election", {"group": str, "seats": Integer, "vacant": bool,
     "called": NotRequired[Literal["vacant", "all"]], "rest": NotRequired[bool], "seated": list[str],
     "skipped": list[str], "reasons": NotRequired[list[str]]})
+Tally_Unenacted = TypedDict("Tally_Unenacted", {"waits": bool, "why": NotRequired[Optional[str]],
+    "reason": NotRequired[str], "details": NotRequired[dict[str, Union[str, Integer]]]})
 Tally_AfterTie = TypedDict("Tally_AfterTie", {"next": Literal["vote", "step", "stuck", "returned",
     "rejected", "postponed"], "step": str})
 Option = TypedDict("Option", {"id": str, "title": str, "proposal": Optional[str],
@@ -903,11 +905,11 @@ Tally = TypedDict("Tally", {"question": str, "title": str, "proposal": Optional[
     "constitution": NotRequired[Integer], "straw": NotRequired[bool],
     "overruled": NotRequired[bool], "call": NotRequired[Integer],
     "effects": NotRequired[list[Effect]], "chosen": NotRequired[bool],
-    "election": NotRequired[Optional[Election]], "after_tie": NotRequired[Tally_AfterTie],
-    "options": NotRequired[list[Option]], "seats": NotRequired[Integer],
-    "none": NotRequired[Optional[str]], "order": NotRequired[Literal["shuffled", "fixed"]],
-    "result": NotRequired[Count], "tiebreaks": NotRequired[list[Tie]],
-    "words": NotRequired[TallyWords]})
+    "election": NotRequired[Optional[Election]], "unenacted": NotRequired[Tally_Unenacted],
+    "after_tie": NotRequired[Tally_AfterTie], "options": NotRequired[list[Option]],
+    "seats": NotRequired[Integer], "none": NotRequired[Optional[str]],
+    "order": NotRequired[Literal["shuffled", "fixed"]], "result": NotRequired[Count],
+    "tiebreaks": NotRequired[list[Tie]], "words": NotRequired[TallyWords]})
 ClosedEarly = TypedDict("ClosedEarly", {"by": str, "before_end": Integer})
 Delegations_Lost = TypedDict("Delegations_Lost", {"no_ballot": Integer, "not_on_roll": Integer,
     "circle": Integer, "too_far": Integer, "revoked": Integer})
