@@ -27,10 +27,12 @@ const char *words_open_tie(struct words_question question)
     if (!question.is_final) {
         return words_say(tie.scope, "tie.open", "text", text);
     }
-    if (words_seated_instead(question.tally)[0] != '\0') {
+    struct answer after = answer_at(question.tally, "after_tie");
+    bool has_elected = answer_has(question.tally, "election") && answer_count(sure, "") > 0;
+    if (words_seated_instead(question.tally)[0] != '\0' ||
+        (has_elected && answer_is(after, "next", "stuck"))) {
         return scope_join(tie.scope, "; ", text, words_seated_instead(question.tally));
     }
-    struct answer after = answer_at(question.tally, "after_tie");
     const char *id = words_id(tie.scope, "tie.next.", answer_text(after, "next"));
     return words_say(tie.scope, id != NULL ? id : "tie.final", "text", text, "step",
                      words_of_name(tie.scope, words_label(answer_text(after, "step"))));

@@ -63,7 +63,8 @@ static void approvals_and_scores(void **state)
         "abstain",
         "Every voter chooses any number of options. The one with the most votes wins, if more than "
         "half of those who do not abstain choose it. Voters who want no option choose `none`. A "
-        "tie for a winner decides nothing, and a new poll can ask again. At least half of all "
+        "tie for a winner leaves that place open, and a new poll can ask again. At least half of "
+        "all "
         "voters "
         "must take part. 1 expert in law must approve the winner, and none may object.");
     expect(OPTIONS "'seats': '2', 'none': 'None', ",
@@ -74,12 +75,12 @@ static void approvals_and_scores(void **state)
            "Every voter chooses up to 2 options. The one with the most votes wins. There are 2 "
            "winners. Voters who want no option choose `none`. In a tie, the option that the poll "
            "lists first wins.");
-    expect(
-        OPTIONS "'seats': '1', 'none': null, ",
-        "{'method': 'score', 'min': '0', 'max': '10', 'pass': ['60', '100', '>=']}",
-        "a score from 0 to 10 for each option, such as x:10,y:0, or abstain",
-        "Scores are from 0 to 10. The option with the highest sum of scores wins, if its "
-        "average is 6 or more. A tie for a winner decides nothing, and a new poll can ask again.");
+    expect(OPTIONS "'seats': '1', 'none': null, ",
+           "{'method': 'score', 'min': '0', 'max': '10', 'pass': ['60', '100', '>=']}",
+           "a score from 0 to 10 for each option, such as x:10,y:0, or abstain",
+           "Scores are from 0 to 10. The option with the highest sum of scores wins, if its "
+           "average is 6 or more. A tie for a winner leaves that place open, and a new poll can "
+           "ask again.");
 }
 
 static void rankings(void **state)
@@ -94,7 +95,8 @@ static void rankings(void **state)
            "Every voter ranks the options, and each is compared with each other one (Schulze "
            "method). The one that wins these comparisons wins, if more than half prefer it to none "
            "of the options. Voters who want no option choose `none`. An option that a voter leaves "
-           "out counts as worse than the ranked ones. A tie for a winner decides nothing, and a "
+           "out counts as worse than the ranked ones. A tie for a winner leaves that place open, "
+           "and a "
            "new poll can ask again. Members of the group core can veto an option. If 80 % of the "
            "group core veto it, it is rejected; from 5/7 on it goes back for revision. If the "
            "winner is vetoed, no other option wins. A vote cannot be changed.");
