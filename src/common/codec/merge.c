@@ -4,38 +4,85 @@
 #include "common/codec/writer.h"
 
 #define PAIRS_MAX 1024u /* more than a valid file has; merging a map takes quadratic time */
+#define EFFORT                                                                     \
+    128u              /* how often a merge may read its texts to find common lines \
+                       */
+#define LINE_COST 32u /* the work of comparing two lines, in bytes, besides their own */
 
 /* One value on the three sides. NULL: that side lacks it. */
 struct sides {
     const msgpack_object *base, *ours, *theirs;
 };
 
-/* Returns the size of the whole lines with which both texts begin. */
-static size_t common_lines_bytes(struct slice one, struct slice other)
+/* An edited text, which is read in step with its base. */
+struct edited {
+    struct slice rest;
+    size_t resumes; /* `rest` begins at the line where the base has this many bytes left */
+    size_t work, work_max;
+};
+
+/* Returns the line that begins at `offset`, with its line feed. It is empty at the end. */
+static struct slice line_at(struct slice text, size_t offset)
 {
-    size_t size = 0;
-    for (size_t i = 0; i < one.size && i < other.size && one.data[i] == other.data[i]; i++) {
-        size = one.data[i] == '\n' ? i + 1 : size;
+    const uint8_t *line = text.data + offset;
+    const uint8_t *feed = memchr(line, '\n', text.size - offset);
+    return slice_of(line, feed == NULL ? text.size - offset : (size_t)(feed - line) + 1);
+}
+
+/* Looks for a common line among the first `reach` of both texts. Sets `resumes` and `offset` to its
+ * places. Beyond the first line, blank lines do not count, because they would match by chance. */
+static bool find_common(struct edited *text, struct slice base, size_t reach, size_t *offset)
+{
+    for (size_t i = 0, at = 0; i < reach && text->work <= text->work_max; i++) {
+        const struct slice line = line_at(base, at);
+        *offset = 0;
+        for (size_t j = 0; j < reach; j++) {
+            const struct slice other = line_at(text->rest, *offset);
+            if (slice_equal(line, other) && (line.size != 1 || reach == 1)) {
+                text->resumes = base.size - at;
+                return true;
+            }
+            text->work += other.size + LINE_COST;
+            *offset += other.size;
+        }
+        at += line.size;
     }
-    return size;
+    return false;
+}
+
+/* Takes the lines that stand for the first line of `base`. Returns false after too much work. */
+static bool take_lines(struct edited *text, struct slice base, struct slice *lines)
+{
+    size_t size = base.size == 0 ? text->rest.size : 0;
+    bool searches = base.size > 0 && base.size <= text->resumes;
+    for (size_t reach = 1; searches && !find_common(text, base, reach, &size); reach *= 2) {
+        if (text->work > text->work_max) {
+            return false;
+        }
+    }
+    size += text->resumes == base.size ? line_at(base, 0).size : 0;
+    *lines = slice_of(text->rest.data, size);
+    text->rest = slice_of(text->rest.data + size, text->rest.size - size);
+    return true;
 }
 
 bool codec_merge_lines(struct buffer *merged, struct slice base, struct slice ours,
                        struct slice theirs)
 {
-    size_t our_start = common_lines_bytes(base, ours);
-    size_t cut = common_lines_bytes(base, theirs);
-    if (our_start > cut) {
-        /* NOLINTNEXTLINE(readability-suspicious-call-argument): the merge is symmetric */
-        return codec_merge_lines(merged, base, theirs, ours);
-    }
-    size_t tail = base.size - cut;
-    if (our_start == cut || ours.size < our_start + tail ||
-        memcmp(ours.data + ours.size - tail, base.data + cut, tail) != 0) {
-        return false;
-    }
-    buffer_append(merged, ours.data, ours.size - tail);
-    buffer_append(merged, theirs.data + cut, theirs.size - cut);
+    const size_t work_max = EFFORT * (base.size + ours.size + theirs.size);
+    struct edited our_text = {ours, base.size, 0, work_max};
+    struct edited their_text = {theirs, base.size, 0, work_max};
+    struct slice line, our, their;
+    do {
+        line = line_at(base, 0);
+        if (!take_lines(&our_text, base, &our) || !take_lines(&their_text, base, &their) ||
+            !(slice_equal(line, our) || slice_equal(line, their) || slice_equal(our, their))) {
+            return false;
+        }
+        const struct slice chosen = slice_equal(line, our) ? their : our;
+        buffer_append(merged, chosen.data, chosen.size);
+        base = slice_of(base.data + line.size, base.size - line.size);
+    } while (line.size > 0);
     return true;
 }
 
@@ -144,10 +191,20 @@ static bool merge_texts(struct buffer *merged, struct sides texts)
     return fits;
 }
 
+/* Returns whether a value is one setting, so that replacing it cannot drop a part unawares. */
+static bool is_setting(struct slice key, const msgpack_object *value)
+{
+    if (is(value, MSGPACK_OBJECT_ARRAY)) {
+        return slice_is_text(key, "pass") || slice_is_text(key, "quorum");
+    }
+    return value != NULL && value->type != MSGPACK_OBJECT_MAP && !slice_is_text(key, "text");
+}
+
 static bool merge(struct buffer *merged, struct sides sides, bool is_top, struct slice *key)
 {
     const msgpack_object *chosen;
-    if (choose(sides, &chosen)) {
+    if (choose(sides, &chosen) ||
+        (is_setting(*key, sides.ours) && is_setting(*key, sides.theirs))) {
         codec_write_object(merged, chosen);
         return true;
     }

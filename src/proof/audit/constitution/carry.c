@@ -4,35 +4,77 @@
 #include "proof/audit/constitution/copy.h"
 #include "proof/audit/core.h"
 
-/* Returns the offset of the first line of `was` that `text` changes. */
-static size_t first_change(struct slice was, struct slice text)
+/* Returns the offset after the line that begins at `at`. */
+static size_t line_end(struct slice text, size_t at)
 {
-    size_t at = 0;
-    while (at < was.size && at < text.size && was.data[at] == text.data[at]) {
-        at++;
-    }
-    while (at > 0 && was.data[at - 1] != '\n') {
-        at--;
+    while (at < text.size && text.data[at++] != '\n') {
     }
     return at;
 }
 
-/* Writes the beginning of `upper` and the end of `lower`, if that loses no change. */
-static bool join_lines(struct buffer *out, struct slice was, struct slice upper, struct slice lower)
+static struct slice part(struct slice text, size_t from, size_t to)
 {
-    size_t from = first_change(was, upper);
-    size_t seam = first_change(was, lower);
-    size_t rest = was.size - seam;
-    if (from >= seam || from + rest > upper.size ||
-        memcmp(was.data + seam, upper.data + upper.size - rest, rest) != 0) {
-        return false;
+    return from == to ? slice_of("", 0) : slice_of(text.data + from, to - from);
+}
+
+/* A later version of a text. Its offset `at` corresponds to the offset `was_at` of the old one. */
+struct version {
+    struct slice text;
+    size_t at, was_at;
+};
+
+/* Returns what has become of the line of `was` at `from`. An edit ends at the nearest line that
+ * both texts have and that is not blank, or at their ends. */
+static struct slice follow_line(struct slice was, size_t from, struct version *later)
+{
+    const size_t start = later->at;
+    for (size_t window = 1; later->was_at == from; window *= 2) {
+        for (size_t i = 0, old = from; i < window; i++, old = line_end(was, old)) {
+            const struct slice line = part(was, old, line_end(was, old));
+            for (size_t j = 0, at = start; j < window; j++, at = line_end(later->text, at)) {
+                if ((window == 1 || line.size != 1) &&
+                    slice_equal(line, part(later->text, at, line_end(later->text, at)))) {
+                    later->was_at = old == from ? old + line.size : old;
+                    later->at = old == from ? at + line.size : at;
+                    return part(later->text, start, later->at);
+                }
+            }
+        }
     }
-    uint8_t head[5] = {0xdb}; /* str 32 */
-    store_be32(head + 1, (uint32_t)(upper.size - rest + lower.size - seam));
+    return slice_of("", 0);
+}
+
+/* Writes a text with the changes of both versions, if they change different lines. */
+static bool carry_text(struct buffer *out, struct slice was, struct slice wanted, struct slice now)
+{
+    static const uint8_t head[5] = {0xdb}; /* str 32 */
+    struct version versions[] = {{.text = wanted}, {.text = now}};
     buffer_append(out, head, sizeof head);
-    buffer_append(out, upper.data, upper.size - rest);
-    buffer_append(out, lower.data + seam, lower.size - seam);
-    return true;
+    const size_t start = out->size;
+    bool fits = true;
+    for (size_t at = 0, size = 1; fits && size > 0; at += size) {
+        size = line_end(was, at) - at;
+        const struct slice line = part(was, at, at + size);
+        struct slice own = size > 0 ? follow_line(was, at, &versions[0])
+                                    : part(wanted, versions[0].at, wanted.size);
+        struct slice other = size > 0 ? follow_line(was, at, &versions[1])
+                                      : part(now, versions[1].at, now.size);
+        own = slice_equal(own, line) ? other : own;
+        fits = slice_equal(other, line) || slice_equal(other, own);
+        buffer_append(out, own.data, own.size);
+    }
+    if (out->status == CONCLAVE_OK) {
+        store_be32(out->data + start - 4, (uint32_t)(out->size - start));
+    }
+    return fits;
+}
+
+/* Returns true if a later amendment may replace this value as a whole. */
+static bool is_single(struct slice key, const msgpack_object *value)
+{
+    return value != NULL && value->type != MSGPACK_OBJECT_MAP && !slice_is_text(key, "text") &&
+           (value->type != MSGPACK_OBJECT_ARRAY || slice_is_text(key, "pass") ||
+            slice_is_text(key, "quorum"));
 }
 
 static bool carry(struct buffer *out, const msgpack_object *was, const msgpack_object *wanted,
@@ -53,7 +95,9 @@ static bool carry_map(struct buffer *out, const msgpack_object *was, const msgpa
             continue; /* it is removed, or was written already */
         }
         codec_write_string(out, key);
-        if (!carry(out, old, own, present, depth + 1)) {
+        if (is_single(key, own) && is_single(key, present) && !value_equal(old, own)) {
+            audit_pack(out, own, NULL);
+        } else if (!carry(out, old, own, present, depth + 1)) {
             return false;
         }
     }
@@ -76,8 +120,7 @@ static bool carry(struct buffer *out, const msgpack_object *was, const msgpack_o
         return carry_map(out, was, wanted, now, depth);
     }
     if (now->type == MSGPACK_OBJECT_STR) {
-        return join_lines(out, value_bytes(was), value_bytes(wanted), value_bytes(now)) ||
-               join_lines(out, value_bytes(was), value_bytes(now), value_bytes(wanted));
+        return carry_text(out, value_bytes(was), value_bytes(wanted), value_bytes(now));
     }
     uint32_t steps = value_count(was);
     bool fits = steps > 0 && value_count(wanted) == steps && value_count(now) == steps;
