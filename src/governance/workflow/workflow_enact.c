@@ -99,7 +99,7 @@ static enum conclave_code carry_out(struct workflow *workflow, const struct prop
     }
     if (code == CONCLAVE_OK && effects.size > 0) {
         *count = tree.root.via.array.size;
-        bool has_passed = workflow->run.passed.size > 0 &&
+        bool has_passed = (workflow->run.passed.size > 0 || workflow->run.kind == STEP_ENACT) &&
                           context->head.state_version >= STATE_VERSION_6;
         context->passed_effects = has_passed ? tree.root.via.array.size : 0;
         code = within_track(workflow, proposal, buffer_slice(&effects), decision, function);

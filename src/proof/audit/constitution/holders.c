@@ -286,10 +286,11 @@ static enum conclave_code change_holders(struct audit *audit, struct audit_group
     const msgpack_object *members = value_get(envelope->body, "members");
     const struct audit_authorship *enacted = command->enacted;
     bool is_rival = enacted != NULL && enacted->attachment.main != NULL;
-    bool skips_leavers = audit->links.rules >= AUDIT_RULES_LIFE && enacted != NULL &&
-                         (is_rival || enacted->run.passed != NULL) &&
-                         (value_count(enacted->effects) > 1 || value_count(members) > 1) &&
-                         slice_is_text(envelope->kind, "group.add");
+    bool skips_leavers =
+        audit->links.rules >= AUDIT_RULES_LIFE && enacted != NULL &&
+        (is_rival || enacted->run.passed != NULL || enacted->run.step.kind == AUDIT_STEP_ENACT) &&
+        (value_count(enacted->effects) > 1 || value_count(members) > 1) &&
+        slice_is_text(envelope->kind, "group.add");
     bool removes = slice_is_text(envelope->kind, "group.remove");
     bool elects = slice_is_text(envelope->kind, "group.elect") && group->term_ms > 0;
     if (removes && value_true(value_get(envelope->body, "all"))) {
