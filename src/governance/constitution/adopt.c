@@ -26,6 +26,8 @@
 #include "governance/state/events.h"
 #include "governance/track/track_store.h"
 #include "governance/trial/trial.h"
+#include "governance/voting/poll_close.h"
+#include "governance/workflow/placement.h"
 #include "governance/workflow/turn.h"
 #include "governance/workflow/workflow.h"
 
@@ -338,15 +340,31 @@ static enum conclave_code check_base(struct machine_context *context,
     return is_other ? refuse(context, REFUSAL_FILE_BASE_OTHER, .got = body->base) : code;
 }
 
-/* Refuses a change by hand during the turn of an amendment. Until that has passed a vote, a command
- * without `base` goes ahead, or any member could block the power `rules` with endless votes. */
-static enum conclave_code check_turn(struct machine_context *context, bool has_base)
+/* Adopts a file by hand. During the turn of an amendment, only a command without `base` goes ahead,
+ * or any member could block the power `rules` with endless votes. It cancels the amendment's poll,
+ * whose voters have seen another file. It is refused once the voters have decided. */
+static enum conclave_code adopt_by_hand(struct machine_context *context, bool has_base,
+                                        struct adoption *adoption)
 {
     struct workflow_run run;
+    struct poll *poll;
+    char poll_id[LIMIT_ID_BYTES + 1] = "";
     TRY(turn_load(context->transaction, &run));
-    return turn_is_held(&run) && (has_base || run.passed.size > 0)
-               ? refuse(context, REFUSAL_FILE_UNDER_VOTE, .proposal = run.id)
-               : CONCLAVE_OK;
+    bool is_refused = turn_is_held(&run) && (has_base || run.passed.size > 0);
+    if (turn_is_held(&run) && run.poll.size > 0 && !is_refused) {
+        COPY_TEXT(poll_id, run.poll);
+        TRY(poll_hold(context, slice_of_text(poll_id), &poll));
+        is_refused = context->head.time_ms > poll->closes_at_ms || poll_awaits_trustees(poll) ||
+                     poll->hidden.round > 1 || poll_waits(poll);
+        run.id = poll->questions[0].id; /* poll_hold can write to the store */
+    }
+    if (is_refused) {
+        return refuse(context, REFUSAL_FILE_UNDER_VOTE, .proposal = run.id);
+    }
+    TRY(trial_all_or_none(context, constitution_adopt, adoption));
+    return poll_id[0] == '\0' ? CONCLAVE_OK
+                              : poll_cancel_requested(context, slice_of_text(poll_id),
+                                                      adoption->author, adoption->reason);
 }
 
 /* The memory of an adoption whose file is the result of a merge. */
@@ -379,7 +397,7 @@ static enum conclave_code merge(struct machine_context *context, uint32_t base,
     /* This only saves the comments. Clients show a source only if it agrees with the file. */
     TRY(constitution_load_part(transaction, base, CONSTITUTION_SOURCE, &old));
     TRY(constitution_load_part(transaction, current, CONSTITUTION_SOURCE, &present));
-    bool has_source = adoption->source.size > 0 && present.size > 0 &&
+    bool has_source = adoption->source.size > 0 && old.size > 0 && present.size > 0 &&
                       codec_merge_lines(&merged->source, old, adoption->source, present) &&
                       merged->source.size <= LIMIT_CONSTITUTION_BYTES;
     adoption->map = &merged->result.root;
@@ -421,16 +439,14 @@ enum conclave_code constitution_apply(struct machine_context *context,
     if (!merges) {
         TRY(check_replaces(context, body.replaces));
     }
-    if (command->enactment == NULL) {
-        TRY(check_turn(context, has_base));
-    }
     struct adoption adoption = {.map = body.file,
                                 .source = body.source,
                                 .reason = body.reason,
                                 .author = command->envelope->author,
                                 .enactment = command->enactment};
-    TRY(merges ? adopt_merged(context, (uint32_t)body.base, &adoption)
-               : trial_all_or_none(context, constitution_adopt, &adoption));
+    TRY(command->enactment == NULL ? adopt_by_hand(context, has_base, &adoption)
+        : merges                   ? adopt_merged(context, (uint32_t)body.base, &adoption)
+                                   : trial_all_or_none(context, constitution_adopt, &adoption));
     const struct constitution *adopted = &adoption.constitution;
     struct codec_map map = codec_map_begin(&context->result);
     pair_u64(&context->result, "version", adopted->version);

@@ -102,8 +102,9 @@ enum conclave_code turn_inherit(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
     bool needs = false;
-    if (run->has_turn == 0 && run->state == RUN_ACTIVE && run->stuck == STUCK_NOT &&
-        run->waits == 0 && (run->poll.size > 0 || run->passed.size > 0)) {
+    if (run->has_turn == 0 && run->state == RUN_ACTIVE &&
+        (run->stuck == STUCK_NOT || run->kind != STEP_VOTE) && run->waits == 0 &&
+        (run->poll.size > 0 || run->passed.size > 0)) {
         TRY(turn_is_needed(workflow, &needs));
     }
     if (!needs) {

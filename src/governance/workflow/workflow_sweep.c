@@ -187,25 +187,24 @@ static enum conclave_code restart(struct workflow *workflow)
 }
 
 /* Sets `restarts` if members have begun to decide on an amendment, and compared it with a file that
- * is no longer in force. If its track can do without a vote, the reviews decide. */
+ * is no longer in force. If its track can do without its first vote, the reviews decide. */
 static enum conclave_code was_judged(const struct workflow *workflow, bool *restarts)
 {
     const struct track *track = &workflow->version.track;
     struct ways ways;
     struct slate slate;
-    uint32_t votes = 0;
     TRY(turn_is_needed(workflow, restarts));
-    if (!*restarts || workflow->run.passed.size > 0) {
+    if (!*restarts || workflow->run.passed.size > 0 || workflow->run.stuck == STUCK_CANCELLED) {
         return CONCLAVE_OK;
     }
     ways_init(&ways, track);
-    for (uint32_t i = 0; i < track->step_count; i++) {
-        votes |= track->steps[i].kind == STEP_VOTE ? WAYS_STEP(i) : 0;
-    }
+    uint32_t first = track_find_vote(track);
+    uint32_t vote = track_route(track, first, ROUTE_UNOPPOSED) == ROUTE_DEFAULT ? WAYS_STEP(first)
+                                                                                : 0;
     enum conclave_code code =
         slate_load(workflow->context->transaction, workflow->run.number, &slate);
     *restarts = code == CONCLAVE_OK ||
-                (ways_reach(&ways, WAYS_STEP(0) & ~votes, votes) & WAYS_STEP(ways.enact)) != 0;
+                (ways_reach(&ways, WAYS_STEP(0) & ~vote, vote) & WAYS_STEP(ways.enact)) != 0;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 

@@ -97,6 +97,7 @@ struct audit_workflow_run {
     struct audit_poll *poll; /* the open poll of its vote, or NULL */
     struct audit_matter *passed;     /* the last question that this revision passed, or NULL */
     bool voted;                      /* its last vote has passed, or its poll is closing */
+    bool had_poll;                   /* on the amending track: a poll on this revision has opened */
     uint32_t begun[LIMIT_STEPS + 1]; /* how often each step has begun for this revision */
     enum audit_lack lack;
     uint32_t call;  /* from 1 */

@@ -285,6 +285,13 @@ enum conclave_code audit_constitution_apply(struct audit_case *command)
            base->version > value_u64(value_get(body, "base"), UINT64_MAX)) {
         base = base->earlier;
     }
+    const struct audit_matter *vote = command->enacted == NULL ? NULL
+                                                               : command->enacted->run.passed;
+    if (base != audit->constitution.file && vote != NULL &&
+        vote->opened_index < audit->constitution.file->index) {
+        return audit_break(audit, AUDIT_INVARIANT_AMENDABLE,
+                           "an amendment was merged with a file that its voters had not seen");
+    }
     TRY(base == audit->constitution.file
             ? audit_file_read(audit->people.heap, value_get(body, "file"), &file)
             : audit_carry_file(audit, base, value_get(body, "file"), &file));
@@ -294,6 +301,9 @@ enum conclave_code audit_constitution_apply(struct audit_case *command)
     TRY(audit_trustees_name(&action, audit, file->map));
     TRY(audit_holders_adopt(audit, file->earlier));
     TRY(audit_meetings_adopt(&action, value_get(file->map, "meetings")));
+    if (command->enacted == NULL && audit->links.rules >= AUDIT_RULES_LIFE) {
+        TRY(audit_turns_by_hand(command));
+    }
     const struct audit_notice notice = {
         .kind = "constitution", .by = file->by, .proposal = file->proposal};
     return audit_expect_notice(audit, notice);

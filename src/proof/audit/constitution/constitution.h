@@ -11,6 +11,7 @@
  * constitution.c  the parts of an entry and their events, and adopting a file
  * file.c          the versions of the file; copy.c keeps them
  * carry.c         amendments that were written for an earlier version
+ * turns.c         the order in which amendments are decided
  * ways.c          whether the routes of a file are valid
  * amendable.c     whether a file can be amended
  * commands.c      accepted commands and effects
@@ -340,6 +341,23 @@ bool audit_manages(const struct audit_constitution *constitution, const struct a
 /* Checks an accepted proposal.move, proposal.reject or proposal.repeat. */
 enum conclave_code audit_managers_apply(struct audit_case *command,
                                         struct audit_authorship *proposal) MUST_USE;
+
+/* Requires that the proposal can still be stopped, and cancels its poll if one is open. */
+enum conclave_code audit_managers_cancel(struct audit_case *command,
+                                         struct audit_authorship *proposal) MUST_USE;
+
+/* --- turns.c --- */
+
+/* Checks a poll that opens on the amending track. No other amendment may have the turn, and no
+ * author may get two turns while another author waits. */
+enum conclave_code audit_turns_vote(struct audit *audit, struct audit_authorship *proposal)
+    MUST_USE;
+
+/* Handles the end of a step. An amendment can have its turn at `enact`, without a poll. */
+void audit_turns_leave(struct audit *audit, const struct audit_authorship *proposal);
+
+/* Checks that a constitution.apply by hand leaves no amendment under vote or adopted. */
+enum conclave_code audit_turns_by_hand(struct audit_case *command) MUST_USE;
 
 /* --- votes.c --- */
 

@@ -72,7 +72,8 @@ static enum conclave_code wrong(const struct audit_case *command,
                        SHOWN(command->envelope->kind), proposal->id, command->author->id, reason);
 }
 
-static enum conclave_code reject(struct audit_case *command, struct audit_authorship *proposal)
+enum conclave_code audit_managers_cancel(struct audit_case *command,
+                                         struct audit_authorship *proposal)
 {
     struct audit *audit = command->audit;
     struct audit_poll *poll = proposal->run.poll;
@@ -80,7 +81,6 @@ static enum conclave_code reject(struct audit_case *command, struct audit_author
         (poll != NULL && audit->times.now_ms > poll->closes_ms)) {
         return wrong(command, proposal, AUDIT_INVARIANT_CAUSE, "it came too late");
     }
-    audit_steps_turn(audit, proposal, AUDIT_TURN_REJECT);
     if (poll == NULL) {
         return CONCLAVE_OK;
     }
@@ -139,7 +139,8 @@ enum conclave_code audit_managers_apply(struct audit_case *command,
     }
     audit->rights.managed = proposal;
     if (slice_is_text(envelope->kind, "proposal.reject")) {
-        return reject(command, proposal);
+        audit_steps_turn(audit, proposal, AUDIT_TURN_REJECT);
+        return audit_managers_cancel(command, proposal);
     }
     if (resumes) {
         return resume(audit, proposal);

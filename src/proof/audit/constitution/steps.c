@@ -105,6 +105,7 @@ static void forget_votes(const struct audit *audit, struct audit_authorship *pro
     audit_slate_release(audit, proposal);
     run->passed = NULL;
     run->voted = false;
+    run->had_poll = false;
     memset(run->begun, 0, sizeof run->begun);
     run->call = 1;
     run->everybody = false;
@@ -636,6 +637,7 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
     run->followed = true;
     enum conclave_code code = read_track(audit, proposal, &change.track);
     const struct audit_step left = run->step;
+    audit_turns_leave(audit, proposal);
     code = code == CONCLAVE_OK ? follow_step(&change) : code;
     run->idle_ms = audit->times.now_ms;
     audit_attached_note_step(audit, proposal, left.name, event);

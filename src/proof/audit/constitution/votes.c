@@ -178,28 +178,6 @@ static const char *object_to_poll(const struct audit *audit,
                : "it is not sealed or secret in the way that the track says";
 }
 
-static bool carries_file(const struct audit_authorship *proposal)
-{
-    bool carries = false;
-    for (uint32_t i = 0; proposal != NULL && i < value_count(proposal->effects); i++) {
-        carries |= value_get(value_item(proposal->effects, i), "constitution.apply") != NULL;
-    }
-    return carries;
-}
-
-/* Requires that no other amendment is under vote, or has passed and is not enacted yet. */
-static enum conclave_code take_turn(struct audit *audit, const struct audit_authorship *proposal)
-{
-    const struct audit_authorship *last = audit->constitution.amendment;
-    audit->constitution.amendment = proposal;
-    return last != proposal && carries_file(last) && last->accepted_by == NULL &&
-                   (last->run.poll != NULL || last->run.voted)
-               ? audit_break(audit, AUDIT_INVARIANT_STEPS,
-                             "the vote on \"%s\" opened during the turn of the amendment \"%s\"",
-                             proposal->id, last->id)
-               : CONCLAVE_OK;
-}
-
 static enum conclave_code open_vote(struct audit *audit, struct audit_authorship *proposal,
                                     struct slice id, const msgpack_object *shown)
 {
@@ -219,8 +197,8 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
                                        value_item(value_get(shown, "questions"), 0))) {
         TRY(audit_place_check_replaces(audit, proposal, run->track));
     }
-    if (electorate.amends && audit->links.rules >= AUDIT_RULES_LIFE && carries_file(proposal)) {
-        TRY(take_turn(audit, proposal));
+    if (electorate.amends) {
+        TRY(audit_turns_vote(audit, proposal));
     }
     TRY(audit_record_shown(audit, shown, &electorate));
     run->poll = audit_polls_find(&audit->polls, id);

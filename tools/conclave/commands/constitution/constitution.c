@@ -12,7 +12,7 @@
     {                                                                                           \
         .name = "replaces", .argument = "HASH",                                                 \
         .help = "Replace only the file with this hash, or this beginning of it: a proposal is " \
-                "never carried over to a later file, and `apply` goes ahead during a vote"      \
+                "never carried over to a later file, and `apply` cancels an amendment's vote"   \
     }
 
 static const struct args_option new_options[] = {
