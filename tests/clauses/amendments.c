@@ -8,6 +8,9 @@
 #define TALK                                                                                     \
     "{'name':'talk','kind':'discussion','at_least':172800000,'at_most':172800000,'late':'next'," \
     "'takes':['rival']}"
+#define CONSENT                                                                           \
+    "{'name':'consent','kind':'review','by':['members'],'approvals':3,'within':86400000," \
+    "'routes':{'done':'enact','objected':'vote','late':'vote'}}"
 #define CHOICE "{'name':'vote','kind':'vote','policy':'choice','open_for':86400000}"
 #define QUEUED "submitted at vote"
 #define OPEN   "voting at vote"
@@ -115,6 +118,55 @@ STORY(amendments_merge_steps_lines_and_new_sections)
     expect_rule("powers", "{'rules':['admin'],'polls':['board']}");
 }
 
+STORY(amendments_of_one_setting_are_voted_one_after_the_other)
+{
+    found(VOTE("vote"));
+    amend("m1", "a", seats("4"));
+    amend("m1", "b", based("policies.plain", "quorum", "[1,3,'heads']"));
+    amend("m1", "c", seats("5"));
+    amend("m1", "d", based("policies.plain", "quorum", "[2,3,'heads']"));
+    settle("a", ALL, "");
+    settle("b", ALL, "");
+    expect_rule("groups.board.seats", "4");
+    settle("c", ALL, "");
+    settle("d", ALL, "");
+    expect_rule("groups.board.seats", "5");
+    expect_rule("policies.plain.quorum", "[2,3,'heads']");
+}
+
+/* Returns an amendment that has these lines both as its prose and as its source. */
+static const char *prose(const char *lines)
+{
+    return TEXT("{'source':'%s',%s", lines, based("", "text", TEXT("'%s'", lines)) + 1);
+}
+
+STORY(amendments_of_interleaved_lines_keep_prose_and_comments)
+{
+    static const char all[] = "'a\\n\\nb\\n\\nX\\n\\nC\\n\\nE\\nf\\nY\\n'";
+    found(VOTE("vote"));
+    act("ada", "constitution.apply", "%s", prose("A\\n\\nB\\n\\nC\\n\\nD\\nE\\nF\\n"));
+    wait_for(MOMENT);
+    amend("m1", "a", prose("a\\n\\nB\\n\\nX\\n\\nC\\n\\nD\\nE\\nF\\nY\\n"));
+    amend("m1", "b", prose("A\\n\\nb\\n\\nC\\n\\nD\\nE\\nf\\n"));
+    amend("m1", "c", prose("A\\n\\nB\\n\\nC\\n\\nE\\nF\\n"));
+    amend("m1", "same-line", prose("A\\n\\nB\\n\\nC\\n\\nd\\nE\\nF\\n"));
+    settle("a", ALL, "");
+    settle("b", ALL, "");
+    settle("c", ALL, "");
+    expect_rule("text", all);
+    expect_answer("constitution.get", "{}", "source", "%s", all);
+    expect_returned("same-line", "file_conflict");
+}
+
+STORY(amendments_never_overwrite_a_changed_list)
+{
+    found(VOTE("vote"));
+    amend("m1", "a", based("powers", "nodes", "['admin','board']"));
+    amend("m2", "b", based("powers", "nodes", "['admin','members']"));
+    settle("a", ALL, "");
+    expect_returned("b", "file_conflict");
+}
+
 STORY(amendments_that_cannot_count_return_before_their_vote)
 {
     found(VOTE("vote"));
@@ -172,10 +224,10 @@ STORY(amendments_keep_the_turn_between_votes_unless_revised_or_stuck)
 STORY(amendments_keep_their_discussion_and_the_rivals_that_fit)
 {
     found(TALK "," CHOICE);
-    amend("m1", "a", seats("4"));
+    amend("m1", "a", prose("A"));
     wait_for(HOUR);
-    amend("m2", "b", seats("5"));
-    propose("m3", "clash", MAIN("b") TRACK("rival") AMENDMENT, seats("6"));
+    amend("m2", "b", prose("B"));
+    propose("m3", "clash", MAIN("b") TRACK("rival") AMENDMENT, prose("C"));
     propose("m4", "fits", MAIN("b") TRACK("rival") AMENDMENT, new_title());
     wait_for(2 * DAY + MOMENT);
     expect_status("b", QUEUED);
@@ -186,14 +238,12 @@ STORY(amendments_keep_their_discussion_and_the_rivals_that_fit)
     vote(ALL, "['fits']", "b");
     wait_for(DAY);
     expect_rule("title", "'New'");
-    expect_rule("groups.board.seats", "4");
+    expect_rule("text", "'A'");
 }
 
 STORY(amendments_without_a_vote_take_turns_too)
 {
-    found("{'name':'consent','kind':'review','by':['members'],'approvals':3,'within':86400000,"
-          "'routes':{'done':'enact','objected':'vote','late':'vote'}}," VOTE(
-              "vote") ",{'name':'enact','kind':'enact'}");
+    found(CONSENT "," VOTE("vote") ",{'name':'enact','kind':'enact'}");
     for (unsigned passes = 0; passes < 2; passes++) {
         const char *voted = TEXT("a%u", passes);
         const char *agreed = TEXT("b%u", passes);
@@ -208,18 +258,92 @@ STORY(amendments_without_a_vote_take_turns_too)
     }
 }
 
-STORY(amendments_and_the_power_rules)
+STORY(amendments_whose_vote_was_skipped_are_reviewed_again)
+{
+    found(TALK ",{'name':'choice','kind':'vote','policy':'choice','open_for':86400000,"
+               "'routes':{'unopposed':'consent','passed':'enact'}}," CONSENT
+               "," VOTE("vote") "," AFTER);
+    amend("m1", "a", new_title());
+    amend("m1", "b", seats("5"));
+    wait_for(2 * DAY + MOMENT);
+    approve("m2..m4", "a");
+    approve("m2..m4", "b");
+    wait_for(DAY + HOUR);
+    expect_status("a", "accepted");
+    expect_status("b", "submitted at talk");
+}
+
+STORY(amendments_by_consent_survive_a_first_holder_who_leaves)
+{
+    found(CONSENT "," VOTE("vote") "," AFTER);
+    amend("ada", "a", based("groups", "jury", "{'initial':['m3','m4']}"));
+    approve("m1..m3", "a");
+    retire("m4");
+    wait_for(DAY + MOMENT);
+    expect_holders("jury", "m3");
+}
+
+STORY(amendments_get_a_new_vote_after_a_change_by_hand)
 {
     found(VOTE("vote") "," AFTER);
     amend("m1", "a", seats("5"));
+    vote(ALL, "yes", "a");
     REFUSED("file_under_vote", act("ada", "constitution.apply", "%s", new_title()));
-    act("ada", "constitution.apply", "%s", amended("groups.board", "seats", "4"));
+    act("ada", "constitution.apply", "%s", amended("powers", "polls", "['board']"));
+    expect_answer("poll.get", "{'id':'a-vote'}", "state", "'cancelled'");
+    wait_for(MOMENT);
     settle("a", ALL, "");
     REFUSED("file_under_vote", act("ada", "constitution.apply", "%s", amended("", "title", "'X'")));
     wait_for(DAY);
-    expect_returned("a", "file_conflict");
-    expect_last_notice("not_enacted", "a");
-    act("ada", "constitution.apply", "%s", new_title());
+    expect_rule("groups.board.seats", "5");
+    expect_rule("powers.polls", "['board']");
+
+    amend("m1", "exact", amended("", "title", "'Exact'"));
+    wait_for(MOMENT);
+    act("ada", "constitution.apply", "%s", amended("", "title", "'X'"));
+    wait_for(MOMENT);
+    expect_returned("exact", "file_replaces_other");
+}
+
+STORY(amendments_keep_their_rivals_after_a_change_by_hand)
+{
+    found(TALK "," CHOICE);
+    amend("m1", "a", seats("4"));
+    propose("m2", "rival", MAIN("a") TRACK("rival") AMENDMENT, seats("5"));
+    wait_for(2 * DAY + MOMENT);
+    act("ada", "constitution.apply", "%s", amended("", "title", "'X'"));
+    wait_for(2 * DAY + MOMENT);
+    vote(ALL, "['rival']", "a");
+    wait_for(DAY);
+    expect_rule("title", "'X'");
+    expect_rule("groups.board.seats", "5");
+}
+
+STORY(amendments_without_base_are_voted_if_the_file_stays)
+{
+    found(VOTE("vote"));
+    amend("m1", "a", amended("", "title", "'A'"));
+    amend("m2", "b", amended("", "title", "'B'"));
+    settle("a", "", ALL);
+    settle("b", ALL, "");
+    expect_rule("title", "'B'");
+}
+
+STORY(amendments_wait_for_one_further_call_at_most)
+{
+    found(VOTE("vote"));
+    amend("m1", "x", new_title());
+    wait_for_count("x");
+    act("m1", "proposal.repeat", "{'id':'x'}");
+    amend("m1", "y", new_title());
+    amend("m2", "honest", seats("5"));
+    wait_for(89 * DAY);
+    act("m1", "proposal.revise", "{'id':'y','title':'Again'}");
+    wait_for_count("x");
+    act("m1", "proposal.repeat", "{'id':'x'}");
+    wait_for(MOMENT);
+    settle("honest", ALL, "");
+    expect_rule("groups.board.seats", "5");
 }
 
 STORY(amendments_wait_for_votes_from_before_the_upgrade)

@@ -1,15 +1,17 @@
-// Two amendments take turns, and the second is shown against the file that the first has made.
+// Amendments take turns, and each is shown against the file that the earlier ones have made.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { inspect, launch, open, sees, signIn } from './support/browser.mjs';
+import { fillIn, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
+import { editRule } from './support/rules.mjs';
 import { Team } from './support/world.mjs';
 
 const RULES = `title: Rules
 groups:
   board: # They run the club.
+    title: Board
     seats: 3
     term: 365d
     initial: [chair, ben]
@@ -19,7 +21,7 @@ tracks:
   amend: {may: [rules], steps: [{name: vote, kind: vote, policy: majority, open_for: 7d}]}
 `;
 
-test('both of two amendments take effect', { timeout: 300_000 }, async (t) => {
+test('all overlapping amendments take effect', { timeout: 300_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
@@ -29,8 +31,8 @@ test('both of two amendments take effect', { timeout: 300_000 }, async (t) => {
     fs.writeFileSync(file, text);
     return cluster.json(['constitution', verb, file, '--yes', ...more]);
   };
-  const pass = async (id) => {
-    for (const voter of ['ben', 'cy'])
+  const pass = async (id, voters = ['ben', 'cy']) => {
+    for (const voter of voters)
       await team.submit(voter, 'ballot.cast', {
         poll: `${id}-vote`,
         answers: [{ q: id, a: 'yes' }],
@@ -89,5 +91,24 @@ test('both of two amendments take effect', { timeout: 300_000 }, async (t) => {
 
   await pass('b');
   assert.equal(await print('constitution', 'show'), second.replace('seats: 3', 'seats: 2'));
+
+  // The pages' editor changes the same setting as an amendment that is under vote.
+  const third = second.replace('seats: 3', 'seats: 4').replace('100d', '200d');
+  await send('propose', third, '--id', 'c');
+  await opened('c');
+  await ben.goto(`${site}/rules`);
+  await editRule(ben, 'Board', '2 seats', () => fillIn(ben, 'Number', '3'));
+  await press(ben, 'Review the draft');
+  await press(ben, 'Propose this change');
+  await sees(ben, 'This waits until another change of the rules is decided');
+  const edited = ben.url().split('/').at(-1);
+  await pass('c', ['chair', 'ben', 'cy']);
+  await opened(edited);
+  await ben.goto(`${site}/polls/${edited}-vote`);
+  await sees(ben, 'Old: 4 seats, terms of 200 days');
+  await sees(ben, 'New: 3 seats, terms of 200 days');
+  await check('edited');
+  await pass(edited, ['chair', 'ben', 'cy']);
+  assert.match(await print('constitution', 'show'), /seats: 3\b[^]*term: 200d/);
   assert.deepEqual(ben.faults, []);
 });

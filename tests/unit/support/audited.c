@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/state_version.h"
 #include "proof/audit/core.h"
 #include "unit/support/tracks.h"
 
@@ -30,14 +31,19 @@ json_t *audited_file_with(const char *changes)
     return file;
 }
 
-int audited_set_up(void **state)
+void audited_set_up_at(unsigned rules)
 {
-    (void)state;
-    machine_audit_open_endorsing(&audited);
+    machine_audit_open_endorsing_at(&audited, rules);
     for (size_t i = 1; i < 5; i++) {
         machine_audit_admit(&audited, members[i]);
     }
     auditor = audited.auditor;
+}
+
+int audited_set_up(void **state)
+{
+    (void)state;
+    audited_set_up_at(STATE_VERSION_MAX);
     return 0;
 }
 

@@ -20,6 +20,9 @@ int audited_tear_down(void **state);
 #define AUDITED_TEST(name_) \
     cmocka_unit_test_setup_teardown(name_, audited_set_up, audited_tear_down)
 
+/* Like audited_set_up, under this state machine version. */
+void audited_set_up_at(unsigned rules);
+
 /* Return and adopt the file of all tests, with these changes. `chair` may amend it by hand. */
 json_t *audited_file_with(const char *changes);
 void audited_adopt(const char *changes);

@@ -80,6 +80,10 @@ static void a_return_at_enact_needs_a_reason(void **state)
 {
     for (size_t i = 0; i < 2 * (sizeof spoilings / sizeof spoilings[0]); i++) {
         const struct spoiling *spoiling = &spoilings[i / 2];
+        if (spoiling->proposal == NULL) { /* from version 6 on, a new file cancels the vote */
+            assert_int_equal(audited_tear_down(state), 0);
+            audited_set_up_at(5);
+        }
         audited_adopt(FILE_WITH(""));
         if (spoiling->proposal != NULL) {
             machine_ok(&audited, "ann", "proposal.submit", SUBMIT("p", "%s"), spoiling->proposal);
