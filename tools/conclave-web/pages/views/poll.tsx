@@ -283,7 +283,11 @@ function Closed({ poll, member }: OwnProps) {
 }
 
 export function Poll({ id }: { id: string }) {
-  const answer = useAnswer('polls/{id}', { id }, (event) => event.poll === id);
+  const answer = useAnswer(
+    'polls/{id}',
+    { id },
+    (event) => event.poll === id || event.type === 'proposal.enacted',
+  );
   const member = useIdentity()?.member ?? '';
   const sent = useCast(member, id);
   const isCounted = sent?.state === 'counted';
