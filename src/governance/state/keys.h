@@ -91,6 +91,7 @@
  *                   proposal u32                (TURN_QUEUE: author before time)
  *   TURN            proposal u32                empty; it has or had the turn    turn.c
  *   SWEEP                                       progress, count of restores      workflow_sweep.c
+ *   SWEEP           0 u8                        empty; it follows an upgrade     workflow_sweep.c
  *   LAPSE           proposal u32                when an idle proposal lapses     lapse.c
  *   ATTACHED        proposal u32, list u8,      empty; see attached_index.h      attached_index.c
  *                   [group,] proposal u32
