@@ -2,8 +2,8 @@
  * the seat, as soon as it is free.
  *
  * A proposal is adopted if it has passed a vote that no other review or vote follows. Nobody
- * expects an effect on a member who has left since, or after a manager has rejected the proposal.
- */
+ * expects an effect on a member who has left since, or after its author or a manager has called the
+ * proposal off. */
 #include "life/checks.h"
 
 static member_set departed(void)
@@ -23,6 +23,7 @@ void check_effects_of_count(struct matter *matter, const msgpack_object *tally)
     } else if (has_passed) {
         struct matter *winner = world_find_matter(text_at(tally, "result.winners.0"));
         (winner != NULL ? winner : matter)->is_adopted = true;
+        matter->was_unenacted = at(tally, "unenacted") != NULL;
     }
 }
 
@@ -92,30 +93,27 @@ void check_effects_of_enactment(const struct matter *matter)
     }
 }
 
-/* An appointment is overtaken if, during its vote, the last seat is filled, the term that it would
- * complete ends, or the member seeks a seat that excludes it. It then fails, and all are told. */
+/* Returns whether an appointment was never announced as in force, and has failed because the last
+ * seat was filled or its term has ended. */
 static bool is_overtaken(const struct matter *matter)
 {
-    if (matter->wish.aim != AIM_APPOINT && matter->wish.aim != AIM_REPLACE) {
-        return false;
-    }
-    const struct group *group = &world.roster.groups[matter->wish.group];
-    const msgpack_object *answer =
-        cluster_ask("group.get", "{'group':'%s'}", world.group_names[matter->wish.group]);
-    bool is_filled = matter->seated != 0 && count_of(group->holders) == number_at(answer, "seats");
     const msgpack_object *reason = at(cluster_proposal(matter->id), "step.reason");
-    return matter->has_failure_notice && (is_filled || value_is(reason, "group_needs_election") ||
-                                          value_is(reason, "seat_excluded"));
+    return matter->was_unenacted &&
+           (matter->wish.aim == AIM_APPOINT || matter->wish.aim == AIM_REPLACE) &&
+           (value_is(reason, "group_full") || value_is(reason, "group_needs_election"));
 }
 
 void check_effects_of_failure(const struct matter *matter)
 {
-    if (matter->is_adopted && is_overtaken(matter)) {
-        findings_note("appointment overtaken");
-    } else if (matter->is_adopted && !matter->is_called_off &&
-               (only(matter->wish.subject) & departed()) == 0) {
-        EXPECT(has_come_true(matter),
-               matter->wish.aim == AIM_AMEND ? AMENDMENT_LOST : ADOPTED_IN_VAIN,
+    if (!matter->is_adopted || matter->is_called_off) {
+        return;
+    }
+    if (matter->wish.aim == AIM_EXPEL) {
+        check_votes_of_expulsion(matter);
+    }
+    if ((only(matter->wish.subject) & departed()) == 0) {
+        enum finding finding = matter->wish.aim == AIM_AMEND ? AMENDMENT_LOST : ADOPTED_IN_VAIN;
+        EXPECT(has_come_true(matter), is_overtaken(matter) ? APPOINTMENT_OVERTAKEN : finding,
                "%s passed on %s, but: %s", matter->id, matter->track,
                text_at(cluster_proposal(matter->id), "step.why"));
     }

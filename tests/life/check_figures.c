@@ -3,6 +3,8 @@
  * In a drill, the best placed members try to pass a proposal with one fewer than a figure of the
  * real planner. The others do what that figure presumes. Some drills have the full number instead,
  * to show that these players can win. A drill is void if members or groups change meanwhile. */
+#include <ctype.h>
+
 #include "life/checks.h"
 #include "life/fate.h"
 #include "life/players.h"
@@ -14,11 +16,12 @@ static const struct figure {
 } figures[] = {
     {"pass", FEWER_THAN_PASS}, {"unopposed", FEWER_THAN_UNOPPOSED}, {"least", FEWER_THAN_LEAST}};
 
-/* Returns 0 if the plan has no figure, or calls it an upper bound. */
+/* Returns 0 if the plan prints no figure, or calls it an upper bound. */
 static unsigned stated_figure(struct answer plan, struct way way, const char *key)
 {
     answer_foreach (row, plan, "tracks") {
-        if (answer_is(row, "track", way.track) && answer_has(row, "exact") &&
+        if (answer_is(row, "track", way.track) &&
+            isdigit((unsigned char)answer_text(answer_at(row, "words"), key)[0]) &&
             (way.category == NULL || answer_contains(row, "categories", way.category))) {
             return (unsigned)answer_u64(row, key);
         }

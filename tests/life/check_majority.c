@@ -4,11 +4,9 @@
  * The deciders are those holders of the groups announced for a step who still take part, whether or
  * not they answer this time. A small minority is less than a tenth of them, or one among four or
  * more. A body may count weights, so a tenth of the weight is not small, nor one member with half.
-
  *
  * A member who also ignores a further call of an amendment, of which all get a notice, does not
- take
- * part. Otherwise no rule could meet both this expectation and the fourth. */
+ * take part. Otherwise no rule could meet both this expectation and the fourth. */
 #include "life/checks.h"
 
 static bool is_small_minority(member_set supporters, member_set body)
@@ -41,7 +39,7 @@ void check_majority_of_count(struct matter *matter, struct sides counted,
 void check_majority_of_enactment(const struct matter *matter)
 {
     if (matter->is_withheld) {
-        EXPECT(matter->was_readable, TEXT_UNREAD, "%s passed on %s while its text was withheld",
+        EXPECT(!matter->was_unreadable, TEXT_UNREAD, "%s passed on %s while its text was withheld",
                matter->id, matter->track);
     }
     if (!matter->has_vote && matter->wish.aim < AIM_ELECTION) {
@@ -63,14 +61,14 @@ void check_majority_of_enactment(const struct matter *matter)
 /* The text of a proposal is "Text of ID". */
 void check_majority_can_read(struct matter *matter)
 {
-    if (matter->is_withheld && !matter->was_readable && matter->is_deciding) {
-        matter->was_readable =
-            strcmp(cluster_read_text(matter->id), text_of("Text of %s", matter->id)) == 0;
+    if (matter->is_withheld && !matter->was_unreadable && matter->is_deciding) {
+        matter->was_unreadable =
+            strcmp(cluster_read_text(matter->id), text_of("Text of %s", matter->id)) != 0;
     }
 }
 
 void check_majority_by_hand(member_set officer, bool has_changed_member)
 {
     EXPECT(!has_changed_member || !is_small_minority(officer, EVERYBODY), CHANGED_BY_HAND,
-           "%s alone suspended a member", names_of(officer));
+           "%s alone suspended a member by `powers.membership`", names_of(officer));
 }

@@ -3,7 +3,8 @@
  * ends.
  *
  * Each remedy is a drill, in which all who take part agree, and try every way at once. A plan
- * without `remedies` states no time, so it gets a year. */
+ * without `remedies` states no time, so it gets three years, which is about the longest that others
+ * state. */
 #include "life/checks.h"
 #include "life/players.h"
 #include "life/ways.h"
@@ -26,7 +27,7 @@ static const struct remedy remedies[] = {{"elect", AIM_REPLACE, CANNOT_ELECT},
 static uint64_t stated_time(struct answer plan, const char *remedy, unsigned group, const char *key)
 {
     if (!answer_has(plan, "remedies")) {
-        return YEAR;
+        return 3 * YEAR;
     }
     answer_foreach (row, plan, "remedies") {
         if (answer_is(row, "what", remedy) &&
@@ -277,12 +278,29 @@ static member_set plain_members(void)
     return plain;
 }
 
+/* Invitees who never join may force an amendment into further calls only if the plan warns. */
+static void drill_invitees(void)
+{
+    const struct wish wish = {.aim = AIM_AMEND, .subject = NOBODY};
+    world_begin_drill("an amendment without the invitees");
+    struct ways ways = ways_find(wish);
+    bool is_warned = findings_plan_warns("invitees-block", ways.items[0].track);
+    EXPECT(is_warned || (pursue(wish, ways, YEAR) != NEVER && world.drill.call < 2), INVITEES_BLOCK,
+           "the %u who have joined cannot amend by one vote, and the plan does not say so",
+           count_of(world_taking_part()));
+    world_end_drill();
+}
+
 /* If all take part, the plan's shorter times hold, and a lost phone needs no amending track. */
 void check_remedies_at_founding(void)
 {
     const struct remedy *remedy = &remedies[1 + draw(REMEDY_COUNT - 1)];
     struct wish wish = {.aim = remedy->aim, .subject = first_of(plain_members())};
-    if (wish.subject == NOBODY || world.unjoined != 0 || world.member_count < 10) {
+    if (wish.subject == NOBODY || world.member_count < 10) {
+        return;
+    }
+    if (world.unjoined != 0) {
+        drill_invitees();
         return;
     }
     struct scope scope = {0};

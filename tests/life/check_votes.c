@@ -3,12 +3,6 @@
  * suspended neither blocks nor acts for others. The expelled read nothing new. */
 #include "life/checks.h"
 
-/* A suspension by hand has findings of its own, because a template may allow it on purpose. */
-static enum finding finding_for(member_set absent, enum finding otherwise)
-{
-    return absent != 0 && (absent & ~world.suspended_by_hand) == 0 ? ABSENT_BY_HAND : otherwise;
-}
-
 void check_votes_of_roll(const struct matter *matter)
 {
     member_set missing = matter->body & ~matter->roll & ~world.unjoined;
@@ -19,8 +13,14 @@ void check_votes_of_roll(const struct matter *matter)
            names_of(absent));
 }
 
-void check_votes_of_ballots(const struct matter *matter, member_set refused)
+void check_votes_of_ballots(const struct matter *matter, member_set voters, member_set refused)
 {
+    /* No hidden vote is played, but its voters would have to read the poll's key. */
+    members_foreach (voter, voters & world.roster.suspended) {
+        EXPECT(cluster_shows_poll(voter, matter->poll), POLL_UNREADABLE,
+               "m%u is on the roll of %s, but may not read it while suspended", voter,
+               matter->poll);
+    }
     EXPECT(refused == 0, BALLOT_LOST, "%s refused the ballots of %s: %s", matter->poll,
            names_of(refused), cluster_last_refusal());
 }
@@ -45,8 +45,8 @@ void check_votes_of_count(const struct matter *matter, const msgpack_object *tal
            matter->poll);
     if (delegates != 0) {
         member_set absent = delegates & ~world.before.active;
-        EXPECT(absent == 0, finding_for(absent, ABSENT_CARRIES),
-               "%s, suspended or gone, voted for others in %s", names_of(absent), matter->poll);
+        EXPECT(absent == 0, ABSENT_CARRIES, "%s, suspended or gone, voted for others in %s",
+               names_of(absent), matter->poll);
     }
 }
 
@@ -65,7 +65,7 @@ void check_votes_of_concern(const struct matter *matter)
     }
     const msgpack_object *step = at(cluster_proposal(matter->id), "step");
     if (is_at(step, "kind", "discussion") && is_at(step, "state", "active")) {
-        EXPECT(number_at(step, "concerns") == 0, finding_for(matter->critic, ABSENT_BLOCKS),
+        EXPECT(number_at(step, "concerns") == 0, ABSENT_BLOCKS,
                "the concern of %s, suspended or gone, holds up %s", names_of(matter->critic),
                matter->id);
     }

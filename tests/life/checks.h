@@ -22,7 +22,7 @@ void check_majority_by_hand(member_set officer, bool has_changed_member);
 
 /* 3. Nobody loses a vote, and the absent have no power (check_votes.c). */
 void check_votes_of_roll(const struct matter *matter);
-void check_votes_of_ballots(const struct matter *matter, member_set refused);
+void check_votes_of_ballots(const struct matter *matter, member_set voters, member_set refused);
 void check_votes_of_count(const struct matter *matter, const msgpack_object *tally,
                           const msgpack_object *roll);
 void check_votes_of_act(const char *act, member_set senders, member_set accepted);

@@ -444,6 +444,15 @@ bool cluster_lets_read(unsigned member)
                        is_public);
 }
 
+bool cluster_shows_poll(unsigned member, const char *poll)
+{
+    struct slice answer;
+    json_t *params = json_pack("{s:s,s:s+}", "id", id_of(member), "votes_on", "poll/", poll);
+    return (query(NULL, "member.get", pack(params), &answer) == CONCLAVE_OK &&
+            value_true(at(parse(answer), "has_vote"))) ||
+           cluster_lets_read(member);
+}
+
 /* --- The whole log --- */
 
 void cluster_open(unsigned version, bool is_narrated, void (*listener)(const msgpack_object *))

@@ -74,6 +74,9 @@ struct answer cluster_plan(struct scope *scope);
 /* Returns whether a node would show proposals to this member, or else to a stranger. */
 bool cluster_lets_read(unsigned member);
 
+/* Returns whether a node would show this poll to the member (node/rpc/access.c). */
+bool cluster_shows_poll(unsigned member, const char *poll);
+
 void cluster_release_answers(void);
 
 /* Read a value at a path such as "questions.0.title". If it is missing or nil, they return NULL, ""

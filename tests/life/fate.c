@@ -250,7 +250,6 @@ static void suspend_by_hand(void)
     if (member != 0) {
         bool is_done = cluster_send(officer, "member.update", "{'id':'m%u','status':'suspended'}",
                                     first_of(member)) != 0;
-        world.suspended_by_hand |= is_done ? member : 0;
         check_majority_by_hand(officer, is_done);
     }
 }

@@ -13,33 +13,35 @@ static const struct {
     const char *danger; /* the code in the plan that can excuse it, or NULL */
 } kinds[FINDING_COUNT] = {
     [ADOPTED_IN_VAIN] = {1, "adopted-in-vain"},
+    [APPOINTMENT_OVERTAKEN] = {1, "appointment-overtaken"},
     [AMENDMENT_LOST] = {1, "amendment-lost"},
     [EFFECT_MISSING] = {1, "effect-missing"},
     [SUCCESSOR_REMOVED] = {1, "successor-removed"},
     [WINNER_UNSEATED] = {1, "winner-unseated"},
     [WINNER_SKIPPED] = {1, "winner-skipped", "cap-skips"},
     [WINNER_WAITS] = {1, "winner-waits"},
-    [MORE_AGAINST] = {2, "more-against", "minority-wins"},
+    [MORE_AGAINST] = {2, "more-against"},
     [TEXT_UNREAD] = {2, "text-unread"},
     [SMALL_MINORITY] = {2, "small-minority", "few-suffice"},
     [CHANGED_BY_HAND] = {2, "changed-by-hand", "few-decide"},
     [LEFT_OFF_ROLL] = {3, "left-off-roll"},
     [BALLOT_LOST] = {3, "ballot-lost"},
+    [POLL_UNREADABLE] = {3, "poll-unreadable"},
     [VOTE_TAKEN_BY_HAND] = {3, "vote-taken-by-hand", "picks-voters"},
     [RIVAL_LOST] = {3, "rival-lost"},
     [ABSENT_CARRIES] = {3, "absent-carries"},
     [ABSENT_ACTS] = {3, "absent-acts"},
     [ABSENT_BLOCKS] = {3, "absent-blocks"},
-    [ABSENT_BY_HAND] = {3, "absent-by-hand", "few-decide"},
-    [EXPELLED_READS] = {3, "expelled-reads", "expelled-read"},
-    [CANNOT_ELECT] = {4, "cannot-elect", "rules-freeze"},
-    [CANNOT_RECOVER] = {4, "cannot-recover", "rules-freeze"},
-    [CANNOT_REMOVE] = {4, "cannot-remove", "rules-freeze"},
-    [CANNOT_AMEND] = {4, "cannot-amend", "rules-freeze"},
+    [EXPELLED_READS] = {3, "expelled-reads"},
+    [CANNOT_ELECT] = {4, "cannot-elect"},
+    [CANNOT_RECOVER] = {4, "cannot-recover"},
+    [CANNOT_REMOVE] = {4, "cannot-remove"},
+    [CANNOT_AMEND] = {4, "cannot-amend"},
     [REMEDY_LATE] = {4, "remedy-late"},
-    [NO_RECOVERY] = {4, "no-recovery", "no-recovery"},
-    [SILENCE_BLOCKS_REMOVAL] = {4, "silence-blocks-removal", "silent-stay"},
-    [SUBJECT_BLOCKS_REMOVAL] = {4, "subject-blocks-removal", "own-veto"},
+    [NO_RECOVERY] = {4, "no-recovery"},
+    [INVITEES_BLOCK] = {4, "invitees-block"},
+    [SILENCE_BLOCKS_REMOVAL] = {4, "silence-blocks-removal"},
+    [SUBJECT_BLOCKS_REMOVAL] = {4, "subject-blocks-removal"},
     [NEVER_ENDS] = {4, "never-ends"},
     [FEWER_THAN_PASS] = {5, "fewer-than-pass"},
     [FEWER_THAN_UNOPPOSED] = {5, "fewer-than-unopposed"},
@@ -64,7 +66,6 @@ static struct {
 
 static struct history current;
 static unsigned shown_max;
-static bool was_warned[FINDING_COUNT]; /* by a plan of the current history */
 
 void findings_begin(const struct history *history, unsigned shown)
 {
@@ -75,29 +76,29 @@ void findings_begin(const struct history *history, unsigned shown)
     rows[row_count - 1].years += history->years;
     current = *history;
     shown_max = shown;
-    memset(was_warned, 0, sizeof was_warned);
 }
 
-static bool plan_warns_of(const char *code)
+bool findings_plan_warns(const char *code, const char *text)
 {
     struct scope scope = {0};
     bool warns = false;
     answer_foreach (danger, cluster_plan(&scope), "dangers") {
-        warns = warns || answer_is(danger, "code", code);
+        answer_foreach (item, danger, "subjects") {
+            const char *subject = answer_text(item, ""); /* "amend (1 of 7)" */
+            const char *name = text_of("%.*s", (int)strcspn(subject, " "), subject);
+            warns = warns || (answer_is(danger, "code", code) && strstr(text, name) != NULL);
+        }
     }
     scope_clear(&scope);
     return warns;
 }
 
-static bool is_excused(enum finding finding)
+static bool is_excused(enum finding finding, const char *text)
 {
     const char *code = kinds[finding].danger;
-    if (code != NULL && !was_warned[finding]) {
-        was_warned[finding] = strstr(current.template_text, text_of("# On purpose (%s):", code)) !=
-                                  NULL &&
-                              plan_warns_of(code);
-    }
-    return was_warned[finding];
+    return code != NULL &&
+           strstr(current.template_text, text_of("# On purpose (%s):", code)) != NULL &&
+           findings_plan_warns(code, text);
 }
 
 void findings_count_check(enum finding finding)
@@ -108,18 +109,19 @@ void findings_count_check(enum finding finding)
 void findings_add(enum finding finding, const char *format, ...)
 {
     struct counts *counts = &rows[row_count - 1].counts[finding];
-    if (is_excused(finding)) {
+    char text[1024];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    if (finding == APPOINTMENT_OVERTAKEN || is_excused(finding, text)) {
         cluster_narrate("on purpose: %s", kinds[finding].name);
         counts->excused++;
     } else if (++counts->found <= shown_max) {
-        va_list arguments;
-        va_start(arguments, format);
         printf(
             "FOUND %s (%s, %u members, seed %" PRIu64 ", day %" PRIu64 "): ", kinds[finding].name,
             current.template_name, current.members, current.seed, (cluster_now() - START_MS) / DAY);
-        vprintf(format, arguments);
-        printf("\n    %s\n", current.replay);
-        va_end(arguments);
+        printf("%s\n    %s\n", text, current.replay);
     }
 }
 
@@ -193,7 +195,7 @@ uint64_t findings_total(const char *name)
     uint64_t found = 0;
     for (unsigned kind = 0; kind < FINDING_COUNT; kind++) {
         if (name == NULL || strcmp(name, kinds[kind].name) == 0) {
-            found += total_of(kind).found;
+            found += total_of(kind).found + (name == NULL ? 0 : total_of(kind).excused);
         }
     }
     return found;

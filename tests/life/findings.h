@@ -1,7 +1,9 @@
 /* Counts how often each check was made and failed, and prints the table.
  *
  * A finding is excused only if the template has a line "# On purpose (CODE): ..." and the plan has
- * the danger CODE. findings.c says which code can excuse which finding. */
+ * the danger CODE, for a track, group or power that the finding's text names. findings.c says which
+ * code can excuse which finding. An overtaken appointment is always excused. The table shows
+ * excused findings in brackets. */
 #ifndef TESTS_LIFE_FINDINGS_H
 #define TESTS_LIFE_FINDINGS_H
 
@@ -11,6 +13,7 @@
 
 enum finding {
     ADOPTED_IN_VAIN,
+    APPOINTMENT_OVERTAKEN,
     AMENDMENT_LOST,
     EFFECT_MISSING,
     SUCCESSOR_REMOVED,
@@ -23,12 +26,12 @@ enum finding {
     CHANGED_BY_HAND,
     LEFT_OFF_ROLL,
     BALLOT_LOST,
+    POLL_UNREADABLE,
     VOTE_TAKEN_BY_HAND,
     RIVAL_LOST,
     ABSENT_CARRIES,
     ABSENT_ACTS,
     ABSENT_BLOCKS,
-    ABSENT_BY_HAND,
     EXPELLED_READS,
     CANNOT_ELECT,
     CANNOT_RECOVER,
@@ -36,6 +39,7 @@ enum finding {
     CANNOT_AMEND,
     REMEDY_LATE,
     NO_RECOVERY,
+    INVITEES_BLOCK,
     SILENCE_BLOCKS_REMOVAL,
     SUBJECT_BLOCKS_REMOVAL,
     NEVER_ENDS,
@@ -65,9 +69,12 @@ void findings_add(enum finding finding, const char *format, ...) PRINTF_LIKE(2);
 /* Counts something that has happened, to show what the histories have exercised. */
 void findings_note(const char *what);
 
+/* Returns whether the present plan has this danger, for a subject that occurs in `text`. */
+bool findings_plan_warns(const char *code, const char *text);
+
 void findings_print(void);
 
-/* Returns the number of unexcused findings with this name, or of all if it is NULL. */
+/* Returns the number of findings with this name, or of all unexcused ones if it is NULL. */
 uint64_t findings_total(const char *name);
 
 #endif

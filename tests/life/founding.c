@@ -65,9 +65,7 @@ static member_set eligible_for(struct answer file, const char *name)
     return eligible;
 }
 
-/* The founder fills all seats, or leaves them to an election. Other groups get at least two
- * holders.
- */
+/* The founder fills all seats, or leaves them to an election. Other groups get two or more. */
 static void fill_group(struct answer file, const char *name, struct answer group)
 {
     unsigned count = (unsigned)answer_u64(group, "seats");

@@ -7,12 +7,12 @@ set -euo pipefail
 status=0
 while read -r check template seed; do
     if ! "$CONCLAVE_BIN_DIR/conclave-life" --version 5 --templates "$CONCLAVE_SOURCE_DIR/tests/life/released" --template "$template" \
-        --seed "$seed" --years 5 --expect "$check" | grep "^FOUND $check "; then
+        --seed "$seed" --years 5 --expect "$check" | grep " $check "; then
         echo "$check was not found under $template with the seed $seed" >&2
         status=1
     fi
 done <<'END'
-adopted-in-vain club 11
+appointment-overtaken club 11
 amendment-lost club 7
 successor-removed steering-council 73
 winner-unseated club 7
@@ -26,6 +26,7 @@ small-minority cncf 103
 changed-by-hand governor 3
 left-off-roll cncf 0
 ballot-lost cncf 0
+poll-unreadable club 11
 vote-taken-by-hand kubernetes 45
 rival-lost debian 91
 absent-carries governor 481

@@ -158,7 +158,7 @@ static member_set cast(const struct matter *matter, member_set voters, const cha
     member_set accepted = cluster_send(
         voters, "ballot.cast", "{'poll':'%s','answers':[{'q':'%s','a':%s,'why':'" REASON "'}]}",
         matter->poll, matter->id, choice);
-    check_votes_of_ballots(matter, voters & ~accepted);
+    check_votes_of_ballots(matter, voters, voters & ~accepted);
     return accepted;
 }
 

@@ -73,7 +73,7 @@ static void begin_deciding(struct matter *matter, const msgpack_object *groups)
     matter->in_office = world.before.groups[matter->wish.group].holders |
                         world.roster.groups[matter->wish.group].holders;
     matter->cast = (struct sides){0};
-    matter->was_readable = false;
+    matter->was_unreadable = false;
     matter->is_deciding = true;
 }
 
@@ -172,6 +172,7 @@ static void enacted(const struct matter *matter)
     }
     if (matter->is_drill && matter->wish.aim < AIM_ELECTION) {
         world.drill.has_passed = true;
+        world.drill.call = matter->call;
         world.drill.supporters = matter->supporters;
     }
 }
@@ -200,13 +201,6 @@ static void stage_changed(struct matter *matter, const msgpack_object *event)
         findings_count_check(NEVER_ENDS);
         matter->id[0] = '\0';
     }
-}
-
-static void failure_announced(const msgpack_object *notice)
-{
-    struct matter *matter = world_find_matter(text_at(notice, "proposal"));
-    ASSERT(matter != NULL);
-    matter->has_failure_notice = true;
 }
 
 static void election_began(const char *id)
@@ -256,8 +250,6 @@ void witness_entry(const msgpack_object *events)
             has_changed = true;
         } else if (value_is(type, "recovery.changed")) {
             recovery_changed(event);
-        } else if (value_is(type, "notice.added") && is_at(event, "kind", "not_enacted")) {
-            failure_announced(event);
         } else if (value_is(type, "poll.closed")) {
             poll_closed(event);
         }

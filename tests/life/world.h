@@ -79,7 +79,7 @@ struct matter {
     uint64_t call;
     bool is_deciding;       /* it is still running */
     bool is_counted_review; /* the review has conditions */
-    bool is_withheld, was_readable;
+    bool is_withheld, was_unreadable;
 
     /* Its whole course. */
     member_set supporters; /* the author, and all who approved or whose vote counted for it */
@@ -87,7 +87,8 @@ struct matter {
     member_set elected;    /* the announced winners of an election */
     member_set seated, appointed; /* in wish.group: in any way, and without an election */
 
-    bool has_vote, has_broad_support, is_adopted, is_qualified, has_failure_notice;
+    bool has_vote, has_broad_support, is_adopted, is_qualified;
+    bool was_unenacted; /* the result of its vote said that it was not in force */
 };
 
 struct group {
@@ -110,7 +111,6 @@ struct world {
 
     unsigned member_count;
     member_set silent, keyless, unjoined;
-    member_set suspended_by_hand;
     member_set departing; /* officers have recorded their departure */
     uint64_t weights[MEMBERS_MAX];
 
@@ -130,6 +130,7 @@ struct world {
         bool had_four_fifths; /* of a roll in favour, but not all */
 
         member_set supporters; /* of the proposal that has passed */
+        uint64_t call;         /* in which it has passed */
         member_set seated[GROUPS_MAX];
     } drill;
 
