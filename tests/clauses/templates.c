@@ -215,3 +215,13 @@ STORY(template_club_replaces_a_silent_board)
     wait_for(7 * DAY + MOMENT);
     expect_holders("board", "ada bob cy");
 }
+
+STORY(template_club_lets_a_lone_founder_admit)
+{
+    seat("board", "ada");
+    adopt("club");
+    register_applicant("ada", "bob");
+    propose("bob", "join", TRACK("admit"));
+    settle("join", "ada", "");
+    expect_member("bob", "status", "'active'");
+}

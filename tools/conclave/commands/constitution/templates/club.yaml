@@ -31,6 +31,9 @@ policies:
   # The `conditions` keep a few members from deciding while the others abstain.
   two-thirds: {title: Two thirds, method: yesno, pass: [2, 3, ">="], quorum: [1, 4, heads],
                conditions: ["yes > abstain", "yes >= 2"]}
+  # This asks for no second yes, so that a founder who is still alone can admit others.
+  admission: {title: Admission, method: yesno, pass: [2, 3, ">="],
+              conditions: ["present > 1/4 of roll else no_quorum", "yes > abstain"]}
   # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
   election: {title: Election, method: approval, pass: [1, 2, ">"], quorum: [1, 4, heads]}
   second-vote: {title: Second vote, method: approval, pass: [1, 2, ">"]}
@@ -49,7 +52,7 @@ tracks:
   admit:
     title: Admit an applicant
     admits: true
-    steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [members], policy: admission, open_for: 7d}]
 
   # The cluster begins an election six weeks before the terms end, or when two seats are vacant.
   # After a tie, the members vote again on the tied candidates. If too few vote, a second vote
