@@ -33,7 +33,7 @@ policies:
                conditions: ["yes > abstain", "yes >= 2"]}
   # This asks for no second yes, so that a founder who is still alone can admit others.
   admission: {title: Admission, method: yesno, pass: [2, 3, ">="],
-              conditions: ["present > 1/4 of roll else no_quorum", "yes > abstain"]}
+              conditions: ["present > 1/4 of roll else no_quorum", "yes > no", "yes > abstain"]}
   # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
   election: {title: Election, method: approval, pass: [1, 2, ">"], quorum: [1, 4, heads]}
   second-vote: {title: Second vote, method: approval, pass: [1, 2, ">"]}
