@@ -94,13 +94,14 @@ void check_effects_of_enactment(const struct matter *matter)
 }
 
 /* Returns whether an appointment was never announced as in force, and has failed because the last
- * seat was filled or its term has ended. */
+ * seat was filled, its term has ended, or the cap was reached. */
 static bool is_overtaken(const struct matter *matter)
 {
     const msgpack_object *reason = at(cluster_proposal(matter->id), "step.reason");
     return matter->was_unenacted &&
            (matter->wish.aim == AIM_APPOINT || matter->wish.aim == AIM_REPLACE) &&
-           (value_is(reason, "group_full") || value_is(reason, "group_needs_election"));
+           (value_is(reason, "group_full") || value_is(reason, "group_cap_reached") ||
+            value_is(reason, "group_needs_election"));
 }
 
 void check_effects_of_failure(const struct matter *matter)

@@ -69,7 +69,7 @@ const COUNCIL = [
   ['/proposals/election.auditor.1', 'Nominations are open until'],
   ['/proposals/ben-auditor', 'Will be on the ballot'],
   ['/proposals/election.council.1', 'Not elected'],
-  ['/polls/election.council.1-vote', 'cannot take a seat: Ben Sample; elected: Ada Example and Carla Muster'],
+  ['/polls/election.council.1-vote', 'Ben Sample gets no seat, because too many holders would have the same affiliation; elected: Ada Example and Carla Muster'],
   ['/groups/council', 'at most 1 with one affiliation'],
   ['/rules', 'reviewers objected, it goes to “vote”', openAll],
 ];
