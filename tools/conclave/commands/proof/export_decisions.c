@@ -68,9 +68,8 @@ void export_collect_polls(struct export *export, const msgpack_object *entry)
     }
 }
 
-/* A manager's rejection or an effect can end a poll without the poll's id appearing in the log
- * entry. Both leave a notice. Sets `all_polls` if one of the exported entries left such a notice.
- */
+/* A manager's rejection, an effect or a new constitution can end a poll without the poll's id
+ * appearing in the log entry. Sets `all_polls` if an exported entry left a notice of these. */
 static int find_unnamed_polls(struct export *export)
 {
     struct scope scope = {.parent = &export->cli->scope};
@@ -84,7 +83,8 @@ static int find_unnamed_polls(struct export *export)
             if (export->all_polls || answer_u64(notice, "index") < export->first) {
                 break;
             }
-            export->all_polls = answer_field(effect, "proposal.reject").json != NULL ||
+            export->all_polls = answer_is(notice, "kind", "constitution") ||
+                                answer_field(effect, "proposal.reject").json != NULL ||
                                 answer_field(effect, "poll.close").json != NULL ||
                                 answer_field(effect, "poll.cancel").json != NULL;
         }
@@ -172,6 +172,7 @@ static int write_decision(struct export *export, struct answer decision)
     /* Entries after the last written one may have changed these fields. */
     (void)json_object_del(decision.json, "in_force");
     (void)json_object_del(decision.json, "statement");
+    (void)json_object_del(answer_at(decision, "tally").json, "unenacted");
     if (export->without_links) {
         backup_parts_drop_links(decision.json);
     } else {

@@ -346,6 +346,24 @@ static json_t *derive_as_worded(const struct verify *verify, const json_t *json)
     return latest;
 }
 
+/* Removes what a later enactment can add to a tally, unless the file shows it. A part of a backup
+ * can be older than the seating of an election's winners. */
+static void drop_enactment(const struct verify *verify, const json_t *shown, json_t *derived)
+{
+    const json_t *earlier = json_object_get(shown, "election");
+    json_t *election = json_object_get(derived, "election");
+    if (json_object_get(shown, "unenacted") == NULL) {
+        (void)json_object_del(derived, "unenacted");
+    }
+    if (verify->input.source.parts > 0 &&
+        json_array_size(json_object_get(earlier, "seated")) == 0 &&
+        json_array_size(json_object_get(earlier, "skipped")) == 0) {
+        (void)json_array_clear(json_object_get(election, "seated"));
+        (void)json_array_clear(json_object_get(election, "skipped"));
+        (void)json_object_del(election, "reasons");
+    }
+}
+
 static int compare_decision(struct verify *verify, const json_t *json)
 {
     struct scope scope = {.parent = &verify->cli->scope};
@@ -358,6 +376,7 @@ static int compare_decision(struct verify *verify, const json_t *json)
     if (json_object_get(json, "statement") == NULL) {
         (void)json_object_del(derived, "statement");
     }
+    drop_enactment(verify, json_object_get(json, "tally"), json_object_get(derived, "tally"));
     if (verify->input.source.parts > 0) {
         backup_parts_drop_links(derived);
     } else if (shown != NULL) {
