@@ -225,3 +225,14 @@ STORY(template_club_lets_a_lone_founder_admit)
     settle("join", "ada", "");
     expect_member("bob", "status", "'active'");
 }
+
+STORY(template_team_reviews_without_a_reviewer)
+{
+    admit("bob cy dan");
+    seat("leader", "ada");
+    seat("expert:technical", "bob cy");
+    adopt("team");
+    propose("dan", "idea", CATEGORY("routine"));
+    approve("ada", "idea");
+    expect_status("idea", "submitted at technical-review");
+}

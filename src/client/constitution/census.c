@@ -176,21 +176,24 @@ uint64_t census_seats(const struct census *census, struct answer groups)
     return total;
 }
 
-/* Returns whether more than half of the groups' seats are filled, or one without seats is held. */
+/* Returns whether more than half of the groups' seats are filled, or one without seats is held.
+ * Groups of one seat need only one holder among them. */
 static bool can_vote_together(const struct census *census, struct answer names)
 {
     uint64_t seats = 0;
     uint64_t holders = 0;
+    bool are_offices = true;
     answer_foreach (item, names, "") {
         const char *name = answer_text(item, "");
         uint64_t own = answer_u64(answer_field(answer_at(census->file, "groups"), name), "seats");
         if (own == 0 && (census_holder_count(census, name) > 0 || strcmp(name, "members") == 0)) {
             return true;
         }
+        are_offices = are_offices && own <= 1;
         seats += own;
         holders += census_holder_count(census, name);
     }
-    return 2 * holders > seats;
+    return 2 * holders > (are_offices ? 0 : seats);
 }
 
 /* --- Sets --- */

@@ -174,15 +174,17 @@ static enum conclave_code measure_body(struct kv_transaction *transaction,
 {
     uint32_t seats = 0;
     uint32_t filled = 0;
+    bool are_offices = true;
     *body = (struct body_size){0};
     for (uint32_t i = 0; i < groups->count; i++) {
         struct group_size size;
         TRY(group_size(transaction, groups->items[i], now_ms, &size));
+        are_offices = are_offices && size.seats <= 1;
         seats += size.seats;
         filled += size.seats > 0 ? size.holders : 0;
         body->has_unseated |= size.seats == 0 && size.holders > 0;
     }
-    body->is_full = filled > seats / 2;
+    body->is_full = filled > (are_offices ? 0 : seats / 2);
     return CONCLAVE_OK;
 }
 

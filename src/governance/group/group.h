@@ -58,9 +58,10 @@ enum conclave_code groups_sum_seats(struct kv_transaction *transaction, const st
                                     uint32_t count, uint64_t now_ms, uint32_t *seats) MUST_USE;
 
 /* Copies to `voting` those groups of a body that can vote and review. A body is the list of groups
- * that decide together. It is full if more than half of all its seats have holders. All its groups
- * vote if it is full, or if a group without seats has holders. Before STATE_VERSION_6, each group
- * is a body of its own. The slices are those of `groups`. */
+ * that decide together. It is full if more than half of all its seats have holders. Groups of one
+ * seat stand in for each other, so a body of these needs one holder. All groups vote if the body is
+ * full, or if a group without seats has holders. Before STATE_VERSION_6, each group is a body of
+ * its own. The slices are those of `groups`. */
 enum conclave_code groups_voting(struct kv_transaction *transaction, const struct labels *groups,
                                  uint64_t now_ms, uint32_t state_version, struct labels *voting)
     MUST_USE;

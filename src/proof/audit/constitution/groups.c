@@ -368,14 +368,16 @@ static bool is_full(const struct audit_groups *groups, const msgpack_object *bod
 {
     uint64_t seats = 0;
     uint64_t holders = 0;
+    bool has_committee = false;
     for (uint32_t i = 0; i < value_names(body); i++) {
         const struct audit_group *group = audit_groups_find(groups, value_name(body, i));
         if (group != NULL && group->seat_limit > 0) {
+            has_committee |= group->seat_limit > 1;
             seats += group->seat_limit;
             holders += count_acting(group, now_ms);
         }
     }
-    return 2 * holders > seats;
+    return has_committee ? 2 * holders > seats : holders > 0;
 }
 
 bool audit_groups_vote_in(const struct audit_groups *groups, struct slice name,
