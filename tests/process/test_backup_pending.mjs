@@ -77,9 +77,14 @@ test('an incremental backup', { timeout: 300_000 }, async (t) => {
     clock.set(2 * STEP_MS);
     await reach('the wait', ({ step }) => step.name === 'wait');
     await backUp('election');
+    const { index } = await run('decision', 'show', `${main}-vote/${main}`);
     clock.set(3 * STEP_MS);
     await reach('the seating', ({ stage }) => stage === 'accepted');
     await backUp('election');
+
+    const earlier = path.join(directory, 'export');
+    await run('export', '--to', index, '--out', earlier);
+    assert.match(fs.readFileSync(earlier, 'utf8'), /"seated": ?\[\]/);
   });
 
   await t.test('has the vote that a change by hand cancels', async () => {

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "commands/proof/readable.h"
 #include "proof/backup/backup_parts.h"
 #include "proof/backup/backup_write.h"
 #include "common/json/convert.h"
@@ -119,7 +120,7 @@ static int is_written(const struct export *export, struct answer link, bool *wri
     return decision.json == NULL ? cli->status : 0;
 }
 
-/* Like is_written, for a proposal that has replaced a decision, perhaps without a vote. */
+/* Like is_written, for the enactment of a proposal, perhaps without a vote. */
 static int is_enactment_written(const struct export *export, struct answer link, bool *written)
 {
     struct scope scope = {.parent = link.scope};
@@ -128,8 +129,12 @@ static int is_enactment_written(const struct export *export, struct answer link,
                 PARAMS(param_text("id", answer_text(link, "")), param_flag("brief", true)),
                 .scope = &scope);
     *written = answer_u64(proposal, "standing.enacted_index") < export->from;
+    int status = proposal.json == NULL ? export->cli->status : 0;
+    if (strchr(answer_text(proposal, "standing.decision"), '/') != NULL) {
+        status = is_written(export, answer_at(proposal, "standing.decision"), written);
+    }
     scope_clear(&scope);
-    return proposal.json == NULL ? export->cli->status : 0;
+    return status;
 }
 
 /* Removes links to decisions that were made after the last exported entry. */
@@ -156,6 +161,19 @@ static int drop_later_links(const struct export *export, struct answer decision)
     return 0;
 }
 
+/* Removes the holders whom an election has seated after the last exported entry. */
+static int drop_later_seating(const struct export *export, struct answer tally)
+{
+    bool written = true;
+    if (answer_count(tally, "election.seated") > 0) {
+        TRY(is_enactment_written(export, answer_at(tally, "proposal"), &written));
+    }
+    if (!written) {
+        readable_drop_seating(tally.json);
+    }
+    return 0;
+}
+
 /* --- Lines --- */
 
 /* Writes a decision if one of the written entries made it. */
@@ -173,6 +191,7 @@ static int write_decision(struct export *export, struct answer decision)
     (void)json_object_del(decision.json, "in_force");
     (void)json_object_del(decision.json, "statement");
     (void)json_object_del(answer_at(decision, "tally").json, "unenacted");
+    TRY(drop_later_seating(export, answer_at(decision, "tally")));
     if (export->without_links) {
         backup_parts_drop_links(decision.json);
     } else {

@@ -291,6 +291,14 @@ json_t *readable_decision_texts(const struct audit *audit, const char *poll, con
     return ask_decision(audit, poll, question, CONTEST_WORDING_LATEST, mark_text);
 }
 
+void readable_drop_seating(json_t *tally)
+{
+    json_t *election = json_object_get(tally, "election");
+    (void)json_array_clear(json_object_get(election, "seated"));
+    (void)json_array_clear(json_object_get(election, "skipped"));
+    (void)json_object_del(election, "reasons");
+}
+
 json_t *readable_cluster(const struct audit *audit)
 {
     ASSERT(audit != NULL);

@@ -46,4 +46,7 @@ json_t *readable_decision_texts(const struct audit *audit, const char *poll, con
 /* Returns what a node with this log would answer to cluster.get, or NULL if memory runs out. */
 json_t *readable_cluster(const struct audit *audit);
 
+/* Sets the tally of an election back to what it was before the winners were seated. */
+void readable_drop_seating(json_t *tally);
+
 #endif

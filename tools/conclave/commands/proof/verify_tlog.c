@@ -351,16 +351,13 @@ static json_t *derive_as_worded(const struct verify *verify, const json_t *json)
 static void drop_enactment(const struct verify *verify, const json_t *shown, json_t *derived)
 {
     const json_t *earlier = json_object_get(shown, "election");
-    json_t *election = json_object_get(derived, "election");
     if (json_object_get(shown, "unenacted") == NULL) {
         (void)json_object_del(derived, "unenacted");
     }
     if (verify->input.source.parts > 0 &&
         json_array_size(json_object_get(earlier, "seated")) == 0 &&
         json_array_size(json_object_get(earlier, "skipped")) == 0) {
-        (void)json_array_clear(json_object_get(election, "seated"));
-        (void)json_array_clear(json_object_get(election, "skipped"));
-        (void)json_object_del(election, "reasons");
+        readable_drop_seating(derived);
     }
 }
 
