@@ -233,6 +233,17 @@ STORY(plan_of_debian_with_three)
     expect_danger("nothing can pass on: resolution.");
 }
 
+/* One of three seats is filled, so the board counts for nothing, although its holder votes. */
+STORY(plan_of_a_rump_among_all_members)
+{
+    write_in("tracks.proposal", "steps",
+             "[{'name':'v','kind':'vote','by':['members','board'],'policy':'majority',"
+             "'open_for':86400000}]");
+    write_in("policies.majority", "conditions", "['yes in board >= 1']");
+    FOUND("club", "board", "m1");
+    expect_danger("nothing can pass on: proposal");
+}
+
 #define BOARD_VOTES \
     "[{'name':'v','kind':'vote','by':['board'],'policy':'majority','open_for':86400000}]"
 

@@ -176,9 +176,9 @@ uint64_t census_seats(const struct census *census, struct answer groups)
     return total;
 }
 
-/* Returns whether more than half of the groups' seats are filled, or one without seats is held.
- * Groups of one seat need only one holder among them. */
-static bool can_vote_together(const struct census *census, struct answer names)
+/* Returns whether more than half of the groups' seats are filled. Groups of one seat need only one
+ * holder among them. */
+static bool is_full(const struct census *census, struct answer names)
 {
     uint64_t seats = 0;
     uint64_t holders = 0;
@@ -186,14 +186,30 @@ static bool can_vote_together(const struct census *census, struct answer names)
     answer_foreach (item, names, "") {
         const char *name = answer_text(item, "");
         uint64_t own = answer_u64(answer_field(answer_at(census->file, "groups"), name), "seats");
-        if (own == 0 && (census_holder_count(census, name) > 0 || strcmp(name, "members") == 0)) {
-            return true;
-        }
         are_offices = are_offices && own <= 1;
         seats += own;
-        holders += census_holder_count(census, name);
+        holders += own > 0 ? census_holder_count(census, name) : 0;
     }
     return 2 * holders > (are_offices ? 0 : seats);
+}
+
+/* Returns whether the groups are full, or one without seats is held. */
+static bool can_vote_together(const struct census *census, struct answer names)
+{
+    answer_foreach (item, names, "") {
+        const char *name = answer_text(item, "");
+        if (!answer_has(answer_field(answer_at(census->file, "groups"), name), "seats") &&
+            (census_holder_count(census, name) > 0 || strcmp(name, "members") == 0)) {
+            return true;
+        }
+    }
+    return is_full(census, names);
+}
+
+bool census_is_pooled(const struct census *census, const char *group, struct answer body)
+{
+    return !census->is_version_5 && answer_contains(body, "", group) &&
+           !answer_contains(body, "", "members") && is_full(census, body);
 }
 
 /* --- Sets --- */

@@ -49,6 +49,9 @@ uint32_t census_holder_count(const struct census *census, const char *group);
 /* Returns whether a group has holders, in more than half of its seats. */
 bool census_can_vote(const struct census *census, const char *group);
 
+/* Returns whether a group counts in vetoes and conditions because it is part of a full body. */
+bool census_is_pooled(const struct census *census, const char *group, struct answer body);
+
 /* Returns the total seats of the groups, or 0 if any group has no `seats`. */
 uint64_t census_seats(const struct census *census, struct answer groups);
 

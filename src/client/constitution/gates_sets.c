@@ -22,10 +22,10 @@ static uint32_t number_of(struct gates *gates, const uint64_t *set)
     return gates->set_count++;
 }
 
-/* Returns the holders of a group that count in a step. A part of its body need not be half full. */
+/* Returns the holders of a group that count in a step. */
 static uint64_t *counted_in(const struct gates *gates, struct answer step, const char *group)
 {
-    bool is_part = !gates->census->is_version_5 && answer_contains(step, "by", group);
+    bool is_part = census_is_pooled(gates->census, group, answer_at(step, "by"));
     return census_group(gates->census, step.scope, group, is_part ? CENSUS_ACTING : CENSUS_VOTING);
 }
 
