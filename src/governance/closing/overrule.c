@@ -26,8 +26,8 @@ static enum conclave_code take_sides(void *context, uint32_t voter, struct slice
     struct division *division = context;
     const struct contest *contest = &division->contest;
     const struct closing *closing = division->closing;
-    const struct closing_line line = closing->lines == NULL ? (struct closing_line){0}
-                                                            : closing->lines[voter];
+    const struct closing_line no_line = {0};
+    const struct closing_line line = closing->lines == NULL ? no_line : closing->lines[voter];
     const uint64_t groups = closing->voters[voter].veto_mask;
     struct ballot ballot;
     TRY(ballot_decode(record, &ballot));
