@@ -2,6 +2,7 @@
  * or are outnumbered. Each danger has a stable code, which is also the id of its two messages. See
  * planning.h. */
 #include "client/constitution/planning.h"
+#include "client/words/words.h"
 #include "common/base/clock.h"
 
 #define FEW_OF_MEMBERS 3u  /* under a third are too few to decide against all others */
