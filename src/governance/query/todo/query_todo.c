@@ -207,6 +207,10 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
         .due = item->due_ms};
     struct codec_map map = codec_map_begin(&list->items);
     query_put_item(todo->query, &packed, &list->items);
+    if (item->state != NULL) {
+        codec_write_text(&list->items, "state");
+        codec_write_text(&list->items, item->state);
+    }
     if (item->outage != NULL) {
         TRY(outage_write(todo->query, item->outage, &list->items));
     }

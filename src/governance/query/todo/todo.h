@@ -4,9 +4,9 @@
  * lets query_todo.c call it. A source must find its items by an index of the state, because a
  * cluster may have 10,000 members and 1,000 open polls.
  *
- * A new kind of item also needs its word in common/schema/todo.h, the command that settles it in
- * tools/conclave/shared/todo/todo_item.c, the tool with which an AI agent does that in
- * tools/conclave/services/mcp/reading_todo.c, and a row in docs/guides/MEMBERS.md.
+ * A new kind of item also needs its word in common/schema/todo.h, a row in
+ * tools/conclave/shared/todo/todo_way.c and in docs/guides/MEMBERS.md, and a scene in
+ * tests/mcp/test_todo.mjs.
  */
 #ifndef GOVERNANCE_TODO_H
 #define GOVERNANCE_TODO_H
@@ -53,6 +53,7 @@ struct todo_waiting {
     struct slice on;
     struct slice title;          /* one line for people; cut to LIMIT_TITLE_BYTES */
     const char *detail;          /* a few more words, such as "2 answers are missing"; NULL: none */
+    const char *state;           /* a word for programs (schema/answers/teamwork.c); NULL: none */
     uint32_t from;               /* number of the member who caused it; 0: the cluster or a chair */
     uint64_t since_ms;           /* when the item became pending */
     uint64_t due_ms;             /* its deadline; 0: none */

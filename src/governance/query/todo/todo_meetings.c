@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "governance/group/group.h"
-#include "governance/meeting/meeting.h"
+#include "governance/meeting/sitting.h"
 #include "governance/query/todo/todo.h"
 #include "governance/state/subject.h"
 
@@ -46,10 +46,32 @@ static bool is_near(const struct todo *todo, uint64_t begin_ms)
     return begin_ms <= todo->now_ms || begin_ms - todo->now_ms <= MEETING_NOTICE_MS;
 }
 
+/* Sets the state of a running meeting. It expects the member if it has business: it was just called
+ * or changed, and has an agenda or is none of the constitution's regular meetings. */
+static enum conclave_code find_state(const struct todo *todo, const struct meeting *meeting,
+                                     uint64_t at_ms, const char **state)
+{
+    const struct sitting_id id = sitting_id_of(meeting->id, at_ms);
+    struct sitting_member member;
+    uint64_t first_ms;
+    bool has_agenda = meeting->agenda.size > 1; /* an empty array takes one byte */
+    bool has_business = (has_agenda || meeting->origin != MEETING_BY_CONSTITUTION) &&
+                        meeting_next(&meeting->times, meeting->changed_ms, &first_ms) &&
+                        first_ms == at_ms;
+    enum conclave_code code =
+        sitting_load_member(todo->query->transaction, &id, todo->member->number, &member);
+    *state = code == CONCLAVE_OK ? "attended" : has_business ? "expected" : NULL;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code add_coming(const struct todo *todo, const struct meeting_coming *coming)
 {
     struct meeting meeting;
+    const char *state = NULL;
     TRY(load(todo, coming->id, &meeting));
+    if (todo->has_constitution && coming->next_ms <= todo->now_ms) {
+        TRY(find_state(todo, &meeting, coming->next_ms, &state));
+    }
     uint64_t listed_ms = coming->next_ms < MEETING_NOTICE_MS ? 0
                                                              : coming->next_ms - MEETING_NOTICE_MS;
     const char *detail = coming->next_ms <= todo->now_ms    ? "has begun"
@@ -59,6 +81,7 @@ static enum conclave_code add_coming(const struct todo *todo, const struct meeti
         todo, &meeting,
         (struct todo_waiting){.kind = "meeting",
                               .detail = detail,
+                              .state = state,
                               .since_ms = meeting.time_ms > listed_ms ? meeting.time_ms : listed_ms,
                               .due_ms = coming->next_ms});
 }

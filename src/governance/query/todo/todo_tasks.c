@@ -12,12 +12,15 @@ static enum conclave_code add(const struct todo *todo, const char *kind, const s
                               const char *detail)
 {
     char id[16];
+    bool is_doing = task->status == TASK_DOING &&
+                    (task->due_ms == 0 || todo->now_ms < task->due_ms);
     (void)snprintf(id, sizeof id, "%u", task->number);
     return todo_add(todo, &(struct todo_waiting){.kind = kind,
                                                  .id = slice_of_text(id),
                                                  .on = task->on,
                                                  .title = task->title,
                                                  .detail = detail,
+                                                 .state = is_doing ? "doing" : NULL,
                                                  .from = task->author,
                                                  .since_ms = task->time_ms,
                                                  .due_ms = task->due_ms});

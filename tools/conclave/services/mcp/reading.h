@@ -68,6 +68,9 @@ bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, 
  * those that an earlier result had. */
 void reading_todo_list(struct agent *agent, bool only_new, struct mcp_result *result);
 
+/* Returns an item of the query `todo` as the agent sees it, as a new reference. */
+json_t *reading_todo_item(struct agent *agent, struct answer item, uint64_t index) MUST_USE;
+
 /* Makes the to-do item for a review of the proposal new to the agent again. After a revision, it
  * can return to the list with the same times. */
 void reading_todo_forget_review(struct agent *agent, const char *proposal);

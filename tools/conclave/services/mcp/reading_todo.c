@@ -6,129 +6,11 @@
 #include "client/words/todo.h"
 #include "shared/session/own_clock.h"
 #include "shared/todo/todo_item.h"
+#include "shared/todo/todo_way.h"
 #include "shared/receipts/lost.h"
 #include "shared/session/session.h"
 
 #define TODO_ITEMS_MAX 20u /* most items shown besides votes, which are all shown */
-
-/* The tools with which an agent reads an item and settles it, by the item's kind
- * (common/schema/todo.h). Arguments are pairs of a name and a value. Values in braces are replaced
- * (argument_value): `{id}`, `{on}` and `{number}` by fields of the item, `{track}` by the track of
- * an application, `{poll}` by the subject of the item's poll, and `{before}` by the cursor that
- * makes a list begin with the item's comment.
- *
- * `applicant`, `join`, `recovery`, `recover`, `depart`, `asks` and `restorer` are missing, because
- * only a person changes the status or the keys of a member. */
-static const struct todo_way {
-    const char *kind;
-    struct todo_call {
-        const char *tool; /* NULL: none */
-        const char *arguments[2][2];
-    } read, settle;
-    /* Template of the subject whose title is shown with the item, such as "poll/{id}". NULL: the
-     * subject in the item's field `on`. */
-    const char *titled;
-    /* Without a constitution nobody attends a meeting, and only chairs get a stuck proposal, which
-     * they settle at the command line. */
-    bool needs_constitution;
-    bool has_begun; /* only for a meeting that is running */
-} ways[] = {
-    {.kind = "vote",
-     .read = {"poll_get", {{"id", "{id}"}}},
-     .settle = {"vote_cast", {{"poll", "{id}"}}},
-     .titled = "poll/{id}"},
-    {.kind = "reconsider",
-     .read = {"ballot_list", {{"poll", "{id}"}}},
-     .settle = {"vote_cast", {{"poll", "{id}"}}},
-     .titled = "poll/{id}"},
-    {.kind = "lost", .titled = ""},
-    {.kind = "quorum",
-     .read = {"poll_get", {{"id", "{id}"}}},
-     .settle = {"comment_add", {{"on", "{poll}"}}},
-     .titled = "poll/{id}",
-     .needs_constitution = true},
-    {.kind = "question",
-     .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
-     .settle = {"comment_add", {{"on", "{on}"}, {"reply_to", "{number}"}}}},
-    {.kind = "mention",
-     .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
-     .settle = {"comment_add", {{"on", "{on}"}, {"reply_to", "{number}"}}}},
-    {.kind = "concern",
-     .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
-     .settle = {"comment_add", {{"on", "{on}"}, {"reply_to", "{number}"}}}},
-    {.kind = "answered",
-     .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
-     .settle = {"comment_resolve", {{"comment", "{number}"}}}},
-    {.kind = "review",
-     .read = {"proposal_get", {{"id", "{id}"}}},
-     .settle = {"review_give", {{"id", "{id}"}}}},
-    {.kind = "discuss",
-     .read = {"proposal_get", {{"id", "{id}"}}},
-     .settle = {"comment_add", {{"on", "{on}"}}}},
-    {.kind = "revise",
-     .read = {"proposal_get", {{"id", "{id}"}, {"reviews", "{true}"}}},
-     .settle = {"proposal_revise", {{"id", "{id}"}}}},
-    {.kind = "repeat",
-     .read = {"proposal_get", {{"id", "{id}"}}},
-     .settle = {"proposal_manage", {{"id", "{id}"}, {"action", "repeat"}}}},
-    {.kind = "nominated",
-     .read = {"proposal_get", {{"id", "{id}"}}},
-     .settle = {"proposal_withdraw", {{"id", "{id}"}}}},
-    {.kind = "postponed",
-     .read = {"proposal_get", {{"id", "{id}"}}},
-     .settle = {"proposal_manage", {{"id", "{id}"}, {"action", "repeat"}}}},
-    {.kind = "stuck",
-     .read = {"proposal_get", {{"id", "{id}"}, {"reviews", "{true}"}}},
-     .settle = {"proposal_manage", {{"id", "{id}"}}},
-     .needs_constitution = true},
-    {.kind = "task",
-     .read = {"task_get", {{"task", "{number}"}}},
-     .settle = {"task_update", {{"task", "{number}"}}},
-     .titled = "task/{id}"},
-    {.kind = "reassign",
-     .read = {"task_get", {{"task", "{number}"}}},
-     .settle = {"task_update", {{"task", "{number}"}}},
-     .titled = "task/{id}"},
-    {.kind = "plan",
-     .read = {"proposal_get", {{"id", "{id}"}}},
-     .settle = {"task_add", {{"on", "{on}"}}}},
-    {.kind = "report",
-     .read = {"task_list", {{"on", "{on}"}}},
-     .settle = {"comment_add", {{"on", "{on}"}}}},
-    {.kind = "apply",
-     .read = {NULL, {{NULL}}},
-     .settle = {"proposal_submit", {{"track", "{track}"}}},
-     .titled = ""},
-    {.kind = "notices",
-     .read = {"notice_list", {{NULL}}},
-     .settle = {"notice_acknowledge", {{"through", "{number}"}}}},
-    {.kind = "departure",
-     .read = {"notice_list", {{NULL}}},
-     .settle = {"departure", {{"id", "{id}"}, {"action", "object"}}}},
-    {.kind = "restored",
-     .read = {"notice_list", {{NULL}}},
-     .settle = {"notice_acknowledge", {{"through", "{number}"}}}},
-    {.kind = "moved", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
-    {.kind = "cancelled", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
-    {.kind = "meeting",
-     .read = {"meeting_get", {{"id", "{id}"}}},
-     .settle = {"meeting_attend", {{"id", "{id}"}}},
-     .needs_constitution = true,
-     .has_begun = true},
-    {.kind = "meeting", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
-};
-
-static const struct todo_way *find_way(struct answer item, bool has_constitution)
-{
-    const char *kind = answer_text(item, "kind");
-    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-        if (strcmp(ways[i].kind, kind) == 0 && (has_constitution || !ways[i].needs_constitution) &&
-            (!ways[i].has_begun || words_todo_has_begun(item))) {
-            return &ways[i];
-        }
-    }
-    return NULL;
-}
 
 /* Returns whether the agent has a tool. --read-only removes the tools that sign commands. */
 static bool has_tool(const struct agent *agent, const char *name)
@@ -151,82 +33,116 @@ static bool has_tool(const struct agent *agent, const char *name)
     return false;
 }
 
-/* Returns the value of an argument. Replaces a value in braces with one from the item. */
-static json_t *argument_value(struct answer item, const char *value)
+/* Returns the values for the templates of an item's calls: its `id` and `on`, the `step` of a
+ * review, the `track` on which to apply or stand, and `you` if that track needs a member. */
+static struct answer find_values(struct agent *agent, struct answer item, uint64_t index)
 {
-    return strcmp(value, "{id}") == 0       ? json_string(quote_word(item, "id"))
-           : strcmp(value, "{on}") == 0     ? json_string(quote_word(item, "on"))
-           : strcmp(value, "{number}") == 0 ? quote_integer(item, "id")
-           : strcmp(value, "{before}") == 0 ? json_integer((json_int_t)answer_u64(item, "id") - 1)
-           : strcmp(value, "{track}") == 0  ? json_string(todo_track(item))
-           : strcmp(value, "{poll}") == 0   ? json_sprintf("poll/%s", quote_word(item, "id"))
-           : strcmp(value, "{true}") == 0   ? json_true()
-                                            : json_string(value);
+    const char *track = answer_is(item, "kind", "apply") ? todo_track(item) : "";
+    const char *you = "";
+    struct answer proposal = answer_borrow(item.scope, NULL);
+    if (answer_is(item, "kind", "review") || answer_is(item, "detail", "takes nominations")) {
+        proposal =
+            agent_ask(agent, NULL, "proposal.get",
+                      PARAMS(param_text("id", answer_text(item, "id")), param_flag("brief", true)),
+                      .since_index = index);
+    }
+    answer_foreach (taken, proposal, "debate.takes") {
+        bool names_member = answer_is(taken, "kind", "nomination");
+        if (answer_is(taken, "kind", "candidacy") || (names_member && track[0] == '\0')) {
+            track = quote_word(taken, "track");
+            you = names_member ? agent->cli->author : "";
+        }
+    }
+    return answer_own(item.scope,
+                      json_pack("{s:s, s:s, s:s, s:s, s:s}", "id", quote_word(item, "id"), "on",
+                                quote_word(item, "on"), "step", quote_word(proposal, "step.name"),
+                                "track", track, "you", you));
+}
+
+/* Returns the value of an argument, or NULL if it is empty. `{number}` is the id as a number, and
+ * `{before}` the cursor that makes a list begin with that comment. */
+static json_t *argument_value(struct answer values, const char *template)
+{
+    const char *text = answer_format(values, template);
+    json_int_t before = (json_int_t)answer_u64(values, "id") - 1;
+    return strcmp(template, "{number}") == 0   ? quote_integer(values, "id")
+           : strcmp(template, "{before}") == 0 ? json_integer(before)
+           : strcmp(template, "{true}") == 0   ? json_true()
+           : text[0] != '\0'                   ? json_string(text)
+                                               : NULL;
 }
 
 /* Adds {tool, arguments} as the field `name`. Adds nothing if the agent does not have the tool. */
-static void add_call(const struct agent *agent, json_t *shown, const char *name, struct answer item,
-                     const struct todo_call *call)
+static void add_call(const struct agent *agent, json_t *shown, const char *name,
+                     struct answer values, const struct todo_call *call)
 {
     if (call->tool == NULL || !has_tool(agent, call->tool)) {
         return;
     }
     json_t *arguments = json_object();
-    for (size_t i = 0; i < 2 && call->arguments[i][0] != NULL; i++) {
+    for (size_t i = 0; i < TODO_ARGUMENTS_MAX && call->arguments[i][0] != NULL; i++) {
         (void)json_object_set_new(arguments, call->arguments[i][0],
-                                  argument_value(item, call->arguments[i][1]));
+                                  argument_value(values, call->arguments[i][1]));
     }
     (void)json_object_set_new(shown, name,
                               json_pack("{s:s, s:o}", "tool", call->tool, "arguments", arguments));
 }
 
-/* Returns how the agent can settle an item. Returns NULL if the item concerns only chairs, or is
- * about a poll that --polls leaves out. */
-static const struct todo_way *find_visible_way(const struct agent *agent, struct answer item,
-                                               bool has_constitution)
+static const char *subject_of(struct answer item)
 {
-    const struct todo_way *way = find_way(item, has_constitution);
-    if (way == NULL) {
-        return NULL;
-    }
     bool is_poll = todo_is_vote(item) || answer_is(item, "kind", "quorum");
-    return reading_sees_subject(agent, answer_format(item, is_poll ? "poll/{id}" : "{on}")) ? way
-                                                                                            : NULL;
+    return answer_format(item, is_poll ? "poll/{id}" : "{on}");
 }
 
-/* Returns whether the cluster has a constitution, or false if no item depends on that. */
-static bool ask_has_constitution(struct agent *agent, struct answer items,
-                                 struct mcp_result *result)
+/* Returns false if the item has an unknown kind, or is about a poll that --polls leaves out. */
+static bool is_visible(const struct agent *agent, struct answer item)
 {
-    answer_foreach (item, items, "") {
-        const struct todo_way *way = find_way(item, true);
-        if (way != NULL && way->needs_constitution) {
-            return answer_has(agent_ask(agent, result, "cluster.get"), "constitution");
-        }
-    }
-    return false;
+    return todo_way(item, agent->cli->author)->command != NULL &&
+           reading_sees_subject(agent, subject_of(item));
 }
 
-static json_t *show_item(struct agent *agent, const struct todo_way *way, struct answer item,
-                         uint64_t index)
+/* Adds the item's title if a member wrote it. */
+static void add_title(struct agent *agent, json_t *shown, struct answer item, uint64_t index)
 {
-    const char *advice = way->has_begun ? words_sentences(item.scope, words_todo_detailed(item),
-                                                          words_say(item.scope, "todo.attend"))
-                                        : words_todo_advice(item);
-    json_t *shown = json_pack("{s:s, s:s*}", "do", advice, "lost",
-                              answer_has(item, "lost") ? answer_text(item, "detail") : NULL);
-    const char *subject = answer_format(item, way->titled == NULL ? "{on}" : way->titled);
-    if (subject[0] != '\0') { /* without a subject, no member wrote the title */
+    bool is_task = answer_is(item, "kind", "task") || answer_is(item, "kind", "reassign");
+    const char *subject = is_task ? answer_format(item, "task/{id}") : subject_of(item);
+    if (subject[0] != '\0' && !answer_is(item, "kind", "lost") &&
+        !answer_is(item, "kind", "apply")) {
         reading_add_title(agent, shown, item, subject, index);
     }
+}
+
+static bool lacks_constitution(struct agent *agent, uint64_t index)
+{
+    struct answer cluster = agent_ask(agent, NULL, "cluster.get", .since_index = index);
+    return cluster.json != NULL && !answer_has(cluster, "constitution");
+}
+
+json_t *reading_todo_item(struct agent *agent, struct answer item, uint64_t index)
+{
+    struct scope *scope = item.scope;
+    const struct todo_way *way = todo_way(item, agent->cli->author);
+    bool settles = way->settle.tool != NULL &&
+                   !(way->needs_constitution && lacks_constitution(agent, index));
+    bool is_owners = way->demand == TODO_OWNER ||
+                     (way->needs_constitution && !settles && way->demand != TODO_NEWS);
+    const char *advice =
+        is_owners || (settles && words_todo_has_begun(item))
+            ? words_sentences(scope, words_todo_detailed(item),
+                              words_say(scope, is_owners ? "todo.for_owner" : "todo.attend"))
+            : words_todo_advice(item);
+    json_t *shown = json_pack("{s:s, s:s*, s:s*}", "do", advice, "lost",
+                              answer_has(item, "lost") ? answer_text(item, "detail") : NULL,
+                              "owner_runs", is_owners ? todo_command(NULL, item) : NULL);
+    add_title(agent, shown, item, index);
     quote_times(shown, item, "due");
     if (todo_is_vote(item)) {
         reading_add_secrecy(agent, shown, answer_text(item, "id"), index);
     }
-    add_call(agent, shown, "read", item, &way->read);
-    /* An agent that settles its list would otherwise bar every departure for a year. */
-    if (!answer_is(item, "kind", "departure") || answer_is(item, "id", agent->cli->author)) {
-        add_call(agent, shown, "settle", item, &way->settle);
+    struct answer values = find_values(agent, item, index);
+    add_call(agent, shown, "read", values, &way->read);
+    if (settles) {
+        add_call(agent, shown, "settle", values, &way->settle);
     }
     return shown;
 }
@@ -295,20 +211,19 @@ static struct answer select_items(const struct agent *agent, struct answer todo,
 /* Appends the items that the agent sees to `list`: all votes, the items in `preferred`, and the
  * soonest others up to TODO_ITEMS_MAX. Adds their keys to `shown`. Returns how many it left out. */
 static json_int_t show_items(struct agent *agent, struct answer items, struct answer preferred,
-                             bool has_constitution, uint64_t index, json_t *list, json_t *shown)
+                             uint64_t index, json_t *list, json_t *shown)
 {
     json_int_t room = TODO_ITEMS_MAX;
     json_int_t left_out = 0;
     answer_foreach (item, preferred, "") {
-        room -= !todo_is_vote(item) && find_visible_way(agent, item, has_constitution) != NULL ? 1
-                                                                                               : 0;
+        room -= !todo_is_vote(item) && is_visible(agent, item) ? 1 : 0;
     }
     answer_foreach (item, items, "") {
-        const struct todo_way *way = find_visible_way(agent, item, has_constitution);
-        if (way != NULL && (todo_is_vote(item) || has_item(preferred, item) || room-- > 0)) {
-            (void)json_array_append_new(list, show_item(agent, way, item, index));
+        bool sees = is_visible(agent, item);
+        if (sees && (todo_is_vote(item) || has_item(preferred, item) || room-- > 0)) {
+            (void)json_array_append_new(list, reading_todo_item(agent, item, index));
             (void)json_object_set_new(shown, key_of(item), json_true());
-        } else if (way != NULL) {
+        } else if (sees) {
             left_out++;
         }
     }
@@ -337,13 +252,12 @@ void reading_todo_list(struct agent *agent, bool only_new, struct mcp_result *re
     bool is_long = answer_count(items, "") > limit && limit < LIMIT_PAGE_ITEMS;
     struct answer fair = is_long ? ask(agent, member, limit, result)
                                  : answer_borrow(todo.scope, NULL);
-    bool has_constitution = ask_has_constitution(agent, items, result);
     if (result->outcome != MCP_DONE) {
         return;
     }
     json_t *list = json_array();
     json_int_t left_out = show_items(agent, items, select_items(agent, fair, only_new, shown),
-                                     has_constitution, answer_u64(todo, "index"), list, shown);
+                                     answer_u64(todo, "index"), list, shown);
     struct answer clock = answer_own(
         todo.scope, json_pack("{s:I}", "now", (json_int_t)own_clock_cluster_ms(agent->cli)));
     result->value = json_pack("{s:s, s:o}", "you_are", member, "items", list);

@@ -4,51 +4,12 @@
 #include <string.h>
 
 #include "client/words/todo.h"
+#include "shared/todo/todo_way.h"
 #include "shell/terminal/text.h"
 #include "shell/terminal/shell_word.h"
 
 #define MINUTE_MS 60000u
 #define DAY_MS    86400000u
-
-/* The command for each `kind` of common/schema/todo.h. */
-static const struct {
-    const char *kind;
-    const char *command;
-} kinds[] = {
-    {"vote", "vote {id}"},
-    {"reconsider", "vote {id}"},
-    {"lost", "audit"},
-    {"quorum", "poll roll {id} --missing"},
-    {"question", "comment reply {id}"},
-    {"answered", "comment resolve {id}"},
-    {"mention", "comment reply {id}"},
-    {"concern", "comment reply {id}"},
-    {"task", "task update {id} --status done"},
-    {"reassign", "task update {id} --owner MEMBER"},
-    {"review", "proposal review {id} --approve"},
-    {"discuss", "proposal show {id}"},
-    {"revise", "proposal revise {id}"},
-    {"plan", "task add {id}"},
-    {"report", "comment add {id}"},
-    {"repeat", "proposal repeat {id}"},
-    {"nominated", "proposal withdraw {id}"},
-    {"postponed", "proposal repeat {id}"},
-    {"stuck", "proposal show {id}"},
-    {"meeting", "meeting show {id}"},
-    {"moved", "meeting show {id}"},
-    {"cancelled", "meeting show {id}"},
-    {"notices", "notice acknowledge {id}"},
-    {"restored", "notice acknowledge {id}"},
-    {"restorer", "key code"},
-    {"join", "member confirm {id} LETTERS"},
-    {"recovery", "recovery list"},
-    {"recover", "recovery confirm {id} --letters LETTERS"},
-    {"departure", "departure object {id}"},
-    {"depart", "departure record {id} --reason TEXT"},
-    {"asks", "link asks"},
-    {"apply", "proposal submit {id} --track {track} --title Application --file application.md"},
-    {"applicant", "member show {id}"},
-};
 
 /* --- The deadline --- */
 
@@ -94,20 +55,16 @@ const char *todo_track(struct answer item)
 
 const char *todo_command(const struct cli *cli, struct answer item)
 {
-    /* The id of a proposal can be used only once, so a second application needs a new one. */
-    bool applies_again = answer_is(item, "kind", "apply") && !answer_is(item, "detail", "");
-    const char *id = applies_again ? "NEW-ID" : shell_word(item.scope, answer_text(item, "id"));
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        if (answer_is(item, "kind", kinds[i].kind)) {
-            struct answer values =
-                answer_own(item.scope, json_pack("{s:s, s:s}", "id", id, "track",
-                                                 shell_word(item.scope, todo_track(item))));
-            const char *command =
-                scope_format(item.scope, "conclave %s", answer_format(values, kinds[i].command));
-            return cli == NULL ? command : todo_with_options(cli, item.scope, command);
-        }
+    struct scope *scope = item.scope;
+    const char *template = todo_way(item, "")->command;
+    if (template == NULL) {
+        return "";
     }
-    return "";
+    struct answer values =
+        answer_own(scope, json_pack("{s:s, s:s}", "id", shell_word(scope, answer_text(item, "id")),
+                                    "track", shell_word(scope, todo_track(item))));
+    const char *command = scope_format(scope, "conclave %s", answer_format(values, template));
+    return cli == NULL ? command : todo_with_options(cli, scope, command);
 }
 
 void todo_set_command(const struct cli *cli, struct answer item)
