@@ -244,6 +244,9 @@ static void sign(const struct draft *draft, struct slice body, struct buffer *co
     sender.names_epoch = chance(&history->random, 99);
     sender.not_after_ms = choose_not_after(history);
     write_command(history, &sender, draft->name, body, command);
+    if (history->serial % 8 == 0 && history->restored == NULL) {
+        queries_check_command(history, draft->author->id, draft->name, body);
+    }
 }
 
 static bool is_forged(const struct history *history, const struct envelope *envelope)

@@ -104,6 +104,28 @@ const msgpack_object *queries_get(struct history *history, const char *method, c
     return object;
 }
 
+void queries_check_command(struct history *history, const char *author, const char *kind,
+                           struct slice body)
+{
+    const struct schema_query *query = schema_find_query(slice_of_text("command.check"));
+    struct buffer params;
+    struct query_answer answer;
+    size_t count;
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    codec_write_map(&params, 3);
+    codec_write_text(&params, "author");
+    codec_write_text(&params, author);
+    codec_write_text(&params, "kind");
+    codec_write_text(&params, kind);
+    codec_write_text(&params, "body");
+    codec_write_bytes(&params, body);
+    if (queries_ask(history, query->rule.name, buffer_slice(&params), &answer) != NULL) {
+        history->counts->queries[query - schema_queries(&count)].accepted++;
+    }
+    queries_close(&answer);
+    buffer_close(&params);
+}
+
 void queries_close(struct query_answer *answer)
 {
     codec_tree_close(&answer->tree);

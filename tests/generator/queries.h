@@ -30,4 +30,8 @@ bool queries_reads_state(const struct schema_query *query);
 enum conclave_code queries_read_command(void *history, uint64_t index, uint32_t position,
                                         struct buffer *command) MUST_USE;
 
+/* Sends command.check for a draft, because random params would never be a command. */
+void queries_check_command(struct history *history, const char *author, const char *kind,
+                           struct slice body);
+
 #endif

@@ -32,7 +32,17 @@
     F(author, ID, REQUIRED, 0, 0, "The command's author") \
     F(nonce, BYTES, REQUIRED, 16, 16, "The command's nonce")
 
+#define COMMAND_CHECK(F) \
+    F(author, ID, REQUIRED, 0, 0, "The member who would sign it") \
+    F(kind, TEXT, REQUIRED, 1, LIMIT_ID_BYTES, "Its kind") \
+    F(body, BYTES, REQUIRED, 1, LIMIT_COMMAND_BYTES, "Its body, packed")
+
 #define RECORD_QUERIES(Q) \
+    Q(command_check, COMMAND_CHECK, "command.check", \
+      .details = \
+          "Tries an unsigned command, and changes nothing. Only for the kinds that clients " \
+          "confirm first, and not for encrypted ballots.", \
+      .example = "{'author': 'ann', 'kind': 'member.leave', 'body': 'hex:80'}") \
     Q(log_read, LOG_READ, "log.read", .path = "log/entries", \
       .details = "Only entries that are committed and applied. A command with a withheld text " \
                  "is masked, or empty if it was refused.", \
@@ -56,5 +66,11 @@
       .example = "{'author': 'ann', 'nonce': 'hex:00000000000f42400000000000000007'}")
 
 RECORD_QUERIES(SCHEMA_PARAMS)
+
+/* Returns whether a query tries a command. It is then as large and as costly as that command. */
+static inline bool schema_is_trial(const char *method)
+{
+    return strcmp(method, "command.check") == 0 || strcmp(method, "constitution.check") == 0;
+}
 
 #endif

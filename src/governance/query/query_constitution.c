@@ -1,72 +1,10 @@
-/* constitution.check, constitution.get and constitution.list. */
+/* constitution.get and constitution.list. */
 #include <inttypes.h>
 #include <stdio.h>
 
 #include "common/schema/constitution.h"
 #include "governance/constitution/adopt.h"
-#include "governance/trial/trial.h"
-
-/* --- constitution.check --- */
-
-static void write_place(struct buffer *buffer, const struct place *place)
-{
-    codec_write_array(buffer, place->depth);
-    for (uint32_t i = 0; i < place->depth; i++) {
-        if (place->parts[i].key.data != NULL) {
-            codec_write_string(buffer, place->parts[i].key);
-        } else {
-            codec_write_u64(buffer, place->parts[i].index);
-        }
-    }
-}
-
-static enum conclave_code write_refusal(struct buffer *buffer, const struct refusal *refusal,
-                                        const struct place *place)
-{
-    char sentence[REFUSAL_SENTENCE_BYTES];
-    struct refusal_details details;
-    struct codec_tree tree;
-    TRY(codec_parse(&tree, slice_of(refusal->details, refusal->size)));
-    enum conclave_code code = refusal_unpack(&tree.root, &details);
-    ASSERT(code == CONCLAVE_OK); /* refusal_pack has packed the details */
-    refusal_write_sentence(sentence, sizeof sentence, refusal->reason, &details);
-    codec_tree_close(&tree);
-    struct codec_map map = codec_map_begin(buffer);
-    codec_write_text(buffer, "place");
-    write_place(buffer, place);
-    pair_text(buffer, "code", conclave_code_name(refusal_code(refusal->reason)));
-    pair_text(buffer, "reason", refusal_name(refusal->reason));
-    pair_text(buffer, "message", sentence);
-    codec_map_end(map);
-    return CONCLAVE_OK;
-}
-
-enum conclave_code query_constitution_check(const struct query *query)
-{
-    struct constitution_check_params params;
-    struct codec_error error = {.text = ""};
-    TRY(query_decode(query, &params));
-    struct adoption adoption = {.map = params.file, .author = slice_of_text("")};
-    enum conclave_code code = trial_of_query(query, constitution_adopt, &adoption, &error);
-    if (store_failed(code)) {
-        return code;
-    }
-    if (code != CONCLAVE_OK && error.refusal.reason == REFUSAL_NONE) {
-        return query_refuse(query, code, "the file cannot be checked: %s",
-                            conclave_code_text(code));
-    }
-    query_begin(query);
-    pair_bytes(query->answer, "sha256",
-               slice_of(adoption.constitution.sha256, sizeof adoption.constitution.sha256));
-    codec_write_text(query->answer, "refusal");
-    if (code == CONCLAVE_OK) {
-        codec_write_nil(query->answer);
-        return CONCLAVE_OK;
-    }
-    return write_refusal(query->answer, &error.refusal, &adoption.file.place);
-}
-
-/* --- The stored versions --- */
+#include "governance/state/query.h"
 
 static enum conclave_code write_pairs(const struct query *query,
                                       const struct constitution *constitution,

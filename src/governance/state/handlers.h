@@ -122,6 +122,7 @@ struct query;
     H("cluster.get", query_cluster_get)                 \
     H("cluster.logo", query_cluster_logo)               \
     H("cluster.restorers", query_cluster_restorers)     \
+    H("command.check", query_command_check)             \
     H("comment.count", query_comment_count)             \
     H("comment.get", query_comment_get)                 \
     H("comment.list", query_comment_list)               \

@@ -7,6 +7,7 @@
 #include "common/base/mutant.h"
 #include "common/codec/object.h"
 #include "common/schema/schema.h"
+#include "common/schema/record.h"
 #include "governance/hidden/unseal.h"
 #include "governance/state/query.h"
 #include "governance/text/protected.h"
@@ -357,8 +358,8 @@ enum conclave_code withheld_from_answer(const struct query *query, size_t start)
     struct buffer *answer = query->answer;
     const char *method = query->schema->rule.name;
     struct codec_tree tree;
-    if (MUTANT(withheld_text_shown) || strcmp(method, "constitution.check") == 0) {
-        return CONCLAVE_OK; /* it only repeats the file of whoever asks */
+    if (MUTANT(withheld_text_shown) || schema_is_trial(method)) {
+        return CONCLAVE_OK; /* it is the refusal of what the client has sent */
     }
     enum conclave_code code =
         codec_parse(&tree, slice_of(answer->data + start, answer->size - start));

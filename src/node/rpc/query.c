@@ -10,6 +10,7 @@
 #include "node/rpc/rate_limit.h"
 #include "node/rpc/request.h"
 #include "node/rpc/view.h"
+#include "common/schema/record.h"
 
 /* Waits for a final checkpoint that covers the receipt, at most until the request's deadline. */
 static void await_final(struct rpc_request *request)
@@ -87,15 +88,14 @@ void query_handle(struct rpc_request *request)
     ASSERT(request != NULL && request->stage == REQUEST_NEW);
     struct rpc *rpc = request->rpc;
     bool stale;
-    /* This query contains a whole file, and costs as much as the command that adopts it. It pays in
-     * advance, because a connection could queue many before the first answer is charged. */
-    bool checks_file = strcmp(request->method->name, "constitution.check") == 0;
-    uint32_t limit_bytes = checks_file ? LIMIT_COMMAND_BYTES : LIMIT_QUERY_BYTES;
+    /* A trial pays in advance, because a connection could queue many before the first answer. */
+    bool is_trial = schema_is_trial(request->method->name);
+    uint32_t limit_bytes = is_trial ? LIMIT_COMMAND_BYTES : LIMIT_QUERY_BYTES;
     if (request->message_size > limit_bytes) {
         refuse_large(request, limit_bytes);
         return;
     }
-    if (checks_file) {
+    if (is_trial) {
         rate_limit_charge(request, RATE_LIMIT_COST_FILE_CHECK);
     }
     if (!request_decode_wait(request, &stale)) {

@@ -49,6 +49,13 @@ const struct shape shapes_of_sessions[] = {
     ANSWER("watch", STATE_INDEX),
 
     ANSWER("submit", ALL_OF("reply")),
+    ANSWER("command.check",
+        STATE_INDEX,
+        F("refusal", NULLABLE(OBJECT(
+            F("details", BY_KEY(ONE_OF(OR(TEXT), OR(SIGNED))), ""),
+            F("code", TEXT, ""),
+            F("reason", TEXT, ""),
+            F("message", TEXT, ""))), "As in a reply. Nil if the command would be accepted")),
     ANSWER("request",
         STATE_INDEX,
         F("state", WORD("committed, absent or unknown"),

@@ -9,6 +9,7 @@
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "common/base/sha256.h"
+#include "common/schema/record.h"
 #include "server/api/api.h"
 #include "server/api/documents.h"
 #include "server/api/fields.h"
@@ -209,7 +210,7 @@ static void done(struct upstream_job *job);
 
 enum upstream_lane reads_lane(const char *method)
 {
-    if (strcmp(method, "constitution.check") == 0) { /* costs a node as much as an adoption */
+    if (schema_is_trial(method)) {
         return UPSTREAM_REPORTS;
     }
     /* A receipt may wait for the next checkpoint, and the troubles for a dead host. */

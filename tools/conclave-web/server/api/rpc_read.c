@@ -8,6 +8,7 @@
 #include "client/view/client_source.h"
 #include "common/base/memory.h"
 #include "common/codec/writer.h"
+#include "common/schema/record.h"
 #include "server/api/api.h"
 #include "server/api/reads.h"
 #include "server/http/problem.h"
@@ -125,7 +126,7 @@ static void charge(const struct rpc_read *read)
 {
     const struct api_job *job = &read->job;
     struct http_request *request = read->caller.request;
-    if (strcmp(read->method, "constitution.check") == 0) {
+    if (schema_is_trial(read->method)) {
         http_charge(job->gateway->http, request, LIMIT_WEB_COST_CHECK);
     } else if (job->code != CONCLAVE_OK) {
         reads_charge(job, read->method, request);

@@ -297,6 +297,11 @@ struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice 
 {
     uint8_t nonce[CONCLAVE_NONCE_BYTES];
     struct conclave_bytes packed;
+    if (cli->draft != NULL) {
+        buffer_append(cli->draft, body.data, body.size);
+        cli->status = cli->draft->status == CONCLAVE_OK ? 0 : cli_no_memory(cli);
+        return answer_borrow(&cli->scope, NULL);
+    }
     enum conclave_code code = conclave_submit(cli->client, cli->author, cli->key.secret_key, kind,
                                               body.data, body.size, nonce, &packed);
     cli->request[0] = '\0';
@@ -344,6 +349,35 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
     buffer_close(&packed);
     body_close(&body);
     return reply;
+}
+
+int cli_check_packed(struct cli *cli, const char *kind, struct slice body)
+{
+    const char *author = NULL;
+    TRY(session_own_id(cli, &author));
+    TRY(session_connect(cli));
+    struct answer check = cli_ask(
+        cli, "command.check",
+        PARAMS(param_text("author", author), param_text("kind", kind), param_bytes("body", body)),
+        .is_fresh = true, .is_quiet = true);
+    enum conclave_code code = cli_source(cli)->code;
+    if (check.json == NULL) {
+        bool is_unavailable = code == CONCLAVE_UNKNOWN_METHOD || code == CONCLAVE_NOT_ACTIVE;
+        return is_unavailable ? 0 : cli_query_failure(cli, code);
+    }
+    return answer_has(check, "refusal") ? cli_refusal(cli, answer_at(check, "refusal")) : 0;
+}
+
+int cli_check(struct cli *cli, const char *kind, const struct param *fields)
+{
+    struct body *body = body_new(&cli->scope);
+    struct buffer *packed = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
+    if (body == NULL || packed == NULL) {
+        return cli_no_memory(cli);
+    }
+    params_write(fields, body);
+    TRY(finish_body(cli, body, packed));
+    return cli_check_packed(cli, kind, buffer_slice(packed));
 }
 
 /* The last colon separates id and nonce, because ids may have colons. */

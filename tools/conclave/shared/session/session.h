@@ -54,6 +54,11 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
 /* Likewise for a packed body. The key must be loaded, and the client open. */
 struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
 
+/* Ask whether the cluster would accept a command, which is not signed. Report a refusal, and return
+ * its exit status. Return 0 if the node is too old to tell, or a suspended member may not ask. */
+int cli_check(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;
+int cli_check_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
+
 /* Checks that the state machine has the version that `feature` needs. Otherwise tells the user to
  * upgrade. Returns 0, or the exit status. */
 int cli_check_rules(struct cli *cli, const char *feature, uint32_t needed) MUST_USE;

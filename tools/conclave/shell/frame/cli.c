@@ -239,6 +239,16 @@ int cli_failure_hinted(struct cli *cli, const char *hint, const json_t *reply)
     return status;
 }
 
+int cli_refusal(struct cli *cli, struct answer refusal)
+{
+    const char *name = answer_text(refusal, "code");
+    const char *message = answer_text(refusal, "message");
+    enum conclave_code code = conclave_code_from_name(name, strlen(name));
+    return report(
+        cli, code == CONCLAVE_OK || code == CONCLAVE_CODE_COUNT ? CONCLAVE_INTERNAL : code,
+        cli->output.json ? message : message_times(refusal.scope, message), NULL, refusal.json);
+}
+
 int cli_no_memory(struct cli *cli)
 {
     return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));

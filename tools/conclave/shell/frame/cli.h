@@ -100,6 +100,8 @@ struct cli {
                           enum conclave_code code, const char *message, const json_t *reply);
     /* Returns a hint that fits the command's context better than the usual one, or NULL. */
     const char *(*hint)(const struct cli *cli, struct scope *scope, enum conclave_code code);
+    /* If set, cli_submit only writes the body here, and returns no reply and the status 0. */
+    struct buffer *draft;
     char request[CLI_REQUEST_BYTES]; /* the id of the last signed command, "author:nonce", or "" */
 };
 
@@ -121,6 +123,9 @@ int cli_error(struct cli *cli, enum conclave_code code, const char *hint, const 
  * The caller keeps the reference to `reply`. */
 int cli_failure(struct cli *cli, const json_t *reply);
 int cli_failure_hinted(struct cli *cli, const char *hint, const json_t *reply);
+
+/* Likewise for the `refusal` of command.check. */
+int cli_refusal(struct cli *cli, struct answer refusal);
 
 /* Reports that memory ran out. Returns the exit status. */
 int cli_no_memory(struct cli *cli);
