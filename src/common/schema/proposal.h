@@ -33,6 +33,12 @@
     F(main, ID, OPTIONAL, 0, 0, "The proposal to which it is attached") \
     PROPOSAL_MAIN_REVISION(F)
 
+#define PROPOSAL_ANSWER_OFFER(F) F(id, ID, REQUIRED, 0, 0, "The proposal")
+
+#define PROPOSAL_SHARE(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(to, ID, REQUIRED, 0, 0, "The member who may become its second owner")
+
 #define PROPOSAL_TRANSFER(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
     F(to, ID, REQUIRED, 0, 0, "The member who becomes its author")
@@ -42,12 +48,27 @@
     F(reason, PROSE, OPTIONAL, 0, LIMIT_RATIONALE_BYTES, "The reason")
 
 #define PROPOSAL_COMMANDS(C) \
+    C(proposal_decline, PROPOSAL_ANSWER_OFFER, "proposal.decline", STATE_VERSION_6, CONTRIBUTORS, \
+      .summary = "Decline to own a proposal jointly, or take your offer back", \
+      .example = "{'id': 'P-001'}", .done = "the offer to own {id} jointly has ended") \
+    C(proposal_join, PROPOSAL_ANSWER_OFFER, "proposal.join", STATE_VERSION_6, CONTRIBUTORS, \
+      .summary = "Accept the offer to own a proposal jointly", \
+      .details = "You can then do all that its author can, except transfer it. You can never " \
+                 "review it, and must not have reviewed it.", \
+      .example = "{'id': 'P-001'}", .done = "you now own {id} jointly") \
     C(proposal_revise, PROPOSAL_REVISE, "proposal.revise", STATE_VERSION_2, EDITORS, \
       .summary = "Revise a proposal", \
       .details = \
           "At least one field is needed. Possible only in the stages `submitted` and `revision`. " \
           "From version 4 on, `replaces` is the new list; `[]` replaces nothing.", \
       .example = "{'id': 'P-001', 'body': 'More text'}") \
+    C(proposal_share, PROPOSAL_SHARE, "proposal.share", STATE_VERSION_6, CONTRIBUTORS, \
+      .summary = "Ask a member to own your proposal jointly", \
+      .details = "Needs a constitution, and the stage `submitted` or `revision`. The member must " \
+                 "be allowed to submit it, and enough reviewers must remain. A proposal has at " \
+                 "most two owners, and only one after a transfer.", \
+      .example = "{'id': 'P-001', 'to': 'bob'}", \
+      .done = "{to} can now accept with `conclave proposal join {id}`") \
     C(proposal_submit, PROPOSAL_SUBMIT, "proposal.submit", STATE_VERSION_2, CONTRIBUTORS, \
       .summary = "Submit a proposal", \
       .details = \
@@ -109,6 +130,11 @@
     F(proposal, ID, REQUIRED, 0, 0, "The proposal that is no longer in force") \
     F(by, ID, REQUIRED, 0, 0, "The proposal that replaces it")
 
+#define PROPOSAL_SHARED(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(to, ID, REQUIRED, 0, 0, "The member who was asked to own it jointly") \
+    F(state, WORD, REQUIRED, 0, 0, "offered, joined or declined")
+
 #define PROPOSAL_TRANSFERRED(F) \
     F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
     F(from, ID, REQUIRED, 0, 0, "Its former author") \
@@ -120,6 +146,8 @@
       "a proposal came into force under a constitution, and its effects ran") \
     E(proposal_replaced, PROPOSAL_REPLACED, "proposal.replaced", \
       "an accepted proposal was replaced by another one") \
+    E(proposal_shared, PROPOSAL_SHARED, "proposal.shared", \
+      "joint ownership of a proposal was offered, accepted or declined") \
     E(proposal_transferred, PROPOSAL_TRANSFERRED, "proposal.transferred", \
       "a proposal has another author")
 

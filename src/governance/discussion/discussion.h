@@ -18,7 +18,7 @@ enum conclave_code discussion_count(struct kv_transaction *transaction,
     MUST_USE;
 
 /* Moves the open questions and concerns on a proposal from the to-do list of its former author to
- * that of the new one. Both are ids of members. */
+ * that of the new one. Both are ids of members, or empty for nobody. */
 enum conclave_code discussion_transfer(struct machine_context *context, struct slice proposal,
                                        struct slice from, struct slice to) MUST_USE;
 

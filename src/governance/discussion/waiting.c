@@ -32,10 +32,12 @@ enum conclave_code thread_about(struct kv_transaction *transaction, const struct
                                 struct thread_about *about)
 {
     about->is_dropped = false;
+    about->co_owner = slice_of("", 0);
     if (subject->kind == SUBJECT_PROPOSAL) {
         struct proposal proposal;
         enum conclave_code code = proposal_load(transaction, subject->id, &proposal);
         about->owner = proposal.author;
+        about->co_owner = proposal.co_owner;
         about->title = proposal.title;
         about->is_dropped = proposal.stage == PROPOSAL_REJECTED ||
                             proposal.stage == PROPOSAL_WITHDRAWN;
@@ -146,6 +148,10 @@ static enum conclave_code update_owned(struct kv_transaction *transaction,
 {
     struct thread_about about = {.poll = NULL};
     enum conclave_code code = thread_about(transaction, subject, &about);
+    if (code == CONCLAVE_OK && about.co_owner.size > 0) {
+        TRY(set_owned(transaction, subject, about.co_owner, owned));
+        code = thread_about(transaction, subject, &about); /* the write invalidates the slices */
+    }
     if (code == CONCLAVE_OK) {
         code = set_owned(transaction, subject, about.owner, owned);
     }
@@ -181,7 +187,8 @@ static enum conclave_code owner_answered(struct machine_context *context,
     }
     struct thread_about about = {.poll = NULL};
     code = thread_about(context->transaction, subject, &about);
-    if (code == CONCLAVE_OK && slice_equal(about.owner, member)) {
+    if (code == CONCLAVE_OK &&
+        (slice_equal(about.owner, member) || slice_equal(about.co_owner, member))) {
         code = store_put_u32(context->transaction, &key, COMMENT_QUESTION | OPEN_ANSWERED);
         code = code == CONCLAVE_OK ? release_open(context, number) : code;
     }

@@ -24,7 +24,8 @@
 
 /* The owner and the title of a subject. The slices point into the store or into `poll`. */
 struct thread_about {
-    struct slice owner; /* empty: none */
+    struct slice owner;    /* empty: none */
+    struct slice co_owner; /* the second owner of a proposal; empty: none */
     struct slice title;
     bool is_dropped;   /* the subject is a proposal that was rejected or withdrawn */
     struct poll *poll; /* memory for a poll; NULL at first, and freed by the caller */

@@ -66,6 +66,9 @@ enum conclave_code proposal_decode(struct slice record, struct proposal *proposa
     proposal->index = decode_u64(&decoder);
     proposal->time_ms = decode_u64(&decoder);
     proposal->poll = decode_slice(&decoder);
+    bool is_shared = decoder.offset < record.size;
+    proposal->co_owner = is_shared ? decode_slice(&decoder) : slice_of("", 0);
+    proposal->offered_to = is_shared ? decode_slice(&decoder) : slice_of("", 0);
     bool whole = decoder_done(&decoder) && version == PROPOSAL_VERSION &&
                  stage_known(proposal->stage) && stage_known(proposal->stage_before);
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
@@ -179,8 +182,7 @@ static enum conclave_code move_stage(struct machine_context *context,
     return recent_put(context, stage_was == 0 ? NULL : &was, &item);
 }
 
-enum conclave_code proposal_save(struct machine_context *context, const struct proposal *proposal,
-                                 enum proposal_stage stage_was)
+enum conclave_code proposal_store(struct machine_context *context, const struct proposal *proposal)
 {
     struct buffer *record = record_begin(context, PROPOSAL_VERSION);
     encode_u32(record, proposal->number);
@@ -195,9 +197,19 @@ enum conclave_code proposal_save(struct machine_context *context, const struct p
     encode_u64(record, proposal->index);
     encode_u64(record, proposal->time_ms);
     encode_slice(record, proposal->poll);
+    if (proposal->co_owner.size > 0 || proposal->offered_to.size > 0) {
+        encode_slice(record, proposal->co_owner);
+        encode_slice(record, proposal->offered_to);
+    }
     struct key key;
     key_of_id(&key, KEY_PROPOSAL, proposal->id);
-    TRY(store_put(context->transaction, &key, record));
+    return store_put(context->transaction, &key, record);
+}
+
+enum conclave_code proposal_save(struct machine_context *context, const struct proposal *proposal,
+                                 enum proposal_stage stage_was)
+{
+    TRY(proposal_store(context, proposal));
     if (stage_was != proposal->stage) {
         TRY(move_stage(context, proposal, stage_was));
     }

@@ -29,7 +29,16 @@ struct proposal {
     uint64_t index;                        /* index of the log entry that submitted the proposal */
     uint64_t time_ms;
     struct slice poll; /* id of the latest poll about the proposal; empty: none */
+    /* From STATE_VERSION_6 on. At least one of these is empty. */
+    struct slice co_owner;   /* the second owner */
+    struct slice offered_to; /* the member whom the author has asked to be that */
 };
+
+/* Returns whether the member is the proposal's author or its second owner. */
+static inline bool proposal_is_owner(const struct proposal *proposal, struct slice member)
+{
+    return slice_equal(proposal->author, member) || slice_equal(proposal->co_owner, member);
+}
 
 /* One revision of a proposal, as stored. */
 struct proposal_revision {

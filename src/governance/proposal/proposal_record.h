@@ -21,4 +21,8 @@ enum conclave_code proposal_save_stage(struct machine_context *context, struct p
 /* Returns whether a proposal may move from one stage to the other. */
 bool proposal_may_move(enum proposal_stage from, enum proposal_stage to);
 
+/* Like proposal_save, for a change of neither stage nor revision. Sends no event. */
+enum conclave_code proposal_store(struct machine_context *context, const struct proposal *proposal)
+    MUST_USE;
+
 #endif

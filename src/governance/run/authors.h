@@ -1,5 +1,5 @@
-/* The members who were the authors of a proposal on a track before it was transferred. Like the
- * present author, they may not review it. */
+/* The members who were the authors of a proposal on a track before it was transferred, and those
+ * who are or were its second owner. Like the present author, they may not review it. */
 #ifndef GOVERNANCE_AUTHORS_H
 #define GOVERNANCE_AUTHORS_H
 

@@ -23,7 +23,7 @@ static enum conclave_code is_named(struct kv_transaction *transaction,
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     const struct labels *managers = &version.track.managers;
-    *named = run->author == member->number && member_contributes(member) &&
+    *named = workflow_run_is_owner(run, member->number) && member_contributes(member) &&
              labels_have(managers, slice_of_text(GROUP_AUTHOR));
     return *named ? CONCLAVE_OK : groups_include(transaction, managers, member, now_ms, named);
 }

@@ -8,6 +8,7 @@
 
 #define RUN_VERSION        1u
 #define RUN_VERSION_5      2u /* state machine version 5 adds RUN_FIELDS_5 and the refusal */
+#define RUN_VERSION_SHARED 3u /* has the partner before RUN_FIELDS_5 */
 #define LEFT_TRACK_VERSION 1u
 #define PAST_STEP_VERSION  1u
 #define PAST_STEP_ROUTED   2u /* adds `cause` and `exhausted` */
@@ -155,13 +156,17 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
     uint8_t version = decode_u8(&decoder);
     memset(run, 0, offsetof(struct workflow_run, why.details)); /* the details are rarely used */
     workflow_run_decode(&decoder, run);
-    if (version == RUN_VERSION_5) {
+    if (version == RUN_VERSION_SHARED) {
+        run->partner = decode_u32(&decoder);
+        run->partner_owns = decode_u8(&decoder);
+    }
+    if (version >= RUN_VERSION_5) {
         decode_5(&decoder, run);
     }
-    bool whole = decoder_done(&decoder) && (version == RUN_VERSION || version == RUN_VERSION_5) &&
-                 run->state >= RUN_ACTIVE && run->state <= RUN_POSTPONED &&
-                 run->stuck < COUNT_OF(stuck_names) && run->kind >= STEP_REVIEW &&
-                 run->kind <= STEP_ENACT && run->step < LIMIT_STEPS;
+    bool whole = decoder_done(&decoder) && version >= RUN_VERSION &&
+                 version <= RUN_VERSION_SHARED && run->state >= RUN_ACTIVE &&
+                 run->state <= RUN_POSTPONED && run->stuck < COUNT_OF(stuck_names) &&
+                 run->kind >= STEP_REVIEW && run->kind <= STEP_ENACT && run->step < LIMIT_STEPS;
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -201,6 +206,9 @@ static uint8_t lists_of(const struct workflow_run *run, bool is_5)
                      ? 1u << LIST_NOMINEE
                      : 0u;
     }
+    if (run->partner != 0 && (run->partner_owns != 0 ? (lists & 1u << LIST_AUTHOR) != 0 : open)) {
+        lists |= 1u << LIST_NOMINEE;
+    }
     return (uint8_t)lists;
 }
 
@@ -225,7 +233,7 @@ static void entry_key(struct key *key, enum workflow_run_list list, const struct
         return;
     }
     if (list == LIST_NOMINEE) {
-        list_key(key, LIST_AUTHOR, run->nominee);
+        list_key(key, LIST_AUTHOR, run->partner != 0 ? run->partner : run->nominee);
     } else {
         list_key(key, list, run->author);
     }
@@ -256,7 +264,12 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
     if (run->main != 0) {
         TRY(attached_index(context, run));
     }
-    workflow_run_encode(record_begin(context, is_5 ? RUN_VERSION_5 : RUN_VERSION), run);
+    uint8_t version = run->partner != 0 ? RUN_VERSION_SHARED : is_5 ? RUN_VERSION_5 : RUN_VERSION;
+    workflow_run_encode(record_begin(context, version), run);
+    if (version == RUN_VERSION_SHARED) {
+        encode_u32(&context->record, run->partner);
+        encode_u8(&context->record, run->partner_owns);
+    }
     if (is_5) {
         encode_5(&context->record, run);
     }
@@ -272,6 +285,7 @@ enum conclave_code workflow_run_transfer(struct machine_context *context, struct
 {
     enum conclave_code code = update_lists(context, run, 0);
     run->author = author;
+    run->partner = run->partner_owns = 0;
     return code == CONCLAVE_OK ? workflow_run_save(context, run) : code;
 }
 
@@ -383,11 +397,14 @@ enum conclave_code workflow_run_next(struct kv_transaction *transaction, struct 
                                      struct workflow_run *run)
 {
     struct slice rest;
-    TRY(scan_next(transaction, scan, &rest, NULL));
-    if (rest.size < 4) {
-        return CONCLAVE_CORRUPT;
-    }
-    enum conclave_code code =
-        workflow_run_load(transaction, load_be32(rest.data + rest.size - 4), NULL, run);
+    enum conclave_code code;
+    do { /* a scan for all authors skips the entries of partners, or it would find a run twice */
+        TRY(scan_next(transaction, scan, &rest, NULL));
+        if (rest.size < 4) {
+            return CONCLAVE_CORRUPT;
+        }
+        code = workflow_run_load(transaction, load_be32(rest.data + rest.size - 4), NULL, run);
+    } while (code == CONCLAVE_OK && rest.size == 8 && run->partner != 0 &&
+             load_be32(rest.data) == run->partner);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }

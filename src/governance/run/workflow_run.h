@@ -69,6 +69,10 @@ struct workflow_run {
     uint8_t lists;      /* bit i: the run is in list i (enum workflow_run_list) */
     uint8_t admits;     /* 1: an application for membership that is not accepted yet */
 
+    /* From STATE_VERSION_6 on (workflow/command/proposal_share.c). */
+    uint32_t partner;     /* number of the member who was asked to own it jointly; 0: nobody */
+    uint8_t partner_owns; /* 1: that member has accepted */
+
     /* The present step, or the last one. */
     uint8_t step; /* the step's index in the track */
     uint8_t of;   /* number of steps in the track */
@@ -146,6 +150,12 @@ struct past_step {
 
 const char *workflow_run_state_name(uint8_t state);
 
+/* Returns whether the member is the proposal's author or its second owner. */
+static inline bool workflow_run_is_owner(const struct workflow_run *run, uint32_t member)
+{
+    return run->author == member || (run->partner_owns != 0 && run->partner == member);
+}
+
 /* Returns whether the run is stuck in such a way that a repeat by its author uses an attempt. */
 static inline bool workflow_run_repeat_is_attempt(const struct workflow_run *run)
 {
@@ -178,7 +188,7 @@ enum conclave_code workflow_view_load(struct kv_transaction *transaction, uint32
 enum conclave_code workflow_run_save(struct machine_context *context, struct workflow_run *run)
     MUST_USE;
 
-/* Gives the workflow run another author, and saves it. */
+/* Gives the workflow run an author who has no partner, and saves it. */
 enum conclave_code workflow_run_transfer(struct machine_context *context, struct workflow_run *run,
                                          uint32_t author) MUST_USE;
 
@@ -216,8 +226,9 @@ enum workflow_run_list {
     LIST_APPLICATIONS, /* for each author: open applications */
     LIST_OPEN, /* active and returned workflow runs, by id; read by query/proposal/underway.c */
     LIST_DISCUSSIONS, /* active workflow runs in a discussion, if saved under STATE_VERSION_5 */
-    /* Active nominations of another member than their author. They are stored in the candidate's
-     * LIST_AUTHOR, so that a to-do list needs no further scan. */
+    /* Active nominations of another member than their author, and workflow runs that may wait for
+     * their `partner`. They are stored in that member's LIST_AUTHOR, so that a to-do list needs no
+     * further scan. */
     LIST_NOMINEE
 };
 

@@ -91,11 +91,14 @@ struct query;
     H("poll.extend", poll_apply_extend)                       \
     H("poll.open", poll_apply_open)                           \
     H("poll.withdraw", poll_apply_withdraw)                   \
+    H("proposal.decline", proposal_apply_decline)             \
+    H("proposal.join", proposal_apply_join)                   \
     H("proposal.move", proposal_apply_move)                   \
     H("proposal.reject", proposal_apply_reject)               \
     H("proposal.repeat", proposal_apply_repeat)               \
     H("proposal.review", proposal_apply_review)               \
     H("proposal.revise", proposal_apply_revise)               \
+    H("proposal.share", proposal_apply_share)                 \
     H("proposal.submit", proposal_apply_submit)               \
     H("proposal.transfer", proposal_apply_transfer)           \
     H("proposal.withdraw", proposal_apply_withdraw)           \

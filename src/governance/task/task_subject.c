@@ -83,7 +83,7 @@ enum conclave_code task_subject_rights(struct kv_transaction *transaction, bool 
     enum conclave_code code = task_subject_proposals(transaction, subject, &proposals);
     if (code == CONCLAVE_OK && proposals.count == 1) {
         code = proposal_load(transaction, slice_of_text(proposals.ids[0]), &proposal);
-        rights->is_author = code == CONCLAVE_OK && slice_equal(proposal.author, member->id);
+        rights->is_author = code == CONCLAVE_OK && proposal_is_owner(&proposal, member->id);
     }
     if (code == CONCLAVE_OK && proposals.count == 1 && has_constitution) {
         memcpy(rights->proposal, proposals.ids[0], proposal.id.size + 1u);

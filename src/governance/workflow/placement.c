@@ -81,6 +81,22 @@ enum conclave_code placement_may_submit(const struct machine_context *context,
     return code;
 }
 
+enum conclave_code placement_check_owner(struct machine_context *context, struct slice proposal,
+                                         struct slice track_id, const struct track *track,
+                                         const struct member *member)
+{
+    bool may_submit = true;
+    if (track->effects.size > 0) {
+        return refuse(context, REFUSAL_TRANSFER_FIXED, .proposal = proposal, .track = track_id);
+    }
+    if (track->of_constitution) {
+        TRY(placement_may_submit(context, track, member, &may_submit));
+    }
+    return may_submit
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_TRANSFER_FROM, .member = member->id, .track = track_id);
+}
+
 enum conclave_code placement_policy_version(struct kv_transaction *transaction,
                                             const struct track *track, struct slice category,
                                             uint32_t *version)
@@ -293,6 +309,20 @@ static enum conclave_code check_author(struct search *search)
                   .group = placement_join_names(&track->from, names));
 }
 
+/* Refuses a revision by the second owner that this member could not have submitted. */
+static enum conclave_code check_co_owner(struct search *search)
+{
+    struct machine_context *context = search->context;
+    const struct placement_request *request = search->request;
+    struct slice id = slice_of_text(search->placement->track);
+    struct member member;
+    TRY(member_load(context->transaction, request->co_owner, &member));
+    if (member.status == MEMBER_APPLICANT && request->replaces->count > 0) {
+        return refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = id);
+    }
+    return placement_check_owner(context, request->proposal, id, &search->version.track, &member);
+}
+
 static enum conclave_code check_content(struct search *search)
 {
     struct machine_context *context = search->context;
@@ -395,6 +425,9 @@ static enum conclave_code search_place(struct search *search, struct slice was_o
     }
     TRY(choose_track(search));
     TRY(check_author(search));
+    if (search->request->co_owner != 0) {
+        TRY(check_co_owner(search));
+    }
     if (counted && (postponed || !slice_is_text(was_on, placement->track))) {
         TRY(check_max_open(search));
     }

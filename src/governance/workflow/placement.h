@@ -12,7 +12,8 @@
 /* What the author asks for. A field that the command lacks has no data, or is NULL. */
 struct placement_request {
     struct slice proposal;
-    uint32_t author; /* member number */
+    uint32_t author;   /* member number */
+    uint32_t co_owner; /* the second owner, if that member sends the revision; otherwise 0 */
     struct slice category;
     struct slice track;
     const msgpack_object *effects;
@@ -79,5 +80,11 @@ enum conclave_code placement_policy_version(struct kv_transaction *transaction,
 enum conclave_code placement_check_replaces(struct machine_context *context, struct slice track,
                                             struct slice category, const struct replaces *replaces)
     MUST_USE;
+
+/* Refuses a member as the owner of a proposal that somebody else has submitted, if the member may
+ * not submit on its track, or the track fixes the effects. */
+enum conclave_code placement_check_owner(struct machine_context *context, struct slice proposal,
+                                         struct slice track_id, const struct track *track,
+                                         const struct member *member) MUST_USE;
 
 #endif

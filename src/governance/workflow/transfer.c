@@ -24,19 +24,8 @@ static enum conclave_code check_new_author(const struct workflow *workflow,
     struct machine_context *context = workflow->context;
     const struct track *track = &workflow->version.track;
     bool has_reviewed = false;
-    bool may_submit = true;
     TRY(review_given(context->transaction, proposal->number, author->number, &has_reviewed));
-    if (track->of_constitution) {
-        TRY(placement_may_submit(context, track, author, &may_submit));
-    }
-    if (track->effects.size > 0) {
-        return refuse(context, REFUSAL_TRANSFER_FIXED, .proposal = proposal->id,
-                      .track = workflow->run.track);
-    }
-    if (!may_submit) {
-        return refuse(context, REFUSAL_TRANSFER_FROM, .member = author->id,
-                      .track = workflow->run.track);
-    }
+    TRY(placement_check_owner(context, proposal->id, workflow->run.track, track, author));
     if (has_reviewed) {
         return refuse(context, REFUSAL_TRANSFER_REVIEWER, .proposal = proposal->id,
                       .member = author->id);

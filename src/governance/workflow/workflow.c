@@ -323,7 +323,7 @@ enum conclave_code workflow_commented(struct machine_context *context, struct sl
     }
     buffer_init(&copy, KV_VALUE_BYTES);
     code = workflow_run_load(context->transaction, proposal.number, &copy, &run);
-    if (code == CONCLAVE_OK && run.asked_ms != 0 && run.author == author) {
+    if (code == CONCLAVE_OK && run.asked_ms != 0 && workflow_run_is_owner(&run, author)) {
         run.asked_ms = 0;
         code = workflow_run_save(context, &run);
     }

@@ -220,17 +220,17 @@ static const char *object_to_review(const struct audit_case *command,
                : NULL;
 }
 
-/* Handles the review of a proposal's new author. State machine version 4 stops counting it, and
+/* Handles the review of a proposal's new owner. State machine version 4 stops counting it, and
  * later versions refuse the transfer. */
-static enum conclave_code transfer(struct audit_case *command, struct audit_authorship *proposal)
+static enum conclave_code transfer(struct audit_case *command, struct audit_authorship *proposal,
+                                   uint32_t owner)
 {
     struct audit *audit = command->audit;
     if (audit->links.rules < AUDIT_RULES_CORRECTED) {
-        return set_review(audit, proposal, proposal->author, VERDICT_NONE);
+        return set_review(audit, proposal, owner, VERDICT_NONE);
     }
     enum conclave_code code = audit_note_read(
-        audit->replay.kv, audit_note_key(AUDIT_SPACE_REVIEWER, proposal->number, proposal->author),
-        NULL);
+        audit->replay.kv, audit_note_key(AUDIT_SPACE_REVIEWER, proposal->number, owner), NULL);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
@@ -243,7 +243,8 @@ enum conclave_code audit_reviews_apply(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const msgpack_object *body = command->envelope->body;
-    bool transfers = slice_is_text(command->envelope->kind, "proposal.transfer");
+    bool joins = slice_is_text(command->envelope->kind, "proposal.join");
+    bool transfers = joins || slice_is_text(command->envelope->kind, "proposal.transfer");
     if (!transfers && !slice_is_text(command->envelope->kind, "proposal.review")) {
         return CONCLAVE_OK;
     }
@@ -251,7 +252,7 @@ enum conclave_code audit_reviews_apply(struct audit_case *command)
         audit_authorship_find(&audit->rights, value_bytes(value_get(body, "id")));
     ASSERT(proposal != NULL); /* audit_rights_apply has found it */
     if (transfers) {
-        return transfer(command, proposal);
+        return transfer(command, proposal, joins ? command->author->number : proposal->author);
     }
     const char *objection = object_to_review(command, proposal);
     if (objection != NULL) {

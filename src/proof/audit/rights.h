@@ -138,9 +138,11 @@ struct audit_debate {
 struct audit_authorship {
     char id[LIMIT_ID_BYTES + 1];
     uint32_t author;  /* the author's member number, or AUDIT_NO_AUTHOR */
-    uint32_t *former; /* owned; member numbers of its former authors */
+    uint32_t *former; /* owned; member numbers of its former authors and second owners */
     uint32_t former_count;
-    char *title; /* owned; the title of the newest revision */
+    const struct audit_person *co_owner;   /* its second owner, or NULL */
+    const struct audit_person *offered_to; /* the member who is asked to be that, or NULL */
+    char *title;                           /* owned; the title of the newest revision */
     uint32_t revision;
     uint8_t text_sha256[32];         /* hash of the newest revision's body */
     uint8_t sha256[32];              /* hash of that revision, with its effects */
@@ -338,6 +340,9 @@ struct audit_authorship *audit_authorship_find(const struct audit_rights *rights
 struct slice audit_candidate(const struct audit_authorship *proposal);
 
 bool audit_was_author(const struct audit_authorship *proposal, const struct audit_person *person);
+
+/* Returns true for the present author, and for the second owner. */
+bool audit_is_owner(const struct audit_authorship *proposal, const struct audit_person *person);
 
 /* Returns true if the proposal is neither accepted, rejected nor withdrawn. */
 bool audit_is_undecided(const struct audit_rights *rights, const struct audit_authorship *proposal);

@@ -14,6 +14,11 @@ struct slice audit_candidate(const struct audit_authorship *proposal)
     return value_bytes(value_get(adds, "member"));
 }
 
+bool audit_is_owner(const struct audit_authorship *proposal, const struct audit_person *person)
+{
+    return proposal->author == person->number || proposal->co_owner == person;
+}
+
 bool audit_was_author(const struct audit_authorship *proposal, const struct audit_person *person)
 {
     bool was = proposal->author == person->number;
@@ -240,6 +245,66 @@ static enum conclave_code open_poll(const struct audit_action *action)
     return CONCLAVE_OK;
 }
 
+static enum conclave_code add_former(const struct audit_action *action,
+                                     struct audit_authorship *proposal, uint32_t member)
+{
+    uint32_t *former = paged_resize(action->rights->heap, proposal->former,
+                                    (proposal->former_count + 1u) * sizeof *proposal->former);
+    if (former == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    former[proposal->former_count++] = member;
+    proposal->former = former;
+    return CONCLAVE_OK;
+}
+
+/* Checks that the proposal's stage is `submitted` or `revision`. */
+static enum conclave_code check_stage(const struct audit_action *action,
+                                      const struct audit_authorship *proposal)
+{
+    const struct audit_matter *latest =
+        audit_links_latest(action->rights->links, slice_of_text(proposal->id));
+    bool under_vote = (latest != NULL && !latest->decided) || proposal->run.voted;
+    if (under_vote || !audit_is_undecided(action->rights, proposal)) {
+        return audit_action_wrong(action, "proposal \"%s\" was %s", proposal->id,
+                                  proposal->withdrawn ? "withdrawn"
+                                  : under_vote        ? "under vote"
+                                                      : "decided");
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code share(const struct audit_action *action,
+                                struct audit_authorship *proposal)
+{
+    if (proposal->author != action->author->number || proposal->run.file == NULL ||
+        proposal->co_owner != NULL || proposal->offered_to != NULL) {
+        return audit_action_wrong(action, "the author could not offer proposal \"%s\"",
+                                  proposal->id);
+    }
+    proposal->offered_to =
+        audit_people_find(action->rights->people, value_bytes(value_get(action->body, "to")));
+    return check_stage(action, proposal);
+}
+
+static enum conclave_code answer_offer(const struct audit_action *action,
+                                       struct audit_authorship *proposal)
+{
+    bool joins = audit_action_is(action, "proposal.join");
+    if (proposal->offered_to != action->author &&
+        (joins || proposal->author != action->author->number)) {
+        return audit_action_wrong(action, "proposal \"%s\" was not offered to the author",
+                                  proposal->id);
+    }
+    proposal->offered_to = NULL;
+    if (!joins) {
+        return CONCLAVE_OK;
+    }
+    proposal->co_owner = action->author;
+    TRY(check_stage(action, proposal));
+    return add_former(action, proposal, action->author->number);
+}
+
 /* Transfers the proposal to the member in the field `to`. */
 static enum conclave_code transfer(const struct audit_action *action,
                                    struct audit_authorship *proposal)
@@ -255,13 +320,8 @@ static enum conclave_code transfer(const struct audit_action *action,
     if (to->number == proposal->author) {
         return CONCLAVE_OK;
     }
-    uint32_t *former = paged_resize(action->rights->heap, proposal->former,
-                                    (proposal->former_count + 1u) * sizeof *proposal->former);
-    if (former == NULL) {
-        return CONCLAVE_NO_MEMORY;
-    }
-    former[proposal->former_count++] = proposal->author;
-    proposal->former = former;
+    TRY(add_former(action, proposal, proposal->author));
+    proposal->co_owner = proposal->offered_to = NULL;
     proposal->author = to->number;
     return CONCLAVE_OK;
 }
@@ -278,6 +338,12 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
     struct audit_authorship *proposal = audit_authorship_find(action->rights, id);
     if (proposal == NULL) {
         return audit_action_wrong(action, "there was no such proposal");
+    }
+    if (audit_action_is(action, "proposal.share")) {
+        return share(action, proposal);
+    }
+    if (audit_action_is(action, "proposal.join") || audit_action_is(action, "proposal.decline")) {
+        return answer_offer(action, proposal);
     }
     if (audit_action_is(action, "proposal.review")) {
         return audit_was_author(proposal, action->author) && !proposal->run.step.self_review
@@ -300,20 +366,13 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
     const struct audit_person *author = action->rights->people->all[proposal->author];
     bool has_left = !audit_contributes(author) && !author->suspended;
     bool declines = withdraws && slice_is_text(audit_candidate(proposal), action->author->id);
+    bool owns = transfers ? author == action->author : audit_is_owner(proposal, action->author);
     if (transfers && has_left && audit_action_by_manager(action, proposal)) {
         action->rights->managed = proposal;
-    } else if (author != action->author && !declines && !audit_action_by_chair(action)) {
+    } else if (!owns && !declines && !audit_action_by_chair(action)) {
         return audit_action_wrong(action, "proposal \"%s\" was somebody else's", proposal->id);
     }
-    /* The proposal's stage must be `submitted` or `revision`. */
-    const struct audit_matter *latest = audit_links_latest(action->rights->links, id);
-    bool under_vote = (latest != NULL && !latest->decided) || proposal->run.voted;
-    if (under_vote || !audit_is_undecided(action->rights, proposal)) {
-        return audit_action_wrong(action, "proposal \"%s\" was %s", proposal->id,
-                                  proposal->withdrawn ? "withdrawn"
-                                  : under_vote        ? "under vote"
-                                                      : "decided");
-    }
+    TRY(check_stage(action, proposal));
     proposal->withdrawn = withdraws;
     return transfers   ? transfer(action, proposal)
            : withdraws ? CONCLAVE_OK

@@ -17,7 +17,7 @@ static struct standing standing_of(const struct audit_action *action,
         return (struct standing){.moderates = action->origin == AUDIT_BY_EFFECT};
     }
     return (struct standing){
-        .is_author = proposal != NULL && proposal->author == author->number,
+        .is_author = proposal != NULL && audit_is_owner(proposal, author),
         .manages = audit_action_by_chair(action) || audit_action_by_manager(action, proposal),
         .moderates = constitution != NULL && audit_has_power(constitution, author, "moderate",
                                                              slice_of("", 0), action->time_ms)};

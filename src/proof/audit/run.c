@@ -164,7 +164,8 @@ bool audit_run_can_finish(const struct audit_workflow_run *run, struct slice kin
 {
     switch (run->step.kind) {
     case AUDIT_STEP_REVIEW:
-        return slice_is_text(kind, "proposal.review") || slice_is_text(kind, "proposal.transfer");
+        return slice_is_text(kind, "proposal.review") || slice_is_text(kind, "proposal.transfer") ||
+               slice_is_text(kind, "proposal.join");
     case AUDIT_STEP_DISCUSSION:
         return audit_kind_begins(kind, "comment.");
     case AUDIT_STEP_WORK:

@@ -33,6 +33,8 @@ const struct shape shapes_of_proposals[] = {
         F("title", TEXT, ""),
         F("category", TEXT, ""),
         F("author", ID, "The present one; empty for an election"),
+        MAY("co_owner", ID, "Its second owner"),
+        MAY("offered_to", ID, "The member whom the author has asked to be that"),
         F("stage", WORD("submitted, voting, accepted, rejected, revision or withdrawn"), ""),
         F("revision", NUMBER, ""),
         F("sha256", BYTES(32), ""),

@@ -32,6 +32,11 @@ static enum conclave_code write_pairs(const struct query *query, struct reviewer
     pair_string(buffer, "title", proposal->title);
     pair_string(buffer, "category", proposal->category);
     pair_string(buffer, "author", proposal->author);
+    if (proposal->co_owner.size > 0) {
+        pair_string(buffer, "co_owner", proposal->co_owner);
+    } else if (proposal->offered_to.size > 0) {
+        pair_string(buffer, "offered_to", proposal->offered_to);
+    }
     pair_text(buffer, "stage", proposal_stage_name(proposal->stage));
     pair_u64(buffer, "revision", proposal->revision);
     pair_bytes(buffer, "sha256", slice_of(proposal->sha256, PROPOSAL_SHA256_BYTES));

@@ -70,7 +70,7 @@ static enum conclave_code is_warned(const struct todo *todo, const struct poll *
         return CONCLAVE_OK;
     }
     enum conclave_code code = proposal_load(todo->query->transaction, id, &proposal);
-    *warned = code == CONCLAVE_OK && slice_equal(proposal.author, todo->member->id);
+    *warned = code == CONCLAVE_OK && proposal_is_owner(&proposal, todo->member->id);
     if (code != CONCLAVE_OK || *warned) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }

@@ -148,7 +148,7 @@ static enum conclave_code add_discussion(const struct todo *todo, const struct w
     struct proposal proposal;
     bool has_commented = false;
     TRY(discussed_has(todo->query->transaction, run, todo->member->number, &has_commented));
-    if (has_commented || run->author == todo->member->number) {
+    if (has_commented || workflow_run_is_owner(run, todo->member->number)) {
         return CONCLAVE_OK;
     }
     const char *detail = NULL;
@@ -269,6 +269,19 @@ static enum conclave_code add_nomination(const struct todo *todo, const struct w
                    election.kind == STEP_DISCUSSION ? election.timer_ms : 0);
 }
 
+/* Adds the offer to own a proposal jointly, unless the member has reviewed it or its vote has
+ * begun. */
+static enum conclave_code add_offer(const struct todo *todo, const struct workflow_run *run)
+{
+    struct proposal proposal;
+    bool has_reviewed = false;
+    TRY(load_proposal(todo, run, &proposal));
+    TRY(review_given(todo->query->transaction, run->number, run->partner, &has_reviewed));
+    return has_reviewed || !proposal_may_be_put(&proposal, false)
+               ? CONCLAVE_OK
+               : add_due(todo, "offered", run, proposal.title, NULL, proposal.time_ms, 0);
+}
+
 /* Adds the member's postponed proposal. It may stay postponed for ever, so the item has no deadline
  * and expires. */
 static enum conclave_code add_postponed(const struct todo *todo, const struct workflow_run *run)
@@ -337,9 +350,11 @@ enum conclave_code todo_own_proposals(const struct todo *todo)
     workflow_run_scan(&scan, LIST_AUTHOR, todo->member->number);
     enum conclave_code code;
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
-        TRY(run.author != todo->member->number ? add_nomination(todo, &run)
-            : run.state == RUN_POSTPONED       ? add_postponed(todo, &run)
-                                               : add_own(todo, &run));
+        if (!workflow_run_is_owner(&run, todo->member->number)) {
+            TRY(run.partner != 0 ? add_offer(todo, &run) : add_nomination(todo, &run));
+            continue;
+        }
+        TRY(run.state == RUN_POSTPONED ? add_postponed(todo, &run) : add_own(todo, &run));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -350,7 +365,7 @@ static enum conclave_code is_managed(const struct todo *todo, const struct workf
                                      bool *manages)
 {
     *manages = !todo->has_constitution; /* then the member is a chair */
-    return *manages || run->author == todo->member->number
+    return *manages || workflow_run_is_owner(run, todo->member->number)
                ? CONCLAVE_OK
                : manager_is(todo->query->transaction, run->id, todo->member, todo->now_ms, manages);
 }

@@ -235,7 +235,7 @@ static enum conclave_code repeat_as_author(struct workflow *workflow,
 static enum conclave_code resume(struct workflow *workflow, const struct command *command,
                                  struct slice reason)
 {
-    bool is_author = workflow->run.author == command->author;
+    bool is_author = workflow_run_is_owner(&workflow->run, command->author);
     if (!is_author) {
         TRY(check_manager(workflow, command));
     }
@@ -250,7 +250,7 @@ static enum conclave_code repeat(struct workflow *workflow, const struct command
     struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
     const struct departure departure = {.end = END_REPEATED, .by = command->envelope->author};
-    bool is_author = run->author == command->author;
+    bool is_author = workflow_run_is_owner(run, command->author);
     bool stuck;
     TRY(is_stuck(workflow, &stuck));
     if (!stuck) {

@@ -206,7 +206,7 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
     }
     bool declines = false;
     TRY(option_check_change(context, command, proposal, &declines));
-    bool author = declines || slice_equal(proposal->author, command->envelope->author);
+    bool author = declines || proposal_is_owner(proposal, command->envelope->author);
     role_set roles = (role_set)(command->author_roles | (author ? ROLE_SET(ROLE_AUTHOR) : 0u));
     if (!role_allows(command->rule, roles, false)) {
         return refuse(context,
@@ -252,7 +252,12 @@ static enum conclave_code revise(struct machine_context *context, const struct c
                        !slice_equal(body->category, proposal->category);
     enum conclave_code code = CONCLAVE_OK;
     if (has_constitution(context)) {
-        const struct placement_request request = request_of(command, body, &replaces);
+        struct placement_request request = request_of(command, body, &replaces);
+        if (slice_equal(proposal->co_owner, command->envelope->author)) {
+            bool key_ended;
+            request.co_owner = command->author;
+            TRY(member_find(context->transaction, proposal->author, &request.author, &key_ended));
+        }
         code = placement_for_revision(context, proposal, &request, true, placement);
         categorized = !track_category_equal(slice_of_text(placement->category), proposal->category);
     } else if (categorized && (command->author_roles & ROLES_CHAIRS) == 0) {

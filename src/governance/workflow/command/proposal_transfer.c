@@ -66,6 +66,10 @@ static enum conclave_code transfer(struct machine_context *context, const struct
     struct command acting = *command; /* a manager acts in place of the author */
     acting.author_roles |= manages ? ROLE_SET(ROLE_AUTHOR) : 0u;
     TRY(proposal_load_editable(context, &acting, body->id, copy, &proposal));
+    if (!manages && slice_equal(proposal.co_owner, command->envelope->author)) {
+        return refuse(context, REFUSAL_PROPOSAL_NOT_OWN, .proposal = proposal.id,
+                      .member = proposal.author);
+    }
     if (has_constitution(context)) {
         TRY(workflow_check_in_time(context, proposal.number));
     }
@@ -77,6 +81,12 @@ static enum conclave_code transfer(struct machine_context *context, const struct
     }
     const struct proposal_transferred_event event = {
         .proposal = proposal.id, .from = proposal.author, .to = author.id};
+    if (!slice_equal(event.from, event.to)) {
+        /* The new author has not consented, and cannot review. So a remaining owner could keep the
+         * proposal, and be rid of a critic. */
+        TRY(discussion_transfer(context, proposal.id, proposal.co_owner, slice_of("", 0)));
+        proposal.co_owner = proposal.offered_to = slice_of("", 0);
+    }
     proposal.author = author.id;
     TRY(proposal_save(context, &proposal, proposal.stage));
     TRY(discussion_transfer(context, proposal.id, event.from, event.to));

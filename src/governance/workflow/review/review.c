@@ -298,7 +298,7 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
                                                             : workflow_run_state_name(run->state)));
     }
     bool excludes_authors = !step_of(workflow)->self_review;
-    if (excludes_authors && slice_equal(proposal->author, command->envelope->author)) {
+    if (excludes_authors && proposal_is_owner(proposal, command->envelope->author)) {
         return refuse(context, REFUSAL_REVIEW_OWN, .proposal = run->id);
     }
     bool was_author = false;

@@ -321,6 +321,19 @@ static enum conclave_code count_excluded(const struct reviewers *reviewers,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+enum conclave_code reviewers_need(const struct reviewers *reviewers, const struct workflow_run *run,
+                                  const struct member *member, bool *needed)
+{
+    uint32_t excluded = 0;
+    uint32_t members = 0;
+    TRY(is_eligible(reviewers, run, member, needed));
+    TRY(count_excluded(reviewers, run, &excluded));
+    TRY(count_reviewers(reviewers, NULL, reviewers->approvals + excluded + 1, &members));
+    *needed = *needed && !reviewers->self_review && !reviewers->capped &&
+              members <= reviewers->approvals + excluded;
+    return CONCLAVE_OK;
+}
+
 /* --- The reviews of a round --- */
 
 struct verdicts {

@@ -38,6 +38,11 @@ enum conclave_code reviewers_admit(const struct reviewers *reviewers,
                                    const struct workflow_run *run, const struct member *member,
                                    bool *admitted) MUST_USE;
 
+/* Sets `needed` to whether the step would have fewer reviewers than it needs approvals, if this
+ * reviewer became an owner of the proposal. */
+enum conclave_code reviewers_need(const struct reviewers *reviewers, const struct workflow_run *run,
+                                  const struct member *member, bool *needed) MUST_USE;
+
 /* Makes the roll with which a round begins. Returns LIMIT_REACHED, with an empty roll, if it would
  * have too many rows. */
 enum conclave_code reviewers_enrol(const struct machine_context *context,

@@ -48,12 +48,12 @@ static enum conclave_code cast(struct audit_case *command)
 
 /* --- Proposals --- */
 
-static enum conclave_code check_transfer(const struct audit_case *command,
-                                         const struct audit_authorship *proposal)
+static enum conclave_code check_owner(const struct audit_case *command,
+                                      const struct audit_authorship *proposal,
+                                      const struct audit_person *to)
 {
     struct audit *audit = command->audit;
     const msgpack_object *track = audit_steps_track(proposal);
-    const struct audit_person *to = audit->people.all[proposal->author];
     uint64_t now_ms = audit->times.now_ms;
     bool may = track == NULL || (!audit_file_fixes_effects(track) &&
                                  (audit_groups_include_any(&audit->constitution.groups,
@@ -86,6 +86,13 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
         }
         return audit_attached_check_unlocked(audit, proposal);
     }
+    if (is(command, "proposal.share") || is(command, "proposal.decline")) {
+        return CONCLAVE_OK;
+    }
+    if (is(command, "proposal.join")) {
+        TRY(check_owner(command, proposal, command->author));
+        return conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS);
+    }
     if (!is(command, "proposal.review") && !is(command, "proposal.transfer")) {
         return audit_managers_apply(command, proposal);
     }
@@ -97,7 +104,9 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
     if (!reviews || !audit_attached_is_qualified(proposal)) {
         TRY(conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS));
     }
-    return is(command, "proposal.transfer") ? check_transfer(command, proposal) : CONCLAVE_OK;
+    return is(command, "proposal.transfer")
+               ? check_owner(command, proposal, audit->people.all[proposal->author])
+               : CONCLAVE_OK;
 }
 
 /* --- All commands --- */

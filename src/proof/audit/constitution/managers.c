@@ -11,7 +11,7 @@ static bool is_named(const struct audit_constitution *constitution, const msgpac
                      uint64_t now_ms)
 {
     const msgpack_object *managers = value_get(track, "managers");
-    return (proposal->author == person->number && value_lists_text(managers, "author")) ||
+    return (audit_is_owner(proposal, person) && value_lists_text(managers, "author")) ||
            audit_groups_include_any(&constitution->groups, managers, person, now_ms);
 }
 
@@ -126,10 +126,10 @@ enum conclave_code audit_managers_apply(struct audit_case *command,
     const struct envelope *envelope = command->envelope;
     bool repeats = slice_is_text(envelope->kind, "proposal.repeat");
     bool resumes = repeats && run->state == AUDIT_RUN_POSTPONED;
-    if (resumes && proposal->author == command->author->number) {
+    if (resumes && audit_is_owner(proposal, command->author)) {
         return resume(audit, proposal);
     }
-    if (repeats && proposal->author == command->author->number && is_stuck(run) &&
+    if (repeats && audit_is_owner(proposal, command->author) && is_stuck(run) &&
         author_repeats(run)) {
         audit_steps_turn(audit, proposal, AUDIT_TURN_VOTE_AGAIN);
         return CONCLAVE_OK;
