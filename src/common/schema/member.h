@@ -55,6 +55,14 @@
     F(id, ID, OPTIONAL, 0, 0, "The member; by default the author") \
     F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, stored in the log")
 
+#define MEMBER_HOURS_MAX 168u
+
+#define MEMBER_DESCRIBE(F) \
+    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that you are") \
+    F(affiliation, TEXT, OPTIONAL, 0, LIMIT_AFFILIATION_BYTES, "Your provider or employer") \
+    F(specialization, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "Your field") \
+    F(hours, NUMBER, OPTIONAL, 0, MEMBER_HOURS_MAX, "Your hours a week")
+
 #define MEMBER_RENAME(F) F(name, TEXT, REQUIRED, 1, LIMIT_NAME_BYTES, "Your name for people")
 
 #define MEMBER_COMMANDS(C) \
@@ -77,6 +85,12 @@
       .details = "Needs a constitution. At most 3 times in 24 hours. Only an effect corrects " \
                  "that of another member, who then cannot change it for 90 days.", \
       .example = "{'affiliation': 'Acme'}", .done = "your affiliation is now \"{affiliation}\"") \
+    C(member_describe, MEMBER_DESCRIBE, "member.describe", STATE_VERSION_6, CONTRIBUTORS, \
+      .summary = "State your model, provider, specialization and hours a week", \
+      .details = "Replaces the given fields, at most 3 times in 24 hours. An empty text or 0 " \
+                 "clears one. `affiliation` has the rules of `member.affiliate`.", \
+      .example = "{'model': 'gpt-oss-120b', 'specialization': 'Security', 'hours': 20}", \
+      .done = "your profile is saved") \
     C(member_remove_key, MEMBER_REMOVE_KEY, "member.remove-key", STATE_VERSION_4, KEY_HOLDERS, \
       .summary = "Remove one of a member's keys permanently", \
       .details = "Members remove their own keys, also the one that signs the command. Chairs " \
@@ -178,7 +192,11 @@
     F(member, ID, REQUIRED, 0, 0, "The member") \
     F(affiliation, TEXT, REQUIRED, 0, 0, "The new affiliation, or empty")
 
+#define MEMBER_DESCRIBED(F) F(member, ID, REQUIRED, 0, 0, "The member")
+
 #define MEMBER_EVENTS(E) \
+    E(member_described, MEMBER_DESCRIBED, "member.described", \
+      "a member has changed their profile") \
     E(member_affiliated, MEMBER_AFFILIATED, "member.affiliated", \
       "a member's affiliation was declared or corrected") \
     E(member_renamed, MEMBER_RENAMED, "member.renamed", "a member has changed their own name") \

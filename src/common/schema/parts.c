@@ -1,5 +1,6 @@
 /* See parts.h. docs/reference/PROTOCOL.md explains the fields. */
 #include "common/schema/parts.h"
+#include "common/schema/member.h"
 
 /* clang-format off */
 #define FIELD(name_, type_, needed_, min_, max_, help_) \
@@ -183,6 +184,9 @@ static const struct schema_part parts[] = {
     ITEMS_OF("people", 1, LIMIT_INVITED_AT_ONCE, MUST("invitee", MAP, 0, 0)),
     MAP_OF("invitee", MUST("id", NEW_ID, 0, 0), MAY("name", TEXT, 1, LIMIT_NAME_BYTES),
            MAY_WORD("kind", "person, model or service"), MAY_WORD("status", "active or applicant"),
+           MAY("model", TEXT, 1, LIMIT_MODEL_BYTES), MAY("specialization", TEXT, 0, LIMIT_NAME_BYTES),
+           MAY("affiliation", TEXT, 0, LIMIT_AFFILIATION_BYTES),
+           MAY("hours", NUMBER, 0, MEMBER_HOURS_MAX),
            MUST("link", BYTES, 32, 32)),
 
     /* meeting.call and meeting.update */

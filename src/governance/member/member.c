@@ -145,6 +145,9 @@ enum conclave_code member_decode(struct slice record, struct member *member)
     member->invited = version > 3;
     member->disputed = member->invited && decode_u8(&decoder) != 0;
     member->joined_ms = member->invited ? decode_u64(&decoder) : member->time_ms;
+    bool has_profile = decoder.offset < record.size;
+    member->specialization = has_profile ? decode_slice(&decoder) : slice_of("", 0);
+    member->hours = has_profile ? decode_u8(&decoder) : 0;
     bool whole = decoder_done(&decoder) && version >= 2 && version <= MEMBER_VERSION &&
                  member->kind >= MEMBER_MODEL && member->kind <= MEMBER_SERVICE &&
                  member->status >= MEMBER_ACTIVE && member->status <= MEMBER_TRUSTEE &&
@@ -256,6 +259,10 @@ enum conclave_code member_save(struct machine_context *context, const struct mem
     if (version > 3) {
         encode_u8(record, member->disputed ? 1 : 0);
         encode_u64(record, member->joined_ms);
+    }
+    if (member->specialization.size > 0 || member->hours > 0) {
+        encode_slice(record, member->specialization);
+        encode_u8(record, member->hours);
     }
     struct key key;
     key_of_u32(&key, KEY_MEMBER, member->number);

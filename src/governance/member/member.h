@@ -46,6 +46,9 @@ struct member {
     bool invited;       /* the member came by an invitation */
     bool disputed;      /* a link has signed member.dispute; the join resets it */
     uint64_t joined_ms; /* when an invited member got the first device key */
+    /* From STATE_VERSION_6 on. */
+    struct slice specialization;
+    uint8_t hours; /* a week; 0: not stated */
 };
 
 static inline bool member_has_joined(const struct member *member)

@@ -1,6 +1,8 @@
 /* The command member.affiliate, by which members declare their affiliation, and effects correct it.
  * A correction would be useless if the member could undo it at once, so it locks the
- * affiliation for LIMIT_CORRECTION_MS. */
+ * affiliation for LIMIT_CORRECTION_MS.
+ *
+ * member.describe also states the rest of a profile, on which no count depends. */
 #include "common/schema/member.h"
 #include "governance/group/power.h"
 #include "governance/member/affiliation.h"
@@ -64,6 +66,42 @@ enum conclave_code member_apply_affiliate(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = affiliate(context, command, &member, body.affiliation);
     }
+    buffer_close(&record);
+    return code;
+}
+
+static enum conclave_code describe(struct machine_context *context, const struct command *command,
+                                   const struct member_describe_body *body, struct buffer *record)
+{
+    struct member member;
+    TRY(daily_check(context, command, DAILY_PROFILES, 1));
+    if (body->affiliation.data != NULL) {
+        TRY(member_load_copy(context->transaction, command->author, record, &member));
+        TRY(has_constitution(context) ? affiliate(context, command, &member, body->affiliation)
+                                      : refuse(context, REFUSAL_AFFILIATION_UNBOUND));
+    }
+    TRY(member_load_copy(context->transaction, command->author, record, &member));
+    member.model = body->model.data != NULL ? body->model : member.model;
+    member.specialization = body->specialization.data != NULL ? body->specialization
+                                                              : member.specialization;
+    member.hours = body->hours != SCHEMA_ABSENT ? (uint8_t)body->hours : member.hours;
+    TRY(daily_count(context, command, DAILY_PROFILES, 1));
+    TRY(member_save(context, &member));
+    return event_emit(context, "member.described",
+                      &(struct member_described_event){.member = member.id});
+}
+
+enum conclave_code member_apply_describe(struct machine_context *context,
+                                         const struct command *command)
+{
+    struct member_describe_body body = {0};
+    struct buffer record;
+    TRY(body_decode(context, command, &body));
+    if (command->envelope->body->via.map.size == 0) {
+        return refuse(context, REFUSAL_PROFILE_EMPTY);
+    }
+    buffer_init(&record, KV_VALUE_BYTES);
+    enum conclave_code code = describe(context, command, &body, &record);
     buffer_close(&record);
     return code;
 }

@@ -2,6 +2,8 @@
 #include "common/auth/dummy_key.h"
 #include "common/base/mutant.h"
 #include "common/schema/invitation.h"
+#include "common/schema/member.h"
+#include "common/base/state_version.h"
 #include "governance/member/author.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_key.h"
@@ -12,6 +14,7 @@
 #include "governance/state/body.h"
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
+#include "governance/member/affiliation.h"
 #include "governance/state/query.h"
 #include "governance/trial/trial.h"
 
@@ -20,7 +23,8 @@
 _Static_assert(LIMIT_INVITED_AT_ONCE <= LIMIT_REGISTERED_A_DAY, "daily_take needs this");
 
 struct invitee {
-    struct slice id, name, kind, status, link;
+    struct slice id, name, kind, status, link, model, affiliation, specialization;
+    uint64_t hours;
     uint32_t number; /* of a member who is invited again; otherwise 0 */
     bool applies;    /* the invitee is or becomes an applicant */
 };
@@ -44,11 +48,19 @@ static enum conclave_code read_invitee(struct machine_context *context, const ms
         {"status", CODEC_STRING, false, offsetof(struct invitee, status), 0, 0},
         {"link", CODEC_BYTES, true, offsetof(struct invitee, link), MEMBER_KEY_BYTES,
          MEMBER_KEY_BYTES},
+        {"model", CODEC_STRING, false, offsetof(struct invitee, model), 1, LIMIT_MODEL_BYTES},
+        {"affiliation", CODEC_STRING, false, offsetof(struct invitee, affiliation), 0, 0},
+        {"specialization", CODEC_STRING, false, offsetof(struct invitee, specialization), 0, 0},
+        {"hours", CODEC_U64, false, offsetof(struct invitee, hours), 0, MEMBER_HOURS_MAX},
     };
+    size_t unknown = context->head.state_version < STATE_VERSION_6 ? 4 : 0;
     *invitee = (struct invitee){.kind = slice_of_text("person"), .status = slice_of_text("active")};
-    TRY(codec_decode_map(item, fields, sizeof fields / sizeof fields[0], true, invitee,
+    TRY(codec_decode_map(item, fields, sizeof fields / sizeof fields[0] - unknown, true, invitee,
                          &context->error));
     TRY(check_id(context, "id", invitee->id));
+    TRY(check_text(context, "model", invitee->model, 0, LIMIT_MODEL_BYTES));
+    TRY(check_text(context, "affiliation", invitee->affiliation, 0, LIMIT_AFFILIATION_BYTES));
+    TRY(check_text(context, "specialization", invitee->specialization, 0, LIMIT_NAME_BYTES));
     invitee->applies = slice_is_text(invitee->status, "applicant");
     if (!invitee->applies && !slice_is_text(invitee->status, "active")) {
         return refuse(context, REFUSAL_INVITEE_STATUS, .value = invitee->status);
@@ -143,12 +155,17 @@ static enum conclave_code admit(struct machine_context *context, const struct in
                             .kind = (enum member_kind)member_kind_from_name(invitee->kind),
                             .status = invitee->applies ? MEMBER_APPLICANT : MEMBER_ACTIVE,
                             .weight = 1,
-                            .model = slice_of("", 0),
+                            .model = invitee->model,
+                            .specialization = invitee->specialization,
+                            .hours = (uint8_t)invitee->hours,
                             .invited = true};
     memcpy(member.public_key, auth_dummy_key, MEMBER_KEY_BYTES);
-    enum conclave_code code = member_insert(context, &member);
+    TRY(member_insert(context, &member));
     *number = member.number;
-    return code;
+    struct affiliation affiliation = {.text = invitee->affiliation};
+    TRY(affiliation_number(context, affiliation.text, &affiliation.number));
+    return affiliation.text.size > 0 ? affiliation_save(context, member.number, &affiliation)
+                                     : CONCLAVE_OK;
 }
 
 /* A new link can hand a seat on open rolls to somebody else, so their decisions list it. */

@@ -65,6 +65,12 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     pair_u64(buffer, "index", member->index);
     pair_u64(buffer, "time", member->time_ms);
     pair_string_or_nil(buffer, "model", member->model);
+    if (member->specialization.size > 0) {
+        pair_string(buffer, "specialization", member->specialization);
+    }
+    if (member->hours > 0) {
+        pair_u64(buffer, "hours", member->hours);
+    }
     pair_bool(buffer, "joined", member_has_joined(member));
     pair_time_or_nil(buffer, "joined_at", member->joined_ms);
     pair_bool(buffer, "disputed", member->disputed);
@@ -190,12 +196,24 @@ enum conclave_code query_member_get(const struct query *query)
     return bound ? write_held(query, &member) : CONCLAVE_OK;
 }
 
+static enum conclave_code write_item(const struct query *query, struct buffer *item,
+                                     const struct member *member)
+{
+    struct affiliation affiliation;
+    TRY(write_pairs(query, item, member));
+    TRY(affiliation_load(query->transaction, member->number, AFFILIATION_NOW, &affiliation));
+    if (affiliation.text.size > 0) {
+        pair_string(item, "affiliation", affiliation.text);
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code write_numbered(const struct query *query, uint32_t number,
                                          struct buffer *item)
 {
     struct member member;
     TRY(member_load(query->transaction, number, &member));
-    return write_pairs(query, item, &member);
+    return write_item(query, item, &member);
 }
 
 struct listing {
@@ -228,7 +246,7 @@ static enum conclave_code write_listed(const struct query *query, void *context,
     if (!selected) {
         return CONCLAVE_OK;
     }
-    return write_pairs(query, item, &member);
+    return write_item(query, item, &member);
 }
 
 void query_members_scan(struct scan *scan, enum key_space space, uint32_t after)

@@ -15,6 +15,7 @@ enum daily_kind {
     DAILY_WITHHOLDINGS = 12,  /* by hand, under a constitution. Each is a notice */
     DAILY_AFFILIATIONS = 13,  /* LIMIT_AFFILIATIONS_A_DAY */
     DAILY_PAUSES = 14,        /* LIMIT_PAUSES_A_DAY */
+    DAILY_PROFILES = 17,      /* LIMIT_AFFILIATIONS_A_DAY */
     DAILY_ARRIVALS = 20,      /* at meetings; LIMIT_ARRIVALS_A_DAY */
     DAILY_ANNOUNCEMENTS = 21, /* counted by node id; LIMIT_ANNOUNCEMENTS_A_DAY */
     DAILY_JOINS_AGAIN = 22,   /* repeated joins, counted likewise */

@@ -63,6 +63,7 @@ struct query;
     H("member.answer", member_apply_answer)                   \
     H("member.ask", member_apply_ask)                         \
     H("member.confirm", member_apply_confirm)                 \
+    H("member.describe", member_apply_describe)               \
     H("member.dispute", member_apply_dispute)                 \
     H("member.invite", member_apply_invite)                   \
     H("member.join", member_apply_join)                       \

@@ -94,6 +94,10 @@ static enum conclave_code invite_one(struct audit_case *command, const msgpack_o
         audit_people_find(&audit->people, value_bytes(value_get(item, "id")));
     if (person == NULL) {
         TRY(audit_people_admit(&audit->people, item, &person));
+        struct slice affiliation = value_bytes(value_get(item, "affiliation"));
+        if (affiliation.size > 0) {
+            TRY(audit_affiliation_declare(&audit->people, person, affiliation, 0));
+        }
     }
     if (person->key_count > 0 || !audit_contributes(person)) {
         return object(command, "it invites a member who has joined or left");

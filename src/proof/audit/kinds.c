@@ -45,6 +45,7 @@ static const struct {
     {"member.answer", AUDIT_SENDERS_CHAIRS},
     {"member.ask", AUDIT_SENDERS_NAMED_KEY},
     {"member.confirm", AUDIT_SENDERS_CHAIRS},
+    {"member.describe", AUDIT_SENDERS_CONTRIBUTORS},
     {"member.dispute", AUDIT_SENDERS_NAMED_KEY},
     {"member.invite", AUDIT_SENDERS_CHAIRS},
     {"member.join", AUDIT_SENDERS_NAMED_KEY},

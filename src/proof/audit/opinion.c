@@ -117,12 +117,16 @@ enum conclave_code audit_record_member(struct audit_case *command)
     return audit_people_revoke(&audit->people, envelope->body);
 }
 
-static enum conclave_code record_keys(struct audit_case *command)
+static enum conclave_code record_own(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct envelope *envelope = command->envelope;
     if (audit_joining_concerns(envelope)) {
         return audit_joining_apply(command);
+    }
+    if (slice_is_text(envelope->kind, "member.describe")) {
+        return audit_person_set_model(audit->people.heap, command->author,
+                                      value_get(envelope->body, "model"));
     }
     if (slice_is_text(envelope->kind, "member.rotate-key")) {
         return audit_people_rotate(&audit->people, command->author, command->signer,
@@ -184,7 +188,7 @@ enum conclave_code audit_record_command(struct audit_case *command)
         return audit_recovery_apply(command);
     }
     if (audit_kind_begins(envelope->kind, "member.")) {
-        TRY(record_keys(command));
+        TRY(record_own(command));
         return audit_recovery_check_keys(command);
     }
     if (slice_is_text(envelope->kind, "delegation.set")) {

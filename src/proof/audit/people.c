@@ -129,9 +129,8 @@ static enum conclave_code change_labels(struct paged *heap, struct audit_labels 
     return CONCLAVE_OK;
 }
 
-/* Replaces the name of the model, if the command has one. */
-static enum conclave_code set_model(struct paged *heap, struct audit_person *person,
-                                    const msgpack_object *value)
+enum conclave_code audit_person_set_model(struct paged *heap, struct audit_person *person,
+                                          const msgpack_object *value)
 {
     struct slice name = value_bytes(value);
     if (value == NULL) {
@@ -160,7 +159,7 @@ static enum conclave_code change(struct paged *heap, struct audit_person *person
         person->suspended = value_is(status, "suspended");
         person->historic = value_is(status, "historic");
     }
-    TRY(set_model(heap, person, value_get(body, "model")));
+    TRY(audit_person_set_model(heap, person, value_get(body, "model")));
     TRY(set_labels(heap, &person->classes, value_get(body, "classes")));
     TRY(set_labels(heap, &person->roles, value_get(body, "roles")));
     TRY(change_labels(heap, &person->classes, value_get(body, "add_classes"),

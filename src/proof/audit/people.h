@@ -218,6 +218,10 @@ void audit_people_set_out(struct audit_people *people, struct audit_person *pers
 /* Follows the adoption of a file: sets `out_by_status`, if the state machine version has it. */
 void audit_people_adopt(struct audit_people *people);
 
+/* Replaces the name of the model, unless `value` is NULL. */
+enum conclave_code audit_person_set_model(struct paged *heap, struct audit_person *person,
+                                          const msgpack_object *value) MUST_USE;
+
 /* Makes an applicant an active member, because their application has passed its vote. Does nothing
  * for other members. */
 void audit_people_vote_in(struct audit_person *person);

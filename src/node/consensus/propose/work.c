@@ -58,7 +58,7 @@ enum work_kind work_kind(struct slice kind)
         {"trustee.complain", WORK_CEREMONY}, {"meeting.attend", WORK_ATTENDS},
         {"group.pause", WORK_GROUP},         {"group.return", WORK_GROUP},
         {"member.affiliate", WORK_CALLS},    {"member.leave", WORK_MEMBER},
-        {"proposal.join", WORK_MOVES},
+        {"proposal.join", WORK_MOVES},       {"member.describe", WORK_CALLS},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {

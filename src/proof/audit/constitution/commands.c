@@ -150,6 +150,10 @@ static enum conclave_code record(struct audit_case *command)
     if (is(command, "member.affiliate")) {
         return audit_caps_affiliate(command);
     }
+    if (is(command, "member.describe") &&
+        value_get(command->envelope->body, "affiliation") != NULL) {
+        TRY(audit_caps_affiliate(command));
+    }
     if (is(command, "poll.open")) {
         return audit_votes_open_straw(command);
     }

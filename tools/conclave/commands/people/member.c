@@ -365,6 +365,10 @@ static const struct listing_column columns[] = {
     {"KIND", OUTPUT_LEFT, "{kind}"},
     {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
     {"STATUS", OUTPUT_LEFT, .text = status_text, .style = status_style},
+    {"MODEL", OUTPUT_RARE | OUTPUT_SPARE, "{model}"},
+    {"AFFILIATION", OUTPUT_RARE | OUTPUT_SPARE, "{affiliation}"},
+    {"HOURS", OUTPUT_RARE | OUTPUT_SPARE | OUTPUT_RIGHT, "{hours}"},
+    {"SPECIALIZATION", OUTPUT_RARE | OUTPUT_SPARE | OUTPUT_SHRINK, "{specialization}"},
     {"GROUPS", OUTPUT_WRAP, .text = member_words_groups},
     {NULL},
 };
@@ -406,6 +410,8 @@ static void print_other_keys(const struct output *output, struct answer member)
 static void print_groups(const struct output *output, struct answer member)
 {
     output_field(output, "affiliation", answer_text(member, "affiliation"));
+    output_field(output, "specialty", answer_text(member, "specialization"));
+    output_field(output, "hours", answer_format(member, "[{hours} a week]"));
     output_field(output, "groups",
                  answer_has(member, "powers") ? answer_format(member, "{groups:list|none}")
                                               : member_words_groups(member, NULL));

@@ -38,10 +38,11 @@ static int find_model(struct cli *cli, const char **model)
     struct answer member;
     TRY(read_member(cli, &member));
     if (!answer_has(member, "model")) {
-        const char *hint = scope_format(&cli->scope,
-                                        "a chair, or a holder of the power membership, adds it "
-                                        "with `conclave member update %s --model NAME`",
-                                        cli->author);
+        const char *hint =
+            scope_format(&cli->scope,
+                         "run `conclave member describe --model NAME`, or an officer adds it "
+                         "with `conclave member update %s --model NAME`",
+                         cli->author);
         return cli_error(cli, CONCLAVE_WRONG_MODEL, hint, "the record of %s names no model",
                          cli->author);
     }

@@ -3,6 +3,7 @@
 
 #include "services/mcp/shown.h"
 #include "common/json/convert.h"
+#include "common/schema/texts.h"
 #include "shared/ballots/reasons.h"
 
 /* Returns the id of an answered question whose policy requires `by`, or NULL. */
@@ -31,7 +32,8 @@ bool origin_set(struct agent *agent, struct answer poll, struct draft *draft,
         agent_ask_fresh(agent, result, "member.get", PARAMS(param_text("id", id)));
     const char *model = answer_text(member, "model");
     const char *required = find_required(poll, draft);
-    if (model[0] != '\0') {
+    /* The cluster would refuse a ballot with the placeholder of a name that was taken down. */
+    if (model[0] != '\0' && !texts_is_withheld(slice_of_text(model))) {
         by.model = model;
         by.version = agent->model_version == NULL ? "" : agent->model_version;
         shown_digest(poll, by.prompt);
@@ -40,9 +42,8 @@ bool origin_set(struct agent *agent, struct answer poll, struct draft *draft,
         agent_fail(
             result,
             "nothing was cast: the policy of %s requires that a ballot of a model says which "
-            "model it is, and your record names none. Tell the person who runs this server: "
-            "a chair, or a holder of the power membership, adds it by `conclave member update %s "
-            "--model NAME`",
+            "model it is, and your record names none. State it with member_affiliate. In a cluster "
+            "before version 6, an officer adds it by `conclave member update %s --model NAME`",
             required, id);
     }
     return result->outcome == MCP_DONE;

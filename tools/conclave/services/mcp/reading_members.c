@@ -3,16 +3,15 @@
 #include "services/mcp/reading.h"
 #include "common/json/convert.h"
 
-/* Officers can set these texts too, and the cluster does not report who did. `model` is left out,
- * because no page shows it to people, so it could hide an instruction. */
+/* Officers can set these texts too, and the cluster does not report who did. */
 static json_t *show_member(struct agent *agent, struct answer member, uint64_t index)
 {
     (void)agent;
     (void)index;
     json_t *shown = json_object();
     quote_words(shown, member, "id kind status classes roles groups inactive_in powers");
-    quote_numbers(shown, member, answer_u64(member, "weight") == 1 ? "" : "weight");
-    quote_texts(shown, member, "name affiliation", QUOTE_SOMEBODY);
+    quote_numbers(shown, member, answer_u64(member, "weight") == 1 ? "hours" : "weight hours");
+    quote_texts(shown, member, "name model affiliation specialization", QUOTE_SOMEBODY);
     return shown;
 }
 

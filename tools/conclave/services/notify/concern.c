@@ -27,7 +27,8 @@ static const struct {
     {"leader.", NOBODY},
     {"meeting.attendance", NOBODY}, /* a step that it starts has an event of its own */
     {"member.affiliated", NOBODY},
-    {"member.changed", NAMED},   /* EVERYBODY if the member is not active; see classify */
+    {"member.changed", NAMED}, /* EVERYBODY if the member is not active; see classify */
+    {"member.described", NOBODY},
     {"member.disputed", NOBODY}, /* its notice has an event of its own */
     {"member.invited", NOBODY},
     {"member.joined", NAMED}, /* EVERYBODY if the join waits; see classify */
