@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
 #include "governance/policy/policy_store.h"
@@ -379,14 +380,22 @@ static enum conclave_code check_max_open(struct search *search)
     return full ? refuse(context, REFUSAL_TRACK_MAX_OPEN, .track = track, .limit = limit) : code;
 }
 
-static enum conclave_code check_only_application(struct search *search)
+/* Refuses an applicant's second undecided proposal. If `by_sort`, the track is chosen, and the
+ * applicant can have one proposal on a track that admits its author, and one on another track. */
+static enum conclave_code check_only_application(struct search *search, bool by_sort)
 {
+    struct kv_transaction *transaction = search->context->transaction;
     struct scan scan;
     struct workflow_run open;
+    struct workflow_view view;
     workflow_run_scan(&scan, LIST_APPLICATIONS, search->author.number);
-    enum conclave_code code = workflow_run_next(search->context->transaction, &scan, &open);
-    if (code == CONCLAVE_OK) {
-        return refuse(search->context, REFUSAL_APPLICATION_OPEN, .proposal = open.id);
+    enum conclave_code code;
+    while ((code = workflow_run_next(transaction, &scan, &open)) == CONCLAVE_OK) {
+        TRY(workflow_view_load(transaction, open.number, &view));
+        if (!by_sort || (view.version.track.admits == search->version.track.admits &&
+                         !slice_equal(open.id, search->request->proposal))) {
+            return refuse(search->context, REFUSAL_APPLICATION_OPEN, .proposal = open.id);
+        }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -420,10 +429,14 @@ static enum conclave_code search_place(struct search *search, struct slice was_o
                                        bool postponed)
 {
     const struct placement *placement = search->placement;
-    if (placement->of_applicant && was_on.size == 0) {
-        TRY(check_only_application(search));
+    bool by_sort = search->context->head.state_version >= STATE_VERSION_6;
+    if (placement->of_applicant && !by_sort && was_on.size == 0) {
+        TRY(check_only_application(search, false));
     }
     TRY(choose_track(search));
+    if (placement->of_applicant && by_sort && counted && !slice_is_text(was_on, placement->track)) {
+        TRY(check_only_application(search, true));
+    }
     TRY(check_author(search));
     if (search->request->co_owner != 0) {
         TRY(check_co_owner(search));

@@ -106,6 +106,7 @@ struct audit_person {
     struct audit_labels groups;
     const struct audit_declaration *declared;   /* the latest affiliation, or NULL */
     const struct audit_authorship *application; /* the latest proposal as an applicant, or NULL */
+    const struct audit_authorship *other_application; /* one that was undecided then, or NULL */
     uint64_t turn_index;   /* the last entry in which an amendment of the member got the turn */
     uint64_t served_index; /* the last in which one may have had it, also without a vote */
     bool has_sponsored;    /* the member has ever sponsored an option */

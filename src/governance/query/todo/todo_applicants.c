@@ -130,7 +130,7 @@ static enum conclave_code find_failed(const struct todo *todo, struct slice id, 
 }
 
 /* Writes "track/ID" for the first track of the constitution on which applicants may submit.
- * Returns NOT_FOUND if there is none. */
+ * Prefers one that admits them. Returns NOT_FOUND if there is none. */
 static enum conclave_code find_track(const struct todo *todo, char on[TRACK_BYTES])
 {
     struct key prefix;
@@ -143,15 +143,18 @@ static enum conclave_code find_track(const struct todo *todo, char on[TRACK_BYTE
     while ((code = scan_next(todo->query->transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
         code = track_load(todo->query->transaction, id, 0, NULL, &version);
         if (code == CONCLAVE_OK &&
-            labels_have(&version.track.from, slice_of_text(GROUP_APPLICANTS))) {
+            labels_have(&version.track.from, slice_of_text(GROUP_APPLICANTS)) &&
+            (on[0] == '\0' || version.track.admits)) {
             (void)snprintf(on, TRACK_BYTES, "track/%.*s", (int)id.size, (const char *)id.data);
-            return CONCLAVE_OK;
+            if (version.track.admits) {
+                return CONCLAVE_OK;
+            }
         }
         if (store_failed(code)) {
             return code;
         }
     }
-    return code;
+    return code == CONCLAVE_NOT_FOUND && on[0] != '\0' ? CONCLAVE_OK : code;
 }
 
 /* Reminds an applicant who has not submitted any proposal, or whose latest one was rejected or

@@ -168,8 +168,10 @@ static void check_admit(struct use *use)
 
 static bool has_application(const struct use *use, const struct audit_person *person)
 {
-    return person->application != NULL &&
-           audit_is_undecided(&use->audit->rights, person->application);
+    return (person->application != NULL &&
+            audit_is_undecided(&use->audit->rights, person->application)) ||
+           (person->other_application != NULL &&
+            audit_is_undecided(&use->audit->rights, person->other_application));
 }
 
 static void check_update(struct use *use)

@@ -281,6 +281,11 @@ static enum conclave_code start(struct change *change)
     change->proposal->admits = false; /* from now on only an effect admits its author */
     if (!is_election) {
         struct audit_person *author = change->audit->people.all[change->proposal->author];
+        if (author->applies && author->application != NULL &&
+            author->application != change->proposal &&
+            audit_is_undecided(&change->audit->rights, author->application)) {
+            author->other_application = author->application;
+        }
         author->application = author->applies ? change->proposal : author->application;
     }
     forget_votes(change->audit, change->proposal);

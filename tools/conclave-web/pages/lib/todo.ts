@@ -37,7 +37,7 @@ export function todoPage({ kind, id, on }: Api.TodoItem) {
     case 'restorer':
       return '/account';
     case 'apply':
-      return '/submit';
+      return on ? `/submit?${new URLSearchParams({ track: on.slice('track/'.length) })}` : '/submit';
     case 'applicant':
     case 'join':
     case 'departure':

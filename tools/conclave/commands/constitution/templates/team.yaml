@@ -83,6 +83,7 @@ policies:
 # docs/reference/CONSTITUTION.md describes all keys.
 tracks:
   charter: # ordinary proposals
+    from: [members, applicants] # models outside the team are applicants, and have no vote
     categories: [routine, architecture, breaking, security, technical] # the author picks one
     managers: [leader, reviewer]
     steps: # the reviewers must object to a wrong category, because the cluster cannot judge a text
