@@ -48,23 +48,6 @@ static enum conclave_code cast(struct audit_case *command)
 
 /* --- Proposals --- */
 
-static enum conclave_code check_owner(const struct audit_case *command,
-                                      const struct audit_authorship *proposal,
-                                      const struct audit_person *to)
-{
-    struct audit *audit = command->audit;
-    const msgpack_object *track = audit_steps_track(proposal);
-    uint64_t now_ms = audit->times.now_ms;
-    bool may = track == NULL || (!audit_file_fixes_effects(track) &&
-                                 (audit_groups_include_any(&audit->constitution.groups,
-                                                           audit_file_from(track), to, now_ms) ||
-                                  audit_place_is_taken_over(&audit->constitution, track, now_ms)));
-    return may ? CONCLAVE_OK
-               : audit_break(audit, AUDIT_INVARIANT_STEPS,
-                             "proposal \"%s\" was transferred to \"%s\", who could not submit it",
-                             proposal->id, to->id);
-}
-
 static enum conclave_code apply_to_proposal(struct audit_case *command)
 {
     struct audit *audit = command->audit;
@@ -90,7 +73,7 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
         return CONCLAVE_OK;
     }
     if (is(command, "proposal.join")) {
-        TRY(check_owner(command, proposal, command->author));
+        TRY(audit_place_check_owner(audit, proposal, audit_steps_track(proposal), command->author));
         return conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS);
     }
     if (!is(command, "proposal.review") && !is(command, "proposal.transfer")) {
@@ -105,7 +88,8 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
         TRY(conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS));
     }
     return is(command, "proposal.transfer")
-               ? check_owner(command, proposal, audit->people.all[proposal->author])
+               ? audit_place_check_owner(audit, proposal, audit_steps_track(proposal),
+                                         audit->people.all[proposal->author])
                : CONCLAVE_OK;
 }
 

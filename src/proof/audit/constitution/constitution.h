@@ -256,6 +256,12 @@ enum conclave_code audit_place_amendment(struct audit *audit, struct audit_autho
 enum conclave_code audit_place_check(struct audit *audit, const struct audit_authorship *proposal,
                                      const char *id) MUST_USE;
 
+/* Checks that a new or second owner could have submitted the proposal. `track` may be NULL. */
+enum conclave_code audit_place_check_owner(struct audit *audit,
+                                           const struct audit_authorship *proposal,
+                                           const msgpack_object *track,
+                                           const struct audit_person *to) MUST_USE;
+
 /* Checks that the track of the file in force allows the effects of the newest revision. */
 enum conclave_code audit_place_check_effects(struct audit *audit,
                                              const struct audit_authorship *proposal,

@@ -323,6 +323,22 @@ enum conclave_code audit_place_check(struct audit *audit, const struct audit_aut
     return audit_place_check_replaces(audit, proposal, id);
 }
 
+enum conclave_code audit_place_check_owner(struct audit *audit,
+                                           const struct audit_authorship *proposal,
+                                           const msgpack_object *track,
+                                           const struct audit_person *to)
+{
+    uint64_t now_ms = audit->times.now_ms;
+    bool may = track == NULL || (!audit_file_fixes_effects(track) &&
+                                 (audit_groups_include_any(&audit->constitution.groups,
+                                                           audit_file_from(track), to, now_ms) ||
+                                  audit_place_is_taken_over(&audit->constitution, track, now_ms)));
+    return may ? CONCLAVE_OK
+               : audit_break(audit, AUDIT_INVARIANT_STEPS,
+                             "proposal \"%s\" was transferred to \"%s\", who could not submit it",
+                             proposal->id, to->id);
+}
+
 /* --- Revisions --- */
 
 /* Gives the proposal the default category, if it has none and its track needs one. */
@@ -386,6 +402,9 @@ enum conclave_code audit_place_revision(struct audit_case *command,
     }
     TRY(take_effects(audit, proposal, track, written));
     TRY(audit_place_check(audit, proposal, id));
+    if (command->author == proposal->co_owner) {
+        TRY(audit_place_check_owner(audit, proposal, track, command->author));
+    }
     TRY(audit_steps_revised(audit, proposal, starts));
     return audit_place_announce(audit, proposal, track);
 }
