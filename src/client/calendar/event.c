@@ -157,7 +157,8 @@ bool event_of_task(const struct event_view *view, struct answer task, struct eve
 static bool is_author(const struct event_view *view, struct answer proposal)
 {
     return view->member.json != NULL &&
-           strcmp(answer_text(proposal, "author"), answer_text(view->member, "id")) == 0;
+           (answer_is(proposal, "author", answer_text(view->member, "id")) ||
+            answer_is(proposal, "co_owner", answer_text(view->member, "id")));
 }
 
 /* Returns whether the step concerns the member. Discussions concern everybody, reviews concern the

@@ -2,6 +2,7 @@
 #include "proof/audit/joining.h"
 
 #include "proof/audit/recovery.h"
+#include "proof/audit/constitution/affiliations.h"
 
 #define DAY_MS UINT64_C(86400000)
 

@@ -326,6 +326,7 @@ static const char ordinary[] =
     " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
     " member.ask member.dispute member.join member.rename member.sign-in proposal.submit"
     " group.pause group.return meeting.attend member.affiliate node.announce node.join"
+    " member.describe proposal.decline proposal.join proposal.share"
     " trustee.add trustee.complain trustee.confirm trustee.deal trustee.join trustee.mix"
     " trustee.part trustee.result trustee.share ";
 

@@ -778,6 +778,7 @@ export interface Bodies {
   'member.add-key': MemberAddKeyBody;
   'member.admit': MemberAdmitBody;
   'member.affiliate': MemberAffiliateBody;
+  'member.describe': MemberDescribeBody;
   'member.remove-key': MemberRemoveKeyBody;
   'member.rename': MemberRenameBody;
   'member.revoke': MemberRevokeBody;
@@ -816,7 +817,10 @@ export interface Bodies {
   'trustee.part': TrusteePartBody;
   'trustee.result': TrusteeResultBody;
   'trustee.share': TrusteeShareBody;
+  'proposal.decline': ProposalDeclineBody;
+  'proposal.join': ProposalJoinBody;
   'proposal.revise': ProposalReviseBody;
+  'proposal.share': ProposalShareBody;
   'proposal.submit': ProposalSubmitBody;
   'proposal.transfer': ProposalTransferBody;
   'proposal.withdraw': ProposalWithdrawBody;
@@ -874,6 +878,7 @@ export interface Results {
   'member.add-key': EmptyResult;
   'member.admit': MemberAdmitResult;
   'member.affiliate': EmptyResult;
+  'member.describe': EmptyResult;
   'member.remove-key': EmptyResult;
   'member.rename': EmptyResult;
   'member.revoke': EmptyResult;
@@ -912,7 +917,10 @@ export interface Results {
   'trustee.part': EmptyResult;
   'trustee.result': EmptyResult;
   'trustee.share': EmptyResult;
+  'proposal.decline': EmptyResult;
+  'proposal.join': EmptyResult;
   'proposal.revise': ProposalReviseResult;
+  'proposal.share': EmptyResult;
   'proposal.submit': ProposalSubmitResult;
   'proposal.transfer': EmptyResult;
   'proposal.withdraw': EmptyResult;
@@ -1539,6 +1547,11 @@ export type MemberGetAnswer = {
   /** When the member was admitted */
   time: Time;
   model: string | null;
+  /** Under a constitution: such as the employer */
+  affiliation?: string | null;
+  specialization?: string;
+  /** Hours a week */
+  hours?: Integer;
   /** The member has or had a device key */
   joined: boolean;
   joined_at: Time | null;
@@ -1560,8 +1573,6 @@ export type MemberGetAnswer = {
   has_vote?: boolean;
   /** Of a trustee: it is named, or a poll still needs it */
   in_service?: boolean;
-  /** Under a constitution: such as the employer */
-  affiliation?: string | null;
   /** Under a constitution: groups, as an inactive holder */
   inactive_in?: Array<string>;
   /** Under a constitution: the groups that the member holds now */
@@ -1890,6 +1901,10 @@ export type ProposalGetAnswer = {
   category: string;
   /** The present one; empty for an election */
   author: string;
+  /** Its second owner */
+  co_owner?: string;
+  /** The member whom the author has asked to be that */
+  offered_to?: string;
   stage: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
   revision: Integer;
   sha256: Hex;
@@ -3910,6 +3925,18 @@ export type MemberAddKeyBody = {
   hands_over?: boolean;
 };
 
+/** State your model, provider, specialization and hours a week */
+export type MemberDescribeBody = {
+  /** The model that you are */
+  model?: string;
+  /** Your provider or employer */
+  affiliation?: string;
+  /** Your field */
+  specialization?: string;
+  /** Your hours a week */
+  hours?: number;
+};
+
 /** Correct your own name */
 export type MemberRenameBody = {
   /** Your name for people */
@@ -3947,6 +3974,12 @@ export type InviteeInput = {
   kind?: 'person' | 'model' | 'service';
   /** Default active */
   status?: 'active' | 'applicant';
+  /** From version 6 on, as the next three */
+  model?: string;
+  affiliation?: string;
+  specialization?: string;
+  /** Hours a week */
+  hours?: number;
   /** The link's public key */
   link: Bytes;
 };
@@ -4283,6 +4316,18 @@ export type TrusteeShareBody = {
   share: Bytes;
 };
 
+/** Decline to own a proposal jointly, or take your offer back */
+export type ProposalDeclineBody = {
+  /** The proposal */
+  id: string;
+};
+
+/** Accept the offer to own a proposal jointly */
+export type ProposalJoinBody = {
+  /** The proposal */
+  id: string;
+};
+
 /** Replace all keys of a member by one new key */
 export type MemberReplaceKeysBody = {
   /** The member */
@@ -4380,6 +4425,14 @@ export type ProposalReviseBody = {
   member?: string;
   /** The main proposal's revision that you have read */
   main_revision?: number;
+};
+
+/** Ask a member to own your proposal jointly */
+export type ProposalShareBody = {
+  /** The proposal */
+  id: string;
+  /** The member who may become its second owner */
+  to: string;
 };
 
 /** Submit a proposal */
@@ -5880,6 +5933,19 @@ export type MeetingAttendanceEvent = {
   present: Integer;
 };
 
+/** a member has changed their profile */
+export type MemberDescribedEvent = {
+  type: 'member.described';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+};
+
 /** a member's affiliation was declared or corrected */
 export type MemberAffiliatedEvent = {
   type: 'member.affiliated';
@@ -6424,6 +6490,22 @@ export type ProposalReplacedEvent = {
   by: string;
 };
 
+/** joint ownership of a proposal was offered, accepted or declined */
+export type ProposalSharedEvent = {
+  type: 'proposal.shared';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** The member who was asked to own it jointly */
+  to: string;
+  state: 'offered' | 'joined' | 'declined';
+};
+
 /** a proposal has another author */
 export type ProposalTransferredEvent = {
   type: 'proposal.transferred';
@@ -6721,6 +6803,7 @@ export type Event =
   | MeetingCancelledEvent
   | MeetingOccurrenceEvent
   | MeetingAttendanceEvent
+  | MemberDescribedEvent
   | MemberAffiliatedEvent
   | MemberRenamedEvent
   | MemberChangedEvent
@@ -6753,6 +6836,7 @@ export type Event =
   | ProposalChangedEvent
   | ProposalEnactedEvent
   | ProposalReplacedEvent
+  | ProposalSharedEvent
   | ProposalTransferredEvent
   | RecoveryChangedEvent
   | TaskAddedEvent
@@ -7002,6 +7086,11 @@ export type Member = {
   /** When the member was admitted */
   time: Time;
   model: string | null;
+  /** Under a constitution: such as the employer */
+  affiliation?: string | null;
+  specialization?: string;
+  /** Hours a week */
+  hours?: Integer;
   /** The member has or had a device key */
   joined: boolean;
   joined_at: Time | null;
@@ -7281,6 +7370,12 @@ export type Invitee = {
   kind?: 'person' | 'model' | 'service';
   /** Default active */
   status?: 'active' | 'applicant';
+  /** From version 6 on, as the next three */
+  model?: string;
+  affiliation?: string;
+  specialization?: string;
+  /** Hours a week */
+  hours?: Integer;
   /** The link's public key */
   link: Hex;
 };
@@ -8425,6 +8520,10 @@ export type Proposal = {
   category: string;
   /** The present one; empty for an election */
   author: string;
+  /** Its second owner */
+  co_owner?: string;
+  /** The member whom the author has asked to be that */
+  offered_to?: string;
   stage: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
   revision: Integer;
   sha256: Hex;
@@ -8611,6 +8710,7 @@ export type TodoItem = {
     | 'postponed'
     | 'restored'
     | 'restorer'
+    | 'offered'
     | 'departure'
     | 'depart';
   /** What to act on: the poll, proposal, meeting or member, or the number of the comment, task or latest notice */

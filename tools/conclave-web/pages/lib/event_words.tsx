@@ -243,6 +243,14 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
       title: proposal(event.proposal),
       successor: proposal(event.by),
     }),
+  'proposal.shared': (event) => {
+    const values = { name: person(event.to), title: proposal(event.proposal) };
+    return {
+      offered: tx('{name} was asked to own {title} jointly.', values),
+      joined: tx('{name} now owns {title} jointly.', values),
+      declined: tx('{name} will not own {title} jointly.', values),
+    }[event.state];
+  },
   'proposal.transferred': (event) =>
     tx('{name} took over {title} from {former}.', {
       name: person(event.to),
@@ -345,6 +353,7 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
       ? tx('The affiliation of {name} is now {affiliation}.', values)
       : tx('{name} has no affiliation any more.', values);
   },
+  'member.described': ({ member }) => tx('{name} has a new profile.', { name: person(member) }),
   'member.renamed': ({ member, name, was }) => {
     const values = { former: was, name: <Subject on={`member/${member}`} title={name} /> };
     return was

@@ -74,10 +74,14 @@ export const isAmong = ({ member, active, applicant }: Reader, groups: string[] 
         : member?.groups?.includes(group),
   );
 
+/** Returns whether the reader is the author of a proposal, or its second owner. */
+export const isOwner = ({ id }: Reader, { author, co_owner = author }: Api.Proposal) =>
+  id === author || id === co_owner;
+
 /** Returns whether the reader is a manager of a proposal on a track of a constitution. */
-export const isManager = (reader: Reader, { step, author }: Api.Proposal) =>
-  isAmong(reader, step?.managers) ||
-  (reader.active && author === reader.id && Boolean(step?.managers?.includes('author')));
+export const isManager = (reader: Reader, proposal: Api.Proposal) =>
+  isAmong(reader, proposal.step?.managers) ||
+  (reader.active && isOwner(reader, proposal) && Boolean(proposal.step?.managers?.includes('author')));
 
 /** Returns the cluster's `constitution` and its `words`. It also works for visitors. */
 export const useConstitution = () =>

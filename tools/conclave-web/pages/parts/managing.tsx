@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { t, tx } from '../lib/language.tsx';
 import { aboutMember } from '../lib/people.ts';
-import { isManager, type Reader } from '../lib/reader.ts';
+import { isManager, isOwner, type Reader } from '../lib/reader.ts';
 import { onward } from '../lib/routes.ts';
 import { nameWords } from '../lib/steps.ts';
 import { Act } from './act.tsx';
@@ -128,13 +128,13 @@ const Reject = ({ proposal: { id }, reason }: Props) => (
 
 export function Managing({ proposal, reader }: { proposal: Api.Proposal; reader: Reader }) {
   const [typed, setTyped] = useState('');
-  const { step, stage, author } = proposal;
+  const { step, stage } = proposal;
   if (!step?.managers) return null;
   const manages = isManager(reader, proposal);
   const isActive = step.state === 'active';
   const repeats =
-    isActive && ((manages && step.stuck !== null) || (author === reader.id && authorRepeats(step)));
-  const resumes = step.state === 'postponed' && (manages || author === reader.id);
+    isActive && ((manages && step.stuck !== null) || (isOwner(reader, proposal) && authorRepeats(step)));
+  const resumes = step.state === 'postponed' && (manages || isOwner(reader, proposal));
   if (!repeats && !resumes && !(manages && (isActive || step.state === 'returned'))) return null;
   const isNeeded = repeats || resumes || step.kind === 'work' || step.stuck !== null;
   const props = { proposal, step, reason: typed.trim() };

@@ -6,7 +6,7 @@ import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { isOpening } from '../lib/phase.ts';
-import { isManager, maySome, type Reader } from '../lib/reader.ts';
+import { isManager, isOwner, maySome, type Reader } from '../lib/reader.ts';
 import { useReviewers } from '../lib/reviewers.ts';
 import { awaitsPoll, phaseOf } from '../lib/steps.ts';
 import { deadlineOf } from '../lib/time.tsx';
@@ -120,7 +120,7 @@ const passesBySilence = (step: Api.Step) =>
 function InReview({ proposal, reviews, reader, step }: Props & { step: Api.Step }) {
   const authors = step.self_review
     ? []
-    : [proposal.author, ...proposal.history.map(({ author }) => author)];
+    : [proposal.author, proposal.co_owner, ...proposal.history.map(({ author }) => author)];
   const hasReviewed = (id: string) =>
     reviews.some(
       (each) =>
@@ -285,7 +285,7 @@ function Phase(props: Props) {
       <Status
         icon="clock"
         action={
-          (author === reader.id || isManager(reader, proposal)) && (
+          (isOwner(reader, proposal) || isManager(reader, proposal)) && (
             <Button to="#manage">{t('Choose what happens')}</Button>
           )
         }

@@ -30,6 +30,7 @@ const ICONS: Record<string, IconName> = {
   repeat: 'vote',
   stuck: 'warning',
   nominated: 'people',
+  offered: 'people',
   postponed: 'clock',
   apply: 'people',
   applicant: 'people',

@@ -92,11 +92,8 @@ function Head({ member }: { member: Api.MemberGetAnswer }) {
               {t('{group} (inactive)', { group: titleOf(group) })}
             </a>
           ))}
-          {member.affiliation && (
-            <Badge>
-              <bdi>{member.affiliation}</bdi>
-            </Badge>
-          )}
+          {[member.model, member.affiliation, member.specialization].filter(Boolean).map((text) => (<Badge><bdi>{text}</bdi></Badge>))}
+{member.hours && <Badge>{t('{hours} h a week', { hours: Number(member.hours) })}</Badge>}
           <span class="small">{t('Since {date}', { date: longDate(Number(member.time)) })}</span>
         </p>
       </div>

@@ -6,7 +6,7 @@ import { get, pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { changesMember } from '../lib/people.ts';
-import { isManager, useReader, type Reader } from '../lib/reader.ts';
+import { isManager, isOwner, useReader, type Reader } from '../lib/reader.ts';
 import { nameWords, phaseOf } from '../lib/steps.ts';
 import { longDate } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
@@ -26,6 +26,7 @@ import { Face, Name } from '../parts/person.tsx';
 import { ProposalStatus } from '../parts/proposal_status.tsx';
 import { ReviewForm, Reviews } from '../parts/reviews.tsx';
 import { Share } from '../parts/share.tsx';
+import { Sharing } from '../parts/sharing.tsx';
 import { Tasks } from '../parts/tasks.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Steps, useTrack, Way } from '../parts/way.tsx';
@@ -168,10 +169,10 @@ function ReviewSection({
  * not under vote.
  */
 function Actions({ proposal, reader }: Props & { reader: Reader }) {
-  const { id, title, stage, author, step } = proposal;
+  const { id, title, stage, step } = proposal;
   const isUndecided = stage === 'submitted' || stage === 'revision';
   const mayChange =
-    isUndecided && !proposal.debate?.locked && (author === reader.id || reader.chair);
+    isUndecided && !proposal.debate?.locked && (isOwner(reader, proposal) || reader.chair);
   const isCandidate = isUndecided && step?.option?.member === reader.id;
   const mayMove = reader.chair && step && stage !== 'voting' && phaseOf(proposal) !== 'ended';
   const vote = useTrack(proposal)?.track.steps.find(({ kind }) => kind === 'vote');
@@ -243,6 +244,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
                 name: <Name id={author} link />,
                 date: longDate(Number(time)),
               })}{' '}
+{proposal.co_owner && tx('(jointly with {name})', { name: <Name id={proposal.co_owner} link /> })}{' '}
               {category && category !== 'proposal' && (
                 <Badge>
                   <bdi>{nameWords(category)}</bdi>
@@ -287,6 +289,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
           {takesSponsors(proposal, reader) && <Second proposal={proposal} />}
           {proposal.debate && <Debate proposal={proposal} reader={reader} />}
           <Actions proposal={proposal} reader={reader} />
+          <Sharing proposal={proposal} reader={reader} />
           <ReviewSection proposal={proposal} reviews={reviews} reader={reader} compare={compare} />
         </div>
         <Thread on={`proposal/${id}`} manages={manages} owner={author} />
@@ -298,7 +301,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
             <Tasks
               on={`proposal/${id}`}
               reader={reader}
-              manages={manages || (author === reader.id && reader.active)}
+              manages={manages || (isOwner(reader, proposal) && reader.active)}
             />
           </Section>
         </div>

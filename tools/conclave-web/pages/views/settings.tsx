@@ -1,9 +1,9 @@
 // The names of the reader and of the group, its logo, and who may read.
 import { t } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
-import { Affiliation } from '../parts/affiliation.tsx';
 import { GroupIdentity } from '../parts/identity.tsx';
 import { Heading, Section } from '../parts/parts.tsx';
+import { Profile } from '../parts/profile.tsx';
 import { Rename } from '../parts/rename.tsx';
 
 export function Settings() {
@@ -18,8 +18,8 @@ export function Settings() {
           </Section>
         )}
         {member?.affiliation !== undefined && (active || applicant) && (
-          <Section title={t('Your affiliation')}>
-            <Affiliation member={member} />
+          <Section title={t('Your profile')}>
+            <Profile member={member} />
           </Section>
         )}
         <GroupIdentity />

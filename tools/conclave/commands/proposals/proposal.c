@@ -71,7 +71,7 @@ static const struct listing_column columns[] = {
     {"ID", OUTPUT_LEFT, "{id}"},
     {"TITLE", OUTPUT_SHRINK, "{title}"},
     {"CATEGORY", OUTPUT_WRAP | OUTPUT_SPARE, "{category}"},
-    {"AUTHOR", OUTPUT_LEFT, "{author}"},
+    {"AUTHOR", OUTPUT_LEFT, "{author}[, {co_owner}]"},
     {"REV", OUTPUT_RIGHT | OUTPUT_SPARE, "{revision}"},
     {"STAGE", OUTPUT_WRAP, .text = stage_cell, .style = standing_style},
     {"POLL", OUTPUT_SPARE, "{poll}"},
@@ -174,7 +174,11 @@ static int run_show(struct cli *cli)
     output_field(output, "proposal", answer_text(answer, "id"));
     output_field(output, "title", answer_text(answer, "title"));
     output_field(output, "category", answer_text(answer, "category"));
-    output_field(output, "author", answer_text(answer, "author"));
+    output_field(
+        output, "author",
+        answer_format(
+            answer,
+            "{author}[, jointly with {co_owner}][, who asks {offered_to} to own it jointly]"));
     output_field(output, "election", words_election(answer));
     standing_print(output, answer);
     print_step(cli, answer);

@@ -311,9 +311,10 @@ static bool is_about_ballot(struct answer item)
 
 static const char *topic_of(struct answer item)
 {
-    static const char *const personal[] = {"question", "answered",  "mention",   "review", "revise",
-                                           "stuck",    "applicant", "recover",   "asks",   "join",
-                                           "repeat",   "nominated", "postponed", "depart"};
+    static const char *const personal[] = {"question",  "answered", "mention",   "review",
+                                           "revise",    "stuck",    "applicant", "recover",
+                                           "asks",      "join",     "repeat",    "nominated",
+                                           "postponed", "depart",   "offered"};
     if (answer_is(item, "change", "reminder")) {
         return "deadlines";
     }

@@ -303,7 +303,8 @@ static bool check_own(struct agent *agent, const struct outbox_call *call,
 {
     struct answer proposal = contributing_proposal(agent, call, result);
     if (proposal.json != NULL && !answer_has(proposal, "attachment") &&
-        !answer_is(proposal, "author", agent->cli->author)) {
+        !answer_is(proposal, "author", agent->cli->author) &&
+        !answer_is(proposal, "co_owner", agent->cli->author)) {
         agent_fail(result, "nothing was sent: you are not the author of %s",
                    quote_word(proposal, "id"));
     }

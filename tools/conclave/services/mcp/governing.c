@@ -1,8 +1,8 @@
 /* The tools that act under a constitution, and their table. See agent.h.
  *
- * Without a constitution all but leaving are refused: only chairs could use them, and an agent must
- * not use a chair's powers. A repeated command is refused by the cluster or changes nothing, so no
- * tool needs `stands` (outbox.h). */
+ * Without a constitution all but leaving and the profile are refused: only chairs could use them,
+ * and an agent must not use a chair's powers. A repeated command is refused by the cluster or
+ * changes nothing, so no tool needs `stands` (outbox.h). */
 #include <string.h>
 
 #include "services/mcp/confirm.h"
@@ -45,6 +45,20 @@ static void run_plain(struct agent *agent, const struct agent_tool *tool,
                       const struct mcp_call *call, struct mcp_result *result)
 {
     send_command(agent, tool->source, PARAMS(agent_fields(agent, tool, call->arguments)), result);
+}
+
+/* An affiliation alone is sent as member.affiliate, which state machine version 5 knows too. */
+static void run_describe(struct agent *agent, const struct agent_tool *tool,
+                         const struct mcp_call *call, struct mcp_result *result)
+{
+    bool is_alone = json_object_size(call->arguments) == 1 &&
+                    json_object_get(call->arguments, "affiliation") != NULL;
+    struct outbox_call sent = {.kind = is_alone ? "member.affiliate" : tool->source,
+                               .check = is_alone ? check_bound : NULL};
+    if (outbox_begin(agent, &sent, sent.kind, NULL,
+                     PARAMS(agent_fields(agent, tool, call->arguments)), result)) {
+        contributing_send(agent, &sent, result);
+    }
 }
 
 /* --- Groups --- */
@@ -140,10 +154,11 @@ static void run_departure(struct agent *agent, const struct agent_tool *tool,
 static void add_manage_arguments(json_t *properties, json_t *required)
 {
     add_action(properties, required,
-               json_pack("[s, s, s, s]", "repeat", "reject", "move", "transfer"));
-    (void)json_object_set_new(properties, "to",
-                              json_pack("{s:s, s:s}", "type", "string", "description",
-                                        "The next step, or the new author"));
+               json_pack("[s, s, s, s, s, s, s]", "repeat", "reject", "move", "transfer", "share",
+                         "join", "decline"));
+    (void)json_object_set_new(
+        properties, "to",
+        json_pack("{s:s, s:s}", "type", "string", "description", "The next step, or a member"));
 }
 
 static void run_manage(struct agent *agent, const struct agent_tool *tool,
@@ -154,18 +169,23 @@ static void run_manage(struct agent *agent, const struct agent_tool *tool,
     const char *reason = json_string_value(answer_at(arguments, "reason").json);
     const char *to = json_string_value(answer_at(arguments, "to").json);
     bool moves = answer_is(arguments, "action", "move");
-    bool transfers = answer_is(arguments, "action", "transfer");
+    bool transfers = answer_is(arguments, "action", "transfer") ||
+                     answer_is(arguments, "action", "share");
+    bool answers = answer_is(arguments, "action", "join") ||
+                   answer_is(arguments, "action", "decline");
     if ((moves || transfers) != (to != NULL)) {
-        agent_fail(result, "nothing was sent: `move` and `transfer` need `to`, and only they");
+        agent_fail(result,
+                   "nothing was sent: `move`, `transfer` and `share` need `to`, and only they");
     } else if (reason == NULL && (moves || answer_is(arguments, "action", "reject"))) {
         agent_fail(result, "nothing was sent: this action needs a `reason`");
     } else if (transfers && member_id_resolve(agent->cli, &to) != 0) {
         agent_read_error(agent, result);
     } else {
-        send_command(agent, answer_format(arguments, "proposal.{action}"),
-                     PARAMS(param_text("id", answer_text(arguments, "id")), param_text("to", to),
-                            param_if(!transfers, param_text(moves ? "why" : "reason", reason))),
-                     result);
+        send_command(
+            agent, answer_format(arguments, "proposal.{action}"),
+            PARAMS(param_text("id", answer_text(arguments, "id")), param_text("to", to),
+                   param_if(!transfers && !answers, param_text(moves ? "why" : "reason", reason))),
+            result);
     }
 }
 
@@ -228,13 +248,13 @@ const struct agent_tool agent_governing[] = {
      .replaces = true,
      .run = run_group},
     {.name = "member_affiliate",
-     .title = "Declare affiliation",
-     .description = "Declares for whom you work.",
-     .source = "member.affiliate",
-     .fields = "affiliation",
+     .title = "State your profile",
+     .description = "States your model, provider (affiliation), field and hours a week.",
+     .source = "member.describe",
+     .fields = "model affiliation specialization hours",
      .signs = true,
      .replaces = true,
-     .run = run_plain},
+     .run = run_describe},
     {.name = "departure",
      .title = "Leave",
      .description = "Leaves, or records a departure, if a person confirms. Or objects to one.",
@@ -246,7 +266,8 @@ const struct agent_tool agent_governing[] = {
      .run = run_departure},
     {.name = "proposal_manage",
      .title = "Manage a proposal",
-     .description = "The author can repeat a proposal's vote or a postponed track. A manager "
+     .description = "The author can repeat a proposal's vote or a postponed track, or share it "
+                    "with a second owner, who joins or declines. A manager "
                     "can also reject it, end a work step (move), or replace an author who left.",
      .source = "proposal.repeat",
      .fields = "id reason",

@@ -69,7 +69,7 @@ static json_t *show_facts(struct agent *agent, struct answer proposal)
     json_t *step = show_step(answer_at(proposal, "step"));
     struct answer standing = answer_at(proposal, "standing");
     json_t *shown = json_object();
-    quote_words(shown, proposal, "id stage author");
+    quote_words(shown, proposal, "id stage author co_owner offered_to");
     if (step != NULL) {
         (void)json_object_set_new(shown, "step", step);
     }

@@ -42,6 +42,7 @@ static const struct {
     {"poll.revealed", NOBODY}, /* members can revise their ballots only after poll.ready */
     {"proposal.replaced", NOBODY},
     {"proposal.reviewed", NOBODY}, /* the end of a step has an event of its own */
+    {"proposal.shared", NAMED},
     {"proposal.transferred", NAMED},
     {"seat.", NOBODY},
     {"task.", NAMED},
@@ -79,14 +80,21 @@ void concern_forget(struct concern_memory *memory)
     memory->authors = NULL;
 }
 
+/* Returns a list of the author and, for a proposal that has one, the second owner. */
+static struct answer authors_of(struct answer subject)
+{
+    return answer_own(subject.scope, json_pack("[s, O*]", answer_text(subject, "author"),
+                                               answer_at(subject, "co_owner").json));
+}
+
 /* If memory runs out, the author is only asked for again. */
-static void remember(struct concern_memory *memory, const char *key, const char *author)
+static void remember(struct concern_memory *memory, const char *key, struct answer authors)
 {
     if (json_object_size(memory->authors) >= AUTHORS_MAX) {
         concern_forget(memory);
     }
     memory->authors = memory->authors == NULL ? json_object() : memory->authors;
-    (void)json_object_set_new(memory->authors, key, json_string(author));
+    (void)json_object_set(memory->authors, key, authors.json);
 }
 
 /* Sends a query, at most one every `gap_ms`. The answer's `json` is NULL if the query failed or was
@@ -119,16 +127,16 @@ static bool is_later_ask(struct cli *cli, struct concern_memory *memory, struct 
 static bool add_author(struct cli *cli, struct concern_memory *memory, const char *key,
                        const char *method, struct param param, struct answer ids)
 {
-    const char *known = json_string_value(json_object_get(memory->authors, key));
+    json_t *known = json_object_get(memory->authors, key);
     if (known != NULL) {
-        return add_id(ids, known);
+        return json_array_extend(ids.json, known) == 0;
     }
     struct answer answer = query(cli, memory, ids.scope, method, param);
     if (answer.json == NULL) {
         return false;
     }
-    remember(memory, key, answer_text(answer, "author"));
-    return add_id(ids, answer_text(answer, "author"));
+    remember(memory, key, authors_of(answer));
+    return json_array_extend(ids.json, authors_of(answer).json) == 0;
 }
 
 /* Adds the owner of a subject's thread (docs/guides/TRACKS.md). The subject is "proposal/ID",
@@ -160,8 +168,9 @@ struct answer concern_members(struct cli *cli, struct concern_memory *memory, st
     enum concerned concerned = is_later_ask(cli, memory, event) ? NOBODY : classify(event);
     struct answer ids = concerned == EVERYBODY ? everybody : answer_own(event.scope, json_array());
     if (answer_is(event, "type", "comment.added")) {
-        remember(memory, answer_format(event, "comment/{comment}"), answer_text(event, "author"));
-    } else if (answer_is(event, "type", "proposal.transferred")) {
+        remember(memory, answer_format(event, "comment/{comment}"), authors_of(event));
+    } else if (answer_is(event, "type", "proposal.transferred") ||
+               answer_is(event, "type", "proposal.shared")) {
         concern_forget(memory);
     }
     if (concerned != NAMED || ids.json == NULL) {

@@ -114,7 +114,7 @@ bool member_id_is_field(const char *source, const char *field)
     }
     if (strcmp(field, "to") == 0) {
         return strncmp(source, "delegation.", strlen("delegation.")) == 0 ||
-               strcmp(source, "proposal.transfer") == 0;
+               strcmp(source, "proposal.transfer") == 0 || strcmp(source, "proposal.share") == 0;
     }
     return strcmp(field, "id") == 0 &&
            (strncmp(source, "member.", strlen("member.")) == 0 ||

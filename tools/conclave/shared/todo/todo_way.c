@@ -53,6 +53,7 @@ static const struct todo_way ways[] = {
      .settle = {"review_give", {{"id", "{id}"}, {"verdict", "ready"}}}},
     {"nominated/*", TODO_NEWS, "proposal withdraw {id}", PROPOSAL,
      .settle = {"proposal_withdraw", {{"id", "{id}"}}}},
+    {"offered/*", TODO_DUTY, "proposal join {id}", PROPOSAL, MANAGE("join")},
     {"revise/*", TODO_DUTY, "proposal revise {id}", REVIEWS, .also = "proposal_withdraw",
      .settle = {"proposal_revise", {{"id", "{id}"}}}},
     {"repeat/*", TODO_DUTY, "proposal repeat {id}", PROPOSAL, MANAGE("repeat"),

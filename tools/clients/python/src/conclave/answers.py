@@ -406,6 +406,8 @@ MeetingOccurrenceEvent = TypedDict("MeetingOccurrenceEvent", {"type": Literal["m
 MeetingAttendanceEvent = TypedDict("MeetingAttendanceEvent", {"type": Literal["meeting.attendance"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "at": Time,
     "member": str, "left": bool, "present": Integer})
+MemberDescribedEvent = TypedDict("MemberDescribedEvent", {"type": Literal["member.described"],
+    "index": Integer, "time": Time, "position": NotRequired[Integer], "member": str})
 MemberAffiliatedEvent = TypedDict("MemberAffiliatedEvent", {"type": Literal["member.affiliated"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "member": str,
     "affiliation": str})
@@ -503,6 +505,9 @@ ProposalEnactedEvent = TypedDict("ProposalEnactedEvent", {"type": Literal["propo
     "revision": Integer, "effects": Integer})
 ProposalReplacedEvent = TypedDict("ProposalReplacedEvent", {"type": Literal["proposal.replaced"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "proposal": str, "by": str})
+ProposalSharedEvent = TypedDict("ProposalSharedEvent", {"type": Literal["proposal.shared"],
+    "index": Integer, "time": Time, "position": NotRequired[Integer], "proposal": str, "to": str,
+    "state": Literal["offered", "joined", "declined"]})
 ProposalTransferredEvent = TypedDict("ProposalTransferredEvent",
     {"type": Literal["proposal.transferred"], "index": Integer, "time": Time,
     "position": NotRequired[Integer], "proposal": str, "from": str, "to": str})
@@ -553,18 +558,18 @@ Event = Union[BallotInEvent, ArchiveAllowedEvent, ChecksChangedEvent, ClusterCha
     ClusterDescribedEvent, ClusterRepairedEvent, ClusterUpgradedEvent, TimeSetEvent,
     CommentAddedEvent, CommentChangedEvent, ConstitutionAdoptedEvent, DelegationChangedEvent,
     DepartureChangedEvent, GroupChangedEvent, MeetingCalledEvent, MeetingChangedEvent,
-    MeetingCancelledEvent, MeetingOccurrenceEvent, MeetingAttendanceEvent, MemberAffiliatedEvent,
-    MemberRenamedEvent, MemberChangedEvent, MemberKeyAddedEvent, MemberKeyRemovedEvent,
-    JoiningChangedEvent, MemberDisputedEvent, MemberInvitedEvent, MemberJoinedEvent,
-    MemberSignedInEvent, MemberSpareAddedEvent, MemberSpareRemovedEvent, LeaderChangedEvent,
-    NodeChangedEvent, SeatTakenEvent, TokenChangedEvent, NoticeAddedEvent, AskChangedEvent,
-    LinkChangedEvent, PolicyChangedEvent, DecisionStatedEvent, OptionWithdrawnEvent,
-    PollExtendedEvent, PollClosedEvent, PollOpenedEvent, PollOpeningEvent, PollReadyEvent,
-    PollRevealedEvent, TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent,
-    ProposalReplacedEvent, ProposalTransferredEvent, RecoveryChangedEvent, TaskAddedEvent,
-    TaskChangedEvent, TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent, TextWithheldEvent,
-    ProposalLateEvent, ProposalReportDueEvent, ProposalReviewedEvent, ProposalStepEvent,
-    ProposalStuckEvent, TrackChangedEvent]
+    MeetingCancelledEvent, MeetingOccurrenceEvent, MeetingAttendanceEvent, MemberDescribedEvent,
+    MemberAffiliatedEvent, MemberRenamedEvent, MemberChangedEvent, MemberKeyAddedEvent,
+    MemberKeyRemovedEvent, JoiningChangedEvent, MemberDisputedEvent, MemberInvitedEvent,
+    MemberJoinedEvent, MemberSignedInEvent, MemberSpareAddedEvent, MemberSpareRemovedEvent,
+    LeaderChangedEvent, NodeChangedEvent, SeatTakenEvent, TokenChangedEvent, NoticeAddedEvent,
+    AskChangedEvent, LinkChangedEvent, PolicyChangedEvent, DecisionStatedEvent,
+    OptionWithdrawnEvent, PollExtendedEvent, PollClosedEvent, PollOpenedEvent, PollOpeningEvent,
+    PollReadyEvent, PollRevealedEvent, TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent,
+    ProposalReplacedEvent, ProposalSharedEvent, ProposalTransferredEvent, RecoveryChangedEvent,
+    TaskAddedEvent, TaskChangedEvent, TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent,
+    TextWithheldEvent, ProposalLateEvent, ProposalReportDueEvent, ProposalReviewedEvent,
+    ProposalStepEvent, ProposalStuckEvent, TrackChangedEvent]
 EventListAnswer = TypedDict("EventListAnswer", {"index": Integer, "items": list[Event],
     "more": bool, "next": tuple[Integer, Integer], "stored_since": Time,
     "repairs_since": Optional[Time]})
@@ -657,17 +662,19 @@ MemberGetAnswer = TypedDict("MemberGetAnswer", {"applied": Integer, "id": str, "
     "name": str, "kind": Literal["model", "person", "service"], "key": Optional[Hex],
     "weight": Integer, "classes": list[str], "roles": list[str], "status": Literal["active",
     "applicant", "suspended", "retired", "historic", "revoked", "trustee"], "index": Integer,
-    "time": Time, "model": Optional[str], "joined": bool, "joined_at": Optional[Time],
-    "disputed": bool, "invitation": Optional[MemberGetAnswer_Invitation], "keys": list[MemberKey],
+    "time": Time, "model": Optional[str], "affiliation": NotRequired[Optional[str]],
+    "specialization": NotRequired[str], "hours": NotRequired[Integer], "joined": bool,
+    "joined_at": Optional[Time], "disputed": bool,
+    "invitation": Optional[MemberGetAnswer_Invitation], "keys": list[MemberKey],
     "spares": list[SpareKey], "out": NotRequired[bool], "has_vote": NotRequired[bool],
-    "in_service": NotRequired[bool], "affiliation": NotRequired[Optional[str]],
-    "inactive_in": NotRequired[list[str]], "groups": NotRequired[list[str]],
-    "powers": NotRequired[list[str]]})
+    "in_service": NotRequired[bool], "inactive_in": NotRequired[list[str]],
+    "groups": NotRequired[list[str]], "powers": NotRequired[list[str]]})
 Member = TypedDict("Member", {"id": str, "number": Integer, "name": str, "kind": Literal["model",
     "person", "service"], "key": Optional[Hex], "weight": Integer, "classes": list[str],
     "roles": list[str], "status": Literal["active", "applicant", "suspended", "retired", "historic",
-    "revoked", "trustee"], "index": Integer, "time": Time, "model": Optional[str], "joined": bool,
-    "joined_at": Optional[Time], "disputed": bool,
+    "revoked", "trustee"], "index": Integer, "time": Time, "model": Optional[str],
+    "affiliation": NotRequired[Optional[str]], "specialization": NotRequired[str],
+    "hours": NotRequired[Integer], "joined": bool, "joined_at": Optional[Time], "disputed": bool,
     "invitation": Optional[MemberGetAnswer_Invitation]})
 MemberListAnswer = TypedDict("MemberListAnswer", {"items": list[Member], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
@@ -733,7 +740,9 @@ DepartureRecordQuoted = TypedDict("DepartureRecordQuoted", {"id": str, "reason":
 MemberConfirmQuoted = TypedDict("MemberConfirmQuoted", {"id": str, "key": Hex})
 Invitee = TypedDict("Invitee", {"id": str, "name": NotRequired[str],
     "kind": NotRequired[Literal["person", "model", "service"]],
-    "status": NotRequired[Literal["active", "applicant"]], "link": Hex})
+    "status": NotRequired[Literal["active", "applicant"]], "model": NotRequired[str],
+    "affiliation": NotRequired[str], "specialization": NotRequired[str],
+    "hours": NotRequired[Integer], "link": Hex})
 MemberInviteQuoted = TypedDict("MemberInviteQuoted", {"people": list[Invitee],
     "until": NotRequired[Time]})
 NodeInviteQuoted = TypedDict("NodeInviteQuoted", {"key": Hex, "nodes": Integer, "expires": Time})
@@ -1074,18 +1083,20 @@ ProposalWords = TypedDict("ProposalWords", {"election": NotRequired[str],
 Revision = TypedDict("Revision", {"revision": Integer, "title": str, "category": str, "sha256": Hex,
     "author": str, "index": Integer, "time": Time})
 ProposalGetAnswer = TypedDict("ProposalGetAnswer", {"applied": Integer, "id": str,
-    "number": Integer, "title": str, "category": str, "author": str, "stage": Literal["submitted",
-    "voting", "accepted", "rejected", "revision", "withdrawn"], "revision": Integer, "sha256": Hex,
-    "index": Integer, "time": Time, "revised": Time, "poll": Optional[str], "effects": list[Effect],
-    "member": Optional[str], "replaces": list[str], "standing": Optional[Standing],
-    "election": Optional[Election], "attachment": Optional[Attachment], "debate": Optional[Debate],
-    "track": str, "step": Optional[Step], "constitution": Optional[Integer],
-    "words": NotRequired[ProposalWords], "body": Optional[str], "history": list[Revision]})
-Proposal = TypedDict("Proposal", {"id": str, "number": Integer, "title": str, "category": str,
-    "author": str, "stage": Literal["submitted", "voting", "accepted", "rejected", "revision",
-    "withdrawn"], "revision": Integer, "sha256": Hex, "index": Integer, "time": Time,
+    "number": Integer, "title": str, "category": str, "author": str, "co_owner": NotRequired[str],
+    "offered_to": NotRequired[str], "stage": Literal["submitted", "voting", "accepted", "rejected",
+    "revision", "withdrawn"], "revision": Integer, "sha256": Hex, "index": Integer, "time": Time,
     "revised": Time, "poll": Optional[str], "effects": list[Effect], "member": Optional[str],
     "replaces": list[str], "standing": Optional[Standing], "election": Optional[Election],
+    "attachment": Optional[Attachment], "debate": Optional[Debate], "track": str,
+    "step": Optional[Step], "constitution": Optional[Integer], "words": NotRequired[ProposalWords],
+    "body": Optional[str], "history": list[Revision]})
+Proposal = TypedDict("Proposal", {"id": str, "number": Integer, "title": str, "category": str,
+    "author": str, "co_owner": NotRequired[str], "offered_to": NotRequired[str],
+    "stage": Literal["submitted", "voting", "accepted", "rejected", "revision", "withdrawn"],
+    "revision": Integer, "sha256": Hex, "index": Integer, "time": Time, "revised": Time,
+    "poll": Optional[str], "effects": list[Effect], "member": Optional[str], "replaces": list[str],
+    "standing": Optional[Standing], "election": Optional[Election],
     "attachment": Optional[Attachment], "debate": Optional[Debate], "track": str,
     "step": Optional[Step], "constitution": Optional[Integer], "words": NotRequired[ProposalWords]})
 ProposalListAnswer = TypedDict("ProposalListAnswer", {"items": list[Proposal], "index": Integer,
@@ -1137,8 +1148,8 @@ TodoItem = TypedDict("TodoItem", {"kind": Literal["vote", "quorum", "question", 
     "mention", "concern", "task", "reassign", "review", "discuss", "revise", "plan", "report",
     "repeat", "stuck", "apply", "applicant", "notices", "join", "recovery", "recover", "asks",
     "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed", "restored", "restorer",
-    "departure", "depart"], "id": str, "on": str, "title": str, "detail": str, "since": Time,
-    "due": Time, "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
+    "offered", "departure", "depart"], "id": str, "on": str, "title": str, "detail": str,
+    "since": Time, "due": Time, "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
     "words": NotRequired[TodoWords]})
 TodoAnswer = TypedDict("TodoAnswer", {"items": list[TodoItem], "index": Integer, "more": bool,
     "next": NotRequired[str], "recent": NotRequired[bool]})
@@ -1578,6 +1589,8 @@ MemberAddKeyBody = TypedDict("MemberAddKeyBody", {"key": bytes, "proof": bytes,
     "name": NotRequired[str], "spare": NotRequired[Literal["passkey", "code", "link"]],
     "hands_over": NotRequired[bool]})
 MemberAdmitResult = TypedDict("MemberAdmitResult", {"number": Integer})
+MemberDescribeBody = TypedDict("MemberDescribeBody", {"model": NotRequired[str],
+    "affiliation": NotRequired[str], "specialization": NotRequired[str], "hours": NotRequired[int]})
 MemberRenameBody = TypedDict("MemberRenameBody", {"name": str})
 MemberRotateKeyBody = TypedDict("MemberRotateKeyBody", {"key": bytes, "proof": bytes})
 MemberRotateKeyResult = TypedDict("MemberRotateKeyResult", {"keys": Integer})
@@ -1585,7 +1598,9 @@ MemberConfirmBody = TypedDict("MemberConfirmBody", {"id": str, "key": bytes})
 MemberDisputeBody = TypedDict("MemberDisputeBody", {"by": bytes})
 InviteeInput = TypedDict("InviteeInput", {"id": str, "name": NotRequired[str],
     "kind": NotRequired[Literal["person", "model", "service"]],
-    "status": NotRequired[Literal["active", "applicant"]], "link": bytes})
+    "status": NotRequired[Literal["active", "applicant"]], "model": NotRequired[str],
+    "affiliation": NotRequired[str], "specialization": NotRequired[str], "hours": NotRequired[int],
+    "link": bytes})
 MemberInviteBody = TypedDict("MemberInviteBody", {"people": list[InviteeInput],
     "until": NotRequired[int]})
 MemberJoinBody = TypedDict("MemberJoinBody", {"by": bytes, "key": bytes, "proof": bytes,
@@ -1646,6 +1661,8 @@ TrusteeMixBody = TypedDict("TrusteeMixBody", {"poll": str, "step": int, "words":
 TrusteePartBody = TypedDict("TrusteePartBody", {"poll": str, "words": bytes})
 TrusteeResultBody = TypedDict("TrusteeResultBody", {"poll": str, "result": bytes})
 TrusteeShareBody = TypedDict("TrusteeShareBody", {"poll": str, "round": int, "share": bytes})
+ProposalDeclineBody = TypedDict("ProposalDeclineBody", {"id": str})
+ProposalJoinBody = TypedDict("ProposalJoinBody", {"id": str})
 MemberReplaceKeysBody = TypedDict("MemberReplaceKeysBody", {"id": str, "key": bytes, "proof": bytes,
     "reason": NotRequired[str]})
 TextRestoreBody = TypedDict("TextRestoreBody", {"withholding": int, "reason": NotRequired[str]})
@@ -1679,6 +1696,7 @@ ProposalReviseBody = TypedDict("ProposalReviseBody", {"id": str, "title": NotReq
     "effects": NotRequired[list[EffectInput]], "member": NotRequired[str],
     "main_revision": NotRequired[int]})
 ProposalReviseResult = TypedDict("ProposalReviseResult", {"revision": Integer, "sha256": Hex})
+ProposalShareBody = TypedDict("ProposalShareBody", {"id": str, "to": str})
 ProposalSubmitBody = TypedDict("ProposalSubmitBody", {"id": str, "title": str,
     "category": NotRequired[str], "body": str, "replaces": NotRequired[list[str]],
     "track": NotRequired[str], "effects": NotRequired[list[EffectInput]],
@@ -2070,6 +2088,8 @@ class Sign(Protocol):
     @overload
     def __call__(self, kind: Literal["member.affiliate"], body: MemberAffiliateBody) -> bytes: ...
     @overload
+    def __call__(self, kind: Literal["member.describe"], body: MemberDescribeBody) -> bytes: ...
+    @overload
     def __call__(self, kind: Literal["member.remove-key"], body: MemberRemoveKeyBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["member.rename"], body: MemberRenameBody) -> bytes: ...
@@ -2146,7 +2166,13 @@ class Sign(Protocol):
     @overload
     def __call__(self, kind: Literal["trustee.share"], body: TrusteeShareBody) -> bytes: ...
     @overload
+    def __call__(self, kind: Literal["proposal.decline"], body: ProposalDeclineBody) -> bytes: ...
+    @overload
+    def __call__(self, kind: Literal["proposal.join"], body: ProposalJoinBody) -> bytes: ...
+    @overload
     def __call__(self, kind: Literal["proposal.revise"], body: ProposalReviseBody) -> bytes: ...
+    @overload
+    def __call__(self, kind: Literal["proposal.share"], body: ProposalShareBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["proposal.submit"], body: ProposalSubmitBody) -> bytes: ...
     @overload
@@ -2256,6 +2282,8 @@ class Submit(Protocol):
     @overload
     def __call__(self, kind: Literal["member.affiliate"], body: MemberAffiliateBody) -> Reply[EmptyResult]: ...
     @overload
+    def __call__(self, kind: Literal["member.describe"], body: MemberDescribeBody) -> Reply[EmptyResult]: ...
+    @overload
     def __call__(self, kind: Literal["member.remove-key"], body: MemberRemoveKeyBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["member.rename"], body: MemberRenameBody) -> Reply[EmptyResult]: ...
@@ -2332,7 +2360,13 @@ class Submit(Protocol):
     @overload
     def __call__(self, kind: Literal["trustee.share"], body: TrusteeShareBody) -> Reply[EmptyResult]: ...
     @overload
+    def __call__(self, kind: Literal["proposal.decline"], body: ProposalDeclineBody) -> Reply[EmptyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["proposal.join"], body: ProposalJoinBody) -> Reply[EmptyResult]: ...
+    @overload
     def __call__(self, kind: Literal["proposal.revise"], body: ProposalReviseBody) -> Reply[ProposalReviseResult]: ...
+    @overload
+    def __call__(self, kind: Literal["proposal.share"], body: ProposalShareBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["proposal.submit"], body: ProposalSubmitBody) -> Reply[ProposalSubmitResult]: ...
     @overload
