@@ -10,8 +10,8 @@
 bool arguments_has(const char *names, const char *name)
 {
     size_t size = strlen(name);
-    for (const char *at = names; at != NULL && *at != '\0'; at += strspn(at, " ")) {
-        size_t word = strcspn(at, " ");
+    for (const char *at = names; at != NULL && *at != '\0'; at += strspn(at, " ,")) {
+        size_t word = strcspn(at, " ,");
         if (word == size && memcmp(at, name, size) == 0) {
             return true;
         }

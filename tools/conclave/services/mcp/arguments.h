@@ -22,7 +22,7 @@ json_t *arguments_short_schema(const struct agent_tool *tool) MUST_USE;
 json_t *arguments_check(struct answer schema, const json_t *arguments, struct mcp_result *result)
     MUST_USE;
 
-/* Returns whether `names`, a list separated by spaces such as "id title body", contains `name`. */
+/* Returns whether `names`, a list separated by spaces or commas, contains `name`. */
 bool arguments_has(const char *names, const char *name);
 
 #endif

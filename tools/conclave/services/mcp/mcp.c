@@ -8,6 +8,7 @@
 #include "services/mcp/agent.h"
 #include "services/mcp/arguments.h"
 #include "services/mcp/contributing.h"
+#include "services/mcp/short_list.h"
 #include "services/mcp/todo_wait.h"
 #include "common/base/memory.h"
 #include "common/base/version.h"
@@ -245,6 +246,10 @@ static int run_mcp(struct cli *cli)
                                         .has_news = todo_wait_has_news,
                                         .end_waiting = todo_wait_end,
                                         .context = &agent};
+    struct mcp_tool listed[TOOLS_MAX + 1];
+    const char *names = args_text(&cli->args, "tools");
+    const struct mcp_service served = names == NULL ? service
+                                                    : short_list_service(&service, names, listed);
     FILE *error = cli->output.error;
     if (!agent.is_read_only) {
         check_key_file(cli);
@@ -260,7 +265,7 @@ static int run_mcp(struct cli *cli)
     cli->output.json = true;
     memory_wipe_when_freed();               /* any call may have the answers of a hidden poll */
     (void)setvbuf(stdout, NULL, _IONBF, 0); /* a buffer would keep the form that confirms them */
-    bool good = mcp_serve(&service, STDIN_FILENO, stdout);
+    bool good = mcp_serve(&served, STDIN_FILENO, stdout);
     (void)fclose(cli->output.error);
     free(agent.errors);
     todo_wait_end(&agent);
@@ -280,6 +285,10 @@ static const struct args_option mcp_options[] = {
      .argument = "WHEN",
      .help = "Ask a person before a ballot is signed: auto (if the client can ask, the default), "
              "always (or refuse to vote) or never (for clients that run unattended)"},
+    {.name = "tools",
+     .argument = "LIST",
+     .help = "Save tokens: list only these tools, such as todo,vote_cast, and `other_tool`, which "
+             "calls the rest"},
     {.name = "rate",
      .argument = "N",
      .help = "Sign at most N commands a minute, such as ballots and comments (default: 30)"},
