@@ -45,7 +45,7 @@ test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, 
   const cluster = await Cluster.start(t, 3, { web: true });
   await cluster.local('up', '--https');
   const site = cluster.webUrl().replace('http:', 'https:');
-  const openPoll = (id) => cluster.json(['poll', 'open', id, '--title', 'Lunch', '--question', 'pizza,title=Pizza?', '--for', '1h']);
+  const openPoll = (id) => cluster.json(['poll', 'open', id, '--title', 'Lunch as in @notes.txt today', '--question', 'pizza,title=Pizza?', '--for', '1h']);
 
   async function assertVoted(poll, member, model) {
     assert.deepEqual(model.failures, []);
@@ -75,9 +75,10 @@ test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, 
     });
 
     await t.test(`${name} is woken, and votes unattended`, async () => {
+      fs.writeFileSync(path.join(machine.work, 'notes.txt'), 'A private note');
       let agent;
       let said = '';
-      const ended = machine.shell(`exec ${guideLine(`conclave agent -- ${name}`)}`, {
+      const ended = machine.shell(`exec ${guideLine(`conclave agent --lean -- ${name}`)}`, {
         started: (child) => {
           agent = child;
           child.stdout.on('data', (data) => { said += data; });
@@ -91,6 +92,8 @@ test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, 
       t.diagnostic(said.trim().split('\n').at(-1));
       assert.equal(status, 0, error);
       await assertVoted(`${name}-unattended`, name, model);
+      assert.match(model.results[0], /"items":\s*\[\]/);
+      assert.ok(!model.request.includes('A private note'), 'a title makes the client insert no file');
     });
   }
 });

@@ -156,6 +156,31 @@ const cases = {
     assert.equal((await ada.once(['--attempts', '2'], 'false')).status, 1);
   },
 
+  async 'a vote is tried until it is cast, whatever the exit status'(ada) {
+    await ada.open('1');
+    await ada.start(['--retry-after', '10ms'], `echo >>tries; case $(wc -l <tries) in 1) ;; 5) '${path.join(binaryDirectory, 'conclave')}' vote ${ada.id}-1 yes ;; *) false ;; esac`);
+    await ada.log(5);
+    assert.deepEqual(ada.lines.map(({ outcome, left, given_up: givenUp }) => `${outcome} ${left} ${givenUp}`), ['done 1 0', 'failed 1 0', 'failed 1 0', 'failed 1 0', 'done 0 0']);
+  },
+
+  async 'the owner is told once of each vote that --once leaves, and why'(ada) {
+    const once = (script, ...more) => ada.once(['--lean', '--alert', 'cat >>alerts', '--budget', '2/1d', ...more], script);
+    await ada.open('1');
+    assert.equal((await once(`'${path.join(binaryDirectory, 'conclave')}' vote ${ada.id}-1 yes`)).status, 0);
+    assert.equal(ada.read('alerts'), '');
+    await ada.open('2');
+    const { status, out } = await once('true');
+    const alert = JSON.parse(out.split('\n')[1]);
+    assert.deepEqual([status, alert.schema, alert.items[0].id, alert.text], [1, 'conclave.agent.alert.v1', `${ada.id}-2`, ada.read('alerts')]);
+    await ada.open('3');
+    await once('true');
+    await once('true');
+    await once('true', '--endpoint', ada.cluster.endpoint(7), '--timeout', '100ms');
+    assert.match(ada.read('alerts'), /^.*not settled\n {2}vote \S+-2, due .*: conclave vote \S+-2\n.*budget allows no run until .*\n {2}vote \S+-3.*\n.*ended with an error.*\n$/);
+    await ada.open('4');
+    assert.match((await ada.once(['--alert', 'exit 7'], 'true')).error, /--alert has failed: .* status 7/);
+  },
+
   async 'the time limit ends the process group, by SIGTERM and then SIGKILL'(ada) {
     await ada.open('1');
     await ada.start(['--time-limit', '3s'], `sh -c 'trap "echo >asked" TERM; echo $$ >stubborn; for i in $(seq 600); do sleep 1; done' & wait`);
@@ -309,6 +334,8 @@ test('conclave agent', { timeout: 600_000 }, async (t) => {
 
   await t.test('a meeting that begins is an item, without an event', async (one) => {
     const eve = await Member.admit(one, cluster, 'eve');
+    await cluster.json(['meeting', 'call', 'later', 'Later', '--at', 'in 3 days']);
+    assert.equal((await eve.once([], 'true')).out, '', 'an invitation is only news');
     await eve.start(['--kinds', 'meeting'], 'true');
     await cluster.json(['meeting', 'call', 'weekly', 'Weekly', '--at', 'in 4 seconds']);
     await until('a run for the meeting that has begun', () => eve.lines.some((line) => line.items[0].begun));

@@ -1,5 +1,6 @@
 // A scripted model on loopback, which speaks the streaming APIs of Anthropic (Messages), OpenAI (Responses) and Google (generateContent).
-// Whatever it is asked, it reads its to-do list, reads the first poll there, and votes yes. It knows only what the client passes on from the tools.
+// Whatever it is asked, it reads its to-do list, reads the first poll there, and votes yes. If its task quotes a poll, it reads the discussion
+// and votes. It knows only what the client passes on.
 import { once } from 'node:events';
 import http from 'node:http';
 import { json as readJson } from 'node:stream/consumers';
@@ -10,14 +11,23 @@ export const LAST_WORDS = 'The script has ended.';
 // Returns the object in a tool's result. Clients put their own text around it.
 const objectIn = (result) => JSON.parse(result.slice(result.indexOf('{'), result.lastIndexOf('}') + 1));
 
-// Returns the next tool call after the tools' `results` so far, or null at the end.
-function nextCall(results) {
+// Returns the poll that a task of `conclave agent --lean` quotes, anywhere in a request.
+function quotedPoll(value) {
+  if (typeof value !== 'string') return Object.values(value ?? {}).map(quotedPoll).find(Boolean);
+  const line = /^\{"kind":"vote".*/m.exec(value);
+  return line && JSON.parse(line[0]).read.result;
+}
+
+function vote({ id, seen, questions }) {
+  return { tool: 'vote_cast', input: { poll: id, seen, answers: questions.map(({ question }) => ({ question, answer: 'yes', why: REASON })) } };
+}
+
+// Returns the next tool call after the tools' `results` so far, or nothing at the end.
+function nextCall(results, quoted) {
+  if (quoted) return [{ tool: 'other_tool', input: { name: 'comment_list', arguments: { on: `poll/${quoted.id}` } } }, vote(quoted)][results.length];
   if (results.length === 0) return { tool: 'todo', input: {} };
   if (results.length === 1) return { tool: 'poll_get', input: objectIn(results[0]).items.find(({ settle }) => settle?.tool === 'vote_cast').read.arguments };
-  if (results.length > 2) return null;
-  const poll = objectIn(results[1]);
-  const answers = poll.questions.map(({ question }) => ({ question, answer: 'yes', why: REASON }));
-  return { tool: 'vote_cast', input: { poll: poll.id, seen: poll.seen, answers } };
+  return results.length > 2 ? null : vote(objectIn(results[1]));
 }
 
 const textOf = (content) => (typeof content === 'string' ? content : content.map((part) => part.text ?? '').join('\n'));
@@ -32,7 +42,7 @@ function toolUse({ tool, input }, id, request) {
 // For each API: its path, whether a request offers Conclave's tools, the tools' results in a request, and the events of an answer.
 const anthropic = {
   path: /\/v1\/messages(\?|$)/,
-  hasTools: (request) => request.tools?.length > 0 && JSON.stringify(request).includes('mcp__conclave__todo'),
+  hasTools: (request) => request.tools?.length > 0 && JSON.stringify(request).includes('mcp__conclave__vote_cast'),
   results: (request) => request.messages.flatMap(({ content }) => content).filter((part) => part.tool_use_id?.startsWith('call_')).map(({ content }) => textOf(content)),
   events(call, id, request) {
     const use = call && toolUse(call, id, request);
@@ -70,13 +80,13 @@ const candidate = (part) => ({ candidates: [{ content: { role: 'model', parts: [
 
 const google = {
   path: /:streamGenerateContent/,
-  hasTools: (request) => request.tools?.some((group) => group.functionDeclarations?.some(({ name }) => name === 'mcp_conclave_todo')),
+  hasTools: (request) => request.tools?.some((group) => group.functionDeclarations?.some(({ name }) => name === 'mcp_conclave_vote_cast')),
   results: (request) => request.contents.flatMap(({ parts }) => parts).flatMap((part) => part.functionResponse?.response ?? []).map(({ output, error }) => output ?? error),
   events: (call) => [candidate(call ? { functionCall: { name: `mcp_conclave_${call.tool}`, args: call.input } } : { text: LAST_WORDS })],
 };
 
 // Runs the model until the test `t` ends. Returns its `url`, its `failures` to follow the script, and the `results` of the tools in its latest
-// conversation, which are null until a client offers it Conclave's tools.
+// conversation, which are null until a client offers it Conclave's tools. `request` is the text of the latest request with them.
 export async function startModel(t) {
   const model = { results: null, failures: [] };
   let answers = 0;
@@ -94,8 +104,8 @@ export async function startModel(t) {
     }
     const body = await readJson(request);
     const acts = api.hasTools(body); // clients also ask for titles and summaries
-    if (acts) model.results = api.results(body);
-    const events = api.events(acts ? nextCall(model.results) : null, ++answers, body);
+    if (acts) Object.assign(model, { results: api.results(body), request: JSON.stringify(body) });
+    const events = api.events(acts ? nextCall(model.results, quotedPoll(body)) : null, ++answers, body);
     response.setHeader('Content-Type', 'text/event-stream');
     response.end(events.map((event) => `${event.type ? `event: ${event.type}\n` : ''}data: ${JSON.stringify(event)}\n\n`).join(''));
   }

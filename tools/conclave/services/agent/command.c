@@ -66,7 +66,7 @@ static int read_limits(struct cli *cli, struct wake_settings *settings)
     TRY(read_budget(cli, settings));
     TRY(read_duration(cli, "time-limit", "15m", &settings->time_limit_ms));
     TRY(read_duration(cli, "retry-after", "2m", &rules->retry_ms));
-    TRY(cli_number(cli, "attempts", 1, ATTEMPTS_MAX, 3, &rules->attempts));
+    TRY(cli_number(cli, "attempts", 1, ATTEMPTS_MAX, 0, &rules->attempts));
     return cli_number(cli, "rate", 1, AGENT_SIGNS_MAX, 1, &rate);
 }
 
@@ -108,6 +108,7 @@ static int run_agent(struct cli *cli)
     struct state state;
     struct wake_settings settings = {.polls = args_text(&cli->args, "polls"),
                                      .kinds = args_text(&cli->args, "kinds"),
+                                     .rules = {.is_lean = args_given(&cli->args, "lean")},
                                      .once = args_given(&cli->args, "once")};
     cli->output.json = args_given(&cli->args, "json"); /* a --json after -- is the command's */
     cli->stale = false; /* a node that lags would show settled items as new */
@@ -124,6 +125,13 @@ static int run_agent(struct cli *cli)
 }
 
 static const struct args_option agent_options[] = {
+    {.name = "lean",
+     .help = "Save tokens: start no run for news, quote the texts in the task, and list only the "
+             "tools that the run needs"},
+    {.name = "alert",
+     .argument = "COMMAND",
+     .help =
+         "Pipe a message to this shell command if the agent needs you, as when it may miss a vote"},
     {.name = "time-limit",
      .argument = "DURATION",
      .help = "End a run and all its processes after this time (default 15m)"},
@@ -132,13 +140,16 @@ static const struct args_option agent_options[] = {
      .help = "Start at most N runs in any period of this length (default 50/1d)"},
     {.name = "attempts",
      .argument = "N",
-     .help = "Start at most N runs for an item if they fail (default 3)"},
+     .help = "Give an item up after N failed runs, or one with status 0 (default: never give a "
+             "duty up)"},
     {.name = "retry-after",
      .argument = "DURATION",
-     .help = "Wait this long after a failed run, and twice as long after the next (default 2m)"},
+     .help = "Wait this long before an item's second run, and longer before each further one "
+             "(default 2m)"},
     {.name = "kinds",
      .argument = "LIST",
-     .help = "Run only for these kinds of items, such as vote,reconsider,review (default: all)"},
+     .help = "Run only for these kinds of items, such as vote,review, and at once even if they are "
+             "news"},
     {.name = "once", .help = "Run once if something is due now, and end"},
     {.name = "state",
      .argument = "DIR",
@@ -148,6 +159,7 @@ static const struct args_option agent_options[] = {
      .help = "Run only for polls whose id matches, and let the agent see only these"},
     {.name = "rate", .argument = "N", .help = "Let the agent sign at most N commands a minute"},
     {.name = "read-only", .help = "Give the agent only tools that read"},
+    {.name = "office", .help = "Let the agent use its member's powers, as `conclave mcp --office`"},
     {.name = "model-version",
      .argument = "VERSION",
      .help = "The version of the agent's model, which its ballots name"},
@@ -155,22 +167,24 @@ static const struct args_option agent_options[] = {
 
 static const struct command agent_commands[] = {
     {.summary = "Start an AI agent whenever something waits for its member",
-     .usage = "[--time-limit DURATION] [--budget N/DURATION] [--once] -- COMMAND [ARGUMENT...]",
+     .usage = "[--lean] [--alert COMMAND] [--budget N/DURATION] [--once] -- COMMAND [ARGUMENT...]",
      .details =
-         "Runs until it is stopped, and starts COMMAND once for each new item of the member's "
-         "to-do list. Items that wait together share a run. COMMAND gets its task on standard "
+         "Runs until it is stopped, and starts COMMAND for the new items of the member's "
+         "to-do list, and again while a duty stays there. Items that wait together share a run. "
+         "COMMAND gets its task on standard "
          "input, and the variables CONCLAVE_MEMBER, CONCLAVE_ITEMS and CONCLAVE_MCP_CONFIG. The "
          "last names a file for the agent's client that starts `conclave mcp --confirm never` as "
          "this member. docs/guides/AGENTS.md says what is guaranteed.",
      .manual = "CONCLAVE_ITEMS is a JSON array, or the path of a file with it. The output of "
                "COMMAND goes to standard error, and standard output has a line for each run. At "
                "--time-limit, the run's process group gets SIGTERM, and 5 s later SIGKILL. With "
-               "--once, the exit status is 1 if the run fails. Several members can share --state, "
+               "--once, the exit status is 1 if the run fails, or with --lean leaves a duty. "
+               "Several members can share --state, "
                "but only one process can serve a member. SIGTERM and Ctrl-C end the current run, "
                "which the next start repeats.",
-     .examples = "conclave agent -- claude -p --allowedTools mcp__conclave\n"
-                 "conclave agent --budget 20/1d --time-limit 5m -- ./my-agent\n"
-                 "conclave agent --once --kinds vote,reconsider -- ./my-agent\n",
+     .examples = "conclave agent --lean -- claude -p --tools '' --allowedTools mcp__conclave\n"
+                 "conclave agent --lean --alert 'mail -s Conclave root' -- ./my-agent\n"
+                 "conclave agent --lean --once --kinds vote,reconsider -- ./my-agent\n",
      .options = agent_options,
      .words_min = 1,
      .words_max = CLI_WORDS_ANY,

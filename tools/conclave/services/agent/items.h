@@ -7,6 +7,8 @@
 #include "shell/frame/cli.h"
 
 struct items_source {
+    const char *member;
+    bool is_read_only; /* the agent can settle nothing, so it has no duties */
     const char *polls; /* the pattern of --polls; NULL: all */
     const char *kinds; /* the list of --kinds; NULL: all */
     /* {PROPOSAL: {since, revision}}, and {"poll/ID": true} for polls that take ballots. NULL: empty
@@ -22,6 +24,9 @@ const char *items_unknown_kind(struct scope *scope, const char *kinds);
  * then a new item. The result is missing if a query fails, with the reason in cli_source. */
 struct answer items_read(struct cli *cli, struct items_source *source, struct answer todo,
                          uint64_t now_ms, uint64_t *wake_ms) MUST_USE;
+
+/* Returns the item of a list that has the same kind, id and subject. It may be missing. */
+struct answer items_find(struct answer list, struct answer item);
 
 /* Drops the proposal that an event has changed from the cache. */
 void items_note_event(struct items_source *source, struct answer event);

@@ -3,30 +3,29 @@
 
 #include <string.h>
 
+#include "services/mcp/arguments.h"
 #include "services/notify/plan.h"
 #include "shared/todo/todo_item.h"
 
 #define ITEMS_MAX     20000u /* the most items to remember while the list is incomplete */
-#define DOUBLINGS_MAX 10u
+#define DOUBLINGS_MAX 20u
+#define NEWS_WAIT_MS  3600000u
+#define LAST_TRY_MS   30000u /* with less time left, no pause is shortened for another run */
+#define LEAN_ITEMS    20u
 
-static const char *key_of(struct answer item)
+const char *ledger_key(struct answer item)
 {
     return scope_format(item.scope, "%s %s%s", answer_format(item, "{kind} {on} {id} {revision}"),
                         scope_number(item.scope, plan_since_ms(item)),
                         answer_has(item, "begun") ? " begun" : "");
 }
 
-static enum ledger_rank rank_of_items(struct answer items)
+static enum ledger_rank rank_of(struct answer item)
 {
-    static const char *const steps[] = {"review", "discuss", "revise", "repeat",
-                                        "report", "plan",    "apply",  "stuck"};
-    enum ledger_rank rank = LEDGER_TALK;
-    answer_foreach (item, items, "") {
-        for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-            rank = answer_is(item, "kind", steps[i]) ? LEDGER_PROPOSAL : rank;
-        }
-    }
-    return todo_count_votes(items) > 0 ? LEDGER_VOTE : rank;
+    static const char steps[] = "review discuss ready revise repeat report plan apply stuck";
+    return todo_is_vote(item)                                ? LEDGER_VOTE
+           : arguments_has(steps, answer_text(item, "kind")) ? LEDGER_PROPOSAL
+                                                             : LEDGER_TALK;
 }
 
 /* Sets a field, and takes the reference to `value`. */
@@ -89,7 +88,7 @@ static void check_budget(struct answer ledger, const struct ledger_rules *rules,
                          struct ledger_plan *plan)
 {
     uint64_t free_ms = 0;
-    for (unsigned rank = rank_of_items(plan->items); rank <= LEDGER_VOTE; rank++) {
+    for (unsigned rank = plan->rank; rank <= LEDGER_VOTE; rank++) {
         uint64_t share_ms = share_free_ms(ledger, rules, rank);
         free_ms = share_ms > free_ms ? share_ms : free_ms;
     }
@@ -111,7 +110,7 @@ static bool forget_items(struct answer ledger, struct answer list)
     }
     struct answer kept = answer_own(ledger.scope, json_object());
     answer_foreach (item, list, "items") {
-        const char *key = key_of(item);
+        const char *key = ledger_key(item);
         json_t *record = answer_field(known, key).json;
         if (record != NULL) {
             set(kept, key, json_incref(record));
@@ -121,47 +120,113 @@ static bool forget_items(struct answer ledger, struct answer list)
     return json_object_size(kept.json) != count;
 }
 
+/* Returns the time by which a pause that begins at `from_ms` must end, so that a quarter of the
+ * time until the item's deadline is left. */
+static uint64_t latest_ms(const struct ledger_rules *rules, struct answer item, uint64_t from_ms)
+{
+    uint64_t due_ms = answer_u64(item, "due");
+    return due_ms > from_ms + least(rules->retry_ms, LAST_TRY_MS) ? due_ms - (due_ms - from_ms) / 4
+                                                                  : UINT64_MAX;
+}
+
+/* Returns whether `time_ms` has come. Otherwise the plan wakes then. */
+static bool has_come(struct ledger_plan *plan, uint64_t time_ms, uint64_t now_ms)
+{
+    plan->wake_ms = time_ms > now_ms ? least(plan->wake_ms, time_ms) : plan->wake_ms;
+    return time_ms <= now_ms;
+}
+
+static bool is_finished(const struct ledger_rules *rules, struct answer item, struct answer record)
+{
+    bool is_done = answer_has(record, "done");
+    if (answer_has(record, "was_news") && !answer_is(item, "demand", "news")) {
+        return false;
+    }
+    return rules->attempts > 0 ? is_done || answer_u64(record, "attempts") >= rules->attempts
+                               : is_done && !answer_is(item, "demand", "duty");
+}
+
+/* Adds the item to the plan if it is due. Returns whether it is a reason to start a run. */
+static bool plan_item(struct answer ledger, const struct ledger_rules *rules, struct answer item,
+                      uint64_t now_ms, struct ledger_plan *plan)
+{
+    struct answer record = answer_field(answer_at(ledger, "items"), ledger_key(item));
+    if (is_finished(rules, item, record) ||
+        (rules->is_lean && answer_is(item, "demand", "owner"))) {
+        return false;
+    }
+    if (answer_u64(record, "ended") > now_ms) { /* the clock was set back */
+        set(record, "ended", json_integer((json_int_t)now_ms));
+        plan->has_changed = true;
+    }
+    uint64_t attempts = answer_u64(record, "attempts");
+    uint64_t ended_ms = answer_u64(record, "ended");
+    bool is_retry = attempts > 0 && rules->attempts == 0;
+    bool is_urgent = rules->attempts == 0 &&
+                     has_come(plan, latest_ms(rules, item, ended_ms), now_ms);
+    /* An item in its pause joins no run, or a few mentions could use up a vote's attempts while the
+     * model's provider is down. */
+    if (!is_urgent && !has_come(plan, ended_ms + answer_u64(record, "pause"), now_ms)) {
+        return false;
+    }
+    struct answer copy = answer_own(item.scope, json_copy(item.json));
+    set(copy, "attempt", json_string(scope_number(item.scope, attempts + 1)));
+    append(plan->items, json_incref(copy.json));
+    if (answer_is(item, "demand", "news")) {
+        uint64_t since_ms = answer_u64(item, "since");
+        uint64_t due_ms = answer_u64(item, "due");
+        uint64_t halfway_ms = due_ms == 0 ? UINT64_MAX : (since_ms + due_ms) / 2;
+        return !rules->is_lean &&
+               has_come(plan, least(since_ms + NEWS_WAIT_MS, halfway_ms), now_ms);
+    }
+    enum ledger_rank rank = rank_of(item);
+    if (is_retry && !is_urgent) {
+        rank = rank == LEDGER_VOTE ? LEDGER_PROPOSAL : LEDGER_TALK;
+    }
+    plan->rank = rank > plan->rank ? rank : plan->rank;
+    return true;
+}
+
 struct ledger_plan ledger_plan(struct answer ledger, const struct ledger_rules *rules,
                                struct answer list, uint64_t now_ms)
 {
-    ASSERT(ledger.json != NULL && rules->runs > 0 && rules->attempts > 0);
+    ASSERT(ledger.json != NULL && rules->runs > 0);
     struct ledger_plan plan = {.items = answer_own(list.scope, json_array()),
                                .wake_ms = UINT64_MAX};
+    size_t counts[LEDGER_VOTE + 1] = {0}; /* for each rank, so that talk cannot displace a review */
+    bool has_reason = false;
     plan.has_changed = forget_items(ledger, list);
     plan.has_changed = forget_runs(ledger, rules, now_ms) || plan.has_changed;
     answer_foreach (item, list, "items") {
-        struct answer record = answer_field(answer_at(ledger, "items"), key_of(item));
-        uint64_t attempts = answer_u64(record, "attempts");
-        if (answer_has(record, "done") || attempts >= rules->attempts) {
-            continue;
+        enum ledger_rank rank = rank_of(item);
+        bool has_room = !rules->is_lean || rank == LEDGER_VOTE || counts[rank] < LEAN_ITEMS;
+        if (has_room && plan_item(ledger, rules, item, now_ms, &plan)) {
+            counts[rank]++;
+            has_reason = true;
         }
-        if (answer_u64(record, "ended") > now_ms) { /* the clock was set back */
-            set(record, "ended", json_integer((json_int_t)now_ms));
-            plan.has_changed = true;
-        }
-        /* An item in its pause joins no run, or a few mentions could use up a vote's attempts while
-         * the model's provider is down. */
-        uint64_t retry_ms = answer_u64(record, "ended") + answer_u64(record, "pause");
-        if (retry_ms > now_ms) {
-            plan.wake_ms = least(plan.wake_ms, retry_ms);
-            continue;
-        }
-        struct answer copy = answer_own(list.scope, json_copy(item.json));
-        set(copy, "attempt", json_string(scope_number(list.scope, attempts + 1)));
-        append(plan.items, json_incref(copy.json));
     }
-    if (answer_count(plan.items, "") > 0) {
+    if (has_reason) {
         check_budget(ledger, rules, &plan);
+    } else {
+        (void)json_array_clear(plan.items.json);
     }
     return plan;
 }
 
-static void set_record(struct answer ledger, struct answer item, uint64_t attempts,
-                       uint64_t ended_ms, uint64_t pause_ms, bool is_done)
+static uint64_t count_done(struct answer ledger, struct answer item)
 {
-    set(answer_at(ledger, "items"), key_of(item),
-        json_pack("{s:I, s:I, s:I, s:b}", "attempts", (json_int_t)attempts, "ended",
-                  (json_int_t)ended_ms, "pause", (json_int_t)pause_ms, "done", is_done));
+    struct answer record = answer_field(answer_at(ledger, "items"), ledger_key(item));
+    return answer_has(record, "was_news") ? 0 : answer_u64(record, "done");
+}
+
+static void set_record(struct answer ledger, struct answer item, uint64_t attempts,
+                       uint64_t ended_ms, uint64_t pause_ms, uint64_t done)
+{
+    set(answer_at(ledger, "items"), ledger_key(item),
+        json_pack("{s:I, s:I, s:I, s:o, s:b}", "attempts", (json_int_t)attempts, "ended",
+                  (json_int_t)ended_ms, "pause", (json_int_t)pause_ms, "done",
+                  done > 0 ? json_integer((json_int_t)done) : json_false(), "was_news",
+                  answer_is(item, "demand", "news")));
 }
 
 /* Returns the pause after so many failures. */
@@ -170,15 +235,15 @@ static uint64_t pause_after(const struct ledger_rules *rules, uint64_t failures)
     return failures == 0 ? 0 : rules->retry_ms << least(failures - 1, DOUBLINGS_MAX);
 }
 
-void ledger_begin(struct answer ledger, struct answer items, uint64_t now_ms)
+void ledger_begin(struct answer ledger, const struct ledger_plan *plan, uint64_t now_ms)
 {
+    struct answer items = plan->items;
     struct scope *scope = ledger.scope;
     uint64_t number = answer_u64(ledger, "count") + 1;
     set(ledger, "count", json_integer((json_int_t)number));
-    append(answer_at(ledger, "runs"),
-           json_pack("[I, i]", (json_int_t)now_ms, (int)rank_of_items(items)));
+    append(answer_at(ledger, "runs"), json_pack("[I, i]", (json_int_t)now_ms, (int)plan->rank));
     answer_foreach (item, items, "") {
-        set_record(ledger, item, answer_u64(item, "attempt"), 0, 0, false);
+        set_record(ledger, item, answer_u64(item, "attempt"), 0, 0, count_done(ledger, item));
     }
     set(ledger, "running",
         json_pack("{s:s, s:s, s:O}", "run", scope_number(scope, number), "started",
@@ -192,11 +257,11 @@ void ledger_end(struct answer ledger, const struct ledger_rules *rules, enum led
     bool is_attempt = outcome == LEDGER_DONE || outcome == LEDGER_FAILED;
     answer_foreach (item, ledger, "running.items") {
         uint64_t attempt = answer_u64(item, "attempt");
-        uint64_t failures = outcome == LEDGER_FAILED   ? attempt
-                            : outcome == LEDGER_OUTAGE ? outages
-                                                       : 0;
+        uint64_t done = count_done(ledger, item);
+        /* A run that declines a duty costs all its tokens, so it doubles the pause twice. */
+        uint64_t failures = is_attempt ? attempt + done : outcome == LEDGER_OUTAGE ? outages : 0;
         set_record(ledger, item, is_attempt ? attempt : attempt - 1, now_ms,
-                   pause_after(rules, failures), outcome == LEDGER_DONE);
+                   pause_after(rules, failures), outcome == LEDGER_DONE ? done + 1 : done);
     }
     set(ledger, "outages", json_integer(outcome == LEDGER_OUTAGE ? (json_int_t)(outages + 1) : 0));
     (void)json_object_del(ledger.json, "running");

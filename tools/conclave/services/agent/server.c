@@ -63,6 +63,12 @@ static bool add_file(struct answer words, const char *name, const char *path)
     return path == NULL || add_option(words, name, directory_absolute_path(words.scope, path));
 }
 
+static bool add_flag(const struct cli *cli, struct answer words, const char *name)
+{
+    return !args_given(&cli->args, name) ||
+           json_array_append_new(words.json, json_sprintf("--%s", name)) == 0;
+}
+
 static bool add_options(const struct cli *cli, struct answer words)
 {
     static const char *const passed[] = {"timeout", "polls", "rate", "model-version"};
@@ -75,8 +81,7 @@ static bool add_options(const struct cli *cli, struct answer words)
     for (size_t i = 0; i < sizeof passed / sizeof passed[0]; i++) {
         done = done && add_option(words, passed[i], args_text(&cli->args, passed[i]));
     }
-    return done && (!args_given(&cli->args, "read-only") ||
-                    json_array_append_new(words.json, json_string("--read-only")) == 0);
+    return done && add_flag(cli, words, "read-only") && add_flag(cli, words, "office");
 }
 
 static bool add_variables(struct answer environment)
@@ -115,4 +120,12 @@ json_t *server_describe(struct cli *cli)
                         "a path, an option or a variable for `conclave mcp` is not UTF-8");
     }
     return server;
+}
+
+json_t *server_with_tools(struct scope *scope, const json_t *server, const char *tools)
+{
+    struct answer copy = answer_own(scope, json_deep_copy(server));
+    return add_option(answer_at(copy, "mcpServers.conclave.args"), "tools", tools)
+               ? json_incref(copy.json)
+               : NULL;
 }

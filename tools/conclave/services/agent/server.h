@@ -13,4 +13,7 @@ const char *server_find_program(struct scope *scope, const char *name);
  * which sets cli->status. */
 json_t *server_describe(struct cli *cli) MUST_USE;
 
+/* Returns a new copy of a description, with the option --tools unless `tools` is NULL. */
+json_t *server_with_tools(struct scope *scope, const json_t *server, const char *tools) MUST_USE;
+
 #endif

@@ -24,7 +24,11 @@
 #include "shared/session/session.h"
 #include "shared/session/target.h"
 #include "services/notify/service.h"
+#include "services/notify/refresh.h"
+#include "services/agent/alert.h"
+#include "services/agent/lean_task.h"
 #include "services/agent/run.h"
+#include "services/agent/server.h"
 #include "shared/receipts/lost.h"
 
 /* Only a few items appear without an event, such as a meeting a week before it begins. */
@@ -32,8 +36,10 @@
 #define EVENTS_GAP_MS  2000u /* a hundred agents on one address stay within a gateway's rate */
 #define PROBE_MAX_MS   3000u
 #define QUERY_RETRY_MS 2000u
+#define BLIND_MS       600000u /* without a list for this long, the owner gets an alert */
 #define VARIABLE_BYTES 16384u
 #define CLUSTER_DIGITS 16 /* of the cluster's id in the name of a folder */
+#define UNDONE         "these items are not settled"
 
 struct wake {
     struct cli *cli;
@@ -47,6 +53,8 @@ struct wake {
     bool has_failed;        /* the last run has failed, or had an outage */
     bool has_outage;        /* a probe has failed during the present run */
     uint64_t probe_next_ms; /* the monotonic time of the next probe */
+    uint64_t blind_ms;      /* the monotonic time of the next alert about an outage; 0: no outage */
+    char cause[256];        /* what the last run says about an undone duty */
 };
 
 static const char *path_of(const struct wake *wake, struct scope *scope, const char *name)
@@ -78,14 +86,16 @@ static void say(const struct wake *wake, const char *schema, json_t *object, con
     (void)fflush(output->file);
 }
 
-/* Reports a run, which is a `running` of the ledger. `duration_ms` is NULL if it is unknown. */
+/* Reports a run, which is a `running` of the ledger. `duration_ms` is NULL if it is unknown.
+ * The run has `left` if the list was read afterwards. */
 static void say_run(const struct wake *wake, struct answer run, enum ledger_outcome effect,
                     const char *outcome, const char *problem, const uint64_t *duration_ms)
 {
     struct scope *scope = run.scope;
     size_t given_up = 0;
     answer_foreach (item, run, "items") {
-        bool is_last = answer_u64(item, "attempt") >= wake->settings->rules.attempts;
+        uint64_t most = wake->settings->rules.attempts;
+        bool is_last = most > 0 && answer_u64(item, "attempt") >= most;
         given_up += effect == LEDGER_FAILED && is_last ? 1 : 0;
     }
     struct builder text = builder_begin(scope);
@@ -98,16 +108,20 @@ static void say_run(const struct wake *wake, struct answer run, enum ledger_outc
     if (problem != NULL) {
         builder_format(&text, ": %s", problem);
     }
+    if (answer_u64(run, "left") > 0) {
+        builder_add(&text, answer_format(run, "; duties left on the list: {left}"));
+    }
     if (given_up > 0) {
         builder_format(&text, "; %zu item%s no attempt left", given_up,
                        given_up == 1 ? " has" : "s have");
     }
     say(wake, "agent.run",
-        json_pack("{s:s, s:s, s:s, s:s?, s:s, s:s?, s:s, s:O?}", "member", wake->settings->member,
-                  "run", answer_text(run, "run"), "started", answer_text(run, "started"),
-                  "duration_ms", duration_ms == NULL ? NULL : scope_number(scope, *duration_ms),
-                  "outcome", outcome, "problem", problem, "given_up", scope_number(scope, given_up),
-                  "items", answer_at(run, "items").json),
+        json_pack("{s:s, s:s, s:s, s:s?, s:s, s:s?, s:s, s:O?, s:O?}", "member",
+                  wake->settings->member, "run", answer_text(run, "run"), "started",
+                  answer_text(run, "started"), "duration_ms",
+                  duration_ms == NULL ? NULL : scope_number(scope, *duration_ms), "outcome",
+                  outcome, "problem", problem, "given_up", scope_number(scope, given_up), "items",
+                  answer_at(run, "items").json, "left", answer_at(run, "left").json),
         text.text);
 }
 
@@ -128,6 +142,25 @@ static void say_budget(struct wake *wake, const struct ledger_plan *plan)
                      scope_time(scope, plan->resumes_ms), items_summary(plan->items)));
 }
 
+/* Sends the alerts that are due now, or by `until_ms`. Lowers `wake_ms` to the time of the next
+ * one. Returns whether the ledger has changed. */
+static bool send_alerts(struct wake *wake, const char *cause, uint64_t until_ms, uint64_t *wake_ms)
+{
+    struct scope scope = {.parent = &wake->cli->scope};
+    struct answer ledger = answer_borrow(&scope, wake->ledger);
+    struct conclave_time time;
+    conclave_time(wake->cli->client, &time);
+    struct answer items =
+        alert_due(ledger, until_ms > time.now_ms ? until_ms : time.now_ms, wake_ms);
+    bool is_due = answer_count(items, "") > 0;
+    if (is_due) {
+        alert_postpone(ledger, items,
+                       time.now_ms + alert_send(wake->cli, wake->settings->member, cause, items));
+    }
+    scope_clear(&scope);
+    return is_due;
+}
+
 /* --- Outages ---
  *
  * A model whose tools cannot reach the cluster gives up, and its client still ends with status 0.
@@ -146,6 +179,7 @@ static void probe(void *context)
 {
     struct wake *wake = context;
     struct cli *cli = wake->cli;
+    (void)send_alerts(wake, "its run has not ended yet", 0, &(uint64_t){0}); /* end_run saves */
     if (wake->has_outage || clock_monotonic_ms(&clock_system) < wake->probe_next_ms) {
         return;
     }
@@ -160,18 +194,36 @@ static void probe(void *context)
     scope_clear(&scope);
 }
 
+/* Is called whenever the list or the events cannot be read. Votes may open meanwhile. */
+static void take_outage(void *context)
+{
+    static const char cause[] = "it cannot read its to-do list, and may miss votes";
+    struct wake *wake = context;
+    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    (void)send_alerts(wake, cause, 0, &(uint64_t){0}); /* a restart may repeat them */
+    if (wake->blind_ms == 0) {
+        wake->blind_ms = now_ms + BLIND_MS;
+    } else if (now_ms >= wake->blind_ms) {
+        struct scope scope = {.parent = &wake->cli->scope};
+        wake->blind_ms = now_ms + alert_send(wake->cli, wake->settings->member, cause,
+                                             answer_borrow(&scope, NULL));
+        scope_clear(&scope);
+    }
+}
+
 /* --- Runs --- */
 
-/* Writes the files for the command, and sets the value of CONCLAVE_ITEMS. Returns 0 or the exit
- * status. */
-static int prepare(struct wake *wake, struct answer items, const char **value)
+/* Writes the files for the command, and sets the value of CONCLAVE_ITEMS. `tools` is NULL for all.
+ * Returns 0 or the exit status. */
+static int prepare(struct wake *wake, struct answer items, const char *tools, const char **value)
 {
     struct cli *cli = wake->cli;
     *value = scope_own(items.scope, json_dumps(items.json, JSON_COMPACT), free);
     if (*value == NULL) {
         return cli_no_memory(cli);
     }
-    TRY(state_write(cli, &wake->state, "", "mcp", json_incref(wake->settings->server)));
+    TRY(state_write(cli, &wake->state, "", "mcp",
+                    server_with_tools(items.scope, wake->settings->server, tools)));
     if (strlen(*value) < VARIABLE_BYTES) {
         return 0;
     }
@@ -184,6 +236,28 @@ static const char *file_variable(struct scope *scope, const char *name, const ch
 {
     return scope_format(scope, "%s=%s", name,
                         path == NULL ? "" : directory_absolute_path(scope, path));
+}
+
+/* Reads the list again, and sets the run's `left` to the number of its duties that are still there.
+ */
+static void judge(struct wake *wake, struct answer run, uint64_t now_ms)
+{
+    struct answer todo = refresh_ask_list(wake->cli, run.scope, wake->settings->member);
+    struct answer list = items_read(wake->cli, &wake->source, todo, now_ms, &(uint64_t){0});
+    if (todo.json == NULL || list.json == NULL) {
+        return;
+    }
+    size_t left = 0;
+    answer_foreach (item, run, "items") {
+        struct answer listed = items_find(list, item);
+        left += answer_is(listed, "demand", "duty") &&
+                        strcmp(ledger_key(listed), ledger_key(item)) == 0
+                    ? 1
+                    : 0;
+    }
+    (void)json_object_set_new(run.json, "left", json_string(scope_number(run.scope, left)));
+    (void)alert_watch(answer_borrow(run.scope, wake->ledger), list, now_ms);
+    wake->has_failed = wake->has_failed || (wake->settings->rules.is_lean && left > 0);
 }
 
 /* Stores and reports the outcome of the run that began at `start_ms`. Returns 0 or the exit status.
@@ -208,18 +282,32 @@ static int end_run(struct wake *wake, struct scope *scope, struct run_result res
     }
     wake->has_failed = effect == LEDGER_FAILED || effect == LEDGER_OUTAGE;
     ledger_end(ledger, &wake->settings->rules, effect, start_ms + duration_ms);
+    (void)snprintf(wake->cause, sizeof wake->cause, "%s",
+                   result.problem == NULL
+                       ? UNDONE
+                       : scope_format(scope, "its last run has failed: %s", result.problem));
+    items_forget(&wake->source);
+    if (effect == LEDGER_DONE || effect == LEDGER_FAILED) {
+        judge(wake, run, start_ms + duration_ms);
+    }
     int status = save(wake);
     say_run(wake, run, effect, outcome, result.problem, &duration_ms);
     return status;
 }
 
-/* Runs the command for the items. Returns 0 or the exit status. */
-static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
+/* Runs the command for the planned items of the list. Returns 0 or the exit status. */
+static int run_for(struct wake *wake, struct answer todo, const struct ledger_plan *plan,
+                   uint64_t now_ms)
 {
+    struct answer items = plan->items;
     const struct wake_settings *settings = wake->settings;
     struct scope *scope = items.scope;
     const char *value = NULL;
-    TRY(prepare(wake, items, &value));
+    const char *tools = NULL;
+    const char *task = settings->rules.is_lean
+                           ? lean_task(wake->cli, settings, todo, items, &tools)
+                           : items_task(items, settings->member, settings->time_limit_ms);
+    TRY(prepare(wake, items, tools, &value));
     const struct cli *cli = wake->cli;
     const char *const variables[] = {
         scope_format(scope, "CONCLAVE_MEMBER=%s", settings->member),
@@ -235,13 +323,12 @@ static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
         file_variable(scope, "CONCLAVE_CERT", cli->certificate),
         file_variable(scope, "CONCLAVE_CERT_KEY", cli->certificate_key),
         cli->context == NULL ? NULL : "CONCLAVE_CLUSTER=", NULL};
-    const struct program_options command = {
-        .words = settings->words,
-        .variables = variables,
-        .input = slice_of_text(items_task(items, settings->member, settings->time_limit_ms)),
-        .timeout_ms = settings->time_limit_ms};
+    const struct program_options command = {.words = settings->words,
+                                            .variables = variables,
+                                            .input = slice_of_text(task),
+                                            .timeout_ms = settings->time_limit_ms};
     wake->resumes_ms = 0;
-    ledger_begin(answer_borrow(scope, wake->ledger), items, now_ms);
+    ledger_begin(answer_borrow(scope, wake->ledger), plan, now_ms);
     TRY(save(wake));
     uint64_t start_ms = clock_monotonic_ms(&clock_system);
     wake->has_outage = false;
@@ -264,24 +351,30 @@ static int take_list(void *context, struct answer todo, uint64_t now_ms, uint64_
     if (list.json == NULL) {
         code = code == CONCLAVE_OK ? cli_source(wake->cli)->code : code;
         *wake_ms = now_ms + QUERY_RETRY_MS;
+        take_outage(wake);
         return code == CONCLAVE_OK ? cli_no_memory(wake->cli)
                : service_is_outage(code) && !wake->settings->once
                    ? 0
                    : cli_query_failure(wake->cli, code);
     }
-    struct ledger_plan plan =
-        ledger_plan(answer_borrow(todo.scope, wake->ledger), &wake->settings->rules, list, now_ms);
+    wake->blind_ms = 0;
+    struct answer ledger = answer_borrow(todo.scope, wake->ledger);
+    struct ledger_plan plan = ledger_plan(ledger, &wake->settings->rules, list, now_ms);
+    bool has_changed = alert_watch(ledger, list, now_ms) || plan.has_changed;
+    const char *cause = wake->cause;
+    *wake_ms = plan.wake_ms < *wake_ms ? plan.wake_ms : *wake_ms;
     if (plan.is_allowed && !service_is_stopping()) {
         *wake_ms = 0; /* items may have appeared during the run */
-        int status = run_for(wake, plan.items, now_ms);
-        items_forget(&wake->source);
-        return status;
-    }
-    if (!plan.is_allowed && answer_count(plan.items, "") > 0) {
+        (void)send_alerts(wake, cause, 0, wake_ms);
+        TRY(run_for(wake, todo, &plan, now_ms));
+    } else if (!plan.is_allowed && answer_count(plan.items, "") > 0) {
         say_budget(wake, &plan);
+        cause = scope_format(todo.scope, "its budget allows no run until %s",
+                             scope_time(todo.scope, plan.resumes_ms));
     }
-    *wake_ms = plan.wake_ms < *wake_ms ? plan.wake_ms : *wake_ms;
-    return plan.has_changed ? save(wake) : 0;
+    /* With --once, no process may be there when the time of an alert comes. */
+    uint64_t until_ms = wake->settings->once ? now_ms + ALERT_AFTER_MS : 0;
+    return send_alerts(wake, cause, until_ms, wake_ms) || has_changed ? save(wake) : 0;
 }
 
 static int take_event(void *context, struct answer event, const struct conclave_place *after)
@@ -382,10 +475,15 @@ int wake_serve(struct cli *cli, const struct wake_settings *settings)
                         .settings = settings,
                         .state = {.lock = -1},
                         .exclusion = {.lock = -1},
-                        .source = {.polls = settings->polls, .kinds = settings->kinds}};
+                        .cause = UNDONE,
+                        .source = {.member = settings->member,
+                                   .is_read_only = args_given(&cli->args, "read-only"),
+                                   .polls = settings->polls,
+                                   .kinds = settings->kinds}};
     const struct service_hooks hooks = {.context = &wake,
                                         .begin = begin,
                                         .event = take_event,
+                                        .outage = take_outage,
                                         .take_list = take_list,
                                         .refresh_ms = REFRESH_MS,
                                         .events_gap_ms = EVENTS_GAP_MS,
@@ -393,6 +491,12 @@ int wake_serve(struct cli *cli, const struct wake_settings *settings)
     recipient_init(&wake.recipient);
     (void)snprintf(wake.recipient.member, sizeof wake.recipient.member, "%s", settings->member);
     int status = service_run_hooked(cli, NULL, &hooks);
+    /* If the lock was refused, another process serves the member. */
+    if (status != 0 && args_given(&cli->args, "alert") &&
+        (wake.state.directory == NULL || wake.ledger != NULL)) {
+        (void)alert_send(cli, settings->member, "it has ended with an error, and may miss votes",
+                         answer_borrow(&cli->scope, NULL));
+    }
     items_forget(&wake.source);
     json_decref(wake.ledger);
     state_close(&wake.exclusion);

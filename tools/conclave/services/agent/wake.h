@@ -2,7 +2,8 @@
  *
  * services/notify/service.c follows the log and reads the member's to-do list. items.c turns the
  * list into items, ledger.c decides whether to run, and run.c runs the command. server.c describes
- * the MCP server for it. command.c has the options. */
+ * the MCP server for it. lean_task.c writes the task for --lean, and alert.c calls the owner.
+ * command.c has the options. */
 #ifndef CONCLAVE_AGENT_WAKE_H
 #define CONCLAVE_AGENT_WAKE_H
 

@@ -33,6 +33,9 @@ static int check_limits(struct cli *cli, struct answer server)
 {
     static const char *const limits[] = {"--polls", "--rate", "--read-only"};
     struct answer words = answer_at(server, "args");
+    if (args_given(&cli->args, "office") && !answer_contains(words, "", "--office")) {
+        return cli_usage(cli, "this server has --office, which `conclave agent` was not given");
+    }
     for (size_t i = 0; i < answer_count(words, ""); i++) {
         const char *word = answer_text(answer_item(words, i), "");
         for (size_t k = 0; k < sizeof limits / sizeof limits[0]; k++) {

@@ -84,6 +84,9 @@ bool service_is_outage(enum conclave_code code)
 static bool is_temporary(struct service *service, enum conclave_code code)
 {
     struct cli *cli = service->delivery.cli;
+    if (service->hooks->outage != NULL) {
+        service->hooks->outage(service->hooks->context);
+    }
     service->news.file = cli->output.error;
     enum restored_step step =
         service->delivery.cluster == NULL ? RESTORED_NO : restored_follow(cli, &service->news);

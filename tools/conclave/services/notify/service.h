@@ -25,6 +25,7 @@ struct service_hooks {
     /* Handles an event. `after` is the place that follows it. After a crash, events may come again
      * from the last place at which `is_stored` was true. */
     int (*event)(void *context, struct answer event, const struct conclave_place *after);
+    void (*outage)(void *context); /* is called after each failure to reach the cluster */
     bool (*is_stored)(void *context);
     /* Does other work, and waits for it up to `wait_ms`. */
     int (*work)(void *context, uint64_t wait_ms);

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/conclave/services/agent/alert.h"
 #include "tools/conclave/services/agent/ledger.h"
 
 #define MINUTE UINT64_C(60000)
@@ -61,7 +62,7 @@ static const char *begin_at(uint64_t time_ms)
     ledger = answer_own(&scope, json_loads(stored, 0, NULL));
     plan = ledger_plan(ledger, &rules, list, START + time_ms);
     if (plan.is_allowed) {
-        ledger_begin(ledger, plan.items, START + time_ms);
+        ledger_begin(ledger, &plan, START + time_ms);
         answer_foreach (item, plan.items, "") {
             builder_add_item(&text, " ", answer_format(item, "{id}#{attempt}"));
         }
@@ -234,6 +235,151 @@ static void a_clock_that_was_ahead_blocks_for_one_period_only(void **state)
     expect_run(DAY, "b#1", LEDGER_DONE);
 }
 
+/* --- Without --attempts --- */
+
+/* Adds an item that begins at the start. `due_ms` is 0 for no deadline. */
+static json_t *add_with(const char *demand, const char *kind, const char *id, uint64_t due_ms)
+{
+    json_t *item = add(kind, id);
+    rules.attempts = 0;
+    json_object_set_new(item, "demand", json_string(demand));
+    json_object_set_new(item, "since", json_string(scope_number(&scope, START)));
+    json_object_set_new(item, "due",
+                        json_string(scope_number(&scope, due_ms == 0 ? 0 : START + due_ms)));
+    return item;
+}
+
+/* Plans whenever the last plan asks for it. Returns the whole minutes at which runs began. */
+static const char *minutes_of_runs(uint64_t from_ms, uint64_t until_ms, enum ledger_outcome outcome)
+{
+    struct builder minutes = builder_begin(&scope);
+    for (uint64_t time_ms = from_ms; time_ms < until_ms;) {
+        if (begin_at(time_ms)[0] == '\0') {
+            time_ms = plan.wake_ms - START;
+        } else {
+            builder_add_item(&minutes, " ", scope_number(&scope, time_ms / MINUTE));
+            ledger_end(ledger, &rules, outcome, START + time_ms);
+        }
+    }
+    return minutes.text;
+}
+
+static void a_vote_is_tried_until_its_deadline(void **state)
+{
+    (void)state;
+    add_with("duty", "vote", "a", 127 * MINUTE);
+    assert_string_equal(minutes_of_runs(0, 127 * MINUTE, LEDGER_FAILED),
+                        "0 1 3 7 15 31 63 111 123 126 126");
+}
+
+static void a_declined_duty_costs_ten_runs_in_half_a_year(void **state)
+{
+    (void)state;
+    add_with("duty", "task", "1", 0);
+    assert_string_equal(minutes_of_runs(0, 183 * DAY, LEDGER_DONE),
+                        "0 1 5 21 85 341 1365 5461 21845 87381");
+}
+
+static void only_duties_return_after_status_0_also_in_a_cut_list(void **state)
+{
+    (void)state;
+    json_object_set_new(list.json, "more", json_true());
+    add_with("chance", "mention", "1", 0);
+    json_t *task = add_with("duty", "task", "2", 0);
+    expect_run(0, "1#1 2#1", LEDGER_DONE);
+    expect_run(MINUTE, "2#2", LEDGER_DONE);
+    json_object_set_new(task, "demand", json_string("news")); /* it is in progress */
+    expect_none(100 * DAY);
+}
+
+static void a_vote_that_a_release_has_given_up_is_tried_again(void **state)
+{
+    (void)state;
+    add_with("duty", "vote", "a", DAY);
+    add_with("chance", "mention", "1", 0);
+    ledger =
+        answer_own(&scope, json_pack("{s:{s:{s:i, s:b}, s:{s:i, s:b}}}", "items",
+                                     "vote  a  1728000000000", "attempts", 3, "done", true,
+                                     "mention  1  1728000000000", "attempts", 1, "done", true));
+    expect_run(0, "a#4", LEDGER_DONE);
+}
+
+static void retries_leave_runs_for_new_votes_and_for_deadlines(void **state)
+{
+    (void)state;
+    rules.runs = 8;
+    add_with("duty", "vote", "a", 463 * MINUTE);
+    assert_string_equal(minutes_of_runs(0, 363 * MINUTE, LEDGER_FAILED), "0 1 3 7 15 31 63");
+    assert_true(plan.is_reserved);
+    assert_int_equal(plan.wake_ms, START + 363 * MINUTE);
+    expect_run(363 * MINUTE, "a#8", LEDGER_DONE);
+}
+
+static void news_rides_along_or_waits_at_most_an_hour(void **state)
+{
+    (void)state;
+    add_with("news", "notices", "1", 0);
+    expect_none(0);
+    add_with("chance", "mention", "2", 0);
+    expect_run(0, "1#1 2#1", LEDGER_DONE);
+    add_with("news", "meeting", "m", 10 * MINUTE);
+    assert_string_equal(minutes_of_runs(0, DAY, LEDGER_DONE), "5");
+    add_with("news", "notices", "3", 0);
+    assert_string_equal(minutes_of_runs(5 * MINUTE, DAY, LEDGER_DONE), "60");
+}
+
+static void lean_runs_are_for_work_only(void **state)
+{
+    (void)state;
+    rules.is_lean = true;
+    add_with("owner", "join", "eve", 0);
+    json_t *meeting = add_with("news", "meeting", "m", DAY);
+    assert_string_equal(minutes_of_runs(0, 7 * DAY, LEDGER_DONE), "");
+    add_with("chance", "mention", "1", 0);
+    expect_run(0, "m#1 1#1", LEDGER_DONE);
+    add_with("chance", "mention", "2", 0);
+    expect_run(0, "2#1", LEDGER_DONE);
+    json_object_set_new(meeting, "demand", json_string("chance"));
+    assert_string_equal(minutes_of_runs(0, DAY, LEDGER_DONE), "1");
+}
+
+static void items_beyond_a_lean_run_get_the_next(void **state)
+{
+    (void)state;
+    rules.is_lean = true;
+    for (unsigned i = 1; i <= 22; i++) {
+        add_with("chance", "mention", scope_number(&scope, i), 0);
+    }
+    add_with("duty", "review", "P", 0);
+    assert_non_null(strstr(begin_at(0), "20#1 P#1"));
+    ledger_end(ledger, &rules, LEDGER_DONE, START);
+    expect_run(0, "21#1 22#1", LEDGER_DONE);
+}
+
+static const char *alerts_at(uint64_t time_ms)
+{
+    (void)alert_watch(ledger, list, START + time_ms);
+    struct answer items = alert_due(ledger, START + time_ms, &(uint64_t){0});
+    alert_postpone(ledger, items, START + time_ms + DAY);
+    return answer_format(items, "{0.id}{1.id}");
+}
+
+static void the_owner_is_told_at_half_time_or_after_an_hour(void **state)
+{
+    (void)state;
+    add_with("duty", "vote", "short", 10 * MINUTE);
+    add_with("duty", "vote", "long", 7 * DAY);
+    add_with("chance", "reconsider", "a", DAY);
+    add_with("owner", "join", "eve", 0);
+    assert_string_equal(alerts_at(0), "eve");
+    assert_string_equal(alerts_at(5 * MINUTE - 1), "");
+    assert_string_equal(alerts_at(5 * MINUTE), "short");
+    assert_string_equal(alerts_at(60 * MINUTE - 1), "");
+    assert_string_equal(alerts_at(60 * MINUTE), "long");
+    settle_all();
+    assert_string_equal(alerts_at(2 * DAY), "");
+}
+
 int main(void)
 {
 #define TEST(name_) cmocka_unit_test_setup_teardown(name_, start, end)
@@ -248,6 +394,15 @@ int main(void)
         TEST(floods_leave_runs_for_higher_ranks),
         TEST(a_budget_of_one_serves_the_poll_next),
         TEST(a_clock_that_was_ahead_blocks_for_one_period_only),
+        TEST(a_vote_is_tried_until_its_deadline),
+        TEST(a_declined_duty_costs_ten_runs_in_half_a_year),
+        TEST(only_duties_return_after_status_0_also_in_a_cut_list),
+        TEST(a_vote_that_a_release_has_given_up_is_tried_again),
+        TEST(retries_leave_runs_for_new_votes_and_for_deadlines),
+        TEST(news_rides_along_or_waits_at_most_an_hour),
+        TEST(lean_runs_are_for_work_only),
+        TEST(items_beyond_a_lean_run_get_the_next),
+        TEST(the_owner_is_told_at_half_time_or_after_an_hour),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
