@@ -225,7 +225,7 @@ static const char *with_notation(struct answer sentences, struct answer item)
 
 static const char *describe_policy(struct answer policy)
 {
-    return with_notation(words_policy(policy, WORDS_IDS_AND_TITLES), policy);
+    return with_notation(words_policy(policy, WORDS_IDS), policy);
 }
 
 static const char *describe_track(struct answer track)
@@ -368,7 +368,7 @@ static struct answer sentences_of(const char *section, struct answer item)
     if (strcmp(section, "groups") == 0 && words_group(item)[0] != '\0') {
         words_add(sentences, words_sentence(item.scope, words_group(item)));
     }
-    return strcmp(section, "policies") == 0 ? words_policy(item, WORDS_IDS_AND_TITLES)
+    return strcmp(section, "policies") == 0 ? words_policy(item, WORDS_IDS)
            : strcmp(section, "tracks") == 0 ? words_track(item)
                                             : sentences;
 }

@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include "client/constitution/planning.h"
+#include "client/words/effect.h"
 #include "client/words/flow.h"
 
 /* The budget of all searches together, and the least of one (struct cover). With these a plan takes
@@ -91,8 +92,14 @@ static void add_track(struct planning *planning, const char *name, struct answer
     }
     for (size_t i = first; i < planning->route_count && planning->route_count > first + 1; i++) {
         struct route *route = &planning->routes[i];
-        route->label =
-            words_note(planning->scope, name, words_list_join(route->categories, words_comma()));
+        struct answer labels = words_list(planning->scope);
+        answer_foreach (item, route->categories, "") {
+            const char *text = answer_text(item, "");
+            words_add(labels, words_label(text) == text
+                                  ? text
+                                  : words_member_text(answer_borrow(item.scope, NULL), text));
+        }
+        route->label = words_note(planning->scope, name, words_list_join(labels, words_comma()));
     }
 }
 

@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "services/mcp/arguments.h"
+#include "client/words/words.h"
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "common/codec/text.h"
@@ -16,11 +17,12 @@
 static const char word_letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
                                    "._-:+/";
 
-/* Fields of replies to commands (src/common/schema): those with ids or enum values, and with
- * numbers. */
+/* Fields of replies to commands (src/common/schema): those with ids or enum values, with
+ * numbers, and with times. */
 static const char reply_words[] = "code request author step state";
 static const char reply_numbers[] = "index position ballot answered comment version revision task "
-                                    "approvals needed objections allowed";
+                                    "approvals needed objections allowed roll weight";
+static const char reply_times[] = "at closes_at";
 
 /* --- Values --- */
 
@@ -67,8 +69,9 @@ json_t *quote_integer(struct answer from, const char *path)
 json_t *quote_slice(struct scope *scope, struct slice text, const char *by)
 {
     const char *safe = scope_own(scope, text_safe_copy(text, TEXT_LINES), memory_free);
-    return json_pack("{s:s, s:s}", "quote", safe == NULL ? "" : safe, "by",
-                     by[0] != '\0' && is_word(by) ? by : QUOTE_SOMEBODY);
+    return json_pack(
+        "{s:s, s:s}", "quote", safe == NULL ? "" : safe, "by",
+        (by[0] != '\0' && is_word(by)) || strcmp(by, QUOTE_CLUSTER) == 0 ? by : QUOTE_SOMEBODY);
 }
 
 json_t *quote_text(struct scope *scope, const char *text, const char *by)
@@ -167,6 +170,46 @@ void quote_texts(json_t *to, struct answer from, const char *names, const char *
     }
 }
 
+/* --- Sentences --- */
+
+/* Returns the size of the quotation that begins `text`. One that was cut reaches to the end. */
+static size_t quotation_size(const char *text)
+{
+    size_t size = 0;
+    while (text[size] != '\0' && strncmp(text + size, "”", strlen("”")) != 0) {
+        size += text[size] == '\\' && text[size + 1] != '\0' ? 2 : 1;
+    }
+    return size + strnlen(text + size, strlen("”"));
+}
+
+json_t *quote_pieces(struct scope *scope, const char *sentences)
+{
+    json_t *pieces = json_array();
+    /* If a translation has other quotation marks, members' texts cannot be told apart. */
+    bool is_marked = strcmp(words_say(scope, "text.title", "title", "x"), "“x”") == 0;
+    for (const char *at = sentences; *at != '\0';) {
+        const char *opening = strstr(at, "“");
+        size_t size = opening == NULL ? strlen(at)
+                      : opening == at ? quotation_size(at)
+                                      : (size_t)(opening - at);
+        (void)json_array_append_new(
+            pieces, quote_slice(scope, slice_of(at, size),
+                                is_marked && opening != at ? QUOTE_CLUSTER : QUOTE_SOMEBODY));
+        at += size;
+    }
+    return pieces;
+}
+
+json_t *quote_cluster(struct scope *scope, const char *sentences)
+{
+    struct builder text = builder_begin(scope);
+    answer_foreach (piece, answer_own(scope, quote_pieces(scope, sentences)), "") {
+        builder_add(&text, answer_is(piece, "by", QUOTE_CLUSTER) ? answer_text(piece, "quote")
+                                                                 : quote_dump(piece, 0));
+    }
+    return json_pack("{s:s, s:s}", "quote", text.text, "by", QUOTE_CLUSTER);
+}
+
 /* --- Replies to commands --- */
 
 /* Finds the first text of a member in `message`, and sets `size` to its length. All strings in
@@ -225,6 +268,8 @@ json_t *quote_answer(struct answer answer, const char *by)
             quote_words(copy, answer, name);
         } else if (arguments_has(reply_numbers, name)) {
             quote_numbers(copy, answer, name);
+        } else if (arguments_has(reply_times, name)) {
+            quote_times(copy, answer, name);
         } else if (json_is_string(value)) {
             quote_texts(copy, answer, name, by);
         }

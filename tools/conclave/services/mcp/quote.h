@@ -16,6 +16,9 @@
 /* The author of a text if the cluster's answer does not name one. */
 #define QUOTE_SOMEBODY "a member"
 
+/* The author of sentences that this program makes. No id has a space. */
+#define QUOTE_CLUSTER "the cluster"
+
 /* These functions copy fields from the cluster's answer to a result. `names` lists the fields,
  * separated by spaces: "id state". Fields that are missing, null or empty are left out.
  *
@@ -47,6 +50,13 @@ json_t *quote_choices(struct answer answers) MUST_USE;
 /* Return {quote, by} as a new reference. If `by` is empty or not an id, uses QUOTE_SOMEBODY. */
 json_t *quote_text(struct scope *scope, const char *text, const char *by) MUST_USE;
 json_t *quote_slice(struct scope *scope, struct slice text, const char *by) MUST_USE;
+
+/* Cuts sentences of client/words into a new array of quotes, by QUOTE_CLUSTER and by members. Each
+ * member's text in them must come from words_member_text. */
+json_t *quote_pieces(struct scope *scope, const char *sentences) MUST_USE;
+
+/* Likewise, but returns one quote by QUOTE_CLUSTER, in which members' texts are quotes in JSON. */
+json_t *quote_cluster(struct scope *scope, const char *sentences) MUST_USE;
 
 /* Returns an error message of the cluster for an agent. The message can contain texts of members,
  * such as a heading that a reason must have. They are also in `details` (common/codec/refusal.h),

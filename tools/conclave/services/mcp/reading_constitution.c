@@ -80,9 +80,8 @@ void reading_constitution_get(struct agent *agent, const struct agent_tool *tool
         struct answer judged =
             planner_judge(agent_source(agent, result), answer_at(constitution, "file"));
         answer_foreach_field (key, lines, judged, "") {
-            (void)json_object_set_new(
-                result->value, key,
-                quote_text(lines.scope, words_list_join(lines, "\n"), QUOTE_SOMEBODY));
+            (void)json_object_set_new(result->value, key,
+                                      quote_cluster(lines.scope, words_list_join(lines, "\n")));
         }
     }
     if (!convert_bool(call->arguments, "file")) {

@@ -82,9 +82,8 @@ void reading_proposal_diff(struct agent *agent, const struct agent_tool *tool,
     add_side(result->value, "to", &diff, &diff.to, texts);
     agent_effects_add_texts(result->value, texts, QUOTE_SOMEBODY);
     if (answer_count(diff.file, "") > 0) {
-        (void)json_object_set_new(
-            result->value, "constitution",
-            quote_text(arguments.scope, words_list_join(diff.file, "\n"), QUOTE_SOMEBODY));
+        (void)json_object_set_new(result->value, "constitution",
+                                  quote_cluster(arguments.scope, words_list_join(diff.file, "\n")));
     }
     add_text(result->value, &diff, arguments);
 }

@@ -7,8 +7,10 @@
 #include "client/answer/fields.h"
 #include "client/report/minutes/minutes.h"
 #include "client/words/meeting.h"
+#include "client/words/words.h"
 
 #define BUSINESS_MAX 50u
+#define MINUTES_MADE "facts text movers lines result foot"
 #define MINUTES_TEXTS \
     "title facts sections text names topics motions movers quote lines entries result foot"
 
@@ -68,16 +70,22 @@ static json_t *show_business(const struct agent *agent, struct answer page)
     return items;
 }
 
-/* Copies a part of the minutes. Quotes every sentence, because a member may have written it. */
-static json_t *quote_minutes(struct answer part)
+/* Copies a part of the minutes, whose field `is_made` by the cluster or is a member's. Minutes do
+ * not escape titles, or the reason why an effect failed, so such a sentence counts as a member's.
+ */
+static json_t *quote_minutes(struct answer part, bool is_made)
 {
     if (json_is_string(part.json)) {
-        return quote_text(part.scope, answer_text(part, ""), QUOTE_SOMEBODY);
+        const char *text = answer_text(part, "");
+        bool quotes = strstr(text, "“") != NULL ||
+                      strcasestr(text, words_say(part.scope, "outcome.void_reason")) != NULL;
+        return is_made && !quotes ? quote_cluster(part.scope, text)
+                                  : quote_text(part.scope, text, QUOTE_SOMEBODY);
     }
     if (json_is_array(part.json)) {
         json_t *items = json_array();
         answer_foreach (item, part, "") {
-            (void)json_array_append_new(items, quote_minutes(item));
+            (void)json_array_append_new(items, quote_minutes(item, is_made));
         }
         return items;
     }
@@ -88,7 +96,7 @@ static json_t *quote_minutes(struct answer part)
         bool is_empty = json_array_size(value.json) + json_string_length(value.json) == 0;
         if (!is_empty && arguments_has(MINUTES_TEXTS, name)) {
             (void)json_object_set_new(shown, strcmp(name, "quote") == 0 ? "body" : name,
-                                      quote_minutes(value));
+                                      quote_minutes(value, arguments_has(MINUTES_MADE, name)));
         }
     }
     return shown;
@@ -103,7 +111,11 @@ static void read_minutes(struct agent *agent, const char *meeting, struct mcp_re
     const struct meeting_minutes_request request = {.meeting = meeting, .zone = "UTC"};
     struct answer minutes = meeting_minutes_make(agent_source(agent, result), &request);
     if (minutes.json != NULL) {
-        result->value = quote_minutes(minutes);
+        result->value = quote_minutes(minutes, false);
+        if (answer_count(minutes, "facts") > 2) { /* the second fact is then the place */
+            (void)json_array_set_new(json_object_get(result->value, "facts"), 1,
+                                     quote_minutes(answer_at(minutes, "facts.1"), false));
+        }
     } else if (result->outcome != MCP_FAILED) {
         agent_fail(result, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
     }

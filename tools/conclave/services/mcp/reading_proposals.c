@@ -192,8 +192,8 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     if (is_whole) {
         struct answer plan =
             agent_effects_plan(agent, answer_at(proposal, "effects"), true, result);
-        (void)json_object_set_new(
-            shown, "plan", quote_text(plan.scope, words_list_join(plan, "\n"), QUOTE_SOMEBODY));
+        (void)json_object_set_new(shown, "plan",
+                                  quote_cluster(plan.scope, words_list_join(plan, "\n")));
     }
     if (agent_effects_show(agent, shown, answer_at(proposal, "effects"),
                            words_is_undecided(proposal) && !is_whole, result) &&

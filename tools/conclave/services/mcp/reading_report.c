@@ -103,30 +103,13 @@ static json_t *show_overdue(struct agent *agent, struct answer item, uint64_t in
     return shown;
 }
 
-/* A line can have texts of several members, each in “ and ”. Cuts it into quotes that have one of
- * them at most, so that no member's text seems to continue another's. */
-static json_t *quote_in_pieces(struct scope *scope, const char *text)
-{
-    json_t *pieces = json_array();
-    while (*text != '\0') {
-        const char *closing = strstr(text, "”");
-        const char *next = closing == NULL ? NULL : strstr(closing, "“");
-        size_t size = next == NULL ? strlen(text) : (size_t)(next - text);
-        (void)json_array_append_new(pieces,
-                                    quote_slice(scope, slice_of(text, size), QUOTE_SOMEBODY));
-        text += size;
-    }
-    return pieces;
-}
-
 static json_t *show_act(struct agent *agent, struct answer line, uint64_t index)
 {
     (void)agent;
     (void)index;
     json_t *shown = json_object();
     quote_words(shown, line, "by command");
-    (void)json_object_set_new(shown, "text",
-                              quote_in_pieces(line.scope, answer_text(line, "text")));
+    (void)json_object_set_new(shown, "text", quote_pieces(line.scope, answer_text(line, "text")));
     quote_numbers(shown, line, "acts");
     quote_times(shown, line, "last");
     return shown;
