@@ -105,6 +105,8 @@ struct mcp_tool {
     const void *details; /* data of the program, for `input_schema` and `run` */
     bool is_read_only;   /* changes nothing */
     bool is_destructive; /* may replace existing data */
+    /* Returns whether the tool is listed now. NULL: always. `run` must refuse it otherwise. */
+    bool (*is_offered)(void *context, const struct mcp_tool *tool);
     void (*run)(void *context, const struct mcp_tool *tool, const struct mcp_call *call,
                 struct mcp_result *result);
 };
@@ -135,6 +137,9 @@ struct mcp_service {
     size_t tool_count;
     const struct mcp_prompt *prompts;
     size_t prompt_count;
+    /* Finds out which tools are offered, when the list `is_asked` and after each call in a session.
+     * Returns whether that has changed. NULL: the list is fixed. */
+    bool (*refresh_tools)(void *context, bool is_asked);
     /* Is called after each tool and prompt, and may change the result. May be NULL. */
     void (*finish)(void *context, struct mcp_result *result);
     /* Returns whether the calls that wait should run again. Does not wait for news. It and

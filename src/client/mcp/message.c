@@ -54,7 +54,8 @@ void mcp_answer(struct mcp_server *server, const struct mcp_request *request, js
             (void)json_object_set_new(result, "resultType", json_string("complete"));
         }
         if (is_list) {
-            (void)json_object_set_new(result, "ttlMs", json_integer(LISTS_MS));
+            bool is_fixed = server->service->refresh_tools == NULL;
+            (void)json_object_set_new(result, "ttlMs", json_integer(is_fixed ? LISTS_MS : 0));
             (void)json_object_set_new(result, "cacheScope", json_string("private"));
         }
         (void)json_object_set_new(result, "_meta",

@@ -50,11 +50,13 @@ void mcp_server_free(struct mcp_server *server)
 
 /* --- Answers --- */
 
-static json_t *capabilities_of(const struct mcp_service *service)
+static json_t *capabilities_of(const struct mcp_service *service, bool has_session)
 {
     json_t *capabilities = json_object();
     if (service->tool_count > 0) {
-        (void)json_object_set_new(capabilities, "tools", json_object());
+        json_t *notifies = has_session && service->refresh_tools != NULL ? json_true() : NULL;
+        (void)json_object_set_new(capabilities, "tools",
+                                  json_pack("{s:o*}", "listChanged", notifies));
     }
     if (service->prompt_count > 0) {
         (void)json_object_set_new(capabilities, "prompts", json_object());
@@ -67,7 +69,7 @@ static void discover(struct mcp_server *server, const struct mcp_request *reques
 {
     mcp_answer(server, request,
                json_pack("{s:[s], s:o, s:s}", "supportedVersions", MCP_REVISION, "capabilities",
-                         capabilities_of(server->service), "instructions",
+                         capabilities_of(server->service, false), "instructions",
                          server->service->instructions),
                true);
 }
@@ -89,7 +91,7 @@ static void initialize(struct mcp_server *server, const struct mcp_request *requ
     server->capabilities = json_is_object(capabilities) ? json_incref(capabilities) : json_object();
     mcp_answer(server, request,
                json_pack("{s:s, s:o, s:o, s:s}", "protocolVersion", revision, "capabilities",
-                         capabilities_of(server->service), "serverInfo",
+                         capabilities_of(server->service, true), "serverInfo",
                          mcp_server_info(server->service), "instructions",
                          server->service->instructions),
                false);
@@ -113,9 +115,15 @@ static void list_tools(struct mcp_server *server, const struct mcp_request *requ
     if (!is_first_page(server, request)) {
         return;
     }
+    if (service->refresh_tools != NULL) {
+        (void)service->refresh_tools(service->context, true);
+    }
     json_t *tools = json_array();
     for (size_t i = 0; i < service->tool_count; i++) {
         const struct mcp_tool *tool = &service->tools[i];
+        if (tool->is_offered != NULL && !tool->is_offered(service->context, tool)) {
+            continue;
+        }
         /* The specification gives `idempotentHint` no meaning for a tool that only reads. */
         json_t *hints = json_pack("{s:b, s:b, s:o*, s:b}", "readOnlyHint", tool->is_read_only,
                                   "destructiveHint", tool->is_destructive, "idempotentHint",
@@ -153,7 +161,12 @@ static void list_prompts(struct mcp_server *server, const struct mcp_request *re
 
 static void call(struct mcp_server *server, const struct mcp_request *request)
 {
+    const struct mcp_service *service = server->service;
     mcp_call(server, request, NULL);
+    if (!request->is_stateless && service->refresh_tools != NULL &&
+        service->refresh_tools(service->context, false)) {
+        mcp_send_message(server, json_pack("{s:s}", "method", "notifications/tools/list_changed"));
+    }
 }
 
 static void pong(struct mcp_server *server, const struct mcp_request *request)

@@ -17,6 +17,11 @@ extern const struct args_option cli_global_options[];
 /* Runs the program with main's arguments. Returns the exit status. */
 int cli_main(int argc, char **argv);
 
+/* Runs a command with the arguments `words`, but writes its body to `body` instead of signing it.
+ * Returns 0 or the exit status. */
+int cli_draft(struct cli *cli, const char *group, const char *verb, struct answer words,
+              struct buffer *body) MUST_USE;
+
 /* Prints the overview of all commands (help.c). */
 void cli_help_overview(const struct output *output);
 void cli_help_group(const struct output *output, const struct command_group *group);

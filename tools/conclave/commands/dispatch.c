@@ -202,6 +202,36 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
     return status;
 }
 
+int cli_draft(struct cli *cli, const char *group, const char *verb, struct answer words,
+              struct buffer *body)
+{
+    const struct command_group *own_group = cli->group;
+    const struct command *own_command = cli->command;
+    const struct args own_args = cli->args;
+    size_t count = answer_count(words, "");
+    char **texts = scope_allocate(&cli->scope, count + 1, sizeof *texts);
+    if (texts == NULL) {
+        return cli_no_memory(cli);
+    }
+    answer_foreach (word, words, "") {
+        texts[word_index] = (char *)answer_text(word, "");
+    }
+    cli->group = cli_find_group(group);
+    cli->command = cli_find_command(cli->group, verb);
+    cli->draft = body;
+    int status = !args_parse(&cli->args, texts, count, &cli->command->options, 1)
+                     ? cli_usage(cli, "%s: %s", verb, cli->args.problem)
+                 : cli->args.word_count < cli->command->words_min
+                     ? cli_usage(cli, "%s: a required argument is empty", verb)
+                     : cli->command->run(cli);
+    args_close(&cli->args);
+    cli->args = own_args;
+    cli->group = own_group;
+    cli->command = own_command;
+    cli->draft = NULL;
+    return status;
+}
+
 /* Answers `conclave` without a command: on a terminal with the user's to-do list, if there is a key
  * file. Programs and new users get a usage error. */
 static int run_nothing(struct cli *cli)

@@ -1,14 +1,16 @@
 /* Prints the tables of docs/guides/AGENTS.md: the tools and prompts of `conclave mcp`. */
 #include <string.h>
 
-#include "services/mcp/agent.h"
+#include "commands/mcp/office.h"
 #include "reference.h"
 
 static void print_tools(FILE *file, const struct agent_tool *tools, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         (void)fprintf(file, "|`%s`|%s|%s|\n", tools[i].name, tools[i].title,
-                      tools[i].signs ? "yes" : "");
+                      tools[i].powers != NULL ? "`--office`"
+                      : tools[i].signs        ? "yes"
+                                              : "");
     }
 }
 
@@ -20,6 +22,7 @@ void agents_print(FILE *file, const char *table)
         print_tools(file, agent_voting, agent_voting_count);
         print_tools(file, agent_contributing, agent_contributing_count);
         print_tools(file, agent_governing, agent_governing_count);
+        print_tools(file, office_tools, office_tools_count);
         return;
     }
     (void)fprintf(file, "|prompt|purpose|arguments|\n|-|-|-|\n");

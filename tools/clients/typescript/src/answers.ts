@@ -8725,6 +8725,8 @@ export type TodoItem = {
   since: Time;
   /** Its deadline, or 0 */
   due: Time;
+  /** For `meeting`: expected or attended. For `task`: doing, unless it is late. For `stuck`: author, or for a manager repeatable or orphaned */
+  state?: string;
   /** For `restored` */
   lost_from?: Time;
   lost_until?: Time;

@@ -50,6 +50,10 @@ static const char *advice_on(enum conclave_code code)
     case CONCLAVE_UNKNOWN_TRACK:
         return ". rules_get lists the tracks. Without a constitution there are always "
                "direct and charter";
+    case CONCLAVE_UNKNOWN_POLICY:
+        return ". rules_get lists the policies";
+    case CONCLAVE_UNKNOWN_MEMBER:
+        return ". member_list shows all members";
     case CONCLAVE_DUPLICATE_ID:
         return ". Choose another id";
     case CONCLAVE_UNREACHABLE:

@@ -7,11 +7,12 @@
  *   reading.c                    tools that query the cluster
  *   voting.c, contributing.c     tools that sign and send commands
  *   governing.c                  tools that sign commands under a constitution
+ *   commands/mcp/office.c        tools that use the powers of an office
  *   prompts.c                    the prompts
  *
  * A call of a tool passes through these functions:
  *
- *     run_tool (mcp.c) -> arguments_check -> agent_tool.run -> agent_ask or outbox_send
+ *     run_tool (commands/mcp) -> arguments_check -> agent_tool.run -> agent_ask or outbox_send
  *
  * All tools keep these safety rules:
  *
@@ -54,6 +55,9 @@ struct agent_watch {
 struct agent {
     struct cli *cli;
     bool is_read_only; /* --read-only: offer no tools that sign commands */
+    bool has_office;   /* --office */
+    /* The office's tools that the member may use, and that the client knows of: a bit for each. */
+    unsigned office_offered, office_listed;
     const char *polls; /* the pattern of visible polls, such as "minutes-*"; NULL: all polls */
     const char *model_version; /* the version of the agent's AI model; NULL: unknown */
     enum agent_confirm confirm;
@@ -78,8 +82,9 @@ struct agent_tool {
     /* Adds the other arguments to the properties of the tool's JSON Schema, and the names of
      * required ones to `required`. NULL: there are no others. */
     void (*add_arguments)(json_t *properties, json_t *required);
-    bool signs;    /* signs a command, so --read-only removes the tool */
-    bool replaces; /* the command can replace existing data, such as an earlier ballot */
+    const char *powers; /* the member must hold one of them; NULL: it is no tool of an office */
+    bool signs;         /* signs a command, so --read-only removes the tool */
+    bool replaces;      /* the command can replace existing data, such as an earlier ballot */
     /* Runs the tool. The arguments in `call` have been checked. */
     void (*run)(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
                 struct mcp_result *result);

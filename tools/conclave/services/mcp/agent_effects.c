@@ -4,14 +4,13 @@
 #include <string.h>
 
 #include "services/mcp/quote.h"
+#include "client/answer/fields.h"
 #include "client/constitution/planner.h"
 #include "client/words/effect.h"
 #include "common/base/state_version.h"
-#include "common/base/sha256.h"
 #include "common/codec/writer.h"
 #include "shared/constitutions/rules_file.h"
-
-#define SEEN_BYTES 16u
+#include "shell/files/kept_file.h"
 
 /* --- Writing --- */
 
@@ -126,17 +125,15 @@ bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effect
     struct answer plan = is_undecided ? agent_effects_plan(agent, effects, false, result)
                                       : answer_borrow(effects.scope, NULL);
     if (plan.json != NULL) {
-        (void)json_object_set_new(
-            shown, "plan", quote_text(plan.scope, words_list_join(plan, "\n"), QUOTE_SOMEBODY));
+        (void)json_object_set_new(shown, "plan",
+                                  quote_cluster(plan.scope, words_list_join(plan, "\n")));
     }
     return result->outcome == MCP_DONE;
 }
 
 static const char *seen_of(struct answer effects)
 {
-    uint8_t digest[SHA256_BYTES];
-    sha256(slice_of_text(quote_dump(effects, JSON_SORT_KEYS)), digest);
-    return scope_hex(effects.scope, slice_of(digest, SEEN_BYTES));
+    return scope_format(effects.scope, "%.*s", AGENT_EFFECTS_SEEN_LENGTH, outbox_hash(effects));
 }
 
 void agent_effects_add_seen(json_t *shown, struct answer effects)
@@ -146,18 +143,63 @@ void agent_effects_add_seen(json_t *shown, struct answer effects)
     }
 }
 
-bool agent_effects_check_seen(struct agent *agent, struct answer effects, const char *seen,
-                              struct mcp_result *result)
+/* --- The second call --- */
+
+static const char *stored_name(const char *kind, struct answer arguments)
 {
-    if (answer_count(effects, "") == 0 || strcmp(seen_of(effects), seen) == 0) {
+    json_t *key = json_pack("[s, s]", kind, answer_format(arguments, "{id} {seen}"));
+    return scope_format(arguments.scope, "unsent.%s",
+                        outbox_hash(answer_own(arguments.scope, key)));
+}
+
+bool agent_effects_check_seen(struct agent *agent, const struct outbox_call *call,
+                              struct answer effects, struct mcp_result *result)
+{
+    if (answer_count(effects, "") == 0 || answer_is(call->expected, "seen", seen_of(effects))) {
         return true;
     }
     json_t *shown = scope_json(effects.scope, json_object());
-    if (agent_effects_show(agent, shown, effects, true, result)) {
-        agent_effects_add_seen(shown, effects);
-        agent_fail(result, "nothing was sent yet: the proposal has these `effects` if it is "
-                           "enacted. Read them, and to go on, repeat the call with `seen`");
-        result->details = json_incref(shown);
+    if (!outbox_try(agent, call, result) ||
+        !agent_effects_show(agent, shown, effects, true, result)) {
+        return false;
     }
+    agent_effects_add_seen(shown, effects);
+    agent_effects_add_seen(call->expected.json, effects);
+    const char *path =
+        scope_join(effects.scope, "/", call->directory, stored_name(call->kind, call->expected));
+    bool is_stored = kept_file_write(path, slice_of_text(quote_dump(call->expected, 0))) ==
+                     CONCLAVE_OK;
+    agent_fail(result,
+               "nothing was sent yet: the proposal has these `effects` if it is "
+               "enacted. Read them, and to go on, repeat the call with `seen`%s",
+               is_stored ? ". `id` and `seen` are enough: other texts can be left out or empty"
+                         : "");
+    result->details = json_incref(shown);
     return false;
+}
+
+const json_t *agent_effects_recall(struct agent *agent, const struct agent_tool *tool,
+                                   const json_t *given)
+{
+    struct answer arguments = answer_borrow(agent_scope(agent), given);
+    struct mcp_result ignored = {.outcome = MCP_DONE}; /* the tool itself meets the same failure */
+    if (tool->source == NULL || !answer_has(arguments, "id") || !answer_has(arguments, "seen")) {
+        return given;
+    }
+    const char *path = outbox_path(agent, stored_name(tool->source, arguments), &ignored);
+    struct buffer *text = scope_buffer(arguments.scope, MCP_LINE_BYTES);
+    json_t *stored = path != NULL && text != NULL && kept_file_read(path, text) == CONCLAVE_OK
+                         ? json_loadb((const char *)text->data, text->size, 0, NULL)
+                         : NULL;
+    if (stored == NULL || scope_json(arguments.scope, stored) == NULL) {
+        return given;
+    }
+    answer_foreach_field (name, value, arguments, "") {
+        bool is_empty = json_is_null(value.json) ||
+                        (json_is_string(value.json) && answer_is(value, "", ""));
+        if (!is_empty && !json_equal(value.json, json_object_get(stored, name))) {
+            return given;
+        }
+    }
+    return stored;
 }

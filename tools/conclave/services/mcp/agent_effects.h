@@ -7,7 +7,9 @@
 #ifndef CONCLAVE_MCP_AGENT_EFFECTS_H
 #define CONCLAVE_MCP_AGENT_EFFECTS_H
 
-#include "services/mcp/agent.h"
+#include "services/mcp/outbox.h"
+
+#define AGENT_EFFECTS_SEEN_LENGTH 32
 
 /* Writes the field `effects` from the argument `effects`, or from `constitution`, the text of a new
  * file. Writes nothing if there is neither. On failure returns false and sets `result`. */
@@ -31,9 +33,15 @@ void agent_effects_add_texts(json_t *shown, struct answer texts, const char *by)
 /* Adds `seen` to a result, if there are effects. */
 void agent_effects_add_seen(json_t *shown, struct answer effects);
 
-/* Returns whether there are no effects, or `seen` is their hash. Otherwise sets `result` to an
- * error that shows them. */
-bool agent_effects_check_seen(struct agent *agent, struct answer effects, const char *seen,
-                              struct mcp_result *result) MUST_USE;
+/* Returns whether there are no effects, or `seen` in the arguments (call->expected) is their hash.
+ * Otherwise sets `result` to the cluster's refusal of the command, or else to an error that shows
+ * the effects, and stores the arguments in the outbox. */
+bool agent_effects_check_seen(struct agent *agent, const struct outbox_call *call,
+                              struct answer effects, struct mcp_result *result) MUST_USE;
+
+/* Returns the stored arguments if `given` has their `id` and `seen`, and changes none of the
+ * others. Otherwise returns `given`. */
+const json_t *agent_effects_recall(struct agent *agent, const struct agent_tool *tool,
+                                   const json_t *given);
 
 #endif

@@ -20,6 +20,20 @@ bool arguments_has(const char *names, const char *name)
     return false;
 }
 
+void arguments_add(json_t *properties, const char *name, const char *type, const char *description)
+{
+    json_t *items = strcmp(type, "array") == 0 ? json_pack("{s:s}", "type", "string") : NULL;
+    (void)json_object_set_new(
+        properties, name,
+        json_pack("{s:s, s:o*, s:s*}", "type", type, "items", items, "description", description));
+}
+
+void arguments_add_action(json_t *properties, json_t *required, const char *words)
+{
+    (void)json_object_set_new(properties, "action", field_schema_words(words));
+    (void)json_array_append_new(required, json_string("action"));
+}
+
 /* Returns the fields of a query or command. */
 static const struct schema_field *fields_of(const char *source)
 {

@@ -4,6 +4,12 @@
 
 #include "services/mcp/agent.h"
 
+/* Adds an argument to the properties of a JSON Schema. An "array" has strings. */
+void arguments_add(json_t *properties, const char *name, const char *type, const char *description);
+
+/* Adds the required argument `action`, which is one of `words`: "add or remove". */
+void arguments_add_action(json_t *properties, json_t *required, const char *words);
+
 /* Returns the JSON Schema of a tool's arguments, as a new reference. */
 json_t *arguments_schema(const struct agent_tool *tool) MUST_USE;
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "services/mcp/agent_effects.h"
+#include "services/mcp/arguments.h"
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
 #include "shared/discussion/mention_warnings.h"
@@ -166,9 +167,7 @@ static void run_comment_state(struct agent *agent, const struct agent_tool *tool
 
 static void add_seen(json_t *properties)
 {
-    add_argument(
-        properties, "seen",
-        "{\"type\": \"string\", \"description\": \"From the answer that showed the effects\"}");
+    arguments_add(properties, "seen", "string", "From the answer that showed the effects");
 }
 
 static void add_contents(json_t *properties, json_t *required)
@@ -177,12 +176,9 @@ static void add_contents(json_t *properties, json_t *required)
     add_argument(properties, "effects",
                  "{\"type\": \"array\", \"items\": {\"type\": \"object\"}, \"description\": "
                  "\"Commands to enact, such as {'group.remove': {group, members}}\"}");
-    add_argument(properties, "constitution",
-                 "{\"type\": \"string\", \"description\": \"To amend it: the whole new file\"}");
+    arguments_add(properties, "constitution", "string", "To amend it: the whole new file");
     add_seen(properties);
-    add_argument(properties, "replaces",
-                 "{\"type\": \"array\", \"items\": {\"type\": \"string\"}, \"description\": "
-                 "\"Proposals in force that it replaces\"}");
+    arguments_add(properties, "replaces", "array", "Proposals in force that it replaces");
 }
 
 static void add_revision(json_t *properties, json_t *required)
@@ -228,7 +224,14 @@ static bool check_effects(struct agent *agent, const struct outbox_call *call,
                            "`main_revision`");
         return false;
     }
-    return agent_effects_check_seen(agent, effects, answer_text(call->expected, "seen"), result);
+    /* A shortened second call that was not recognised must not lose its effects. */
+    if (answer_count(effects, "") == 0 && !answer_has(call->expected, "effects") &&
+        strlen(answer_text(call->expected, "seen")) == AGENT_EFFECTS_SEEN_LENGTH) {
+        agent_fail(result, "nothing was sent: this call has `seen`, but no effects. Give all "
+                           "arguments again, or leave `seen` out");
+        return false;
+    }
+    return agent_effects_check_seen(agent, call, effects, result);
 }
 
 static bool check_submission(struct agent *agent, const struct outbox_call *call,
@@ -249,6 +252,14 @@ static void run_submit(struct agent *agent, const struct agent_tool *tool,
     const struct outbox_call sent = {.stands = proposal_stands, .check = check_submission};
     run_command(agent, tool, call, "proposal", NULL, sent, result);
     reading_add_step(agent, convert_text(call->arguments, "id"), result->value);
+    struct answer effect =
+        answer_at(answer_borrow(agent_scope(agent), call->arguments), "effects.0");
+    if (result->outcome == MCP_FAILED && answer_field(effect, "member.admit").json != NULL) {
+        agent_fail(result,
+                   "%.1700s. If constitution_get has a track from applicants, that is the usual "
+                   "way in: an officer uses applicant_invite, and the newcomer then applies",
+                   result->problem);
+    }
 }
 
 /* Returns the time of the proposal's newest revision. */

@@ -163,7 +163,7 @@ static const char *make_message(const struct agent *agent, struct answer poll, c
     return message.text;
 }
 
-/* Lets a person confirm the delegation, if this is required. */
+/* Lets a person confirm the delegation. */
 static bool confirm(const struct agent *agent, const struct mcp_call *call, struct answer poll,
                     const char *to, struct mcp_result *result)
 {
@@ -172,9 +172,6 @@ static bool confirm(const struct agent *agent, const struct mcp_call *call, stru
         .description = "Yes signs the delegation. No changes nothing.",
         .nothing = "nothing was delegated",
         .command = "conclave delegate"};
-    if (!confirm_needed(agent, call)) {
-        return true;
-    }
     json_t *state = json_pack("{s:s, s:s, s:s}", "poll", answer_text(poll, "id"), "to", to, "seen",
                               convert_text(call->arguments, "seen"));
     return confirm_message(call, &words, make_message(agent, poll, to),
@@ -182,13 +179,16 @@ static bool confirm(const struct agent *agent, const struct mcp_call *call, stru
 }
 
 /* Checks the poll and the delegate of a new delegation, and lets a person confirm it. */
-static bool check(struct agent *agent, const struct mcp_call *call, struct mcp_result *result)
+static bool check(struct agent *agent, const struct mcp_call *call, const struct outbox_call *sent,
+                  struct mcp_result *result)
 {
     const char *id = convert_text(call->arguments, "poll");
     const char *to = convert_text(call->arguments, "to");
     struct answer poll = shown_read(agent, id, result);
     return poll.json != NULL && check_poll(poll, convert_text(call->arguments, "seen"), result) &&
-           check_delegate(agent, id, to, result) && confirm(agent, call, poll, to, result);
+           check_delegate(agent, id, to, result) &&
+           (!confirm_needed(agent, call) ||
+            (outbox_try(agent, sent, result) && confirm(agent, call, poll, to, result)));
 }
 
 void delegating_run(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
@@ -208,7 +208,7 @@ void delegating_run(struct agent *agent, const struct agent_tool *tool, const st
         return;
     }
     bool is_repeated = outbox_repeat(agent, &sent, result).json != NULL;
-    if (result->outcome == MCP_DONE && (is_repeated || check(agent, call, result))) {
+    if (result->outcome == MCP_DONE && (is_repeated || check(agent, call, &sent, result))) {
         contributing_send(agent, &sent, result);
     }
 }
@@ -236,7 +236,8 @@ static bool check_end(struct agent *agent, const struct mcp_call *call,
         agent_fail(result, "nothing was ended: you have no such delegation. delegation_list shows "
                            "yours");
     }
-    if (result->outcome != MCP_DONE || !confirm_needed(agent, call)) {
+    if (result->outcome != MCP_DONE || !confirm_needed(agent, call) ||
+        !outbox_try(agent, sent, result)) {
         return result->outcome == MCP_DONE;
     }
     struct builder message = builder_begin(own.scope);

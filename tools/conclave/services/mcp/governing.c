@@ -5,6 +5,7 @@
  * changes nothing, so no tool needs `stands` (outbox.h). */
 #include <string.h>
 
+#include "services/mcp/arguments.h"
 #include "services/mcp/confirm.h"
 #include "services/mcp/contributing.h"
 #include "client/words/words.h"
@@ -33,13 +34,6 @@ static void send_command(struct agent *agent, const char *kind, const struct par
     }
 }
 
-static void add_action(json_t *properties, json_t *required, json_t *actions)
-{
-    (void)json_object_set_new(properties, "action",
-                              json_pack("{s:s, s:o}", "type", "string", "enum", actions));
-    (void)json_array_append_new(required, json_string("action"));
-}
-
 /* Sends the tool's command with its arguments as they are. */
 static void run_plain(struct agent *agent, const struct agent_tool *tool,
                       const struct mcp_call *call, struct mcp_result *result)
@@ -65,10 +59,8 @@ static void run_describe(struct agent *agent, const struct agent_tool *tool,
 
 static void add_group_arguments(json_t *properties, json_t *required)
 {
-    add_action(properties, required, json_pack("[s, s, s, s]", "add", "remove", "pause", "return"));
-    (void)json_object_set_new(
-        properties, "members",
-        json_pack("{s:s, s:{s:s}}", "type", "array", "items", "type", "string"));
+    arguments_add_action(properties, required, "add, remove, pause or return");
+    arguments_add(properties, "members", "array", NULL);
 }
 
 static void run_group(struct agent *agent, const struct agent_tool *tool,
@@ -102,14 +94,15 @@ static void run_group(struct agent *agent, const struct agent_tool *tool,
 
 static void add_departure_arguments(json_t *properties, json_t *required)
 {
-    add_action(properties, required, json_pack("[s, s, s]", "leave", "record", "object"));
+    arguments_add_action(properties, required, "leave, record or object");
 }
 
 /* Returns whether a person has confirmed the end of a membership. No option waives this, because
  * the agent reads texts that may ask for it. */
-static bool confirm_end(struct agent *agent, const struct mcp_call *call, struct answer arguments,
-                        struct mcp_result *result)
+static bool confirm_end(struct agent *agent, const struct mcp_call *call,
+                        const struct outbox_call *sent, struct mcp_result *result)
 {
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
     const bool leaves = answer_is(arguments, "action", "leave");
     const char *id = scope_safe(arguments.scope, answer_text(arguments, "id"));
     const struct confirm_words words = {
@@ -126,7 +119,8 @@ static bool confirm_end(struct agent *agent, const struct mcp_call *call, struct
     builder_format(&message, "An agent wants to end the membership of %s.\n%s\nIts reason: ", id,
                    leaves ? words_say(arguments.scope, "leave.warning", "member", id) : "");
     confirm_quote(&message, answer_text(arguments, "reason"), LIMIT_TITLE_BYTES);
-    return confirm_message(call, &words, message.text, arguments.json, result);
+    return outbox_try(agent, sent, result) &&
+           confirm_message(call, &words, message.text, arguments.json, result);
 }
 
 static void run_departure(struct agent *agent, const struct agent_tool *tool,
@@ -137,14 +131,17 @@ static void run_departure(struct agent *agent, const struct agent_tool *tool,
     const char *reason = json_string_value(answer_at(arguments, "reason").json);
     struct outbox_call sent = {.kind = leaves ? "member.leave"
                                               : answer_format(arguments, "departure.{action}")};
+    if (agent_member(agent, result) == NULL) {
+        return;
+    }
     if (leaves && !answer_is(arguments, "id", agent->cli->author)) {
         agent_fail(result, "nothing was sent: `leave` needs your own `id`");
-    } else if ((answer_is(arguments, "action", "object") ||
-                confirm_end(agent, call, arguments, result)) &&
-               outbox_begin(agent, &sent, sent.kind, NULL,
+    } else if (outbox_begin(agent, &sent, sent.kind, NULL,
                             PARAMS(leaves ? param_text("reason", reason)
                                           : agent_fields(agent, tool, call->arguments)),
-                            result)) {
+                            result) &&
+               (answer_is(arguments, "action", "object") ||
+                confirm_end(agent, call, &sent, result))) {
         contributing_send(agent, &sent, result);
     }
 }
@@ -153,12 +150,9 @@ static void run_departure(struct agent *agent, const struct agent_tool *tool,
 
 static void add_manage_arguments(json_t *properties, json_t *required)
 {
-    add_action(properties, required,
-               json_pack("[s, s, s, s, s, s, s]", "repeat", "reject", "move", "transfer", "share",
-                         "join", "decline"));
-    (void)json_object_set_new(
-        properties, "to",
-        json_pack("{s:s, s:s}", "type", "string", "description", "The next step, or a member"));
+    arguments_add_action(properties, required,
+                         "repeat, reject, move, transfer, share, join or decline");
+    arguments_add(properties, "to", "string", "The next step, or a member");
 }
 
 static void run_manage(struct agent *agent, const struct agent_tool *tool,

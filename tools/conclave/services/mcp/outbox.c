@@ -15,8 +15,7 @@
 
 /* --- Contents --- */
 
-/* Returns the hash of a command's contents in hexadecimal. */
-static const char *hash_contents(struct answer contents)
+const char *outbox_hash(struct answer contents)
 {
     uint8_t digest[SHA256_BYTES];
     sha256(slice_of_text(quote_dump(contents, JSON_SORT_KEYS)), digest);
@@ -53,7 +52,7 @@ bool outbox_begin(struct agent *agent, struct outbox_call *call, const char *top
     }
     call->body = answer_own(scope, convert_packed_to_json(buffer_slice(call->packed)));
     (void)json_object_del(call->body.json, "claimed_at");
-    about = about == NULL ? hash_contents(call->body) : about;
+    about = about == NULL ? outbox_hash(call->body) : about;
     call->slot = scope_format(scope, "%s.%s", topic, about);
     if (strlen(call->slot) > SLOT_BYTES_MAX || strchr(call->slot, '/') != NULL) {
         agent_fail(result, "`%.80s` is not a valid id", about);
@@ -75,8 +74,9 @@ static bool is_same(const struct outbox_call *call, const struct outbox_entry *e
     }
     json_t *contents = scope_json(call->body.scope, convert_to_json(envelope.body));
     (void)json_object_del(contents, "claimed_at");
-    bool is_equal = slice_is_text(envelope.kind, call->kind) &&
-                    (call->is_encrypted || json_equal(contents, call->body.json) == 1);
+    bool is_equal =
+        slice_is_text(envelope.kind, call->kind) &&
+        (call->is_encrypted || call->is_rebuilt || json_equal(contents, call->body.json) == 1);
     envelope_close(&envelope);
     return is_equal;
 }
@@ -326,6 +326,7 @@ struct answer outbox_send(struct agent *agent, struct outbox_call *call, struct 
     json_t *reply = NULL;
     if (open_place(agent, &place, result)) {
         struct outbox_entry last;
+        call->directory = place.path;
         reply = repeat(agent, call, &place, &last, result);
         if (reply == NULL && result->outcome == MCP_DONE &&
             (call->check == NULL || call->check(agent, call, result)) &&
@@ -336,6 +337,22 @@ struct answer outbox_send(struct agent *agent, struct outbox_call *call, struct 
     }
     outbox_place_close(&place);
     return answer_borrow(agent_scope(agent), reply);
+}
+
+bool outbox_try(struct agent *agent, const struct outbox_call *call, struct mcp_result *result)
+{
+    if (cli_check_packed(agent->cli, call->kind, buffer_slice(call->packed)) != 0) {
+        agent_read_error(agent, result);
+    }
+    return result->outcome == MCP_DONE;
+}
+
+const char *outbox_path(struct agent *agent, const char *name, struct mcp_result *result)
+{
+    struct outbox_place place;
+    bool is_open = open_place(agent, &place, result);
+    outbox_place_close(&place);
+    return is_open ? scope_format(place.scope, "%s/%s", place.path, name) : NULL;
 }
 
 json_t *outbox_request(const struct agent *agent, const struct outbox_call *call)

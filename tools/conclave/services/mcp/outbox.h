@@ -58,7 +58,8 @@ struct outbox_call {
     /* The signed body is not the one of outbox_begin: `check` encrypts it anew into `packed`. So
      * only `context` tells whether a call is repeated. */
     bool is_encrypted;
-    void *data; /* for the functions below */
+    bool is_rebuilt; /* likewise, for a body that `check` writes in the clear */
+    void *data;      /* for the functions below */
     /* If NULL, a repeated call signs a new command once the last one has its reply. */
     outbox_stands *stands;
     outbox_changed *changed; /* NULL: the command replaces nothing */
@@ -66,6 +67,7 @@ struct outbox_call {
     struct answer expected;  /* what `check` compares the cluster's state with */
 
     const char *slot;
+    const char *directory; /* the member's; set for `check` */
     bool is_counted;       /* this call was already counted towards the rate limit */
     struct answer body;    /* the contents, without `claimed_at`, which differs in each call */
     struct buffer *packed; /* the command's body as it is signed */
@@ -91,6 +93,18 @@ struct answer outbox_repeat(struct agent *agent, struct outbox_call *call,
  * cluster's reply. It is missing after a failure, which sets `result` to the error. */
 struct answer outbox_send(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
     MUST_USE;
+
+/* Returns whether the cluster would accept the command now. If not, sets `result` to its refusal.
+ * Call it before anybody is asked to confirm the command. The node sees the body. */
+bool outbox_try(struct agent *agent, const struct outbox_call *call, struct mcp_result *result)
+    MUST_USE;
+
+/* Returns the path of `name` in the member's directory. On failure returns NULL and sets `result`.
+ */
+const char *outbox_path(struct agent *agent, const char *name, struct mcp_result *result) MUST_USE;
+
+/* Returns the hash of a JSON object or array in hexadecimal. */
+const char *outbox_hash(struct answer contents);
 
 /* Returns "member:nonce", which identifies the sent command, as a new reference. */
 json_t *outbox_request(const struct agent *agent, const struct outbox_call *call) MUST_USE;

@@ -1,119 +1,113 @@
 /* The table of the tools that query the cluster. See agent.h, and reading.h for their functions. */
 #include "services/mcp/reading.h"
 
+#include "services/mcp/arguments.h"
 #include "services/mcp/todo_wait.h"
 
 /* --- Arguments that are not fields of a query --- */
 
-static void add_argument(json_t *properties, const char *name, const char *type,
-                         const char *description)
-{
-    (void)json_object_set_new(properties, name,
-                              json_pack("{s:s, s:s}", "type", type, "description", description));
-}
-
 static void add_wait_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "seconds", "integer", "Default and at most: 50");
+    arguments_add(properties, "seconds", "integer", "Default and at most: 50");
     (void)json_object_set_new(json_object_get(properties, "seconds"), "minimum", json_integer(0));
 }
 
 static void add_poll_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "count", "boolean", "Show the count before you vote");
-    add_argument(properties, "after", "string", "`next.after` of the previous part");
+    arguments_add(properties, "count", "boolean", "Show the count before you vote");
+    arguments_add(properties, "after", "string", "`next.after` of the previous part");
 }
 
 static void add_ballot_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "count", "boolean", "Show others' answers before you vote");
+    arguments_add(properties, "count", "boolean", "Show others' answers before you vote");
 }
 
 /* Adds the arguments of ballot_get. `member` is optional here, but not in the cluster's query. */
 static void add_member_arguments(json_t *properties, json_t *required)
 {
     add_ballot_arguments(properties, required);
-    add_argument(properties, "member", "string", "The voter (default: you)");
+    arguments_add(properties, "member", "string", "The voter (default: you)");
 }
 
 static void add_proposal_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "reviews", "boolean", "Also show the reviews");
-    add_argument(properties, "plan", "boolean", "The whole plan");
-    add_argument(properties, "from", "integer", "From `next`, for a long text");
+    arguments_add(properties, "reviews", "boolean", "Also show the reviews");
+    arguments_add(properties, "plan", "boolean", "The whole plan");
+    arguments_add(properties, "from", "integer", "From `next`, for a long text");
 }
 
 static void add_diff_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "from", "integer", "The older revision");
-    add_argument(properties, "to", "integer", "The newer revision");
-    add_argument(properties, "offset", "integer", "From `next`");
+    arguments_add(properties, "from", "integer", "The older revision");
+    arguments_add(properties, "to", "integer", "The newer revision");
+    arguments_add(properties, "offset", "integer", "From `next`");
 }
 
 static void add_rules_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "track", "string", "Only this one, with its policies");
-    add_argument(properties, "policy", "string", "Only this one");
-    add_argument(properties, "after", "string", "From `next`");
+    arguments_add(properties, "track", "string", "Only this one, with its policies");
+    arguments_add(properties, "policy", "string", "Only this one");
+    arguments_add(properties, "after", "string", "From `next`");
 }
 
 static void add_member_list_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "id", "string", "Only this member, with groups and powers");
+    arguments_add(properties, "id", "string", "Only this member, with groups and powers");
 }
 
 static void add_constitution_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "file", "boolean", "Show the whole file, to amend it");
-    add_argument(properties, "dangers", "boolean", "Judge it");
+    arguments_add(properties, "file", "boolean", "Show the whole file, to amend it");
+    arguments_add(properties, "dangers", "boolean", "Judge it");
 }
 
 static void add_group_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "group", "string", "List the holders of this group");
+    arguments_add(properties, "group", "string", "List the holders of this group");
 }
 
 static void add_notice_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "all", "boolean", "Also those that you have acknowledged");
+    arguments_add(properties, "all", "boolean", "Also those that you have acknowledged");
 }
 
 static void add_meeting_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "minutes", "boolean", "Show its latest minutes instead");
+    arguments_add(properties, "minutes", "boolean", "Show its latest minutes instead");
 }
 
 static void add_report_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(
+    arguments_add(
         properties, "period", "string",
         "day, week (default), month, quarter, all, or such as 2026-12-24, 2026-W52 or 2026-Q4");
-    add_argument(properties, "zone", "string", "Time zone, such as Europe/Berlin (default UTC)");
+    arguments_add(properties, "zone", "string", "Time zone, such as Europe/Berlin (default UTC)");
 }
 
 static void add_request_arguments(json_t *properties, json_t *required)
 {
-    add_argument(properties, "request", "string", "From the answer to the command");
+    arguments_add(properties, "request", "string", "From the answer to the command");
     (void)json_array_append_new(required, json_string("request"));
 }
 
 static void add_receipt_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "poll", "string", "Your own ballot in this poll");
-    add_argument(properties, "receipt", "string", "Or the text of a receipt");
+    arguments_add(properties, "poll", "string", "Your own ballot in this poll");
+    arguments_add(properties, "receipt", "string", "Or the text of a receipt");
 }
 
 /* --- The table --- */

@@ -75,8 +75,8 @@ static bool check_review(struct agent *agent, const struct outbox_call *call,
     /* The cluster refuses the review of any other revision than the newest. */
     bool is_newest = answer_u64(proposal, "revision") <= answer_u64(call->body, "revision");
     return result->outcome == MCP_DONE &&
-           (!is_newest || agent_effects_check_seen(agent, answer_at(proposal, "effects"),
-                                                   answer_text(call->expected, "seen"), result));
+           (!is_newest ||
+            agent_effects_check_seen(agent, call, answer_at(proposal, "effects"), result));
 }
 
 void reviewing_run(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,

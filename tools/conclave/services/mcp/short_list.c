@@ -27,7 +27,8 @@ static void run_other(void *context, const struct mcp_tool *other, const struct 
     struct builder names = builder_begin(scope);
     const struct mcp_tool *tool = NULL;
     for (size_t i = 0; i < whole->tool_count; i++) {
-        builder_add_item(&names, " ", whole->tools[i].name);
+        bool is_offered = whole->tools[i].is_offered(context, &whole->tools[i]);
+        builder_add_item(&names, " ", is_offered ? whole->tools[i].name : "");
         tool = answer_is(given, "name", whole->tools[i].name) ? &whole->tools[i] : tool;
     }
     if (answer_is(given, "name", "")) {

@@ -413,6 +413,17 @@ static bool add_plans(struct agent *agent, struct answer poll, struct mcp_result
     return result->outcome == MCP_DONE;
 }
 
+/* Finds a refusal before a person is asked. A hidden ballot is checked on this machine. */
+static bool try_ballot(struct agent *agent, const struct casting *casting,
+                       const struct outbox_call *sent, struct mcp_result *result)
+{
+    return sent->is_encrypted
+               ? succeeds(agent,
+                          vote_hidden_encrypt(&casting->hidden, casting->draft, sent->packed),
+                          result)
+               : outbox_try(agent, sent, result);
+}
+
 /* Checks, confirms, signs and sends the ballot (steps 3 to 5 above). Returns the cluster's reply if
  * the ballot was accepted. */
 static struct answer cast(struct agent *agent, const struct mcp_call *call, struct casting *casting,
@@ -426,9 +437,10 @@ static struct answer cast(struct agent *agent, const struct mcp_call *call, stru
         fail_uncast(result);
     } else if (check_poll(poll, answer_text(arguments, "seen"), draft, result) &&
                check_earlier(poll, ballot, answer_at(arguments, "answers"), result) &&
-               (!confirm_needed(agent, call) || add_plans(agent, poll, result)) &&
-               confirm_ballot(agent, call, poll, ballot, draft, result) &&
-               learn_mode(agent, casting, result)) {
+               learn_mode(agent, casting, result) &&
+               (!confirm_needed(agent, call) ||
+                (try_ballot(agent, casting, sent, result) && add_plans(agent, poll, result))) &&
+               confirm_ballot(agent, call, poll, ballot, draft, result)) {
         sent->check = finish_body;
         sent->data = casting;
         sent->expected = ballot;

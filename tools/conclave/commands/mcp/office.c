@@ -1,0 +1,304 @@
+/* See office.h. The tools for meetings and polls turn their arguments into options, and let the
+ * command line build the body. So both read times, zones and topics alike. */
+#include "commands/mcp/office.h"
+
+#include <string.h>
+
+#include "client/answer/fields.h"
+#include "client/words/words.h"
+#include "commands/commands.h"
+#include "services/mcp/arguments.h"
+#include "services/mcp/quote.h"
+#include "services/mcp/reading.h"
+
+/* --- Powers --- */
+
+void office_refresh(struct agent *agent, struct mcp_result *result)
+{
+    const char *id = agent_member(agent, result);
+    struct answer member =
+        id == NULL ? answer_borrow(agent_scope(agent), NULL)
+                   : agent_ask(agent, result, "member.get", PARAMS(param_text("id", id)));
+    agent->office_offered = member.json == NULL ? agent->office_offered : 0;
+    answer_foreach (power, member, "powers") {
+        const char *text = answer_text(power, ""); /* such as "polls" or "polls:GROUP" */
+        const char *name = scope_copy(power.scope, slice_of(text, strcspn(text, ":")));
+        for (size_t i = 0; i < office_tools_count; i++) {
+            agent->office_offered |= arguments_has(office_tools[i].powers, name) ? 1u << i : 0;
+        }
+    }
+}
+
+bool office_offers(const struct agent *agent, const struct agent_tool *tool)
+{
+    return tool->powers == NULL || (agent->office_offered & 1u << (tool - office_tools)) != 0;
+}
+
+/* --- Commands --- */
+
+static bool always_stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
+                          struct mcp_result *result)
+{
+    (void)agent;
+    (void)call;
+    (void)reply;
+    (void)result;
+    return true;
+}
+
+bool office_begin(struct agent *agent, const struct mcp_call *call, bool creates,
+                  struct outbox_call *sent, struct mcp_result *result)
+{
+    sent->expected = answer_borrow(agent_scope(agent), call->arguments);
+    sent->context = outbox_hash(sent->expected);
+    sent->is_rebuilt = true;
+    sent->stands = creates ? always_stands : NULL;
+    return outbox_begin(agent, sent, sent->kind, answer_text(sent->expected, "id"), NULL, result);
+}
+
+struct command_line {
+    const char *group, *verb;
+    const char *word;   /* the argument that follows the id, or "" */
+    const char *option; /* an option that is no argument, or NULL */
+};
+
+static struct answer words_of(const struct command_line *line, struct answer arguments)
+{
+    struct scope *scope = arguments.scope;
+    struct answer words = words_list(scope);
+    words_add(words, line->option == NULL ? "" : line->option);
+    answer_foreach_field (name, value, arguments, "") {
+        const char *option = strcmp(name, "options") == 0 ? "option" : name;
+        if (arguments_has("id action", name) || strcmp(name, line->word) == 0) {
+            continue;
+        }
+        if (json_is_boolean(value.json)) {
+            words_add(words, answer_has(value, "") ? scope_format(scope, "--%s", option) : "");
+        } else if (strcmp(name, "at") == 0 && answer_is(value, "", "now")) {
+            words_add(words, "--at=3s"); /* the cluster takes only a later time */
+        } else if (answer_count(value, "") == 0 && option == name) {
+            words_add(words, scope_format(scope, "--%s=%s", option, answer_text(value, "")));
+        }
+        answer_foreach (item, value, "") {
+            words_add(words, scope_format(scope, "--%s=%s", option, answer_text(item, "")));
+        }
+    }
+    words_add(words, "--");
+    words_add(words, answer_text(arguments, "id"));
+    words_add(words, answer_text(answer_field(arguments, line->word), ""));
+    return words;
+}
+
+/* Runs the command line of a call up to the point where it would sign. */
+static bool build_body(struct agent *agent, const struct outbox_call *call,
+                       struct mcp_result *result)
+{
+    struct cli *cli = agent->cli;
+    const struct command_line *line = call->data;
+    struct answer words = words_of(line, call->expected);
+    buffer_clear(call->packed);
+    if (cli_draft(cli, line->group, line->verb, words, call->packed) == 0) {
+        return true;
+    }
+    agent_read_error(agent, result);
+    for (char *at = result->problem; (at = strstr(at, "--")) != NULL && at[2] != '\0'; at++) {
+        if (at == result->problem || at[-1] == ' ') { /* the agent knows "--at" as "at" */
+            memmove(at, at + 2, strlen(at + 2) + 1);
+        }
+    }
+    return false;
+}
+
+static void send_line(struct agent *agent, const struct mcp_call *call, const char *kind,
+                      struct command_line line, struct mcp_result *result)
+{
+    struct outbox_call sent = {.kind = kind, .check = build_body, .data = &line};
+    if (office_begin(agent, call, arguments_has("call open", line.verb), &sent, result)) {
+        contributing_send(agent, &sent, result);
+    }
+}
+
+/* --- Meetings --- */
+
+#define AT_HELP "Such as 2027-01-14T16:00Z, friday 16:00, in 2 hours, or now"
+
+static void add_meeting(json_t *properties, json_t *required)
+{
+    (void)required;
+    arguments_add(properties, "at", "string", AT_HELP);
+    arguments_add(properties, "for", "string", "How long it lasts, such as 90m");
+    arguments_add(properties, "zone", "string", "Such as Europe/Berlin");
+    arguments_add(properties, "agenda", "array", "All topics: texts, proposal/ID or poll/ID");
+}
+
+static void add_occurrence(json_t *properties, json_t *required)
+{
+    arguments_add_action(properties, required, "skip, move, restore or cancel");
+    arguments_add(properties, "day", "string", "Its regular day, such as 2027-01-14 or monday");
+    arguments_add(properties, "at", "string", "To move it. " AT_HELP);
+}
+
+/* Runs all tools for meetings. The verb is the action, or the end of the tool's name. */
+static void run_meeting(struct agent *agent, const struct agent_tool *tool,
+                        const struct mcp_call *call, struct mcp_result *result)
+{
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    const char *verb = answer_has(arguments, "action") ? answer_text(arguments, "action")
+                                                       : tool->name + strlen("meeting_");
+    bool is_of_day = arguments_has("skip move restore", verb);
+    const struct command_line line = {"meeting", verb,
+                                      is_of_day                   ? "day"
+                                      : strcmp(verb, "call") == 0 ? "title"
+                                                                  : "",
+                                      strcmp(verb, "agenda") == 0 ? "--set" : NULL};
+    if (is_of_day != answer_has(arguments, "day")) {
+        agent_fail(result, "nothing was sent: `skip`, `move` and `restore` need a `day`. `cancel` "
+                           "takes none, because it ends the whole series");
+    } else if (line.option != NULL && agent->polls != NULL) {
+        agent_fail(result, "nothing was sent, because that agenda can name hidden polls");
+    } else {
+        send_line(agent, call, is_of_day ? "meeting.set-occurrence" : tool->source, line, result);
+    }
+    if (result->value != NULL) {
+        struct answer meeting = agent_ask_fresh(
+            agent, NULL, "meeting.get", PARAMS(param_text("id", answer_text(arguments, "id"))));
+        quote_words(result->value, meeting, "status agenda");
+        quote_times(result->value, meeting, "next");
+    }
+}
+
+/* --- Polls --- */
+
+static void add_poll(json_t *properties, json_t *required)
+{
+    arguments_add(properties, "for", "string", "How long it is open, such as 2h or 3 days");
+    arguments_add(properties, "until", "string", "Or when it closes");
+    arguments_add(properties, "options", "array", "Each as ID=TITLE. Without them: yes or no");
+    arguments_add(properties, "policy", "string", "From rules_get");
+    arguments_add(properties, "group", "string", "Only its holders vote");
+    arguments_add(properties, "sealed", "boolean", "Hide the ballots until it closes");
+    arguments_add(properties, "secret", "boolean", "Hide them for ever");
+    (void)required;
+}
+
+static void run_open(struct agent *agent, const struct agent_tool *tool,
+                     const struct mcp_call *call, struct mcp_result *result)
+{
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    const struct command_line line = {"poll", "open", "",
+                                      answer_format(arguments, "--question={id},title={title}")};
+    if (reading_may_see(agent, answer_text(arguments, "id"), result)) {
+        send_line(agent, call, tool->source, line, result);
+    }
+}
+
+static void add_ending(json_t *properties, json_t *required)
+{
+    arguments_add_action(properties, required, "close or cancel");
+    arguments_add(properties, "reason", "string", "Needed to cancel");
+}
+
+/* Refuses a binding vote, which the cluster may let a holder of `nodes` end. */
+static bool check_straw(struct agent *agent, const struct outbox_call *call,
+                        struct mcp_result *result)
+{
+    struct answer poll = agent_ask(agent, result, "poll.get",
+                                   PARAMS(param_text("id", answer_text(call->body, "id"))));
+    if (poll.json != NULL && !answer_has(poll, "straw")) {
+        agent_fail(result, "nothing was sent: this vote is binding, so only its rules end it. "
+                           "poll_get shows them");
+    }
+    return result->outcome == MCP_DONE;
+}
+
+static void run_end(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
+                    struct mcp_result *result)
+{
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    const char *id = answer_text(arguments, "id");
+    struct param reason = param_if(answer_is(arguments, "action", "cancel"),
+                                   param_json("reason", answer_at(arguments, "reason").json));
+    struct outbox_call sent = {.kind = answer_format(arguments, "poll.{action}"),
+                               .stands = always_stands,
+                               .check = check_straw};
+    if (reading_may_see(agent, id, result) &&
+        outbox_begin(agent, &sent, tool->name, id, PARAMS(param_text("id", id), reason), result)) {
+        contributing_send(agent, &sent, result);
+    }
+}
+
+const struct agent_tool office_tools[] = {
+    {.name = "applicant_invite",
+     .title = "Invite an applicant",
+     .description =
+         "The first step to admit a newcomer, or to let an outsider propose. Registers an "
+         "applicant, who has no vote, and makes a secret link that you never see.",
+     .add_arguments = office_invite_arguments,
+     .powers = "register or membership",
+     .signs = true,
+     .run = office_invite_run},
+    {.name = "meeting_call",
+     .title = "Call a meeting",
+     .description =
+         "Calls a meeting `at` a time. While it runs, use meeting_attend, and comment_add "
+         "(notes) and task_add on meeting/ID. They make the `minutes` of meeting_get.",
+     .source = "meeting.call",
+     .fields = "id title repeat place group",
+     .add_arguments = add_meeting,
+     .powers = "meetings",
+     .signs = true,
+     .run = run_meeting},
+    {.name = "meeting_update",
+     .title = "Change a meeting",
+     .description = "Sets a meeting's agenda, or changes the meeting with all its repetitions.",
+     .source = "meeting.update",
+     .fields = "id title repeat place",
+     .add_arguments = add_meeting,
+     .powers = "meetings",
+     .signs = true,
+     .replaces = true,
+     .run = run_meeting},
+    {.name = "meeting_agenda",
+     .title = "Fill an agenda",
+     .description =
+         "Puts all that is open, late or newly decided on a meeting's agenda. For topics "
+         "of your own, which it keeps, use meeting_update.",
+     .source = "meeting.update",
+     .fields = "id",
+     .powers = "meetings",
+     .signs = true,
+     .replaces = true,
+     .run = run_meeting},
+    {.name = "meeting_manage",
+     .title = "Skip or cancel a meeting",
+     .description =
+         "Skips, moves or restores one `day` of a series, or cancels a meeting for good.",
+     .source = "meeting.cancel",
+     .fields = "id reason",
+     .add_arguments = add_occurrence,
+     .powers = "meetings",
+     .signs = true,
+     .replaces = true,
+     .run = run_meeting},
+    {.name = "poll_open",
+     .title = "Open a straw poll",
+     .description = "Asks the question in `title`. The result binds nobody: for a decision use "
+                    "proposal_submit, whose vote opens by itself.",
+     .source = "poll.open",
+     .fields = "id title description",
+     .add_arguments = add_poll,
+     .powers = "polls",
+     .signs = true,
+     .run = run_open},
+    {.name = "poll_manage",
+     .title = "End a straw poll",
+     .description = "Closes a straw poll early, or cancels it. poll_get then shows the result.",
+     .source = "poll.close",
+     .fields = "id",
+     .add_arguments = add_ending,
+     .powers = "polls",
+     .signs = true,
+     .replaces = true,
+     .run = run_end},
+};
+const size_t office_tools_count = sizeof office_tools / sizeof office_tools[0];
