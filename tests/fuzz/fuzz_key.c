@@ -1,5 +1,5 @@
 /* Fuzzes src/common/auth/key_file.h and auth.h: key files, and public keys as text. A key has
- * exactly one text: a key that is read and written again gives the same text.
+ * exactly one text: read and written again, it differs only in line ends and surrounding space.
  *
  * fuzz: -max_len=200
  */
@@ -38,17 +38,20 @@ static void run_file(struct slice input)
                       sodium_base64_VARIANT_URLSAFE_NO_PADDING);
     int size = snprintf(again, sizeof again, "conclave-secret-key-v1 %s\n%s\n", id, seed);
     ASSERT(size > 0 && (size_t)size < sizeof again);
-    char lines[sizeof again]; /* the input without the carriage returns at the ends of lines */
-    size_t lines_size = 0;
-    for (size_t i = 0; i < input.size; i++) {
-        bool is_last = i + 1 == input.size || input.data[i + 1] == '\n';
-        if (input.data[i] != '\r' || !is_last) {
-            ASSERT(lines_size < sizeof lines);
-            lines[lines_size++] = (char)input.data[i];
+    size_t at = input.data[0] == 0xef ? 3 : 0; /* a byte order mark */
+    const char *expected = again;
+    for (; at < input.size; at++) {
+        char byte = (char)input.data[at];
+        ASSERT(byte != '\0');
+        if (byte == *expected) {
+            expected++;
+        } else if (expected == again || strlen(expected) <= 1) {
+            ASSERT(strchr(" \t\r\n", byte) != NULL);
+        } else {
+            ASSERT(byte == '\r' && *expected == '\n');
         }
     }
-    ASSERT(lines_size == (size_t)size || lines_size + 1 == (size_t)size);
-    ASSERT(memcmp(lines, again, lines_size) == 0);
+    ASSERT(strlen(expected) <= 1);
 }
 
 static void run_public(struct slice input)

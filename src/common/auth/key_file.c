@@ -258,11 +258,32 @@ static bool parse_plain(struct slice text, struct key_file *file)
     return parsed;
 }
 
+static bool is_space(uint8_t byte)
+{
+    return byte == ' ' || byte == '\t' || byte == '\r' || byte == '\n';
+}
+
+/* Removes what editors and CI systems put around a text: a byte order mark, and white space. */
+static struct slice trim(struct slice text)
+{
+    if (text.size >= 3 && memcmp(text.data, "\xef\xbb\xbf", 3) == 0) {
+        text = slice_of(text.data + 3, text.size - 3);
+    }
+    while (text.size > 0 && is_space(text.data[0])) {
+        text = slice_of(text.data + 1, text.size - 1);
+    }
+    while (text.size > 0 && is_space(text.data[text.size - 1])) {
+        text.size--;
+    }
+    return text;
+}
+
 enum conclave_code key_file_parse(struct slice text, struct key_file *file)
 {
     ASSERT(file != NULL);
     *file = (struct key_file){.locked = false};
     struct slice line;
+    text = trim(text);
     if (text.size < HEADER_BYTES || !consume_line(&text, &line) || line.size <= HEADER_BYTES) {
         return CONCLAVE_BAD_REQUEST;
     }

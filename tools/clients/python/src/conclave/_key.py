@@ -84,7 +84,7 @@ class Key:
     @classmethod
     def parse(cls, text: str, passphrase: str | None = None) -> Key:
         """Returns the key in the text of a key file, such as a secret of a CI job."""
-        text = text.replace("\r\n", "\n").strip()
+        text = text.removeprefix("\ufeff").replace("\r\n", "\n").strip()
         if plain := _PLAIN.fullmatch(text):
             return cls(plain[1], from_base64url(plain[2]))
         file = _LOCKED.fullmatch(text)
