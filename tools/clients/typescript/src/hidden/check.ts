@@ -157,6 +157,13 @@ function checkBy(poll: Api.Poll, { member, by }: Author) {
   return toHex(question) === poll.asked ? '' : 'by_question';
 }
 
+/** A model whose record names no model cannot give `by`, but may still vote on an amendment. */
+function needsBy(question: Api.Tally, { kind, model }: Author['member']) {
+  const effects = [question, ...(question.options ?? [])].flatMap((part) => part.effects ?? []);
+  const isExcused = !model && effects.some((effect) => 'constitution.apply' in effect);
+  return question.rule.by === 'required' && kind === 'model' && !isExcused;
+}
+
 /** Returns why the poll would refuse these answers, or '' if it takes them. */
 export function refusalOf(poll: Api.Poll, author: Author, answers: Api.AnswerInput[]) {
   const { voter, member, by } = author;
@@ -167,7 +174,7 @@ export function refusalOf(poll: Api.Poll, author: Author, answers: Api.AnswerInp
     if (Object.keys(answer).some((name) => !fields.includes(name))) return 'field_unknown';
     if (!question) return 'question_unknown';
     if (answers.findIndex(({ q }) => q === answer.q) < at) return 'question_answered_twice';
-    const lacksBy = question.rule.by === 'required' && member.kind === 'model' && !by;
+    const lacksBy = !by && needsBy(question, member);
     return (
       firstOf(CHECKS.map((each) => each({ question, voter, answer }))) ||
       (lacksBy ? 'by_missing' : '')
