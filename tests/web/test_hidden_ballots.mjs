@@ -1,6 +1,7 @@
 // Tests the cryptography of the client package (src/hidden) without a browser: against the vectors that the C code passes too, and against a real
 // cluster with trustees.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { sign } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -61,10 +62,10 @@ const POLICIES = {
   seating: { method: 'stv', tie: 'listed' },
 };
 const WITH_OPTIONS = ['scores', 'approving', 'ranking', 'skipping', 'seating'];
-const CHOICES = [undefined, 'yes', 'no', 'abstain', 'perhaps', -1, 0, 1, 2, 2.5, 5, 6, [], ['a'], ['none'], ['b', 'none'], ['a', 'b'], ['a', 'b', 'c'], ['a', 'a'], ['x'],
+const CHOICES = [undefined, 'yes', 'no', 'abstain', 'perhaps', null, true, {}, [{}], { a: true, b: 1, c: 1 }, -1, 0, 1, 2, 2.5, 5, 6, [], ['a'], ['none'], ['b', 'none'], ['a', 'b'], ['a', 'b', 'c'], ['a', 'a'], ['x'],
   [1], [[]], [['a']], [['a', 'b']], [['a', 'b'], 'c'], [['a'], ['a']], [[['a']]], { a: 1, b: 5, c: 3 }, { a: 1, b: 5 }, { a: 0, b: 5, c: 3 }, { a: 1, b: 2, x: 3 }];
-const REASONS = [undefined, '', 'Why:', 'Why: äö', 'It is against the law', 'Nine byte', 'Why: ääääääää', 'x'.repeat(8192), 'x'.repeat(8193)];
-const VETOES = [true, false, [], ['a'], ['c', 'c'], ['none'], ['x']];
+const REASONS = [undefined, null, 5, 'Why: \0\x1b', '', 'Why:', 'Why: äö', 'It is against the law', 'Nine byte', 'Why: ääääääää', 'x'.repeat(8192), 'x'.repeat(8193)];
+const VETOES = [true, false, 1, Array(200).fill('c'), [], ['a'], ['c', 'c'], ['none'], ['x']];
 const REVIEWS = ['approve', 'perhaps', {}, { a: 'object' }, { a: 'perhaps' }, { none: 'approve' }, { x: 'approve' }];
 
 // Returns pairs of a member and a ballot: every choice, and for some of them every reason, veto and review.
@@ -77,31 +78,51 @@ function casesOf(q) {
   return members.flatMap((member) => answers.map((answer) => [member, [answer]]));
 }
 
-// A sealed poll and an open one have the same questions. The pages must refuse for the first exactly what the cluster refuses in the second.
+// Returns ballots that say which model has cast them.
+function casesOfModels(poll) {
+  const by = { model: 'm1', prompt: Buffer.alloc(32), question: Buffer.from(poll.asked, 'hex') };
+  const versions = ['2', '', 2, 'a\n', '\x7f', '\x85', 'ä'.repeat(64), 'ä'.repeat(65)].map((version) => ({ version }));
+  const changes = [{}, { model: 'm2' }, { prompt: Buffer.alloc(31) }, { prompt: 'x'.repeat(32) }, { colour: 1 }, ...versions];
+  return ['ada', 'bob'].flatMap((member) => changes.map((change) => [member, [{ q: 'named', a: 'yes' }], { ...by, ...change }]));
+}
+
+const refusalsOfPython = (...input) => JSON.parse(execFileSync('/usr/bin/python3', ['-B', path.join(sourceDirectory, 'tests/clients/python/refusals.py')],
+  { input: encode(input), env: { PYTHONPATH: path.join(sourceDirectory, 'tools/clients/python/src') } }));
+
+// A sealed poll and an open one have the same questions. The packages must refuse for the first exactly what the cluster refuses in the second.
 async function compareChecks(t, team, polls) {
   for (const [id, policy] of Object.entries(POLICIES)) await team.submit('chair', 'policy.put', { id, policy: { title: id, ...policy } });
   const questions = Object.keys(POLICIES).map((id) => ({ id, title: id, policy: id, ...(WITH_OPTIONS.includes(id) && { options: OPTIONS }) }));
   await polls.open('twin', 'Open', { questions, classes: ['voters'] });
   await polls.open('checked', 'Sealed', { questions, classes: ['voters'], hidden: 'sealed' });
-  const poll = await polls.get('polls/checked');
+  const poll = { ...await polls.get('polls/checked'), asked: (await polls.get('polls/twin')).asked };
   const authors = Object.fromEntries(await Promise.all(['ada', 'bob', 'eve'].map(async (id) => [id, await polls.authorOf('checked', id)])));
   const yes = { q: 'plain', a: 'yes' };
   const cases = [...Object.keys(POLICIES).flatMap(casesOf), ...[[], [yes, yes], [{ q: 'x', a: 'yes' }], [{ ...yes, colour: 1 }], [yes, { q: 'low', a: 9 }]].map((answers) => ['ada', answers])];
+  cases.push(...casesOfModels(poll));
+  const inPython = refusalsOfPython(poll, authors, cases);
   const differences = [];
   let accepted = 0;
   const left = [...cases];
   await Promise.all(Array.from({ length: 16 }, async () => {
     while (left.length > 0) {
-      const [author, answers] = left.pop();
-      const { command } = makeCommand({ cluster: team.cluster, author, key: team.key(author), kind: 'ballot.cast', body: { poll: 'twin', answers }, lifetimeMs: HOUR_MS });
+      const [author, answers, by] = left.pop();
+      const refusals = { TypeScript: refusalOf(poll, { ...authors[author], by }, answers), Python: inPython.pop() };
+      const { command } = makeCommand({ cluster: team.cluster, author, key: team.key(author), kind: 'ballot.cast', body: { poll: 'twin', answers, ...(by && { by }) }, lifetimeMs: HOUR_MS });
       const { code, message } = await callPatiently(team.connection, 'submit', { command });
-      const refusal = refusalOf(poll, authors[author], answers);
-      if ((code === 'ok') !== (refusal === '')) differences.push(`${author} ${JSON.stringify(answers).slice(0, 120)}: "${refusal}", but ${code} ${message}`);
+      for (const [client, refusal] of Object.entries(refusals)) {
+        if ((code === 'ok') !== (refusal === '')) differences.push(`${client}: ${author} ${JSON.stringify(by ?? answers).slice(0, 120)}: "${refusal}", but ${code} ${message}`);
+      }
       accepted += code === 'ok';
     }
   }));
   assert.deepEqual(differences, []);
   assert.ok(accepted > 100 && cases.length - accepted > 100);
+  const amending = { ...poll, questions: poll.questions.map((question) => ({ ...question, effects: [{ 'constitution.apply': {} }] })) };
+  for (const [shown, model, isValid] of [[amending, null, true], [amending, 'm1', false], [poll, null, false]]) { // src/governance/poll/ballot_by.c
+    const [bob, answers] = [{ ...authors.bob, member: { kind: 'model', model } }, [{ q: 'named', a: 'yes' }]];
+    assert.deepEqual([!refusalOf(shown, bob, answers), !refusalsOfPython(shown, { bob }, [['bob', answers]])[0]], [isValid, isValid]);
+  }
   t.diagnostic(`${cases.length} ballots, of which ${accepted} are valid`);
 }
 
@@ -158,7 +179,7 @@ test('hidden ballots and a real cluster', { timeout: 600_000 }, async (t) => {
   await team.admit('cleo', { kind: 'person', classes: ['voters'] });
   await team.admit('eve', { kind: 'person', roles: ['expert:law'] }); // on the rolls only as an expert
   const polls = new HiddenPolls(cluster, team);
-  await t.test('the pages refuse the ballots that the cluster refuses', (own) => compareChecks(own, team, polls));
+  await t.test('the pages and Python refuse the ballots that the cluster refuses', (own) => compareChecks(own, team, polls));
   await t.test('false terms are refused', () => refuseFalseTerms(team, polls));
   await t.test('a receipt proves terms that are too large to be in it', () => proveLargeTerms(polls));
 });

@@ -7,6 +7,7 @@ import re
 from unittest import mock
 
 from conclave import Conclave, Key, verify_receipt
+from conclave._voter import Voter
 from support import CA, CHAIR, PATIENCE, SETTING, URLS, ClusterTest, command_line, connect
 from support import local, numbers
 
@@ -96,16 +97,16 @@ class Member(ClusterTest):
         for mode in ("sealed", "secret"):
             poll = self.open_poll(hidden=mode)
             body = {"poll": poll, "answers": [{"q": "pizza", "a": "yes"}]}
-            self.assertIn("conclave vote", str(self.fails("hidden_poll", client.vote, poll, "yes")))
             self.fails("hidden_poll", client.sign, "ballot.cast", body)
             self.fails("hidden_poll", client.submit, "ballot.cast", body)
-            with mock.patch.object(Conclave, "_keep_secrecy"):  # as if another program had signed
+            with mock.patch.object(Voter, "keep_secrecy"):  # as if another program had signed
                 signed = client.sign("ballot.cast", body)
             self.fails("hidden_poll", client.send, signed)
             relay.faults.append(
                 (f"polls/{poll}", lambda request: request.refuse(403, "not_active"))
             )
             self.fails("not_active", client.submit, "ballot.cast", body)
+        self.assertIn("conclave vote", str(self.fails("hidden_poll", client.vote, poll, "yes")))
         self.assertEqual(relay.posts(), [])
 
     def test_reads_pages_and_events_if_only_members_may(self):

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from ._bytes import is_signed, pack, sha256, unpack
 from ._command import Command
-from ._problem import NotProven
+from ._problem import NotProven, UnknownSigners
 
 BASE64 = r"(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?"
 HASH = r"[A-Za-z0-9+/]{43}="
@@ -53,7 +53,7 @@ def _follow(signers: Signers, link: bytes, cluster: str, chair_keys: Sequence[by
     command = Command.parse(link)
     if command and (command.kind, command.cluster) == ("cluster.signers", cluster):
         if not any(is_signed(key, command.envelope, command.signature) for key in chair_keys):
-            raise NotProven(
+            raise UnknownSigners(
                 f"the signers rest on the signature of the member {command.author!r}, which the "
                 "cluster id does not prove: pass that member's public key in chair_keys"
             )

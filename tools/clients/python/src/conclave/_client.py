@@ -16,15 +16,15 @@ from ._delivery import Delivery, withdraw
 from ._events import follow
 from ._gateways import Gateways
 from ._key import Key, link_seed
-from ._problem import NotProven, Problem
+from ._problem import NotProven, Problem, UnknownSigners
 from ._receipt import NOT_ANCHORED, Proof, store_receipt, verify_receipt, with_command
+from ._voter import Voter
 
 if TYPE_CHECKING:
     from . import answers as api
 
 _LIFETIME_MS = 3_600_000
 _QUESTION_MS = 300_000
-_ENCRYPTED_BALLOT = {"poll", "number", "key", "hidden"}
 _LINK = re.compile(r"(?:(\S+)/|conclave:)join#([\w-]{22})(?:&\S*)?", re.ASCII)
 _leaf_of = attrgetter("index", "position", "time", "code", "envelope")
 
@@ -91,7 +91,7 @@ class Conclave:
         self._gateways = Gateways(urls, cluster, ca, headers or {}, patience)
         self._chair_keys = chair_keys
         self._anchor = anchor
-        self._open_poll: str | None = None  # the last poll that was found to take plain ballots
+        self._voter = Voter(self, self._gateways)
         self._unsettled: list[Command] = []  # the member's ballots whose outcome is unknown
         self.key = key
         self.cluster = self._gateways.retry(lambda _: self._gateways.cluster)
@@ -142,26 +142,6 @@ class Conclave:
 
     # --- Commands ---
 
-    def _poll_for_plain_ballot(self, id: str) -> api.Poll:
-        poll = self.get("polls/{id}", {"id": id})
-        if poll.get("id") != id:
-            raise Problem("unknown_poll", f"there is no poll {id!r}")
-        if hidden := poll.get("hidden"):
-            raise Problem(
-                "hidden_poll",
-                f"the poll {id} is {hidden['mode']}, and this package cannot encrypt ballots. "
-                "Nothing was sent. Vote with `conclave vote`, the TypeScript package or the "
-                "web pages",
-            )
-        self._open_poll = id
-        return poll
-
-    def _keep_secrecy(self, kind: str, body: Mapping[str, object]) -> None:
-        """Refuses a plain ballot for a hidden poll, because gateways and nodes could read it."""
-        if kind == "ballot.cast" and not body.keys() <= _ENCRYPTED_BALLOT:
-            if (poll := str(body.get("poll", ""))) != self._open_poll:
-                self._poll_for_plain_ballot(poll)
-
     def _withdraw_unsettled(self, key: Key, poll: object) -> None:
         """Withdraws unsettled ballots for a poll, because a late copy would replace a new one."""
         for earlier in list(self._unsettled):
@@ -179,7 +159,7 @@ class Conclave:
     def _sign_with(self, key: Key | None, kind: str, body: Mapping[str, object]) -> bytes:
         if key is None:
             raise Problem("usage", f"{kind} must be signed: give a key to Conclave()")
-        self._keep_secrecy(kind, body)
+        self._voter.keep_secrecy(kind, body)
         if kind == "ballot.cast":
             self._withdraw_unsettled(key, body.get("poll"))
         hello = self._gateways.retry(self._gateways.hello)
@@ -189,7 +169,7 @@ class Conclave:
 
     def _deliver(self, signed: bytes, has_copies: bool) -> api.Reply[Any]:
         def check(command: Command) -> None:
-            self._keep_secrecy(command.kind, command.body)
+            self._voter.keep_secrecy(command.kind, command.body)
 
         delivery = Delivery(self._gateways, self.key, signed, has_copies)
         try:
@@ -221,31 +201,29 @@ class Conclave:
     submit = cast("api.Submit", _submit)
 
     @overload
-    def vote(
-        self, poll: str, answer: Choice, *, why: str | None = None
-    ) -> api.Reply[api.BallotCastResult]:
+    def vote(self, poll: str, answer: Choice, **options: Any) -> api.Reply[api.BallotCastResult]:
         pass
 
     @overload
-    def vote(self, poll: str, answer: Sequence[api.AnswerInput]) -> api.Reply[api.BallotCastResult]:
+    def vote(
+        self, poll: str, answer: Sequence[api.AnswerInput], **options: Any
+    ) -> api.Reply[api.BallotCastResult]:
         pass
 
-    def vote(self, poll: str, answer: object, *, why: str | None = None) -> api.Reply[Any]:
+    def vote(self, poll: str, answer: object, **options: Any) -> api.Reply[Any]:
         """Casts a ballot: the answer to a poll's only question, or a list of {"q", "a", "why"}.
 
-        Raises `hidden_poll` for a sealed or secret poll, before the answer leaves this machine.
+        It encrypts the ballot of a sealed poll, and raises `hidden_poll` for a secret one. Options:
+        `why` has the reasons for a single answer.
+        `by` has the "model" that votes, its "version", and the SHA-256 of its "prompt" as bytes.
+        `hidden="sealed"` sends no unencrypted ballot, whatever a gateway says about the poll.
+        `trustees` also demands the trustees with this fingerprint, from `conclave poll key`.
         """
-        ids = [tally["question"] for tally in self._poll_for_plain_ballot(poll)["questions"]]
-        answers: Any = answer
-        if isinstance(answer, Sequence) and any(isinstance(each, Mapping) for each in answer):
-            if why is not None:
-                raise Problem("usage", 'in a list of answers, each has its own "why"')
-        elif len(ids) == 1:
-            answers = [{"q": ids[0], "a": answer, **({} if why is None else {"why": why})}]
-        else:
-            message = f'the poll has the questions {", ".join(ids)}: give a list of {{"q", "a"}}'
-            raise Problem("usage", message)
-        return self.submit("ballot.cast", {"poll": poll, "answers": answers})
+        return self.submit("ballot.cast", self.ballot(poll, answer, **options))
+
+    def ballot(self, poll: str, answer: object, **options: Any) -> api.BallotCastBody:
+        """Returns the body that `vote` would submit, for `sign`."""
+        return self._voter.ballot(poll, answer, **options)
 
     # --- Receipts ---
 
@@ -256,7 +234,7 @@ class Conclave:
             text = with_command(text, from_base64url(reply["command"]))
         proof = verify_receipt(text, self.cluster, self._chair_keys, self._anchor)
         if proof.before_anchor:
-            raise NotProven(NOT_ANCHORED)
+            raise UnknownSigners(NOT_ANCHORED)
         if (proof.index, proof.position, proof.code) != (index, position, reply["code"]):
             raise NotProven("the receipt shows another place or result than the reply")
         return text, proof

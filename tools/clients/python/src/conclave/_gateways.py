@@ -33,9 +33,11 @@ T = TypeVar("T")
 ANSWER_BYTES_MAX = 64 << 20
 _TIMEOUT_S = 15.0  # a gateway waits 10 s for the cluster
 _PROBE_S = 5.0
+_OPINION_S = 2.0
 _PAUSE_MAX_S = 5.0
 _RETRY_AFTER_MAX_S = 3600
 _TOKEN_S = 600
+_DENIALS = ("unknown_poll", "not_found", "wrong_cluster")
 
 log = logging.getLogger("conclave")
 
@@ -46,6 +48,10 @@ class NotSent(Problem):
 
 class WrongAddress(Problem):
     """This URL will not work however long the client waits, but another one may."""
+
+
+class OtherCluster(Problem):
+    """A gateway has answered for another cluster. Its `hello` tells whether that is a restore."""
 
 
 @dataclass
@@ -172,7 +178,7 @@ class Gateways:
             raise Problem("usage", f"{ca} must have certificates in PEM: {error}") from error
         self._all = [_gateway(url, tls) for url in urls]
         self._headers = {"User-Agent": "conclave-client-python", **headers}
-        self._patience = patience
+        self.patience = patience
         self._reader: tuple[Key, str, float] | None = None  # a key, its token, and when to renew it
         self._is_private = False
         self._losses = 0  # the attempts that have failed in a row
@@ -181,7 +187,7 @@ class Gateways:
 
     def retry(self, attempt: Callable[[Gateway], T], patience: float | None = None) -> T:
         """Calls `attempt` until it succeeds, fails for good, or the time is over."""
-        deadline = time.monotonic() + (self._patience if patience is None else patience)
+        deadline = time.monotonic() + (self.patience if patience is None else patience)
         usable = list(self._all)
         untried, restore = {each.url for each in usable}, None
         while True:
@@ -306,7 +312,8 @@ class Gateways:
             named = response.headers.get("Conclave-Cluster", self.cluster)
             if target and named != self.cluster:  # restored since the last request: ask `hello`
                 response.close()
-                raise Problem("unreachable", f"{gateway.url} has another cluster", retryable=True)
+                message = f"{gateway.url} has another cluster"
+                raise OtherCluster("unreachable", message, retryable=True)
             if response.status == 200:
                 return response
             with response:
@@ -345,3 +352,19 @@ class Gateways:
         if target:  # the index of `hello` may be that of another cluster
             self.index = max(self.index, number_in(response.headers, "Conclave-Index"))
         return answer, response.headers
+
+    def is_disputed(self, target: str, reader: Key, agrees: Callable[[Any], bool]) -> bool:
+        """Returns true if a gateway contradicts a claim about `target`, and no two confirm it."""
+        opinions = []
+        for gateway in self._all if len(self._all) > 1 else []:
+            try:
+                with self.open(gateway, target, None, reader, _OPINION_S) as response:
+                    with connection_errors(gateway.url):
+                        opinions.append(agrees(json_object(response.read(ANSWER_BYTES_MAX)) or {}))
+            except Problem as problem:
+                log.info("%s does not confirm %s: %s", gateway.url, target, problem)
+                if isinstance(problem, OtherCluster) or problem.code in _DENIALS:
+                    opinions.append(False)
+            if opinions.count(True) == 2:
+                return False
+        return False in opinions

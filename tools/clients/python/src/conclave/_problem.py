@@ -47,3 +47,7 @@ class NotProven(Problem):
     def __init__(self, message: str) -> None:
         super().__init__("not_proven", message)
         self.args = (message,)  # pickle passes these to the constructor
+
+
+class UnknownSigners(NotProven):
+    """A receipt may be true, but nothing that the caller trusts vouches for its signers."""
