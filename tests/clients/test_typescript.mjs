@@ -346,7 +346,9 @@ test('the TypeScript package', { timeout: 1_200_000 }, async (t) => {
     assert.deepEqual(examplesIn(`${FOLDER}/README.md`), [FIVE_LINES]);
     return voteBy(world, world.project, FIVE_LINES);
   });
-  await t.test('they vote with the package from a git URL', async () => voteBy(world, await world.workspace.fromGit(), FIVE_LINES));
+  await t.test('they vote with the package from a git URL', async () => {
+    for (const project of await world.workspace.fromGit()) await voteBy(world, project, FIVE_LINES);
+  });
   await t.test('they vote through a proxy', (own) => useProxy(own, world));
   await t.test('wrong gateways are refused', () => refuseGateways(world));
   await t.test('commands are sent again safely', (own) => sendAgain(own, world));
