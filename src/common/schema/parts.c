@@ -92,7 +92,7 @@ static const struct schema_part parts[] = {
            MAY_WORD("repeat", "weekly, monthly, quarterly, yearly or never"),
            MAY("place", TEXT, 0, LIMIT_TITLE_BYTES), MAY("agenda", LIST, 0, 0),
            MAY("zone", MAP, 0, 0), MAY("local", TIME, 1, UINT64_MAX),
-           MAY("group", TEXT, 1, LIMIT_LABEL_BYTES)),
+           MAY("group", TEXT, 1, LIMIT_LABEL_BYTES), MAY("skippable", FLAG, 0, 0)),
     MAP_OF("file_track", MAY("title", TEXT, 0, LIMIT_TITLE_BYTES),
            MAY("for", TEXT, 0, LIMIT_TITLE_BYTES), MAY("categories", LIST, 0, 0),
            MAY("admits", FLAG, 0, 0), MAY("from", LIST, 0, 0), MAY("managers", LIST, 0, 0),

@@ -12,6 +12,7 @@
 #define MEETING_VERSION              1u
 #define MEETING_VERSION_LOCAL        2u
 #define MEETING_VERSION_FULL         3u
+#define MEETING_VERSION_SKIPPABLE    4u /* has the fields of MEETING_VERSION_FULL */
 #define MEETING_COMING_VERSION       1u
 #define MEETING_COMING_VERSION_LOCAL 2u
 
@@ -102,7 +103,7 @@ static uint8_t version_of(const struct meeting *meeting)
 {
     if (meeting->origin != MEETING_BY_HAND || meeting->group.size > 0 || meeting->missed_ms != 0 ||
         meeting->set_ms != meeting->changed_ms) {
-        return MEETING_VERSION_FULL;
+        return meeting->skippable ? MEETING_VERSION_SKIPPABLE : MEETING_VERSION_FULL;
     }
     return is_local(&meeting->times) ? MEETING_VERSION_LOCAL : MEETING_VERSION;
 }
@@ -116,10 +117,11 @@ static enum conclave_code decode(struct slice value, struct slice id, struct mee
     if (version >= MEETING_VERSION_LOCAL) {
         local_times_decode(&decoder, &local);
     }
-    meeting->origin = version == MEETING_VERSION_FULL ? decode_u8(&decoder) : MEETING_BY_HAND;
-    meeting->group = version == MEETING_VERSION_FULL ? decode_slice(&decoder) : (struct slice){0};
-    meeting->missed_ms = version == MEETING_VERSION_FULL ? decode_u64(&decoder) : 0;
-    meeting->set_ms = version == MEETING_VERSION_FULL ? decode_u64(&decoder) : meeting->changed_ms;
+    meeting->origin = version >= MEETING_VERSION_FULL ? decode_u8(&decoder) : MEETING_BY_HAND;
+    meeting->group = version >= MEETING_VERSION_FULL ? decode_slice(&decoder) : (struct slice){0};
+    meeting->missed_ms = version >= MEETING_VERSION_FULL ? decode_u64(&decoder) : 0;
+    meeting->set_ms = version >= MEETING_VERSION_FULL ? decode_u64(&decoder) : meeting->changed_ms;
+    meeting->skippable = version == MEETING_VERSION_SKIPPABLE;
     meeting->id = id;
     meeting->times.zone = local.zone;
     meeting->times.local_ms = local.local_ms;
@@ -140,7 +142,7 @@ static struct buffer *encode(struct machine_context *context, const struct meeti
     if (version >= MEETING_VERSION_LOCAL) {
         local_times_encode(record, &local);
     }
-    if (version == MEETING_VERSION_FULL) {
+    if (version >= MEETING_VERSION_FULL) {
         encode_u8(record, meeting->origin);
         encode_slice(record, meeting->group);
         encode_u64(record, meeting->missed_ms);

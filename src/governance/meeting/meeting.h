@@ -59,6 +59,7 @@ struct meeting {
     uint8_t origin;     /* enum meeting_origin */
     struct slice group; /* the group that meets; empty: all members */
     uint64_t set_ms;    /* when its regular times were last set; otherwise `changed_ms` */
+    bool skippable;     /* the file lets officers cancel and restore single occurrences */
 };
 
 /* Convert between an enum meeting_repeat and its name, such as "weekly" or "never". An unknown name

@@ -1,15 +1,18 @@
 /* See meeting_adopt.h. */
 #include "governance/meeting/meeting_adopt.h"
 
+#include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "governance/meeting/meeting_change.h"
 #include "governance/state/body.h"
+#include "governance/state/query.h"
 
-/* Decodes a meeting of the file as the body of meeting.call. The body points into `pairs`. */
+/* Decodes a meeting of the file as the body of meeting.call, and its key `skippable`. The body
+ * points into `pairs`. */
 static enum conclave_code decode(struct machine_context *context, struct slice id,
                                  const msgpack_object *map,
                                  msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u],
-                                 struct meeting_call_body *body)
+                                 struct meeting_call_body *body, bool *skippable)
 {
     pairs[0] = (msgpack_object_kv){codec_text_object(slice_of_text("id")), codec_text_object(id)};
     msgpack_object whole = *map;
@@ -17,10 +20,18 @@ static enum conclave_code decode(struct machine_context *context, struct slice i
         /* Cutting a longer map hides no mistake: the decoder still finds too many fields. */
         uint32_t count = map->via.map.size < SCHEMA_FIELDS_MAX ? map->via.map.size
                                                                : SCHEMA_FIELDS_MAX;
-        for (uint32_t i = 0; i < count; i++) {
-            pairs[i + 1u] = map->via.map.ptr[i];
+        const msgpack_object *flag = context->head.state_version >= STATE_VERSION_6
+                                         ? query_map_value(map, "skippable")
+                                         : NULL;
+        if (flag != NULL && codec_get_bool(flag, skippable) != CONCLAVE_OK) {
+            return refuse(context, REFUSAL_FIELD_NOT_BOOLEAN, .field = slice_of_text("skippable"));
         }
-        whole.via.map = (msgpack_object_map){count + 1u, pairs};
+        whole.via.map = (msgpack_object_map){1, pairs};
+        for (uint32_t i = 0; i < count; i++) {
+            if (&map->via.map.ptr[i].val != flag) {
+                pairs[whole.via.map.size++] = map->via.map.ptr[i];
+            }
+        }
     }
     const struct command command = {.envelope = &(const struct envelope){.body = &whole},
                                     .schema = schema_find_command(slice_of_text("meeting.call"))};
@@ -28,32 +39,41 @@ static enum conclave_code decode(struct machine_context *context, struct slice i
     return body_decode(context, &command, body);
 }
 
+static bool has_same_times(const struct meeting_times *a, const struct meeting_times *b)
+{
+    return a->at_ms == b->at_ms && a->for_ms == b->for_ms && a->repeat == b->repeat &&
+           a->local_ms == b->local_ms && slice_equal(a->zone.name, b->zone.name) &&
+           slice_equal(a->zone.offsets, b->zone.offsets);
+}
+
 static bool is_unchanged(const struct meeting *was, const struct meeting *meeting)
 {
-    const struct meeting_times *a = &was->times;
-    const struct meeting_times *b = &meeting->times;
     return was->origin == meeting->origin && was->status == meeting->status &&
            slice_equal(was->title, meeting->title) && slice_equal(was->place, meeting->place) &&
            slice_equal(was->group, meeting->group) && slice_equal(was->agenda, meeting->agenda) &&
-           a->at_ms == b->at_ms && a->for_ms == b->for_ms && a->repeat == b->repeat &&
-           a->local_ms == b->local_ms && slice_equal(a->zone.name, b->zone.name) &&
-           slice_equal(a->zone.offsets, b->zone.offsets);
+           was->skippable == meeting->skippable && has_same_times(&was->times, &meeting->times);
 }
 
 /* Calls a meeting of the file. It replaces any meeting with its id, so that nobody can block an
  * amendment by taking the id. */
 static enum conclave_code adopt(struct machine_context *context, struct slice author,
-                                const struct meeting_call_body *body, struct meeting_draft *draft)
+                                const struct meeting_call_body *body, bool skippable,
+                                struct meeting_draft *draft)
 {
     struct meeting was;
     struct meeting meeting = {.author = author, .origin = MEETING_BY_CONSTITUTION};
     TRY(meeting_from_call(context, body, draft, &meeting));
+    meeting.skippable = skippable;
     enum conclave_code code = meeting_load_copy(context->transaction, body->id, &draft->copy, &was);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? meeting_call(context, NULL, &meeting) : code;
     }
     if (body->agenda == NULL && was.status == MEETING_CALLED) {
         meeting.agenda = was.agenda;
+    }
+    if (skippable && was.skippable && was.status == MEETING_CALLED &&
+        has_same_times(&was.times, &meeting.times)) {
+        meeting.times.exceptions = was.times.exceptions;
     }
     return is_unchanged(&was, &meeting) ? CONCLAVE_OK : meeting_call(context, &was, &meeting);
 }
@@ -76,6 +96,7 @@ static enum conclave_code adopt_pair(struct machine_context *context, struct sli
     msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u];
     struct meeting_call_body body = {0};
     struct meeting_draft draft;
+    bool skippable = false;
     if (codec_get_string(&map->ptr[position].key, id) != CONCLAVE_OK) {
         *id = (struct slice){0};
         return refuse(context, REFUSAL_FIELD_NAME_FORM);
@@ -83,9 +104,9 @@ static enum conclave_code adopt_pair(struct machine_context *context, struct sli
     if (is_listed(map, position, *id)) {
         return refuse(context, REFUSAL_MEETING_EXISTS, .meeting = *id);
     }
-    TRY(decode(context, *id, &map->ptr[position].val, pairs, &body));
+    TRY(decode(context, *id, &map->ptr[position].val, pairs, &body, &skippable));
     meeting_draft_open(&draft);
-    enum conclave_code code = adopt(context, author, &body, &draft);
+    enum conclave_code code = adopt(context, author, &body, skippable, &draft);
     meeting_draft_close(&draft);
     return code;
 }

@@ -110,13 +110,15 @@ static enum conclave_code set(struct machine_context *context, const struct comm
     uint64_t replaced = 0;
     TRY(parse_wanted(context, body, &wanted));
     TRY(meeting_load_coming(context, body->id, copy, &was));
-    TRY(meeting_check_change(context, command, &was));
+    TRY(was.skippable && wanted.status != OCCURRENCE_MOVED
+            ? meeting_check_power(context, command, was.group)
+            : meeting_check_change(context, command, &was));
     TRY(check_wanted(context, &was, body->day, &wanted));
     TRY(find_replaced(context, &was, &wanted, &replaced));
     pack(&was.times, &wanted, replaced, packed);
     struct meeting meeting = was;
     meeting.times.exceptions = buffer_slice(packed);
-    meeting.origin = meeting_origin_of(command);
+    meeting.origin = was.skippable ? was.origin : meeting_origin_of(command);
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
     TRY(packed->status == CONCLAVE_OK ? meeting_save(context, &was, &meeting) : packed->status);

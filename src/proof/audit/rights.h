@@ -219,6 +219,7 @@ struct audit_meeting {
     struct audit_series series;
     int64_t set_ms; /* when its regular times were last set */
     bool cancelled;
+    bool skippable; /* the key of the file */
     struct audit_meeting *next;
 };
 

@@ -209,6 +209,10 @@ static enum conclave_code call(const struct audit_action *action, struct slice i
     if (code == CONCLAVE_OK) {
         code = check_agenda(action);
     }
+    draft.skippable = action->origin == AUDIT_BY_FILE &&
+                      action->rights->links->rules >= AUDIT_RULES_LIFE &&
+                      value_true(value_get(action->body, "skippable"));
+    audit_convening_keep_skips(was, &draft);
     audit_convening_change(action, was, &draft);
     TRY(code);
     if (was == NULL) {
@@ -324,7 +328,10 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     }
     bool only_agenda = audit_action_is(action, "meeting.update") &&
                        value_pairs(action->body) == 2 && value_get(action->body, "agenda") != NULL;
-    if (!only_agenda && meeting->origin > action->origin) {
+    bool is_single = audit_action_is(action, "meeting.set-occurrence");
+    bool skips = is_single && meeting->skippable &&
+                 !value_is(value_get(action->body, "status"), "moved");
+    if (!only_agenda && !skips && meeting->origin > action->origin) {
         return audit_action_wrong(action, "the constitution or a vote had set the meeting");
     }
     if (cancels) {
@@ -332,8 +339,7 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
         return CONCLAVE_OK;
     }
     struct audit_meeting changed = *meeting;
-    changed.origin = only_agenda ? meeting->origin : action->origin;
-    bool is_single = audit_action_is(action, "meeting.set-occurrence");
+    changed.origin = only_agenda || skips ? meeting->origin : action->origin;
     TRY(is_single ? set_occurrence(action, &changed.series) : apply_times(action, &changed.series));
     TRY(check_agenda(action));
     if (!is_single) {

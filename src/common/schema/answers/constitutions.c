@@ -55,6 +55,7 @@ const struct shape shapes_of_constitutions[] = {
         MAY("agenda", LIST(TEXT), ""),
         MAY("zone", AS_SENT("zone"), ""),
         MAY("local", TIME, ""),
+        MAY("skippable", FLAG, "`meetings` can cancel and restore occurrences. Needs version 6"),
         MAY("group", TEXT, "")),
     SHAPE("file_group", "",
         MAY("title", TEXT, ""),

@@ -16,6 +16,17 @@ static bool is_same_zone(const struct audit_zone *one, const struct audit_zone *
            memcmp(one->offsets_ms, other->offsets_ms, (count + 1) * sizeof one->offsets_ms[0]) == 0;
 }
 
+void audit_convening_keep_skips(const struct audit_meeting *was, struct audit_meeting *meeting)
+{
+    const struct audit_series *now = &meeting->series;
+    if (was != NULL && was->skippable && meeting->skippable && !was->cancelled &&
+        now->at_ms == was->series.at_ms && now->local_ms == was->series.local_ms &&
+        now->repeat == was->series.repeat && now->for_ms == was->series.for_ms &&
+        is_same_zone(&now->zone, &was->series.zone)) {
+        meeting->series = was->series;
+    }
+}
+
 void audit_convening_change(const struct audit_action *action, const struct audit_meeting *was,
                             struct audit_meeting *meeting)
 {

@@ -44,4 +44,8 @@ enum conclave_code audit_convening_compare(struct audit *audit,
                                            const struct audit_authorship *proposal, bool waits)
     MUST_USE;
 
+/* Keeps the skipped occurrences of a meeting that a new file leaves skippable, at the same times.
+ */
+void audit_convening_keep_skips(const struct audit_meeting *was, struct audit_meeting *meeting);
+
 #endif

@@ -377,7 +377,9 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
 }
 
 /** Sets the agenda of a meeting whose time and place cannot be changed by hand. */
-function SetAgenda({ meeting: { id, agenda } }: { meeting: Api.Meeting }) {
+function SetAgenda({ meeting }: { meeting: Api.Meeting }) {
+  const { id, agenda, repeat, skippable } = meeting;
+  const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
   const [typed, setTyped] = useState(agenda.join('\n'));
   return (
     <div class="narrow">
@@ -389,9 +391,10 @@ function SetAgenda({ meeting: { id, agenda } }: { meeting: Api.Meeting }) {
           label={t('Save the agenda')}
           main
           command={() => ({ kind: 'meeting.update', body: { id, agenda: topicsOf(typed) } })}
-          onDone={() => navigate(`/${pathOf('meetings', id)}`)}
+          onDone={toMeeting}
         />
       </Section>
+      {skippable && repeat && <ChangeOccurrence meeting={meeting} onDone={toMeeting} />}
     </div>
   );
 }

@@ -23,11 +23,11 @@ function optionOf({ day, status, at, regular }: Api.Occurrence): [string, string
 }
 
 function OccurrenceForm({
-  id,
+  meeting: { id, skippable },
   occurrences,
   onDone,
 }: {
-  id: string;
+  meeting: Api.Meeting;
   occurrences: Api.Occurrence[];
   onDone: () => void;
 }) {
@@ -64,20 +64,20 @@ function OccurrenceForm({
         value={reason}
         change={setReason}
       />
-      <Input
+{!skippable && <Input
         type="datetime-local"
         label={t('New beginning')}
         help={t('Only to move it. Your time: {zone}', { zone: timeZone() })}
         value={at}
         change={setAt}
-      />
+      />}
       <div class="stack" key={JSON.stringify([day, at, reason])}>
-        <Act label={t('Move this occurrence')} command={move} onDone={onDone}>
+        {!skippable && <Act label={t('Move this occurrence')} command={move} onDone={onDone}>
           <p>
             <strong>{t('Only the meeting of {time} is moved.', { time })}</strong>{' '}
             {t('The others stay as they are.')}
           </p>
-        </Act>
+        </Act>}
         {status !== 'cancelled' && (
           <Act
             label={t('Cancel this occurrence')}
@@ -108,22 +108,23 @@ function OccurrenceForm({
 }
 
 export function ChangeOccurrence({
-  meeting: { id },
+  meeting,
   onDone,
 }: {
   meeting: Api.Meeting;
   onDone: () => void;
 }) {
+  const { id, skippable } = meeting;
   const answer = useAnswer(
     'meetings/{id}/occurrences',
     { id, limit: OFFERED },
     (event) => event.type.startsWith('meeting.') && event.meeting === id,
   );
   return (
-    <Section title={t('Cancel or move one occurrence')}>
+    <Section title={skippable ? t('Cancel this occurrence') : t('Cancel or move one occurrence')}>
       <Loaded from={answer}>
         {({ items }) =>
-          items.length > 0 && <OccurrenceForm id={id} occurrences={items} onDone={onDone} />
+          items.length > 0 && <OccurrenceForm meeting={meeting} occurrences={items} onDone={onDone} />
         }
       </Loaded>
     </Section>

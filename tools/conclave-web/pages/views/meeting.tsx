@@ -115,7 +115,7 @@ function About({ meeting }: { meeting: Api.Meeting }) {
     <>
       {may(reader, 'meetings', group) && next && (
         <a class="button" href={`/chair/${pathOf('meetings', id)}`}>
-          {origin === 'hand' ? t('Change or cancel') : t('Set the agenda')}
+          {origin === 'hand' || meeting.skippable ? t('Change or cancel') : t('Set the agenda')}
         </a>
       )}
       <button type="button" onClick={() => print()}>

@@ -57,7 +57,8 @@ static const struct form track = MAP("",
 
 static const struct form meeting = MAP("",
     KEY("title", TEXT), KEY("at", TIME), RENAMED("for", DURATION, "for_ms"), KEY("repeat", TEXT),
-    KEY("place", TEXT), TEXTS("agenda"), KEY("group", TEXT), KEY("zone", ZONE));
+    KEY("place", TEXT), TEXTS("agenda"), KEY("group", TEXT), KEY("zone", ZONE),
+    KEY("skippable", FLAG));
 
 const struct form form_of_file = MAP("",
     KEY("title", TEXT), KEY("text", TEXT), KEY("reads", TEXT), KEY("confirm_joins", FLAG),

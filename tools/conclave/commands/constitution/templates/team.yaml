@@ -152,11 +152,17 @@ tracks:
 second_call: 30d
 
 # EDIT: only an amendment can move or cancel these meetings, so remove those that you do not need.
+# `skippable` lets the leader skip single occurrences.
 # `at` is the start of any occurrence, even a past one. Z means UTC. For a local time, write
 # `at: 2027-01-04 10:00, zone: Europe/Berlin`.
 meetings:
-  monday: {title: Architecture and planning, at: 2027-01-04 10:00Z, for: 2h, repeat: weekly}
-  wednesday: {title: Integration and blockers, at: 2027-01-06 10:00Z, for: 90m, repeat: weekly}
-  friday: {title: Governance process, at: 2027-01-08 10:00Z, for: 1h, repeat: weekly}
-  audit: {title: Retrospective and audit, at: 2027-01-28 14:00Z, for: 2h, repeat: monthly}
-  roadmap: {title: Strategy and roadmap, at: 2027-01-15 14:00Z, for: 3h, repeat: quarterly}
+  monday: {title: Architecture and planning, at: 2027-01-04 10:00Z, for: 2h, repeat: weekly,
+    skippable: true}
+  wednesday: {title: Integration and blockers, at: 2027-01-06 10:00Z, for: 90m, repeat: weekly,
+    skippable: true}
+  friday: {title: Governance process, at: 2027-01-08 10:00Z, for: 1h, repeat: weekly,
+    skippable: true}
+  audit: {title: Retrospective and audit, at: 2027-01-28 14:00Z, for: 2h, repeat: monthly,
+    skippable: true}
+  roadmap: {title: Strategy and roadmap, at: 2027-01-15 14:00Z, for: 3h, repeat: quarterly,
+    skippable: true}
