@@ -319,7 +319,11 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
   const allowsAll = may(reader, 'polls');
   const own = groupsUnder(reader.powers, 'polls');
   const defined = useAnswer('groups', { limit: 1000 }, concernsGroups).value?.items ?? [];
-  const policy = policies.find(({ id }) => id === 'simple-majority')?.id ?? policies[0]?.id ?? '';
+  const usual =
+    policies.find(({ id }) => id === 'simple-majority') ??
+    policies.find(({ id }) => id === 'majority') ??
+    policies.find((each) => each.policy.method === 'yesno');
+  const policy = (usual ?? policies[0])?.id ?? '';
   const fresh = { ...NO_OPTIONS, title: '', proposal: '', policy };
   const [blank] = useState<Draft>(() => ({
     id: newId('v'),

@@ -312,7 +312,7 @@ static const struct args_option open_options[] = {
     {.name = "policy",
      .argument = "ID",
      .help = "The policy for questions that do not name one (default simple-majority, or approval "
-             "with options)"},
+             "with options, or else the constitution's plainest)"},
     {.name = "for",
      .argument = "DURATION",
      .help = "How long the poll is open, such as 90s, 1h30m or 2d"},

@@ -173,6 +173,32 @@ static bool has_numbers(const json_t *options)
     return i > 0;
 }
 
+/* Returns the default policy. If a constitution has ended that, takes the first of the plainest
+ * policies that suit the question. */
+static const char *default_policy(struct cli *cli, bool has_options)
+{
+    const char *usual = has_options ? DEFAULT_OPTIONS_POLICY : DEFAULT_POLICY;
+    int best = 0;
+    const char *id = usual;
+    /* After a failure the default stays, and the submission reports what is wrong. */
+    struct pager policies = pager_open(cli_source(cli), "id", "policy.list", .is_quiet = true);
+    pager_foreach (item, &policies) {
+        struct answer policy = answer_at(item, "policy");
+        int rank = 1 + (2 * answer_u64(policy, "pass.0") == answer_u64(policy, "pass.1")) +
+                   answer_is(policy, "base", "decisive") + !answer_has(policy, "conditions") +
+                   !answer_has(policy, "veto") + !answer_has(policy, "experts") +
+                   !answer_has(policy, "hidden");
+        if (answer_is(item, "id", usual)) {
+            return usual;
+        }
+        if (answer_is(policy, "method", "yesno") != has_options && rank > best) {
+            best = rank;
+            id = scope_copy(&cli->scope, slice_of_text(answer_text(item, "id")));
+        }
+    }
+    return id;
+}
+
 /* Adds the policy and the order if they were not given. Returns 0 or the exit status. */
 static int complete_question(struct cli *cli, json_t *question)
 {
@@ -186,9 +212,7 @@ static int complete_question(struct cli *cli, json_t *question)
         }
     }
     if (json_object_get(question, "policy") == NULL) {
-        policy = policy != NULL    ? policy
-                 : options == NULL ? DEFAULT_POLICY
-                                   : DEFAULT_OPTIONS_POLICY;
+        policy = policy != NULL ? policy : default_policy(cli, options != NULL);
         (void)json_object_set_new(question, "policy", json_string(policy));
     }
     if (json_object_get(question, "order") == NULL && has_numbers(options)) {

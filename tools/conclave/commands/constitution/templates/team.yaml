@@ -74,6 +74,9 @@ policies:
     pass: [1, 1, ">="]
     conditions: ["yes >= 1/4 of roll", "yes >= 2"]
     rationale: {mode: required}
+  # The defaults of straw polls: for yes or no, and for a choice among options.
+  simple-majority: {method: yesno, pass: [1, 2, ">"], quorum: [1, 2, heads]}
+  approval: {method: approval, pass: [1, 2, ">"], quorum: [1, 2, heads]}
 
 # A track lists the steps of a proposal. A step is a `review` by some members, a `discussion`, a
 # `vote`, or `work` on tasks. A proposal takes the track of its category, or the track that allows
