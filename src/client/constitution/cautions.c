@@ -5,6 +5,7 @@
 #include "client/constitution/planning.h"
 #include "client/words/flow.h"
 #include "client/words/time.h"
+#include "client/words/name.h"
 
 #define LAZY_MIN_MS (72ull * 3600u * 1000u)
 
@@ -347,6 +348,20 @@ static void warn_of_powers(const struct planning *planning, struct answer list)
     }
 }
 
+/* A chair who gets no office may only have set the cluster up, and never vote. */
+static void warn_of_founders(const struct census *census, struct answer list)
+{
+    static const struct census_member plain;
+    for (uint32_t rank = 0; census->before.json == NULL && rank < census->count; rank++) {
+        const struct census_member *member = &census->members[rank];
+        if (member->is_chair && census->count > 1 &&
+            memcmp(member->groups, plain.groups, sizeof plain.groups) == 0) {
+            words_add(list, words_say(list.scope, "plan.warn.founder", "member",
+                                      words_name(list.scope, WORDS_MEMBER, member->id)));
+        }
+    }
+}
+
 struct answer cautions_sentences(const struct planning *planning)
 {
     struct answer list = words_list(planning->scope);
@@ -359,5 +374,6 @@ struct answer cautions_sentences(const struct planning *planning)
     warn_of_groups(planning, list);
     warn_of_tracks(planning, list);
     trustees_warn(planning, list);
+    warn_of_founders(&planning->census, list);
     return list;
 }
