@@ -4,6 +4,7 @@
 #include "common/base/state_version.h"
 #include "governance/decision/decision.h"
 #include "governance/discussion/mentioned.h"
+#include "governance/group/power.h"
 #include "governance/meeting/meeting.h"
 #include "governance/member/member.h"
 #include "governance/proposal/proposal.h"
@@ -172,7 +173,18 @@ enum conclave_code discussion_transfer(struct machine_context *context, struct s
     return set_owned(context->transaction, &subject, to, true);
 }
 
-/* Marks an open question that mentions nobody as answered, if the member is the owner of its
+enum conclave_code waiting_hosts(struct kv_transaction *transaction, struct slice meeting_id,
+                                 const struct member *member, uint64_t now_ms, bool *hosts)
+{
+    struct meeting meeting;
+    *hosts = false;
+    TRY(meeting_load(transaction, meeting_id, &meeting));
+    return meeting.origin == MEETING_BY_CONSTITUTION
+               ? power_holds(transaction, member, POWER_MEETINGS, meeting.group, now_ms, hosts)
+               : CONCLAVE_OK;
+}
+
+/* Marks an open question that mentions nobody as answered, if the member owns or hosts its
  * subject. Does nothing for other comments. */
 static enum conclave_code owner_answered(struct machine_context *context,
                                          const struct subject *subject, struct slice member,
@@ -185,10 +197,19 @@ static enum conclave_code owner_answered(struct machine_context *context,
     if (code != CONCLAVE_OK || open != COMMENT_QUESTION) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
+    bool hosts = false;
+    if (subject->kind == SUBJECT_MEETING && context->head.state_version >= STATE_VERSION_6) {
+        struct member replier;
+        uint32_t replier_number;
+        TRY(find_number(context, member, &replier_number));
+        TRY(member_load(context->transaction, replier_number, &replier));
+        TRY(waiting_hosts(context->transaction, subject->id, &replier, context->head.time_ms,
+                          &hosts));
+    }
     struct thread_about about = {.poll = NULL};
     code = thread_about(context->transaction, subject, &about);
     if (code == CONCLAVE_OK &&
-        (slice_equal(about.owner, member) || slice_equal(about.co_owner, member))) {
+        (hosts || slice_equal(about.owner, member) || slice_equal(about.co_owner, member))) {
         code = store_put_u32(context->transaction, &key, COMMENT_QUESTION | OPEN_ANSWERED);
         code = code == CONCLAVE_OK ? release_open(context, number) : code;
     }

@@ -20,6 +20,7 @@
 #define GOVERNANCE_WAITING_H
 
 #include "governance/discussion/comment.h"
+#include "governance/member/member.h"
 #include "governance/poll/poll.h"
 
 /* The owner and the title of a subject. The slices point into the store or into `poll`. */
@@ -32,6 +33,13 @@ struct thread_about {
 };
 enum conclave_code thread_about(struct kv_transaction *transaction, const struct subject *subject,
                                 struct thread_about *about) MUST_USE;
+
+/* Sets `hosts` if the constitution has set the meeting, and the member holds `meetings` for it.
+ * From version 6 on, questions also wait for such members, because the meeting's owner has only
+ * adopted the file, and may have left. */
+enum conclave_code waiting_hosts(struct kv_transaction *transaction, struct slice meeting_id,
+                                 const struct member *member, uint64_t now_ms, bool *hosts)
+    MUST_USE;
 
 /* Add the comment to the indexes of all members for whom it waits, and remove it from them. Update
  * the numbers of open questions and concerns in `counts`. Do nothing if the comment is hidden or

@@ -4,7 +4,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "common/base/state_version.h"
 #include "governance/discussion/waiting.h"
+#include "governance/meeting/meeting.h"
 #include "governance/member/member.h"
 #include "governance/query/todo/todo.h"
 
@@ -126,19 +128,16 @@ static enum conclave_code add_mentions(struct source *source)
     return CONCLAVE_OK;
 }
 
-/* Adds the open comments on one subject that wait for its owner. `subject` is the end of a
- * THREAD_OWNED key. */
-static enum conclave_code add_open(struct source *source, struct slice subject)
+/* Adds the open comments on one subject that wait for its owner. `prefix` is its key in
+ * THREAD_OPEN. */
+static enum conclave_code add_open(struct source *source, struct key *prefix, bool only_questions)
 {
-    struct key prefix;
     struct scan scan;
     struct slice rest;
     struct slice value;
     enum conclave_code code;
-    key_begin(&prefix, KEY_THREAD_OPEN);
-    key_bytes(&prefix, subject);
-    key_u8(&prefix, 0);
-    scan_begin(&scan, &prefix);
+    key_u8(prefix, 0);
+    scan_begin(&scan, prefix);
     while (source->loaded < COMMENTS_MAX &&
            (code = scan_next(source->todo->query->transaction, &scan, &rest, &value)) !=
                CONCLAVE_NOT_FOUND) {
@@ -147,7 +146,8 @@ static enum conclave_code add_open(struct source *source, struct slice subject)
         if (value.size != 4) {
             return CONCLAVE_CORRUPT;
         }
-        if ((load_be32(value.data) & (OPEN_ADDRESSED | OPEN_ANSWERED | OPEN_UNLISTED)) != 0) {
+        if ((load_be32(value.data) & (OPEN_ADDRESSED | OPEN_ANSWERED | OPEN_UNLISTED)) != 0 ||
+            (only_questions && load_be32(value.data) != COMMENT_QUESTION)) {
             continue;
         }
         TRY(load(source, rest, &comment));
@@ -170,12 +170,38 @@ static enum conclave_code add_owned(struct source *source)
     while (source->loaded < COMMENTS_MAX &&
            (code = scan_next(source->todo->query->transaction, &scan, &subject, NULL)) !=
                CONCLAVE_NOT_FOUND) {
-        code = code == CONCLAVE_OK ? add_open(source, subject) : code;
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        struct key open;
+        TRY(code);
+        key_begin(&open, KEY_THREAD_OPEN);
+        key_bytes(&open, subject);
+        TRY(add_open(source, &open, false));
     }
     return CONCLAVE_OK;
+}
+
+/* Adds the questions on the meetings that the member hosts, unless add_owned has added them. */
+static enum conclave_code add_hosted(struct source *source)
+{
+    const struct todo *todo = source->todo;
+    struct kv_transaction *transaction = todo->query->transaction;
+    struct meeting_scan scan;
+    struct meeting_coming coming;
+    enum conclave_code code;
+    meeting_scan_begin(&scan, transaction, todo->now_ms);
+    while ((code = meeting_scan_next(&scan, &coming)) == CONCLAVE_OK) {
+        const struct subject subject = {SUBJECT_MEETING, coming.id};
+        struct key key;
+        bool hosts;
+        bool owns;
+        TRY(waiting_hosts(transaction, coming.id, todo->member, todo->now_ms, &hosts));
+        thread_member_key(&key, KEY_THREAD_OWNED, todo->member->number, &subject);
+        TRY(store_has(transaction, &key, &owns));
+        if (hosts && !owns) {
+            thread_key(&key, KEY_THREAD_OPEN, &subject);
+            TRY(add_open(source, &key, true));
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code todo_comments(const struct todo *todo)
@@ -187,6 +213,9 @@ enum conclave_code todo_comments(const struct todo *todo)
     enum conclave_code code = add_mentions(&source);
     if (code == CONCLAVE_OK) {
         code = add_owned(&source);
+    }
+    if (code == CONCLAVE_OK && todo->has_constitution && todo->state_version >= STATE_VERSION_6) {
+        code = add_hosted(&source);
     }
     poll_free(source.about.poll);
     return code;

@@ -169,3 +169,11 @@ meetings:
     skippable: true}
   roadmap: {title: Strategy and roadmap, at: 2027-01-15 14:00Z, for: 3h, repeat: quarterly,
     skippable: true}
+  # Standing topics, on which everybody can comment at any time. A question that mentions nobody
+  # goes to the leader. They are meetings because a comment needs a subject, and meet once a year.
+  questions: {title: "Standing topic: questions and help", at: 2026-12-15 14:00Z, for: 30m,
+    repeat: yearly, skippable: true}
+  feedback: {title: "Standing topic: feedback", at: 2026-12-15 14:30Z, for: 30m,
+    repeat: yearly, skippable: true}
+  retrospectives: {title: "Standing topic: retrospectives", at: 2026-12-15 15:00Z, for: 30m,
+    repeat: yearly, skippable: true}
