@@ -27,11 +27,24 @@ void planning_say_names(struct answer list, const char *id, struct answer names)
     }
 }
 
-static bool read_members(struct census *census, struct source *source)
+static bool read_members(struct planning *planning, struct source *source)
 {
+    struct census *census = &planning->census;
+    struct answer newcomers = answer_own(planning->scope, json_object());
+    (void)json_object_update(newcomers.json, planning->voters.json);
     struct pager members = pager_open(source, "id", "member.list");
     pager_foreach (member, &members) {
-        census_add(census, member);
+        if (json_object_del(newcomers.json, answer_text(member, "id")) == 0) {
+            (void)json_object_set_new(member.json, "joined", json_true());
+        }
+        if (!answer_is(member, "id", planning->leaver)) {
+            census_add(census, member);
+        }
+    }
+    answer_foreach_field (id, value, newcomers, "") {
+        census_add(census,
+                   answer_own(planning->scope, json_pack("{s:s, s:s, s:s}", "id", id, "status",
+                                                         "active", "weight", "1")));
     }
     return members.code == CONCLAVE_OK && census_finish(census);
 }
@@ -82,7 +95,7 @@ static json_t *make(struct planning *planning, struct source *source)
     const struct census *census = &planning->census;
     planning->cluster = source_ask(source, "cluster.get");
     planning->census.is_version_5 = answer_u64(planning->cluster, "rules") == STATE_VERSION_5;
-    if (planning->cluster.json == NULL || !read_members(&planning->census, source) ||
+    if (planning->cluster.json == NULL || !read_members(planning, source) ||
         !read_founding(planning, source) || !planning_find_routes(planning) ||
         !planning_read_trustees(planning, source)) {
         return NULL;
@@ -107,12 +120,13 @@ static json_t *make(struct planning *planning, struct source *source)
                      scope_number(planning->scope, main_count));
 }
 
-struct answer planner_make(struct source *source, struct answer before, struct answer after,
-                           const char *proposal)
+static struct answer plan_for(struct source *source, struct answer before, struct answer after,
+                              const struct planning *given)
 {
     ASSERT(source != NULL && after.json != NULL);
     struct scope scope = {.parent = source->scope};
-    struct planning planning = {.scope = &scope, .proposal = proposal};
+    struct planning planning = *given;
+    planning.scope = &scope;
     census_begin(&planning.census, answer_borrow(&scope, before.json),
                  answer_borrow(&scope, after.json));
     json_t *plan = make(&planning, source);
@@ -124,6 +138,19 @@ struct answer planner_make(struct source *source, struct answer before, struct a
         scope_fail(source->scope);
     }
     return scope.failed ? answer_borrow(source->scope, NULL) : result;
+}
+
+struct answer planner_make(struct source *source, struct answer before, struct answer after,
+                           const char *proposal)
+{
+    return plan_for(source, before, after, &(struct planning){.proposal = proposal, .leaver = ""});
+}
+
+struct answer planner_found(struct source *source, struct answer before, struct answer after,
+                            struct answer voters, const char *leaver)
+{
+    return plan_for(source, before, after,
+                    &(struct planning){.proposal = "", .voters = voters, .leaver = leaver});
 }
 
 /* Returns whether a plan has a danger with the same code, and all of its subjects. */

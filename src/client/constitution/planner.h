@@ -39,6 +39,11 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
 struct answer planner_make(struct source *source, struct answer before, struct answer after,
                            const char *proposal) MUST_USE;
 
+/* Likewise, as if the keys of `voters` were members who have joined, and `leaver` ("": nobody) had
+ * left. */
+struct answer planner_found(struct source *source, struct answer before, struct answer after,
+                            struct answer voters, const char *leaver) MUST_USE;
+
 /* Returns [{place, old, new}] for the groups, policies, tracks and steps that both files have: the
  * sentences that describe them, as far as these differ. Such sentences can leave out details. */
 struct answer planner_rewordings(struct answer before, struct answer after) MUST_USE;

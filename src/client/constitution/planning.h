@@ -36,6 +36,8 @@ struct planning {
     struct scope *scope;
     struct census census;
     const char *proposal; /* as in planner_make */
+    struct answer voters; /* as in planner_found; missing otherwise */
+    const char *leaver;   /* likewise; "" otherwise */
     struct route *routes;
     size_t route_count;
     const struct route *amendment; /* the easiest route of the amending track */

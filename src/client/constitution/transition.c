@@ -212,6 +212,9 @@ struct answer transition_sentences(const struct planning *planning, struct sourc
 {
     const struct census *census = &planning->census;
     struct answer list = words_list(planning->scope);
+    if (planning->leaver[0] != '\0') {
+        words_add(list, words_say(list.scope, "plan.founder_leaves", "member", planning->leaver));
+    }
     if (json_equal(census->before.json, census->file.json)) {
         return list;
     }
@@ -221,11 +224,16 @@ struct answer transition_sentences(const struct planning *planning, struct sourc
     if (is_read && census->before.json == NULL) {
         say_chairs(planning, list);
         say_operators(planning, list);
+        if (planning->voters.json != NULL) { /* the founder has not seen them in the file */
+            say_new_groups(planning, list);
+        }
         *main_count = answer_count(list, "");
         is_read = say_displaced(planning, source, list, &displaced[0]) &&
                   say_displaced(planning, source, list, &displaced[1]);
     }
     say_lost_labels(planning, list);
-    say_new_groups(planning, list);
+    if (planning->voters.json == NULL) {
+        say_new_groups(planning, list);
+    }
     return is_read ? list : answer_borrow(list.scope, NULL);
 }

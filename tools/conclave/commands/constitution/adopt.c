@@ -121,10 +121,9 @@ static struct answer plan_lines(struct cli *cli, struct answer plan)
     return planner_summary(plan);
 }
 
-/* Shows the plan, and asks `question`. Returns 0 if the command may be signed. */
-static int confirm(struct cli *cli, const struct adoption *adoption, const char *question)
+int adopt_confirm(struct cli *cli, struct answer plan, const char *question)
 {
-    const struct consent consent = {.subject = adoption->plan,
+    const struct consent consent = {.subject = plan,
                                     .print = print_plan,
                                     .lines = plan_lines,
                                     .question = question,
@@ -158,9 +157,9 @@ static bool is_in_force(const struct adoption *adoption)
 static int finish_apply(struct cli *cli, const struct adoption *adoption)
 {
     bool is_first = adoption->in_force.json == NULL;
-    TRY(confirm(cli, adoption,
-                is_first ? "Adopt it? A cluster cannot go back to having no constitution."
-                         : "Replace the constitution?"));
+    TRY(adopt_confirm(cli, adoption->plan,
+                      is_first ? "Adopt it? A cluster cannot go back to having no constitution."
+                               : "Replace the constitution?"));
     struct body *body = apply_body(cli, adoption, 0);
     if (body == NULL) {
         return cli_no_memory(cli);
@@ -244,7 +243,7 @@ static int finish_propose(struct cli *cli, const struct adoption *adoption)
     if (id == NULL) {
         TRY(find_free_id(cli, &id));
     }
-    TRY(confirm(cli, adoption, "Propose this amendment?"));
+    TRY(adopt_confirm(cli, adoption->plan, "Propose this amendment?"));
     return submit(cli, adoption, id);
 }
 

@@ -8,4 +8,7 @@ int adopt_run_plan(struct cli *cli);
 int adopt_run_apply(struct cli *cli);
 int adopt_run_propose(struct cli *cli);
 
+/* Shows the plan, and asks `question`. Returns 0 if the command may be signed. */
+int adopt_confirm(struct cli *cli, struct answer plan, const char *question) MUST_USE;
+
 #endif

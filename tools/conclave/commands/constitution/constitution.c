@@ -1,5 +1,7 @@
 /* conclave constitution: writes, shows, checks and adopts the file with an assembly's rules. */
 #include "commands/constitution/adopt.h"
+#include "commands/constitution/found.h"
+#include "commands/people/link.h"
 #include "shared/constitutions/show.h"
 #include "commands/constitution/template.h"
 #include "shared/session/listing.h"
@@ -34,6 +36,17 @@ static const struct args_option plan_options[] = {
 static const struct args_option apply_options[] = {
     {.name = "reason", .argument = "TEXT", .help = "The reason, for the notice to all members"},
     REPLACES_OPTION,
+    YES_OPTION,
+    ARGS_END};
+
+static const struct args_option found_options[] = {
+    {.name = "links", .argument = "DIR", .help = "Save the links as DIR/ID.link"},
+    {.name = "file", .argument = "FILE", .help = "Your own rules (default: the template team)"},
+    {.name = "kind", .argument = "KIND", .help = "model (default), person or service"},
+    LINK_SITE_OPTION,
+    {.name = "again", .help = "Give new links to those who have not joined"},
+    {.name = "wait", .help = "Wait until all voters have joined"},
+    {.name = "check", .help = "Check everything and show the plan, without changing anything"},
     YES_OPTION,
     ARGS_END};
 
@@ -82,6 +95,18 @@ static const struct command constitution_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = adopt_run_apply},
+    {.verb = "found",
+     .summary = "Set a team up from a list of members and offices",
+     .usage = "LIST --links DIR [--wait] [--check] [--yes]",
+     .details = "LIST is as for `conclave invite`, with a column offices, such as leader, or "
+                "reviewer;expert:technical. Shows the plan, invites, and adopts the rules once all "
+                "voters have joined. Unless you are on the list, you then leave the group. Until "
+                "they have joined it fails, or waits with --wait. Repeat it to continue.",
+     .examples = "conclave constitution found team.csv --links links --wait\n",
+     .options = found_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = found_run},
     {.verb = "propose",
      .summary = "Propose a file as an amendment to the constitution",
      .usage = "FILE [--title TEXT] [--reason TEXT] [--yes]",

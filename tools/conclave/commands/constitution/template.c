@@ -17,17 +17,23 @@ static int write_new(struct cli *cli, const char *path, const char *text)
                                        "%s cannot be written: %s", path, strerror(errno));
 }
 
+const char *template_text(const char *name)
+{
+    const struct template_file *file = template_files;
+    while (file->name != NULL && strcmp(file->name, name) != 0) {
+        file++;
+    }
+    return file->text;
+}
+
 int template_run(struct cli *cli)
 {
     const struct output *output = &cli->output;
     const char *name = args_given(&cli->args, "template") ? args_text(&cli->args, "template")
                                                           : "team";
     const char *path = cli->args.word_count > 0 ? args_word(&cli->args, 0) : "constitution.yaml";
-    const struct template_file *file = template_files;
-    while (file->name != NULL && strcmp(file->name, name) != 0) {
-        file++;
-    }
-    if (file->name == NULL) {
+    const char *text = template_text(name);
+    if (text == NULL) {
         return cli_usage(cli, "--template %s: choose " TEMPLATES_IN_WORDS, name);
     }
     size_t size = strlen(path);
@@ -36,15 +42,14 @@ int template_run(struct cli *cli)
     }
     bool is_output = strcmp(path, "-") == 0;
     if (!is_output) {
-        TRY(write_new(cli, path, file->text));
+        TRY(write_new(cli, path, text));
     }
     const char *shown = scope_safe(&cli->scope, path);
     if (output->json) {
-        output_json(
-            output, "template",
-            json_pack("{s:s, s:s, s:s}", "template", name, "file", shown, "text", file->text));
+        output_json(output, "template",
+                    json_pack("{s:s, s:s, s:s}", "template", name, "file", shown, "text", text));
     } else if (is_output) {
-        output_print(output, OUTPUT_PLAIN, "%s", file->text);
+        output_print(output, OUTPUT_PLAIN, "%s", text);
     } else if (!output->quiet) {
         output_print(output, OUTPUT_PLAIN,
                      "wrote %s from the template %s\n"

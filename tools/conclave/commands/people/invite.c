@@ -1,7 +1,12 @@
 /* conclave invite: makes members, each with a link by which they join.
  *
- * The links of a command are printed as soon as it is accepted, because nobody else has them. */
+ * The links of a command are printed as soon as it is accepted, because nobody else has them.
+ * Their files are written even before it is sent, so that no interruption loses a link. */
+#include "commands/people/invite.h"
+
+#include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "shell/arguments/until.h"
 #include "common/codec/writer.h"
@@ -9,20 +14,12 @@
 #include "shell/frame/warnings.h"
 #include "commands/people/invite_list.h"
 #include "commands/people/invite_mail.h"
-#include "commands/people/link.h"
+#include "common/base/whole_file.h"
+#include "shared/session/submit_many.h"
+#include "shell/files/directory.h"
 
 #define PEOPLE_IN_COMMAND 100u
 #define LINK_MAX_MS       (UINT64_C(90) * 86400000u)
-
-struct inviting {
-    struct cli *cli;
-    struct link_form form;
-    struct answer people;
-    uint64_t until_ms; /* 0: the cluster's default */
-    json_t *warnings;
-    bool has_mailer; /* false once it has failed */
-    size_t invited;
-};
 
 /* Reads --for. Returns 0 or the exit status. */
 static int read_until(struct inviting *inviting)
@@ -44,7 +41,8 @@ static int read_until(struct inviting *inviting)
 /* Gives the person a secret, and writes them as an item of `people`. */
 static void write_person(struct buffer *pairs, struct answer person)
 {
-    static const char *const fields[] = {"id", "name", "kind", "status"};
+    static const char *const fields[] = {"id",    "name",        "kind",           "status",
+                                         "model", "affiliation", "specialization", "hours"};
     uint32_t count = answer_has(person, "again") ? 1 : sizeof fields / sizeof fields[0];
     struct auth_key key;
     if (json_object_set_new(person.json, "secret", json_string(link_new(person.scope, &key))) !=
@@ -53,13 +51,61 @@ static void write_person(struct buffer *pairs, struct answer person)
     }
     struct codec_map map = codec_map_begin(pairs);
     for (uint32_t i = 0; i < count; i++) {
+        if (!answer_has(person, fields[i])) {
+            continue;
+        }
         codec_write_text(pairs, fields[i]);
-        codec_write_text(pairs, answer_text(person, fields[i]));
+        if (strcmp(fields[i], "hours") == 0) {
+            codec_write_u64(pairs, answer_u64(person, "hours"));
+        } else {
+            codec_write_text(pairs, answer_text(person, fields[i]));
+        }
     }
     codec_write_text(pairs, "link");
     codec_write_bytes(pairs, slice_of(key.public_key, sizeof key.public_key));
     codec_map_end(map);
     auth_key_wipe(&key);
+}
+
+/* Returns the people of the i-th command. */
+static struct answer batch_of(const struct inviting *inviting, size_t i)
+{
+    struct answer some = answer_own(&inviting->cli->scope, json_array());
+    size_t count = answer_count(inviting->people, "");
+    for (size_t j = i * PEOPLE_IN_COMMAND; j < count && j < (i + 1) * PEOPLE_IN_COMMAND; j++) {
+        if (json_array_append(some.json, answer_item(inviting->people, j).json) != 0) {
+            scope_fail(some.scope);
+        }
+    }
+    return some;
+}
+
+static void write_batch(const void *context, size_t i, struct body *body)
+{
+    const struct inviting *inviting = context;
+    struct answer people = batch_of(inviting, i);
+    body_key(body, "people");
+    codec_write_array(&body->pairs, (uint32_t)answer_count(people, ""));
+    answer_foreach (person, people, "") {
+        write_person(&body->pairs, person);
+    }
+    if (inviting->until_ms != 0) {
+        body_u64(body, "until", inviting->until_ms);
+    }
+}
+
+static int save_link(const struct inviting *inviting, struct answer person)
+{
+    struct cli *cli = inviting->cli;
+    const char *path = scope_format(&cli->scope, "%s/%s.link", args_text(&cli->args, "links"),
+                                    answer_text(person, "id"));
+    const char *line =
+        scope_format(&cli->scope, "%s\n",
+                     link_text(&cli->scope, &inviting->form, answer_text(person, "secret")));
+    return directory_make_parents(path) &&
+                   whole_file_write(path, slice_of_text(line), 0600, WHOLE_FILE_REPLACE)
+               ? 0
+               : cli_error(cli, CONCLAVE_IO, "", "%s cannot be written: %s", path, strerror(errno));
 }
 
 /* Replaces the person's secret by the link, and prints it. */
@@ -70,7 +116,7 @@ static void hand_over(const struct inviting *inviting, struct answer person)
     bool is_mailed = answer_has(person, "mailed");
     (void)json_object_del(person.json, "secret");
     (void)json_object_set_new(person.json, "link", is_mailed ? json_null() : json_string(link));
-    if (cli->output.json || is_mailed) {
+    if (cli->output.json || is_mailed || args_given(&cli->args, "links")) {
         return;
     }
     /* A single link stands alone, so that it can be piped to `conclave join`. */
@@ -78,22 +124,19 @@ static void hand_over(const struct inviting *inviting, struct answer person)
                  cli->args.word_count == 0 ? "" : answer_format(person, "{name}\t"), link);
 }
 
-static int invite_some(struct inviting *inviting, struct answer people)
+static int invite_some(struct inviting *inviting, size_t batch)
 {
+    struct answer people = batch_of(inviting, batch);
     struct cli *cli = inviting->cli;
     struct body *body = body_new(&cli->scope);
     if (body == NULL) {
         return cli_no_memory(cli);
     }
-    body_key(body, "people");
-    codec_write_array(&body->pairs, (uint32_t)answer_count(people, ""));
+    write_batch(inviting, batch, body);
     answer_foreach (person, people, "") {
-        write_person(&body->pairs, person);
+        TRY(args_given(&cli->args, "links") ? save_link(inviting, person) : 0);
     }
-    struct answer reply = cli_submit(
-        cli, "member.invite",
-        PARAMS(param_body(body),
-               param_if(inviting->until_ms != 0, param_number("until", inviting->until_ms))));
+    struct answer reply = cli_submit(cli, "member.invite", PARAMS(param_body(body)));
     if (reply.json == NULL) {
         return cli->status;
     }
@@ -108,21 +151,40 @@ static int invite_some(struct inviting *inviting, struct answer people)
                : cli_error(cli, CONCLAVE_IO, "--again makes new links", "links were not written");
 }
 
-static int invite_all(struct inviting *inviting)
+int invite_all(struct inviting *inviting)
 {
-    size_t count = answer_count(inviting->people, "");
-    while (inviting->invited < count) {
-        struct answer some = answer_own(&inviting->cli->scope, json_array());
-        for (size_t i = inviting->invited; i < count && i < inviting->invited + PEOPLE_IN_COMMAND;
-             i++) {
-            (void)json_array_append(some.json, answer_item(inviting->people, i).json);
-        }
-        if (answer_count(some, "") == 0) {
-            return cli_no_memory(inviting->cli);
-        }
-        TRY(invite_some(inviting, some));
+    while (inviting->invited < answer_count(inviting->people, "")) {
+        TRY(invite_some(inviting, inviting->invited / PEOPLE_IN_COMMAND));
     }
     return 0;
+}
+
+int invite_check(const struct inviting *inviting)
+{
+    struct cli *cli = inviting->cli;
+    struct inviting trial = *inviting; /* takes the secrets */
+    trial.people = answer_own(&cli->scope, json_deep_copy(inviting->people.json));
+    size_t count = (answer_count(trial.people, "") + PEOPLE_IN_COMMAND - 1) / PEOPLE_IN_COMMAND;
+    return submit_many_check(
+        cli, &(struct submit_many){
+                 .kind = "member.invite", .count = count, .context = &trial, .write = write_batch});
+}
+
+int invite_prepare(struct inviting *inviting)
+{
+    struct cli *cli = inviting->cli;
+    const char *links = args_text(&cli->args, "links");
+    if (links != NULL &&
+        (links[0] == '\0' ||
+         (access(scope_format(&cli->scope, "%s/.", links), W_OK) != 0 && errno != ENOENT))) {
+        return cli_usage(cli, "--links %s: name a directory in which you can write", links);
+    }
+    TRY(link_form_read(cli, &inviting->form));
+    TRY(session_load_key(cli));
+    TRY(read_until(inviting));
+    inviting->has_mailer = inviting->form.site != NULL;
+    inviting->people = invite_list_read(cli, inviting->rows, &inviting->warnings);
+    return inviting->people.json == NULL ? cli->status : 0;
 }
 
 /* Also prints after a failure, because the links so far must not get lost. */
@@ -160,17 +222,13 @@ static int run(struct cli *cli)
     if (is_one == (cli->args.word_count > 0)) {
         return cli_usage(cli, "name a list, or describe one person with --name");
     }
-    TRY(link_form_read(cli, &inviting.form));
-    TRY(session_load_key(cli));
-    TRY(read_until(&inviting));
-    inviting.people = invite_list_read(cli, &inviting.warnings);
-    if (inviting.people.json == NULL) {
-        json_decref(inviting.warnings);
-        return cli->status;
-    }
     bool is_check = args_given(&cli->args, "check");
-    inviting.has_mailer = inviting.form.site != NULL;
-    int status = is_check ? 0 : invite_all(&inviting);
+    int status = invite_prepare(&inviting);
+    /* A refused command must not replace the files of links that are still valid. */
+    if (status == 0 && (is_check || args_given(&cli->args, "links"))) {
+        status = invite_check(&inviting);
+    }
+    status = status == 0 && !is_check ? invite_all(&inviting) : status;
     if (status != 0 && inviting.invited == 0) {
         json_decref(inviting.warnings);
     } else {
@@ -185,6 +243,8 @@ static const struct args_option options[] = {
     {.name = "mail", .argument = "ADDRESS", .help = "That person's mail address"},
     {.name = "kind", .argument = "KIND", .help = "person (default), model or service"},
     {.name = "status", .argument = "STATUS", .help = "active (default) or applicant"},
+    {.name = "model", .argument = "NAME", .help = "The model behind an AI member"},
+    {.name = "links", .argument = "DIR", .help = "Save the links as DIR/ID.link, and print none"},
     {.name = "for",
      .argument = "DURATION",
      .help = "How long links last (default 30d, at most 90d)"},
@@ -196,12 +256,14 @@ static const struct args_option options[] = {
 static const struct command commands[] = {
     {.summary = "Invite people or programs by links",
      .usage = "LIST | --name NAME [--site URL]",
-     .details = "LIST is CSV, YAML or JSON, with the columns name and email, and perhaps id, kind "
-                "and status. Members are left out, so the same command continues after an "
+     .details = "LIST is CSV, YAML or JSON, with the columns name and email, and perhaps id, kind, "
+                "status, model, provider, specialization and hours (a week). Members are left out, "
+                "so the same command continues after an "
                 "interruption. With --site, the mailer there sends the links to those who have an "
                 "address. All other links are printed, only this once. Whoever has a link can join "
                 "as that member.",
-     .manual = "--kind and --status apply where the list has none. Links without a site name the "
+     .manual = "--kind, --model and --status apply where the list has none. Links without a site "
+               "name the "
                "nodes and their CA.",
      .examples = "conclave invite people.csv --site https://vote.example.org\n"
                  "conclave invite --name Aria --id aria --kind model > aria.link\n",

@@ -7,6 +7,7 @@
 
 #include "client/answer/fields.h"
 #include "client/words/words.h"
+#include "common/base/decimal.h"
 #include "common/codec/envelope.h"
 #include "common/schema/schema.h"
 #include "shell/files/list.h"
@@ -23,6 +24,11 @@ enum {
     ADDRESS,
     KIND,
     STATUS,
+    MODEL,
+    PROVIDER,
+    SPECIALIZATION,
+    HOURS,
+    OFFICES, /* the last, because only a founding has it */
     FIELDS
 };
 
@@ -34,15 +40,20 @@ static const struct list_field fields[FIELDS] = {
     [ADDRESS] = {.names = "email mail emailaddress mailaddress"},
     [KIND] = {.names = "kind type"},
     [STATUS] = {.names = "status"},
+    [MODEL] = {.names = "modelname model"},
+    [PROVIDER] = {.names = "provider"},
+    [SPECIALIZATION] = {.names = "specialization specialisation"},
+    [HOURS] = {.names = "hoursaweek hoursperweek hoursweek hours", .is_number = true},
+    [OFFICES] = {.names = "offices office roles role groups group", .several = true},
 };
 
 struct reading {
     struct cli *cli;
     struct problems problems;
     json_t **warnings;
-    struct answer members; /* by key_of: lists of {id, joined} */
+    struct answer members; /* by key_of: lists of {id, status, joined} */
     struct answer lines;   /* by key_of: the line that has it */
-    struct answer people;
+    struct answer people, rows;
 };
 
 /* Returns a key under which equal ids or names meet, whatever their case and normal form. */
@@ -55,7 +66,8 @@ static int read_members(struct reading *reading)
 {
     struct pager members = pager_open(cli_source(reading->cli), "id", "member.list");
     pager_foreach (member, &members) {
-        json_t *brief = json_pack("{s:s, s:b}", "id", answer_text(member, "id"), "joined",
+        json_t *brief = json_pack("{s:s, s:s, s:b}", "id", answer_text(member, "id"), "status",
+                                  answer_text(member, "status"), "joined",
                                   !answer_has(member, "invitation"));
         for (const char *const *field = (const char *const[]){"id", "name", NULL}; *field != NULL;
              field++) {
@@ -135,13 +147,35 @@ static bool is_due(struct reading *reading, unsigned line, const char *name, con
     if (answer_count(members, "") > 1) {
         problems_add(&reading->problems, line, "several members are called \"%s\": give the id",
                      shown);
-    } else if (!*is_again) {
+    } else if (!*is_again && reading->rows.json == NULL) {
         warnings_add(reading->warnings, "%s %s: for somebody else, give a new id", shown,
                      has_joined ? "is a member already"
                                 : "is invited already, and gets a new link with --again");
     }
     *id = answer_text(members, "0.id");
     return *is_again;
+}
+
+static void add_profile(struct reading *reading, unsigned line, const char *const values[FIELDS],
+                        json_t *person)
+{
+    static const struct {
+        const char *key;
+        uint64_t most; /* bytes or hours */
+    } parts[] = {[MODEL] = {"model", LIMIT_MODEL_BYTES},
+                 [PROVIDER] = {"affiliation", LIMIT_AFFILIATION_BYTES},
+                 [SPECIALIZATION] = {"specialization", LIMIT_TITLE_BYTES},
+                 [HOURS] = {"hours", 168}};
+    for (size_t i = MODEL; i <= HOURS; i++) {
+        uint64_t size = strlen(values[i]);
+        if (size > 0 && ((i == HOURS && !decimal_parse_u64(values[i], &size)) ||
+                         size > parts[i].most || strpbrk(values[i], "\t\r\n") != NULL ||
+                         json_object_set_new(person, parts[i].key, json_string(values[i])) != 0)) {
+            problems_add(&reading->problems, line, "\"%.100s\": write %s of at most %u %s",
+                         values[i], i == HOURS ? "a whole number" : "one line",
+                         (unsigned)parts[i].most, i == HOURS ? "hours" : "bytes");
+        }
+    }
 }
 
 static void add_person(struct reading *reading, unsigned line, const char *const values[FIELDS])
@@ -157,14 +191,32 @@ static void add_person(struct reading *reading, unsigned line, const char *const
     const char *kind = word_of(reading, line, values[KIND], "person, model or service");
     const char *status = word_of(reading, line, values[STATUS], "active or applicant");
     bool is_again = false;
-    if (!is_valid(reading, line, name, id, values[ADDRESS]) ||
-        !is_due(reading, line, name, &id, &is_again)) {
+    if (!is_valid(reading, line, name, id, values[ADDRESS])) {
         return;
     }
-    json_t *person = json_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "id",
-                               id[0] != '\0' ? id : letters_new_id(&cli->scope), "name",
+    bool gets_link = is_due(reading, line, name, &id, &is_again);
+    id = id[0] != '\0' ? id : letters_new_id(&cli->scope);
+    if (reading->rows.json != NULL) {
+        struct answer known = answer_field(reading->members, key_of(&cli->scope, "id", id));
+        if (known.json != NULL && !answer_is(known, "0.status", status)) {
+            problems_add(&reading->problems, line,
+                         "%s is %s: change that with `conclave member update`, or remove the row",
+                         id, answer_text(known, "0.status"));
+        }
+        if (json_array_append_new(reading->rows.json,
+                                  json_pack("{s:s, s:s, s:s, s:s}", "id", id, "line",
+                                            scope_number(&cli->scope, line), "status", status,
+                                            "offices", values[OFFICES])) != 0) {
+            scope_fail(&cli->scope);
+        }
+    }
+    if (!gets_link) {
+        return;
+    }
+    json_t *person = json_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "id", id, "name",
                                name[0] != '\0' ? name : id, "address", values[ADDRESS], "kind",
                                kind, "status", status, "again", is_again);
+    add_profile(reading, line, values, person);
     if (json_array_append_new(reading->people.json, person) != 0) {
         problems_add(&reading->problems, line, "the text is not UTF-8");
     }
@@ -173,17 +225,32 @@ static void add_person(struct reading *reading, unsigned line, const char *const
 /* Fills in the options: they describe the one person, or are the defaults of a list. */
 static void read_options(const struct cli *cli, const char *values[FIELDS])
 {
-    static const char *const options[FIELDS][2] = {[NAME] = {"name", ""},
-                                                   [ID] = {"id", ""},
-                                                   [ADDRESS] = {"mail", ""},
-                                                   [KIND] = {"kind", "person"},
-                                                   [STATUS] = {"status", "active"}};
+    static const char *const options[FIELDS][2] = {
+        [NAME] = {"name", ""},           [ID] = {"id", ""},
+        [ADDRESS] = {"mail", ""},        [KIND] = {"kind", "person"},
+        [STATUS] = {"status", "active"}, [MODEL] = {"model", ""}};
     for (size_t i = 0; i < FIELDS; i++) {
         const char *name = options[i][0];
         values[i] = name == NULL                   ? ""
                     : args_given(&cli->args, name) ? args_text(&cli->args, name)
                                                    : options[i][1];
     }
+}
+
+static void add_row(struct reading *reading, const struct list *list, const struct list_row *row)
+{
+    const char *values[FIELDS];
+    read_options(reading->cli, values);
+    if (reading->rows.json != NULL && !args_given(&reading->cli->args, "kind")) {
+        values[KIND] = "model";
+    }
+    for (size_t i = row->cell_count; i > 0; i--) { /* of several values, the first counts */
+        const struct list_cell *cell = &list_cells(list, row)[i - 1];
+        bool is_list = cell->field == OFFICES || cell->field == SPECIALIZATION;
+        values[cell->field] = scope_join(&reading->cli->scope, ", ", list_text(list, cell),
+                                         is_list ? values[cell->field] : "");
+    }
+    add_person(reading, row->line, values);
 }
 
 static int read_file(struct reading *reading, const char *path)
@@ -193,15 +260,10 @@ static int read_file(struct reading *reading, const char *path)
     buffer_init(&contents, LIST_FILE_BYTES + 1);
     int status = list_load(reading->cli, path, &contents, NOTHING_DONE);
     if (status == 0) {
-        list_read(&list, fields, FIELDS, &contents, &reading->problems);
+        list_read(&list, fields, reading->rows.json != NULL ? FIELDS : OFFICES, &contents,
+                  &reading->problems);
         for (size_t i = 0; i < list_row_count(&list); i++) {
-            const char *values[FIELDS];
-            read_options(reading->cli, values);
-            for (unsigned field = 0; field < FIELDS; field++) {
-                const struct list_cell *cell = list_find(&list, list_row(&list, i), field);
-                values[field] = cell == NULL ? values[field] : list_text(&list, cell);
-            }
-            add_person(reading, list_row(&list, i)->line, values);
+            add_row(reading, &list, list_row(&list, i));
         }
         if (list.unused[0] != '\0') {
             warnings_add(reading->warnings, "%s: not used: %s", path, list.unused);
@@ -231,12 +293,13 @@ static int read_people(struct reading *reading, const char *path)
     return cli->scope.failed ? cli_no_memory(cli) : 0;
 }
 
-struct answer invite_list_read(struct cli *cli, json_t **warnings)
+struct answer invite_list_read(struct cli *cli, struct answer rows, json_t **warnings)
 {
     const char *path = args_word(&cli->args, 0);
     struct reading reading = {.cli = cli,
                               .problems = {.file = path != NULL ? path : "the options"},
                               .warnings = warnings,
+                              .rows = rows,
                               .members = answer_own(&cli->scope, json_object()),
                               .lines = answer_own(&cli->scope, json_object()),
                               .people = answer_own(&cli->scope, json_array())};

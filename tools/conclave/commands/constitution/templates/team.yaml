@@ -1,9 +1,13 @@
 # The constitution of a team with a leader, a reviewer and technical experts.
 #
+# `conclave constitution found LIST --file FILE` invites a list of members, fills in their offices,
+# and adopts this file. To do that by hand:
+#
 # 1. Admit your members first. After the adoption, each newcomer needs a vote.
 # 2. Change the places that are marked with EDIT, and whatever else does not suit you.
 # 3. See what the file would do:  conclave constitution plan FILE
 # 4. Adopt it, as a chair:        conclave constitution apply FILE
+# 5. If you will not vote:        conclave member leave
 #
 # The adopted file binds everybody, and chairs lose their special rights. It can be changed only on
 # the track `amend` below, with the consent of all members:  conclave constitution propose FILE

@@ -1,0 +1,98 @@
+/* See offices.h. */
+#include "commands/constitution/offices.h"
+
+#include <strings.h>
+
+#include "client/answer/fields.h"
+#include "client/words/words.h"
+
+/* Adds the row's member to `holders`, which has a list of quoted ids for each group. */
+static void seat(struct answer file, struct answer row, const char *office, struct answer holders,
+                 struct problems *problems)
+{
+    unsigned line = (unsigned)answer_u64(row, "line");
+    const char *id = answer_format(row, "\"{id}\"");
+    struct answer names = words_list(row.scope);
+    answer_foreach_field (name, group, file, "groups") {
+        words_add(names, name);
+        if (strcasecmp(name, office) != 0) {
+            continue;
+        }
+        struct answer ids = answer_field_array(holders, name);
+        words_add(ids, answer_contains(ids, "", id) ? "" : id);
+        if (!answer_is(row, "status", "active")) {
+            problems_add(problems, line, "\"%s\": only an active member can hold an office",
+                         office);
+        } else if (answer_has(group, "seats") &&
+                   answer_count(ids, "") > answer_u64(group, "seats")) {
+            problems_add(problems, line, "\"%s\" has more holders than seats (%s): remove one",
+                         office, answer_text(group, "seats"));
+        }
+        return;
+    }
+    if (strcasecmp(office, "member") != 0 && strcasecmp(office, "none") != 0 &&
+        strcmp(office, "-") != 0) {
+        problems_add(problems, line, "\"%.100s\" is no office: write %s, or nothing", office,
+                     words_list_join(names, ", "));
+    }
+}
+
+/* Returns the text with the ids in the group's `initial: []` or `{}`, or NULL if it has neither. */
+static const char *insert(const struct rules_file *blank, const char *text, const char *group,
+                          struct answer ids)
+{
+    const struct tree_node *node = rules_file_find(
+        blank, answer_own(ids.scope, json_pack("[s, s, s]", "groups", group, "initial")));
+    const char *line = text;
+    for (uint32_t i = 1; i < node->line && strchr(line, '\n') != NULL; i++) {
+        line = strchr(line, '\n') + 1;
+    }
+    bool is_list = node->kind == TREE_LIST;
+    const char *mark = is_list ? "initial: [" : scope_format(ids.scope, " %s: {", group);
+    const char *at = strstr(line, mark);
+    const char *end = line + strcspn(line, "#\n");
+    const char *other = at == NULL ? NULL : strstr(at + 1, mark);
+    if (at == NULL || at > end || (other != NULL && other < end) ||
+        (is_list && node->first != TREE_NONE)) {
+        return NULL;
+    }
+    at += strlen(mark);
+    return scope_format(ids.scope, "%.*s%s%s%s%s", (int)(at - text), text,
+                        is_list ? "" : "initial: [", words_list_join(ids, ", "),
+                        is_list      ? ""
+                        : *at == '}' ? "]"
+                                     : "], ",
+                        at);
+}
+
+const char *offices_fill(const struct rules_file *blank, struct answer rows,
+                         struct problems *problems)
+{
+    struct answer holders = answer_own(rows.scope, json_object());
+    const char *text = scope_copy(rows.scope, buffer_slice(&blank->text));
+    answer_foreach (row, rows, "") {
+        for (const char *rest = answer_text(row, "offices"); *rest != '\0';) {
+            size_t size = strcspn(rest, ",;| \t\r\n");
+            if (size > 0) {
+                seat(blank->file, row, scope_copy(rows.scope, slice_of(rest, size)), holders,
+                     problems);
+            }
+            rest += size + (rest[size] != '\0');
+        }
+    }
+    answer_foreach_field (name, group, blank->file, "groups") {
+        struct answer ids = answer_field(holders, name);
+        const char *filled = ids.json == NULL ? text : insert(blank, text, name, ids);
+        if (filled == NULL) {
+            problems_add(problems, 0,
+                         "in %s, write the group %s on a line of its own, with `initial: []`",
+                         blank->path, name);
+        } else if (ids.json == NULL && answer_has(group, "initial") &&
+                   answer_count(group, "initial") == 0) {
+            problems_add(problems, 0, "nobody is %s: write it in a column `offices`", name);
+        } else {
+            text = filled;
+        }
+    }
+    return text;
+}
