@@ -10,9 +10,11 @@
 /* Every reader can ask in any member's name. So a kind belongs here only if its refusals reveal
  * nothing that other queries hide, and its handler does not look at the signature. */
 static const char KINDS[] =
-    "ballot.cast, cluster.time, constitution.apply, delegation.end, delegation.set, "
-    "departure.record, member.admit, member.invite, member.leave, member.update, poll.close, "
-    "poll.open, proposal.review, proposal.revise, proposal.submit or text.withhold";
+    "ballot.cast, cluster.time, comment.hide, constitution.apply, delegation.end, delegation.set, "
+    "departure.record, member.add-key, member.admit, member.invite, member.leave, member.update, "
+    "poll.cancel, poll.close, "
+    "poll.open, proposal.reject, proposal.review, proposal.revise, proposal.submit, "
+    "proposal.withdraw, task.update or text.withhold";
 
 static void write_place(struct buffer *buffer, const struct place *place)
 {
@@ -76,8 +78,16 @@ enum conclave_code query_constitution_check(const struct query *query)
     return write_refusal(query, code, &error.refusal, &adoption.file.place);
 }
 
-static enum conclave_code decide(struct machine_context *context, void *envelope)
+static enum conclave_code decide(struct machine_context *context, const struct envelope *envelope)
 {
+    /* Verifying the proofs of an encrypted ballot is too much work for a query, and a spare key can
+     * depend on the signature. */
+    if (envelope->body->type != MSGPACK_OBJECT_MAP ||
+        query_map_value(envelope->body,
+                        slice_is_text(envelope->kind, "ballot.cast") ? "hidden" : "spare") !=
+            NULL) {
+        return CONCLAVE_BAD_REQUEST;
+    }
     struct command command = {.envelope = envelope};
     const struct slice author = command.envelope->author;
     enum conclave_code code =
@@ -86,6 +96,30 @@ static enum conclave_code decide(struct machine_context *context, void *envelope
         return refuse(context, REFUSAL_AUTHOR_UNKNOWN, .member = author);
     }
     return code == CONCLAVE_OK ? command_decide(context, &command) : code;
+}
+
+/* Decides one body, or a list of bodies in order. Leaves the rest of a list untried if that could
+ * be more work than one roll of the largest cluster. */
+static enum conclave_code decide_all(struct machine_context *context, void *argument)
+{
+    struct envelope envelope = *(const struct envelope *)argument;
+    if (envelope.body->type != MSGPACK_OBJECT_ARRAY) {
+        return decide(context, &envelope);
+    }
+    const msgpack_object_array bodies = envelope.body->via.array;
+    bool is_light = slice_is_text(envelope.kind, "member.admit") ||
+                    slice_is_text(envelope.kind, "proposal.submit");
+    uint32_t most = is_light                                        ? COMMAND_CHECK_SERIES
+                    : slice_is_text(envelope.kind, "member.invite") ? 2
+                                                                    : 1;
+    for (uint32_t i = 0;
+         i < bodies.size && i < most && (uint64_t)i * context->head.members < LIMIT_MEMBERS; i++) {
+        envelope.body = &bodies.ptr[i];
+        buffer_clear(&context->result);
+        TRY(decide(context, &envelope));
+        most = query_map_value(envelope.body, "effects") != NULL ? 0 : most;
+    }
+    return CONCLAVE_OK;
 }
 
 static bool can_check(struct slice kind)
@@ -122,11 +156,7 @@ enum conclave_code query_command_check(const struct query *query)
                                 .nonce = slice_of(zeros, ENVELOPE_NONCE_BYTES),
                                 .kind = params.kind,
                                 .body = &body.root};
-    /* Verifying the proofs of an encrypted ballot is too much work for a query. */
-    bool is_plain = body.root.type == MSGPACK_OBJECT_MAP &&
-                    (!slice_is_text(params.kind, "ballot.cast") ||
-                     query_map_value(&body.root, "hidden") == NULL);
-    code = is_plain ? trial_of_query(query, decide, &envelope, &error) : CONCLAVE_BAD_REQUEST;
+    code = trial_of_query(query, decide_all, &envelope, &error);
     codec_tree_close(&body);
     query_begin(query);
     return write_refusal(query, code, &error.refusal, NULL);

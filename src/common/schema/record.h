@@ -32,10 +32,14 @@
     F(author, ID, REQUIRED, 0, 0, "The command's author") \
     F(nonce, BYTES, REQUIRED, 16, 16, "The command's nonce")
 
+#define COMMAND_CHECK_SERIES 128u /* more than the applicants whom one officer registers in a day \
+                                   */
+
 #define COMMAND_CHECK(F) \
     F(author, ID, REQUIRED, 0, 0, "The member who would sign it") \
     F(kind, TEXT, REQUIRED, 1, LIMIT_ID_BYTES, "Its kind") \
-    F(body, BYTES, REQUIRED, 1, LIMIT_COMMAND_BYTES, "Its body, packed")
+    F(body, BYTES, REQUIRED, 1, LIMIT_COMMAND_BYTES, \
+      "Its body, packed, or a list whose first bodies are tried in order")
 
 #define RECORD_QUERIES(Q) \
     Q(command_check, COMMAND_CHECK, "command.check", \

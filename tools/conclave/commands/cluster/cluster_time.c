@@ -105,6 +105,10 @@ int cluster_run_time(struct cli *cli)
     if (!cli->output.json) {
         show(cli, &times);
     }
+    if (ahead && !args_given(&cli->args, "yes") && cli->output.terminal &&
+        isatty(STDIN_FILENO) == 1) {
+        TRY(cli_check(cli, "cluster.time", PARAMS(param_number("time", times.clock_ms))));
+    }
     if (!ahead || !is_confirmed(cli)) {
         return 0;
     }

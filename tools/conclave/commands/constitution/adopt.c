@@ -157,14 +157,15 @@ static bool is_in_force(const struct adoption *adoption)
 static int finish_apply(struct cli *cli, const struct adoption *adoption)
 {
     bool is_first = adoption->in_force.json == NULL;
-    TRY(adopt_confirm(cli, adoption->plan,
-                      is_first ? "Adopt it? A cluster cannot go back to having no constitution."
-                               : "Replace the constitution?"));
     struct body *body = apply_body(cli, adoption, 0);
     if (body == NULL) {
         return cli_no_memory(cli);
     }
     body_text(body, "reason", args_text(&cli->args, "reason"));
+    TRY(consent_check(cli, "constitution.apply", PARAMS(param_body(body))));
+    TRY(adopt_confirm(cli, adoption->plan,
+                      is_first ? "Adopt it? A cluster cannot go back to having no constitution."
+                               : "Replace the constitution?"));
     struct answer reply = cli_submit(cli, "constitution.apply", PARAMS(param_body(body)));
     (void)json_object_set(reply.json, "plan", adoption->plan.json);
     return cli_done(
@@ -213,12 +214,15 @@ static int submit(struct cli *cli, const struct adoption *adoption, const char *
     /* A track with categories takes no proposal without one. */
     struct answer rules = answer_field(answer_at(file, "tracks"), track);
     const char *category = answer_text(answer_item(answer_at(rules, "categories"), 0), "");
-    struct answer reply = cli_submit(
-        cli, revises ? "proposal.revise" : "proposal.submit",
+    const char *kind = revises ? "proposal.revise" : "proposal.submit";
+    const struct param *fields =
         PARAMS(param_text("id", id), param_text("title", title), param_text("body", reason),
                param_if(!revises, param_text("track", track)),
                param_if(!revises && category[0] != '\0', param_text("category", category)),
-               param_body(effects)));
+               param_body(effects));
+    TRY(consent_check(cli, kind, fields));
+    TRY(adopt_confirm(cli, adoption->plan, "Propose this amendment?"));
+    struct answer reply = cli_submit(cli, kind, fields);
     (void)json_object_set(reply.json, "plan", adoption->plan.json);
     (void)json_object_set_new(reply.json, "proposal", json_string(id));
     return cli_done(
@@ -243,7 +247,6 @@ static int finish_propose(struct cli *cli, const struct adoption *adoption)
     if (id == NULL) {
         TRY(find_free_id(cli, &id));
     }
-    TRY(adopt_confirm(cli, adoption->plan, "Propose this amendment?"));
     return submit(cli, adoption, id);
 }
 

@@ -16,6 +16,7 @@
 #include "shared/session/session.h"
 #include "commands/proof/original.h"
 #include "shell/terminal/prompt.h"
+#include "shared/proposals/consent.h"
 
 #define TEXTS_MAX     1000u /* more than anybody checks before saying yes */
 #define EXCERPT_BYTES 60u
@@ -250,12 +251,15 @@ static int submit(struct cli *cli, const struct finding *finding)
     const size_t most = (size_t)LIMIT_WITHHELD_TEXTS * SHA256_BYTES;
     for (size_t at = 0; at < finding->digests->size; at += most) {
         size_t size = finding->digests->size - at < most ? finding->digests->size - at : most;
-        struct answer reply =
-            cli_submit(cli, "text.withhold",
-                       PARAMS(param_bytes("digests", slice_of(finding->digests->data + at, size)),
-                              param_text("ground", args_text(&cli->args, "ground")),
-                              param_text("of", finding->of),
-                              param_text("reason", args_text(&cli->args, "reason"))));
+        const struct param *fields = PARAMS(
+            param_bytes("digests", slice_of(finding->digests->data + at, size)),
+            param_text("ground", args_text(&cli->args, "ground")), param_text("of", finding->of),
+            param_text("reason", args_text(&cli->args, "reason")));
+        if (at == 0) {
+            TRY(consent_check(cli, "text.withhold", fields));
+            TRY(confirm(cli));
+        }
+        struct answer reply = cli_submit(cli, "text.withhold", fields);
         TRY(cli_done(cli, reply,
                      scope_format(&cli->scope, "withholding %" PRIu64 " withholds %zu text%s",
                                   answer_u64(reply, "result.withholding"), size / SHA256_BYTES,
@@ -277,7 +281,6 @@ static int run_withhold(struct cli *cli)
     if (!cli->output.json && !(cli->output.quiet && args_given(&cli->args, "yes"))) {
         print_found(&finding);
     }
-    TRY(confirm(cli));
     return submit(cli, &finding);
 }
 

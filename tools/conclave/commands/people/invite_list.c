@@ -9,7 +9,7 @@
 #include "client/words/words.h"
 #include "common/base/decimal.h"
 #include "common/codec/envelope.h"
-#include "common/schema/schema.h"
+#include "common/schema/member.h"
 #include "shell/files/list.h"
 #include "shell/frame/warnings.h"
 #include "commands/people/letters.h"
@@ -164,7 +164,7 @@ static void add_profile(struct reading *reading, unsigned line, const char *cons
         uint64_t most; /* bytes or hours */
     } parts[] = {[MODEL] = {"model", LIMIT_MODEL_BYTES},
                  [PROVIDER] = {"affiliation", LIMIT_AFFILIATION_BYTES},
-                 [SPECIALIZATION] = {"specialization", LIMIT_TITLE_BYTES},
+                 [SPECIALIZATION] = {"specialization", LIMIT_NAME_BYTES},
                  [HOURS] = {"hours", 168}};
     for (size_t i = MODEL; i <= HOURS; i++) {
         uint64_t size = strlen(values[i]);
@@ -255,13 +255,18 @@ static void add_row(struct reading *reading, const struct list *list, const stru
 
 static int read_file(struct reading *reading, const char *path)
 {
+    struct answer cluster = cli_ask(reading->cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return reading->cli->status;
+    }
+    bool has_profiles = answer_u64(cluster, "rules") >= STATE_VERSION_6;
+    size_t count = reading->rows.json != NULL ? FIELDS : has_profiles ? OFFICES : MODEL;
     struct buffer contents;
     struct list list;
     buffer_init(&contents, LIST_FILE_BYTES + 1);
     int status = list_load(reading->cli, path, &contents, NOTHING_DONE);
     if (status == 0) {
-        list_read(&list, fields, reading->rows.json != NULL ? FIELDS : OFFICES, &contents,
-                  &reading->problems);
+        list_read(&list, fields, count, &contents, &reading->problems);
         for (size_t i = 0; i < list_row_count(&list); i++) {
             add_row(reading, &list, list_row(&list, i));
         }

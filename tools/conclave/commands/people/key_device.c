@@ -111,7 +111,8 @@ static int check_request(struct cli *cli, const struct key_request *request)
 
 /* Shows the new key, and asks for confirmation at a terminal. Returns 0 if the key is to be
  * added. */
-static int confirm_key(struct cli *cli, const struct key_request *request)
+static int confirm_key(struct cli *cli, const struct key_request *request,
+                       const struct param *fields)
 {
     const struct output *output = &cli->output;
     if (output->json || output->quiet) {
@@ -123,6 +124,7 @@ static int confirm_key(struct cli *cli, const struct key_request *request)
     if (args_given(&cli->args, "yes") || !output->terminal || isatty(STDIN_FILENO) != 1) {
         return 0;
     }
+    TRY(cli_check(cli, "member.add-key", fields));
     struct prompt prompt;
     bool yes = false;
     prompt_open(&prompt, output, stdin);
@@ -148,12 +150,12 @@ int key_device_add(struct cli *cli)
         return cli_usage(cli, "this is not a request of `conclave key request`: %s", fault);
     }
     TRY(check_request(cli, &request));
-    TRY(confirm_key(cli, &request));
-    struct answer reply =
-        cli_submit(cli, "member.add-key",
-                   PARAMS(param_bytes("key", slice_of(request.key, sizeof request.key)),
-                          param_bytes("proof", slice_of(request.proof, sizeof request.proof)),
-                          param_if(request.name[0] != '\0', param_text("name", request.name))));
+    const struct param *fields =
+        PARAMS(param_bytes("key", slice_of(request.key, sizeof request.key)),
+               param_bytes("proof", slice_of(request.proof, sizeof request.proof)),
+               param_if(request.name[0] != '\0', param_text("name", request.name)));
+    TRY(confirm_key(cli, &request, fields));
+    struct answer reply = cli_submit(cli, "member.add-key", fields);
     return cli_done(cli, reply,
                     scope_format(&cli->scope, "%s can sign with the new key", cli->author));
 }

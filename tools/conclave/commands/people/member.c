@@ -337,9 +337,10 @@ static int run_leave(struct cli *cli)
                                     .why = "you cannot undo this",
                                     .what = "the consequences"};
     words_add(consent.subject, words_say(&cli->scope, "leave.warning", "member", cli->author));
+    const struct param *fields = PARAMS(param_text("reason", args_text(&cli->args, "reason")));
+    TRY(consent_check(cli, "member.leave", fields));
     TRY(consent_obtain(cli, &consent));
-    struct answer reply = cli_submit(cli, "member.leave",
-                                     PARAMS(param_text("reason", args_text(&cli->args, "reason"))));
+    struct answer reply = cli_submit(cli, "member.leave", fields);
     return cli_done(cli, reply, "you have left the group");
 }
 

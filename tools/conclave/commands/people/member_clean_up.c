@@ -235,20 +235,26 @@ static bool rejects(const struct clean_up *work, enum step step)
     return step == PROPOSALS && work->signer.json != NULL;
 }
 
-static int remove_found(struct clean_up *work)
+static int remove_found(struct clean_up *work, bool checks)
 {
     int status = 0;
     for (work->step = POLLS; status == 0 && work->step < STEPS; work->step++) {
+        size_t count = json_array_size(found_for(work, work->step));
         const struct submit_many commands = {
             .kind = rejects(work, work->step) ? "proposal.reject" : steps[work->step].kind,
-            .count = json_array_size(found_for(work, work->step)),
+            .count = checks && count > 0 ? 1 : count,
             .context = work,
             .write = write_command,
             .repeated = work->step == POLLS ? CONCLAVE_POLL_CLOSED : CONCLAVE_WRONG_STAGE,
             .name = name_item,
             .on_repeated = report_changed};
         size_t accepted;
-        status = commands.count == 0 ? 0 : submit_many(work->cli, &commands, &accepted);
+        /* The commands of a step need the same right. A proposal may still have its poll. */
+        bool is_early = checks && work->step == PROPOSALS &&
+                        json_array_size(found_for(work, POLLS)) > 0;
+        status = count == 0 || is_early ? 0
+                 : checks               ? submit_many_check(work->cli, &commands)
+                                        : submit_many(work->cli, &commands, &accepted);
     }
     return status;
 }
@@ -287,9 +293,8 @@ int member_clean_up(struct cli *cli)
         return cli_no_memory(cli);
     }
     TRY(find(&work));
-    if (!checks) {
-        TRY(remove_found(&work));
-    }
+    work.reason = work.reason == NULL ? "a check" : work.reason;
+    TRY(remove_found(&work, checks));
     report(&work, checks);
     return 0;
 }

@@ -20,6 +20,7 @@
 #include "shared/keys/key.h"
 #include "commands/people/member_words.h"
 #include "shared/session/listing.h"
+#include "commands/people/link.h"
 
 struct admission {
     struct cli *cli;
@@ -507,12 +508,29 @@ static int check_list(struct admission *admission, const char *path, const char 
     return admission->cli->scope.failed ? cli_no_memory(admission->cli) : 0;
 }
 
+static int check_missing(struct admission *admission)
+{
+    for (size_t i = 0; i < admission->missing_count && i < SUBMIT_MANY_CHECKED; i++) {
+        struct auth_key unused; /* stands in for the key that --make-keys would make */
+        if (!admission->missing[i]->has_key) {
+            (void)link_new(&admission->cli->scope, &unused);
+            memcpy(admission->missing[i]->key, unused.public_key, sizeof unused.public_key);
+        }
+    }
+    return submit_many_check(admission->cli,
+                             &(struct submit_many){.kind = "member.admit",
+                                                   .count = admission->missing_count,
+                                                   .context = admission,
+                                                   .write = write_person});
+}
+
 static int admit(struct admission *admission, const char *path, const char *keys)
 {
     int status = check_list(admission, path, keys);
     TRY(problems_report(admission->cli, &admission->problems, "nobody was admitted"));
     TRY(status);
     if (args_given(&admission->cli->args, "check")) {
+        TRY(check_missing(admission));
         return show_missing(admission);
     }
     TRY(make_keys(admission, keys));

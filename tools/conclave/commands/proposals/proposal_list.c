@@ -204,7 +204,7 @@ static int report(struct submission *submission, bool checks)
 }
 
 /* Shows the effects that the drafts get from their tracks. Returns 0 if they may be signed. */
-static int confirm(struct submission *submission)
+static int confirm(struct submission *submission, const struct submit_many *commands)
 {
     struct cli *cli = submission->drafts.cli;
     struct source *source = cli_source(cli);
@@ -212,7 +212,8 @@ static int confirm(struct submission *submission)
     if (file.json == NULL) {
         return source->code == CONCLAVE_OK ? 0 : cli->status;
     }
-    int status = session_load_key(cli);
+    TRY(session_load_key(cli));
+    int status = args_given(&cli->args, "yes") ? 0 : submit_many_check(cli, commands);
     for (size_t i = 0; status == 0 && i < submission->missing_count; i++) {
         const struct draft *draft = submission->missing[i];
         struct scope round = {.parent = &cli->scope};
@@ -237,8 +238,12 @@ static int submit(struct submission *submission)
                                          .write = write_draft,
                                          .name = name_draft,
                                          .on_repeated = compare_late_proposal};
+    if (args_given(&cli->args, "check")) {
+        TRY(submit_many_check(cli, &commands));
+        return report(submission, true);
+    }
     size_t accepted = 0;
-    int status = commands.count == 0 ? 0 : confirm(submission);
+    int status = commands.count == 0 ? 0 : confirm(submission, &commands);
     status = commands.count == 0 || status != 0 ? status : submit_many(cli, &commands, &accepted);
     if (status != 0 && accepted > 0 && !cli->output.json) {
         (void)fprintf(cli->output.error,
@@ -274,7 +279,7 @@ static int run(struct submission *submission, const char *path)
     TRY(find_proposals(submission));
     find_missing(submission);
     TRY(check_replaces(submission));
-    return args_given(&cli->args, "check") ? report(submission, true) : submit(submission);
+    return submit(submission);
 }
 
 int proposal_list_submit(struct cli *cli)

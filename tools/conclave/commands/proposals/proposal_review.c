@@ -79,6 +79,13 @@ static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *rev
                          newest);
     }
     *revision = newest;
+    if (answer_count(proposal, "effects") > 0) {
+        TRY(consent_check(cli, "proposal.review",
+                          PARAMS(param_text("id", id),
+                                 param_text("verdict", approves ? "approve" : "object"),
+                                 param_text("reason", args_text(&cli->args, "reason")),
+                                 param_number("revision", newest))));
+    }
     return consent_ask(cli, answer_at(proposal, "effects"),
                        approves ? "Approve it?" : "Object to it?",
                        scope_format(&cli->scope, "--revision %" PRIu64 " --yes", newest));

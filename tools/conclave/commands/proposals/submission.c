@@ -92,8 +92,12 @@ static int confirm(struct cli *cli, const struct submission *submission, const s
         return cli->status;
     }
     struct answer command = answer_own(&cli->scope, body_to_json(body));
-    return consent_ask(cli, effect_preview(file, command, present, cli->author),
-                       submission->is_new ? "Submit it?" : "Revise it?", "--yes");
+    struct answer effects = effect_preview(file, command, present, cli->author);
+    if (answer_count(effects, "") > 0) {
+        TRY(consent_check(cli, submission->is_new ? "proposal.submit" : "proposal.revise",
+                          PARAMS(param_text("id", submission->id), param_body(body))));
+    }
+    return consent_ask(cli, effects, submission->is_new ? "Submit it?" : "Revise it?", "--yes");
 }
 
 static const char *title_of(const struct cli *cli, const struct submission *submission)

@@ -13,6 +13,7 @@
 static int ask(struct cli *cli, struct answer poll, uint64_t left_ms)
 {
     const struct output *output = &cli->output;
+    TRY(cli_check(cli, "poll.close", PARAMS(param_text("id", answer_text(poll, "id")))));
     struct prompt prompt;
     bool yes = false;
     output_safe(output, OUTPUT_BOLD, answer_text(poll, "id"));

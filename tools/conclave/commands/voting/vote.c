@@ -153,6 +153,23 @@ static int learn_mode(struct vote_words *words)
     return status;
 }
 
+/* Finds what the ballot would be refused for. Sends no answers for a hidden poll: encrypting them
+ * checks them on this machine. Returns 0, or the exit status. */
+static int try_ballot(struct cli *cli, struct vote_words *words)
+{
+    struct body *body = body_new(&cli->scope);
+    if (body == NULL) {
+        return cli_no_memory(cli);
+    }
+    if (words->hidden.vote == NULL) {
+        draft_write(words->draft, clock_wall_ms(&clock_system), body);
+        return cli_check(cli, "ballot.cast", PARAMS(param_body(body)));
+    }
+    struct answer voter = find_voter(cli, words->draft->poll);
+    TRY(voter.json == NULL ? cli->status : check_revote(cli, words->poll, voter));
+    return vote_hidden_encrypt(&words->hidden, words->draft, &body->pairs);
+}
+
 /* Shows the effects of a ballot that was given on the command line or in a file. Returns 0 if it
  * may be signed. */
 static int confirm(struct cli *cli, struct vote_words *words)
@@ -163,6 +180,9 @@ static int confirm(struct cli *cli, struct vote_words *words)
         (void)fflush(cli->output.file);
     }
     bool is_open = answer_is(words->poll, "state", "open"); /* otherwise the cluster refuses it */
+    if (is_open && consent_is_needed(words->poll) && !args_given(&cli->args, "yes")) {
+        TRY(try_ballot(cli, words));
+    }
     return is_open ? consent_ask_ballot(cli, words->poll) : 0;
 }
 
@@ -347,15 +367,18 @@ static int submit_hidden(struct cli *cli, struct vote_words *words, bool is_late
     return reply->json == NULL ? cli->status : 0;
 }
 
-/* Runs vote --check. Takes ownership of `warnings`. */
-static int check(struct cli *cli, const struct draft *draft, json_t *warnings)
+/* Runs vote --check. Releases `words->warnings`. */
+static int check(struct cli *cli, struct vote_words *words)
 {
-    if (draft->answer_count == 0) {
-        json_decref(warnings);
+    if (words->draft->answer_count == 0) {
+        json_decref(words->warnings);
         return cli_usage(cli, "--check needs a ballot: write QUESTION=ANSWER and "
                               "--why QUESTION=TEXT, or use --file");
     }
-    return reasons_check(cli, draft, warnings);
+    TRY(reasons_check(cli, words->draft, words->warnings));
+    words->warnings = NULL;
+    TRY(learn_mode(words));
+    return try_ballot(cli, words);
 }
 
 /* Fills the draft from the command line, or asks for it. Returns 0 if it is to be sent, -1 if not,
@@ -427,7 +450,7 @@ static int run_vote(struct cli *cli)
         warnings_give(cli, words.warnings, NULL);
         status = status < 0 ? conclave_code_exit_status(CONCLAVE_IO) : status;
     } else if (args_given(&cli->args, "check")) {
-        status = check(cli, &draft, words.warnings);
+        status = check(cli, &words);
     } else {
         status = cast(cli, &words, asked);
     }
@@ -469,8 +492,9 @@ static const struct args_option vote_options[] = {
      .argument = "TEXT",
      .help = "With --prompt: the version of the model"},
     {.name = "check",
-     .help = "Show how your reasons read to others, and what the policy requires, without sending "
-             "the ballot"},
+     .help = "Show how your reasons read to others, and whether the ballot would be refused, "
+             "without casting "
+             "it"},
     {.name = "sealed", .help = "Send nothing unless the poll is sealed or secret"},
     {.name = "secret", .help = "Send nothing unless the poll is secret"},
     {.name = "trustees",

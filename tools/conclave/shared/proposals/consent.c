@@ -83,6 +83,11 @@ int consent_confirm(struct cli *cli, const char *question)
     return conclave_code_exit_status(CONCLAVE_IO);
 }
 
+int consent_check(struct cli *cli, const char *kind, const struct param *fields)
+{
+    return args_given(&cli->args, "yes") ? 0 : cli_check(cli, kind, fields);
+}
+
 static int refuse(struct cli *cli, const struct consent *consent)
 {
     return cli_error(cli, CONCLAVE_USAGE,

@@ -27,6 +27,10 @@ int consent_print(struct cli *cli, const char *heading, struct answer effects) M
 /* Asks a question at the terminal. Returns 0 for yes, or the exit status. */
 int consent_confirm(struct cli *cli, const char *question) MUST_USE;
 
+/* Runs cli_check, so that nobody is asked to confirm what would be refused. Does nothing with
+ * --yes, because the command itself follows at once. */
+int consent_check(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;
+
 struct consent {
     struct answer subject; /* passed to the two functions */
     /* Prints the consequences. Returns 0 or the exit status. */

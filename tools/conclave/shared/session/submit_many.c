@@ -4,9 +4,12 @@
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "shared/session/target.h"
 #include "shared/session/receipts_guard.h"
+#include "common/codec/writer.h"
+#include "common/schema/record.h"
 
 #define PROGRESS_EVERY 500u
 
@@ -225,4 +228,36 @@ int submit_many(struct cli *cli, const struct submit_many *commands, size_t *acc
     }
     (void)pthread_mutex_destroy(&sending.lock);
     return status;
+}
+
+int submit_many_check(struct cli *cli, const struct submit_many *commands)
+{
+    size_t count = commands->count < SUBMIT_MANY_CHECKED ? commands->count : SUBMIT_MANY_CHECKED;
+    struct buffer *bodies = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
+    struct buffer *series = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
+    uint32_t length = 0;
+    if (!cli->key_loaded && access(cli->key_path, F_OK) != 0) {
+        return 0; /* a list can be checked without a key, and then has no author */
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct body *body = body_new(&cli->scope);
+        if (body == NULL || bodies == NULL || series == NULL) {
+            return cli_no_memory(cli);
+        }
+        commands->write(commands->context, i, body);
+        if (body_finish(body, bodies) != CONCLAVE_OK) {
+            return cli_no_memory(cli);
+        }
+        /* The rest of a query must have room for the next body. */
+        if (++length == COMMAND_CHECK_SERIES || i + 1 == count ||
+            bodies->size > LIMIT_COMMAND_BYTES / 3) {
+            codec_write_array(series, length);
+            codec_write_raw(series, buffer_slice(bodies));
+            TRY(cli_check_packed(cli, commands->kind, buffer_slice(length == 1 ? bodies : series)));
+            buffer_clear(series);
+            buffer_clear(bodies);
+            length = 0;
+        }
+    }
+    return 0;
 }
