@@ -28,8 +28,15 @@ static const char *hint_for_old_key(const struct cli *cli, struct scope *scope)
 }
 
 /* Returns the hint for a missing right. A constitution has reasons of its own, and no chairs. */
-static const char *hint_for_right(struct answer reply)
+static const char *hint_for_right(const struct cli *cli, struct answer reply)
 {
+    if (cli->group != NULL && strcmp(cli->group->name, "invite") == 0 &&
+        answer_is(reply, "details.power", "membership")) {
+        return args_given(&cli->args, "again")
+                   ? "officers let a voter without a link in by `conclave recovery`"
+                   : "an officer with the power register adds --status applicant instead, and the "
+                     "newcomer then applies";
+    }
     static const char *const of_chairs[] = {"", "author_not_chair", "category_by_other",
                                             "key_of_other", "restore_not_chair"};
     for (size_t i = 0; i < sizeof of_chairs / sizeof of_chairs[0]; i++) {
@@ -111,7 +118,7 @@ static const char *hint_for(const struct cli *cli, struct scope *scope, enum con
                "your "
                "ballots are affected; \"Forks\" in docs/reference/RECORD.md says how to go on";
     case CONCLAVE_NOT_CHAIR:
-        return hint_for_right(answer_borrow(scope, reply));
+        return hint_for_right(cli, answer_borrow(scope, reply));
     case CONCLAVE_BAD_VALUE:
         return hint_for_value(answer_borrow(scope, reply));
     case CONCLAVE_NOT_ON_ROLL:
