@@ -165,7 +165,7 @@ static void add_profile(struct reading *reading, unsigned line, const char *cons
     } parts[] = {[MODEL] = {"model", LIMIT_MODEL_BYTES},
                  [PROVIDER] = {"affiliation", LIMIT_AFFILIATION_BYTES},
                  [SPECIALIZATION] = {"specialization", LIMIT_NAME_BYTES},
-                 [HOURS] = {"hours", 168}};
+                 [HOURS] = {"hours", MEMBER_HOURS_MAX}};
     for (size_t i = MODEL; i <= HOURS; i++) {
         uint64_t size = strlen(values[i]);
         if (size > 0 && ((i == HOURS && !decimal_parse_u64(values[i], &size)) ||
