@@ -1418,6 +1418,8 @@ export type MeetingGetAnswer = {
   group?: string | null;
   /** What has set its time */
   origin?: 'hand' | 'effect' | 'constitution';
+  /** As in the constitution */
+  skippable?: boolean;
 };
 
 export type MeetingListAnswer = {
@@ -3805,6 +3807,8 @@ export type FileMeetingInput = {
   agenda?: Array<string>;
   zone?: ZoneInput;
   local?: number;
+  /** `meetings` can cancel and restore occurrences. Needs version 6 */
+  skippable?: boolean;
   group?: string;
 };
 
@@ -5462,6 +5466,8 @@ export type FileMeeting = {
   agenda?: Array<string>;
   zone?: ZoneQuoted;
   local?: Time;
+  /** `meetings` can cancel and restore occurrences. Needs version 6 */
+  skippable?: boolean;
   group?: string;
 };
 
@@ -6965,6 +6971,8 @@ export type Meeting = {
   group?: string | null;
   /** What has set its time */
   origin?: 'hand' | 'effect' | 'constitution';
+  /** As in the constitution */
+  skippable?: boolean;
 };
 
 export type Attendee = {

@@ -307,7 +307,7 @@ FileTrack = TypedDict("FileTrack", {"title": NotRequired[str], "for": NotRequire
 FileMeeting = TypedDict("FileMeeting", {"title": str, "at": Time, "for_ms": Integer,
     "repeat": NotRequired[Literal["weekly", "monthly", "quarterly", "yearly", "never"]],
     "place": NotRequired[str], "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneQuoted],
-    "local": NotRequired[Time], "group": NotRequired[str]})
+    "local": NotRequired[Time], "skippable": NotRequired[bool], "group": NotRequired[str]})
 ConstitutionFile = TypedDict("ConstitutionFile", {"title": str, "text": NotRequired[str],
     "reads": NotRequired[Literal["public", "members"]], "confirm_joins": NotRequired[bool],
     "trustees": NotRequired[list[str]], "default_category": NotRequired[str],
@@ -612,7 +612,7 @@ MeetingGetAnswer = TypedDict("MeetingGetAnswer", {"applied": Integer, "id": str,
     "previous": NotRequired[Optional[Time]], "zone": NotRequired[Optional[Zone]],
     "local": NotRequired[Time], "exceptions": NotRequired[list[Occurrence]],
     "group": NotRequired[Optional[str]], "origin": NotRequired[Literal["hand", "effect",
-    "constitution"]]})
+    "constitution"]], "skippable": NotRequired[bool]})
 Meeting = TypedDict("Meeting", {"id": str, "title": str, "at": Time, "for_ms": Integer,
     "repeat": Optional[Literal["weekly", "monthly", "quarterly", "yearly"]], "place": Optional[str],
     "agenda": list[str], "author": str, "status": Literal["called", "cancelled"],
@@ -620,7 +620,8 @@ Meeting = TypedDict("Meeting", {"id": str, "title": str, "at": Time, "for_ms": I
     "time": Time, "changed": Time, "previous": NotRequired[Optional[Time]],
     "zone": NotRequired[Optional[Zone]], "local": NotRequired[Time],
     "exceptions": NotRequired[list[Occurrence]], "group": NotRequired[Optional[str]],
-    "origin": NotRequired[Literal["hand", "effect", "constitution"]]})
+    "origin": NotRequired[Literal["hand", "effect", "constitution"]],
+    "skippable": NotRequired[bool]})
 MeetingListAnswer = TypedDict("MeetingListAnswer", {"items": list[Meeting], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 MeetingOccurrencesAnswer = TypedDict("MeetingOccurrencesAnswer", {"items": list[Occurrence],
@@ -1562,7 +1563,7 @@ FileTrackInput = TypedDict("FileTrackInput", {"title": NotRequired[str], "for": 
 FileMeetingInput = TypedDict("FileMeetingInput", {"title": str, "at": int, "for_ms": int,
     "repeat": NotRequired[Literal["weekly", "monthly", "quarterly", "yearly", "never"]],
     "place": NotRequired[str], "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneInput],
-    "local": NotRequired[int], "group": NotRequired[str]})
+    "local": NotRequired[int], "skippable": NotRequired[bool], "group": NotRequired[str]})
 ConstitutionFileInput = TypedDict("ConstitutionFileInput", {"title": str, "text": NotRequired[str],
     "reads": NotRequired[Literal["public", "members"]], "confirm_joins": NotRequired[bool],
     "trustees": NotRequired[list[str]], "default_category": NotRequired[str],
