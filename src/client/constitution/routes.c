@@ -34,7 +34,8 @@ static uint64_t least_time(struct answer file, struct answer track, const char *
         uint64_t open_ms = answer_u64(step, "open_for");
         uint64_t early_ms = answer_u64(policy, "early_close.min_open_ms") +
                             answer_u64(policy, "min_open_ms");
-        bool is_early = answer_has(policy, "early_close") || answer_has(policy, "close_when");
+        bool is_early = (answer_has(policy, "early_close") || answer_has(policy, "close_when")) &&
+                        !answer_has(policy, "hidden") && !answer_has(step, "hidden");
         time_ms += is_early && early_ms < open_ms ? early_ms : open_ms;
         time_ms += answer_u64(step, "after") + answer_u64(step, "second") +
                    answer_u64(step, "at_least");

@@ -284,7 +284,7 @@ static const char *models(const struct rule *rule)
 
 static const char *early_close(const struct rule *rule)
 {
-    if (answer_has(rule->policy, "close_when")) {
+    if (answer_has(rule->policy, "close_when") && !answer_has(rule->policy, "hidden")) {
         uint64_t least_ms = answer_u64(rule->policy, "min_open_ms");
         return words_sentences(
             rule->scope,

@@ -46,7 +46,8 @@ static enum conclave_code check_policies(struct machine_context *context, const 
 {
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
-        const char *obstacle = policy_excluded(&question->policy, poll->hidden.hiding.mode);
+        const char *obstacle =
+            policy_excluded(context, &question->policy, poll->hidden.hiding.mode);
         if (obstacle != NULL) {
             return refuse(context, REFUSAL_HIDDEN_POLICY, .question = question->id,
                           .policy = question->policy_id, .field = slice_of_text(obstacle),
@@ -182,6 +183,17 @@ static enum conclave_code check_roll(struct machine_context *context, const stru
                : CONCLAVE_OK;
 }
 
+/* Takes `close_when` out of the poll's policies, because hidden answers cannot be tested. */
+static void keep_full_time(struct poll *poll)
+{
+    poll->early_close = false;
+    poll->min_open_ms = 0;
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        poll->questions[i].policy.close_when = slice_of("", 0);
+        poll->questions[i].policy.min_open_ms = 0;
+    }
+}
+
 enum conclave_code hidden_draft(struct machine_context *context, struct poll *poll,
                                 const struct roll_draft *roll, const struct hiding *asked)
 {
@@ -200,6 +212,7 @@ enum conclave_code hidden_draft(struct machine_context *context, struct poll *po
     hidden->phase = PHASE_PREPARING;
     hidden->round = 1;
     TRY(check_policies(context, poll));
+    keep_full_time(poll);
     TRY(check_roll(context, poll, roll));
     if (secret) {
         TRY(check_questions(context, poll));

@@ -288,12 +288,14 @@ static enum conclave_code refuse_rule(struct machine_context *context,
                    : refuse(context, REFUSAL_POLICY_VETO_ORDER);
 }
 
-const char *policy_excluded(const struct policy *policy, enum hiding_mode mode)
+const char *policy_excluded(const struct machine_context *context, const struct policy *policy,
+                            enum hiding_mode mode)
 {
     if (mode != HIDING_NONE && policy->early_close) {
         return "early_close";
     }
-    if (mode != HIDING_NONE && policy->close_when.size > 0) {
+    if (mode != HIDING_NONE && policy->close_when.size > 0 &&
+        context->head.state_version < STATE_VERSION_6) {
         return "close_when";
     }
     if (mode != HIDING_SECRET) {
@@ -333,7 +335,7 @@ static enum conclave_code check_whole(struct machine_context *context, const str
     if (!tally_rule_valid(&policy->rule, &why)) {
         return refuse_rule(context, &policy->rule);
     }
-    const char *excluded = policy_excluded(policy, policy->hidden);
+    const char *excluded = policy_excluded(context, policy, policy->hidden);
     return excluded != NULL
                ? refuse(context, REFUSAL_POLICY_HIDDEN, .field = slice_of_text(excluded),
                         .state = slice_of_text(hiding_name(policy->hidden)))

@@ -48,7 +48,8 @@ static inline bool policy_has_conditions(const struct policy *policy)
 }
 
 /* Returns the key of the policy that a poll in this mode cannot have, or NULL. */
-const char *policy_excluded(const struct policy *policy, enum hiding_mode mode);
+const char *policy_excluded(const struct machine_context *context, const struct policy *policy,
+                            enum hiding_mode mode);
 
 /* Reads "sealed" or "secret". `name` without data stands for HIDING_NONE. */
 enum conclave_code policy_read_hidden(struct machine_context *context, struct slice name,

@@ -214,7 +214,7 @@ void poll_encode(struct buffer *buffer, const struct poll *poll)
     encode_slice(buffer, poll->imported_source);
     encode_bytes(buffer, poll->imported_sha256, POLL_SHA256_BYTES);
     labels_encode(buffer, &poll->electorate);
-    encode_u8(buffer, poll->early_close ? 1 : 0);
+    encode_u8(buffer, (poll->early_close ? 1 : 0) | (poll->ends_when_complete ? 2 : 0));
     encode_u64(buffer, poll->min_open_ms);
     encode_u64(buffer, poll->roll_heads);
     encode_u64(buffer, poll->roll_weight);
@@ -275,7 +275,9 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     poll->imported_source = decode_slice(&decoder);
     decode_bytes(&decoder, poll->imported_sha256, POLL_SHA256_BYTES);
     labels_decode(&decoder, &poll->electorate);
-    poll->early_close = decode_u8(&decoder) != 0;
+    uint8_t closing = decode_u8(&decoder);
+    poll->early_close = (closing & 1u) != 0;
+    poll->ends_when_complete = (closing & 2u) != 0;
     poll->min_open_ms = decode_u64(&decoder);
     poll->roll_heads = decode_u64(&decoder);
     poll->roll_weight = decode_u64(&decoder);

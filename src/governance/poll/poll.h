@@ -135,6 +135,7 @@ struct poll {
     /* The poll may close once it is settled: all its questions' policies allow that, by
      * `early_close` or `close_when`. */
     bool early_close;
+    bool ends_when_complete; /* it has `early_close`, and opened under STATE_VERSION_6 */
     uint64_t min_open_ms;
     uint32_t
         constitution; /* its version when the poll opened; if 0, so are the next three fields */

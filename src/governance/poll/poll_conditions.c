@@ -197,6 +197,13 @@ static bool passes_against_missing(const struct poll *poll, uint32_t question)
     return verdict.outcome == TALLY_PASSED;
 }
 
+/* Returns whether all voters and experts have a ballot. */
+static bool is_complete(const struct poll *poll, uint32_t question)
+{
+    const struct tally_outstanding outstanding = poll_question_outstanding(poll, question);
+    return outstanding.heads == 0 && outstanding.expert_heads == 0;
+}
+
 bool poll_conditions_close(const struct poll *poll, uint32_t question)
 {
     const struct poll_question *asked = &poll->questions[question];
@@ -210,6 +217,10 @@ bool poll_conditions_close(const struct poll *poll, uint32_t question)
     meter_test(&reading, &condition, &figures);
     if (!figures.met) {
         return false;
+    }
+    if (poll->ends_when_complete && (condition_measures(&condition) & 1u << MEASURE_MISSING) != 0 &&
+        is_complete(poll, question)) {
+        return true;
     }
     poll_verdict_now(poll, question, &verdict, NULL);
     if (verdict.outcome == TALLY_NO_QUORUM || verdict.outcome == TALLY_EXPERTS_MISSING) {

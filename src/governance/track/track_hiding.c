@@ -47,7 +47,7 @@ static enum conclave_code check_under(struct machine_context *context,
     if (mode == HIDING_NONE) {
         return CONCLAVE_OK;
     }
-    const char *excluded = policy_excluded(&found.policy, mode);
+    const char *excluded = policy_excluded(context, &found.policy, mode);
     if (excluded != NULL) {
         return refuse(context, REFUSAL_STEP_HIDDEN_POLICY, .step = step->name, .policy = policy,
                       .kind = slice_of_text(excluded), .state = slice_of_text(hiding_name(mode)));

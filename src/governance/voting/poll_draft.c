@@ -279,6 +279,7 @@ static enum conclave_code write_records(struct machine_context *context, struct 
     poll->roll_changes = POLL_CHANGES_ALL;
     poll->index = context->index;
     poll->state = POLL_STATE_OPEN;
+    poll->ends_when_complete = poll->early_close && context->head.state_version >= STATE_VERSION_6;
     poll->due_ms = poll_regular_due(poll);
     context->head.open_polls++;
     TRY(poll_set_text_hash(context, poll));

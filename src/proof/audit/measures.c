@@ -8,6 +8,7 @@
 #include "proof/audit/condition.h"
 #include "proof/audit/constitution/affiliations.h"
 #include "proof/audit/constitution/file.h"
+#include "proof/audit/links.h"
 
 /* Returns false if `text` is NULL. The conditions of a file are all valid. */
 static bool parse(const msgpack_object *text, struct audit_condition *condition)
@@ -499,6 +500,17 @@ bool audit_measures_may_be_quorate(const struct audit_sheet *sheet, const struct
     return poll->call > 1 || strcmp(correct(&count, "passed"), "no_quorum") != 0;
 }
 
+static bool all_have_ballots(const struct audit_roll *roll, unsigned question)
+{
+    for (size_t i = 0; i < roll->count; i++) {
+        const struct audit_voter *voter = audit_roll_at(roll, i);
+        if (voter->answers == NULL && (voter->elector || (voter->expert >> question & 1u) != 0)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool audit_measures_close(const struct audit_sheet *sheet, const struct audit_poll *poll,
                           unsigned question)
 {
@@ -511,6 +523,10 @@ bool audit_measures_close(const struct audit_sheet *sheet, const struct audit_po
         return false;
     }
     audit_count(&sheet->roll, rule, question - sheet->first, &figures);
+    if (poll->rules >= AUDIT_RULES_LIFE && audit_condition_has(&condition, "missing") &&
+        all_have_ballots(&sheet->roll, question - sheet->first)) {
+        return true;
+    }
     const char *now = correct(&count, figures.outcome);
     if (strcmp(now, "passed") != 0) {
         return poll->delegation_steps == 0 && strcmp(now, "no_quorum") != 0 &&

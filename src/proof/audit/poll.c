@@ -153,6 +153,7 @@ static enum conclave_code read_poll(struct paged *heap, struct audit_poll *poll,
 {
     uint64_t open_for_ms = value_u64(value_get(body, "open_for_ms"), 0);
     poll->opened_ms = moment.time_ms;
+    poll->rules = moment.rules;
     poll->imported = value_get(body, "imported") != NULL;
     poll->closes_ms = value_u64(value_get(body, "closes_at"), moment.time_ms + open_for_ms);
     if (!value_copy_id(poll->id, value_bytes(value_get(body, "id")))) {

@@ -61,6 +61,7 @@ struct audit_poll {
     uint32_t number; /* in the order of opening, from 0 */
     enum audit_poll_state state;
     uint64_t opened_ms, closes_ms;
+    uint64_t rules;   /* the state machine version at its opening */
     uint64_t cast_ms; /* log time of the last ballot or extension */
     uint64_t held_ms; /* after a restore: it does not close by itself before this time */
     uint64_t closed_index, closed_ms; /* set when the poll is no longer open */

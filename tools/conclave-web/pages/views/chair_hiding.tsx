@@ -41,7 +41,7 @@ function cellsOf({ policy, options }: Planned['questions'][number]) {
 /** Returns why the poll can be neither sealed nor secret, or ''. */
 function againstHiding({ questions, roll }: Planned) {
   if (roll && roll.heads > HIDDEN_ROLL) return t('It has too many voters.');
-  return questions.some(({ policy }) => policy.early_close ?? policy.close_when)
+  return questions.some(({ policy }) => policy.early_close)
     ? t('Its rule closes it as soon as the result is certain.')
     : '';
 }

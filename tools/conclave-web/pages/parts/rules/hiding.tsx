@@ -26,8 +26,7 @@ function useNamed() {
 
 /** Returns the modes that can work with these policies, and the present one. */
 function useModes(policies: Policy[], present: string | undefined, hasDelegates = false) {
-  const canHide =
-    useNamed().length > 0 && !policies.some((policy) => policy.early_close ?? policy.close_when);
+  const canHide = useNamed().length > 0 && !policies.some((policy) => policy.early_close);
   const namesVoters = policies.some(
     ({ veto, experts, rationale, by }) =>
       veto ?? experts ?? (rationale?.mode === 'required' || by === 'required'),
