@@ -15,4 +15,15 @@ enum conclave_code ballot_count_answers(struct machine_context *context, struct 
 enum conclave_code ballot_count_voter(struct machine_context *context, struct poll *poll,
                                       const struct roll_voter *voter, bool adds) MUST_USE;
 
+/* What the vote of a track knows about an expert before any ballot. */
+enum expert_standing {
+    EXPERT_APPROVED = 1, /* counts as an approval, unless the ballot has a review */
+    EXPERT_AUTHOR        /* the review on the ballot does not count */
+};
+
+/* Records a member's standing in a poll that is opening, and has one question. Does nothing unless
+ * the member is an expert on its roll, and has no standing yet. */
+enum conclave_code ballot_count_expert(struct machine_context *context, struct poll *poll,
+                                       uint32_t member, enum expert_standing standing) MUST_USE;
+
 #endif

@@ -117,6 +117,9 @@ static enum conclave_code open_current(struct machine_context *context,
     if (request->sitting != NULL) {
         TRY(attendance_count(context, request->sitting, context->poll));
     }
+    if (request->prepare != NULL) {
+        TRY(request->prepare(request->caller, context->poll));
+    }
     return poll_flush(context);
 }
 

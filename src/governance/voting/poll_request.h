@@ -37,6 +37,9 @@ struct poll_request {
     bool rivals_only;                 /* the proposal's own text is not among the options */
     struct hiding hiding;             /* the policy can make it stricter */
     const struct poll_choice *choice; /* NULL: the question has no options */
+    /* Unless NULL, is called with `caller` before the new poll's counts are saved. */
+    enum conclave_code (*prepare)(const void *caller, struct poll *poll);
+    const void *caller;
 };
 
 /* Sets `waits` if the poll cannot open now, but can later without anybody's help: it has no free

@@ -5,6 +5,7 @@
 #include "governance/state/timer.h"
 #include "governance/voting/poll_request.h"
 #include "governance/workflow/attached/slate_vote.h"
+#include "governance/workflow/review/experts.h"
 #include "governance/workflow/turn.h"
 #include "governance/workflow/workflow.h"
 #include "governance/workflow/workflow_meeting.h"
@@ -47,6 +48,8 @@ static enum conclave_code make_request(const struct workflow *workflow,
         .extend_ms = step->extend_ms,
         .call = run->call,
         .sitting = step->at_meeting ? &workflow->vote.sitting : NULL,
+        .prepare = experts_prepare,
+        .caller = workflow,
         .open_ballots = run->open_ballots != 0};
     if (!request->open_ballots) {
         request->hiding = step->hiding;

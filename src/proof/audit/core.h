@@ -225,6 +225,10 @@ enum conclave_code audit_reviews_all_approve(const struct audit *audit,
                                              const struct audit_authorship *proposal, bool *approve)
     MUST_USE;
 
+/* Notes the authors, and the experts who have approved already, for the poll that has opened. */
+enum conclave_code audit_reviews_note_experts(const struct audit *audit,
+                                              const struct audit_authorship *proposal) MUST_USE;
+
 /* Check the steps of proposals that an entry ended or began (workflow_run.c). A step can end by a
  * vote about the proposal, by a deadline, for which the leader proposes an internal command, or by
  * an accepted command of the kind `kind`. audit_workflow_run_finish fails if a step of the entry

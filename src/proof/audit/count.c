@@ -70,8 +70,10 @@ static void add(struct audit_figures *figures, const struct audit_voter *voter, 
     } else if (voter->elector) {
         figures->left_out++;
     }
-    figures->approvals += answer->review > 0;
-    figures->objections += answer->review < 0;
+    if (!voter->is_author || voter->answers == NULL) {
+        figures->approvals += answer->review > 0;
+        figures->objections += answer->review < 0;
+    }
 }
 
 /* Compares have/of with a fraction. Returns -1, 0 or 1. */
@@ -191,6 +193,8 @@ static void count_roll(const struct audit_roll *roll, unsigned question,
             figures->roll_veto_class += voter->vetoer >> question & 1u;
         }
         figures->roll_experts += voter->expert >> question & 1u;
+        figures->approvals += voter->approved &&
+                              (voter->answers == NULL || voter->answers[question].review == 0);
     }
 }
 

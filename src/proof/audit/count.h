@@ -49,6 +49,8 @@ struct audit_voter {
     uint32_t member; /* member number */
     bool elector;    /* may vote; false: may only review, as an expert */
     uint8_t lost;    /* enum audit_lost; set when the poll closes */
+    bool approved;   /* as an expert, in the review before the vote of a track */
+    bool is_author;  /* of the proposal of such a vote */
     uint64_t weight;
     uint64_t vetoer; /* bit q: in the veto class of question q */
     uint64_t expert; /* bit q: expert in the domain of question q */

@@ -14,7 +14,8 @@
  *   COUNT       poll, question          figures, and the written count      poll.c
  *   HIDDEN      poll and round, member  the last encrypted ballot           phases.c
  *   FIRST       poll, question          as COUNT, of the first round        poll.c
- *   REVIEW      round, member           verdict                             reviews.c
+ *   REVIEW      round, member           verdict and revision                reviews.c
+ *   EXPERT      poll, member            true: an author; false: approved    reviews.c
  *   REVIEWER    proposal, member        empty; has reviewed in any round    reviews.c
  *   REVIEWER    option+revision, member one byte for a sponsor              options.c
  *   REVIEW_ROLL round, member           weight, affiliation, groups         review_roll.c
@@ -45,7 +46,8 @@ enum audit_space {
     AUDIT_SPACE_WITHHELD,
     AUDIT_SPACE_RESTORED,
     AUDIT_SPACE_HIDDEN,
-    AUDIT_SPACE_FIRST
+    AUDIT_SPACE_FIRST,
+    AUDIT_SPACE_EXPERT
 };
 
 struct audit_note_key {

@@ -1,5 +1,7 @@
 /* Checks who reviews a proposal, and counts the approvals and objections of its present step
  * (docs/guides/TRACKS.md, "Reviews"). run.c compares the counts with what the step needs. */
+#include <stdio.h>
+
 #include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/core.h"
 #include "proof/audit/notes.h"
@@ -10,19 +12,37 @@ enum verdict {
     VERDICT_OBJECT
 };
 
+struct noted_review {
+    uint8_t verdict;
+    uint8_t unused[3];
+    uint32_t revision;
+};
+
 /* --- Counting --- */
+
+/* Reads a member's review in a round. Leaves `review` as it is if there is none. */
+static enum conclave_code read_review(const struct audit *audit, uint32_t round, uint32_t member,
+                                      struct noted_review *review)
+{
+    struct buffer note;
+    buffer_init(&note, sizeof *review);
+    enum conclave_code code =
+        audit_note_read(audit->replay.kv, audit_note_key(AUDIT_SPACE_REVIEW, round, member), &note);
+    if (code == CONCLAVE_OK) {
+        memcpy(review, note.data, sizeof *review);
+    }
+    buffer_close(&note);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
 
 static enum conclave_code read_verdict(const struct audit *audit,
                                        const struct audit_workflow_run *run, uint32_t member,
                                        uint8_t *verdict)
 {
-    struct buffer note;
-    buffer_init(&note, sizeof *verdict);
-    enum conclave_code code = audit_note_read(
-        audit->replay.kv, audit_note_key(AUDIT_SPACE_REVIEW, run->reviews.round, member), &note);
-    *verdict = code == CONCLAVE_OK ? note.data[0] : (uint8_t)VERDICT_NONE;
-    buffer_close(&note);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    struct noted_review review = {0};
+    enum conclave_code code = read_review(audit, run->reviews.round, member, &review);
+    *verdict = review.verdict;
+    return code;
 }
 
 /* Adds `by`, which is 1 or -1, to the count of this verdict. */
@@ -85,9 +105,10 @@ static enum conclave_code set_review(struct audit *audit, struct audit_authorshi
     run->reviews.changed_ms = audit->times.now_ms;
     /* An ignored objection changes nothing, so the cluster does not count again. */
     audit->rights.relieved = run->step.sponsors && verdict == VERDICT_OBJECT ? NULL : proposal;
+    const struct noted_review review = {.verdict = verdict, .revision = proposal->revision};
     return audit_note_write(audit->replay.kv,
                             audit_note_key(AUDIT_SPACE_REVIEW, run->reviews.round, member),
-                            slice_of(&verdict, sizeof verdict));
+                            slice_of(&review, sizeof review));
 }
 
 /* --- Reviewers --- */
@@ -190,6 +211,35 @@ enum conclave_code audit_reviews_all_approve(const struct audit *audit,
     }
     *approve = verdict == VERDICT_APPROVE;
     return code;
+}
+
+enum conclave_code audit_reviews_note_experts(const struct audit *audit,
+                                              const struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    const struct audit_rule *rule = &run->poll->questions[0].rule;
+    char group[sizeof "expert:" + LIMIT_LABEL_BYTES];
+    if (audit->links.rules < AUDIT_RULES_LIFE || !rule->experts || run->poll->contest_count > 0) {
+        return CONCLAVE_OK;
+    }
+    (void)snprintf(group, sizeof group, "expert:%s", rule->domain);
+    bool carries = value_lists_text(run->last_reviewers, group) &&
+                   (!rule->early || rule->close_when != NULL);
+    for (uint32_t member = 0; member < audit->people.count; member++) {
+        struct noted_review review = {0};
+        paged_enforce_limit(audit->people.heap);
+        const bool is_author = audit_was_author(proposal, audit->people.all[member]);
+        if (carries) {
+            TRY(read_review(audit, run->last_round, member, &review));
+        }
+        if (is_author ||
+            (review.verdict == VERDICT_APPROVE && review.revision == proposal->revision)) {
+            TRY(audit_note_write(audit->replay.kv,
+                                 audit_note_key(AUDIT_SPACE_EXPERT, run->poll->number, member),
+                                 slice_of(&is_author, sizeof is_author)));
+        }
+    }
+    return CONCLAVE_OK;
 }
 
 /* --- Commands --- */

@@ -73,7 +73,9 @@ struct audit_workflow_run {
     uint32_t place;         /* index of the step in its track */
     uint32_t vote;          /* index of the track's vote step; UINT32_MAX: the track has none */
     struct audit_reviews reviews;
-    bool late; /* the step's deadline has passed and was handled */
+    uint32_t last_round;                  /* of its latest review step */
+    const msgpack_object *last_reviewers; /* the groups of that step, or NULL */
+    bool late;                            /* the step's deadline has passed and was handled */
     uint32_t
         restores; /* those before the step began; log time cannot tell, because it can go back */
     uint64_t since_ms;

@@ -399,6 +399,15 @@ static void load_ballot(void *context, uint32_t member, struct slice ballot)
     loading->ballots++;
 }
 
+static void load_expert(void *context, uint32_t member, struct slice is_author)
+{
+    struct audit_voter *voter = audit_roll_find(context, member);
+    if (voter != NULL && voter->expert != 0) {
+        voter->is_author = is_author.data[0] != 0;
+        voter->approved = !voter->is_author;
+    }
+}
+
 static void follow_delegations(struct audit_sheet *sheet, const struct audit_polls *polls,
                                const struct audit_poll *poll)
 {
@@ -458,6 +467,8 @@ enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audi
     TRY(allocate_sheet(&loading, polls));
     TRY(audit_notes_each(polls->store, AUDIT_SPACE_ROLL, poll->roll, load_chunk, &loading));
     TRY(audit_notes_each(polls->store, AUDIT_SPACE_BALLOT, poll->number, load_ballot, &loading));
+    TRY(audit_notes_each(polls->store, AUDIT_SPACE_EXPERT, poll->number, load_expert,
+                         &sheet->roll));
     if (sheet->standings != NULL) {
         audit_measures_prepare(sheet, polls, poll);
     }

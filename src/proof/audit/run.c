@@ -90,6 +90,10 @@ enum conclave_code audit_run_begin(struct audit *audit, struct audit_authorship 
     run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;
     run->reviews = (struct audit_reviews){.round = resumes ? kept_round : ++audit->rights.rounds,
                                           .revocations = audit->people.revocations};
+    if (run->step.kind == AUDIT_STEP_REVIEW && run->file != NULL) {
+        run->last_round = run->reviews.round;
+        run->last_reviewers = audit_file_by(&run->step);
+    }
     audit_convening_begin(audit, proposal);
     audit_run_set_timer(audit, proposal);
     return resumes                            ? audit_reviews_count(audit, run)

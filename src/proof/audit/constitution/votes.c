@@ -209,6 +209,7 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
     run->poll->extend_ms = value_u64(value_get(run->step.map, "extend"), 0);
     run->stuck = false;
     audit_touch_proposal(audit, proposal);
+    TRY(audit_reviews_note_experts(audit, proposal));
     TRY(audit_convening_vote(audit, proposal));
     return electorate.recused == NULL || run->poll->roll_heads >= 2
                ? CONCLAVE_OK
