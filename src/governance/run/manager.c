@@ -1,6 +1,7 @@
 /* See manager.h. */
 #include "governance/run/manager.h"
 
+#include "common/base/state_version.h"
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
 #include "governance/notice/notice.h"
@@ -8,6 +9,7 @@
 #include "governance/run/slate.h"
 #include "governance/run/workflow_run.h"
 #include "governance/state/constitution.h"
+#include "governance/state/head.h"
 #include "governance/state/in_file.h"
 #include "governance/track/track_store.h"
 
@@ -138,6 +140,23 @@ bool manager_tracks_have(const struct manager_tracks *tracks, struct slice id)
         }
     }
     return tracks->has_more;
+}
+
+enum conclave_code manager_plans(struct kv_transaction *transaction, uint32_t proposal, bool *plans)
+{
+    struct workflow_run run;
+    struct track_version version;
+    const struct track *track = &version.track;
+    uint32_t state_version = 0;
+    TRY(head_state_version(transaction, &state_version));
+    enum conclave_code code = workflow_run_load(transaction, proposal, NULL, &run);
+    if (code == CONCLAVE_OK) {
+        code = track_load(transaction, run.track, run.version, NULL, &version);
+    }
+    *plans = code == CONCLAVE_OK && state_version >= STATE_VERSION_6 && track->from.count == 1 &&
+             slice_is_text(track->from.items[0], GROUP_APPLICANTS) && track->managers.count > 0 &&
+             !labels_have(&track->managers, slice_of_text(GROUP_AUTHOR));
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code manager_acted(struct machine_context *context, const struct command *command,

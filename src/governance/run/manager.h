@@ -38,4 +38,9 @@ bool manager_tracks_have(const struct manager_tracks *tracks, struct slice id);
 enum conclave_code manager_acted(struct machine_context *context, const struct command *command,
                                  struct slice proposal, struct slice reason) MUST_USE;
 
+/* Sets `plans` if only the managers give the proposal's tasks. From STATE_VERSION_6 on, they do so
+ * on a track that is only for applicants, even after the author's admission. */
+enum conclave_code manager_plans(struct kv_transaction *transaction, uint32_t proposal, bool *plans)
+    MUST_USE;
+
 #endif

@@ -89,6 +89,11 @@ enum conclave_code task_subject_rights(struct kv_transaction *transaction, bool 
         memcpy(rights->proposal, proposals.ids[0], proposal.id.size + 1u);
         code = manager_is(transaction, proposal.id, member, now_ms, &rights->manages);
     }
+    if (code == CONCLAVE_OK && rights->is_author && has_constitution) {
+        bool is_newcomer = false;
+        code = manager_plans(transaction, proposal.number, &is_newcomer);
+        rights->is_author = !is_newcomer;
+    }
     if (code == CONCLAVE_OK && has_constitution) {
         code = power_holds(transaction, member, POWER_MODERATE, slice_of("", 0), now_ms,
                            &rights->moderates);

@@ -8,6 +8,17 @@ struct standing {
     bool moderates; /* by the power `moderate`, or as an effect */
 };
 
+/* Returns true if the proposal is an application whose tasks are left to its managers. */
+static bool is_of_newcomer(const struct audit_rights *rights,
+                           const struct audit_authorship *proposal)
+{
+    const msgpack_object *track = audit_steps_track(proposal);
+    const msgpack_object *managers = value_get(track, "managers");
+    return rights->links->rules >= AUDIT_RULES_LIFE && value_names(audit_file_from(track)) == 1 &&
+           value_lists_text(audit_file_from(track), "applicants") && value_names(managers) > 0 &&
+           !value_lists_text(managers, "author");
+}
+
 static struct standing standing_of(const struct audit_action *action,
                                    const struct audit_authorship *proposal)
 {
@@ -17,7 +28,8 @@ static struct standing standing_of(const struct audit_action *action,
         return (struct standing){.moderates = action->origin == AUDIT_BY_EFFECT};
     }
     return (struct standing){
-        .is_author = proposal != NULL && audit_is_owner(proposal, author),
+        .is_author = proposal != NULL && audit_is_owner(proposal, author) &&
+                     !is_of_newcomer(action->rights, proposal),
         .manages = audit_action_by_chair(action) || audit_action_by_manager(action, proposal),
         .moderates = constitution != NULL && audit_has_power(constitution, author, "moderate",
                                                              slice_of("", 0), action->time_ms)};

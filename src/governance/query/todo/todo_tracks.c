@@ -337,7 +337,10 @@ static enum conclave_code add_own(const struct todo *todo, const struct workflow
         snprintf(detail, sizeof detail, "%.*s", (int)run->name.size, (const char *)run->name.data);
         TRY(add_due(todo, "report", run, proposal.title, detail, run->asked_ms, run->asked_ms));
     }
-    return todo->member->status == MEMBER_ACTIVE ? add_plan(todo, run, NULL) : CONCLAVE_OK;
+    bool is_newcomer = false;
+    TRY(manager_plans(todo->query->transaction, run->number, &is_newcomer));
+    return todo->member->status == MEMBER_ACTIVE && !is_newcomer ? add_plan(todo, run, NULL)
+                                                                 : CONCLAVE_OK;
 }
 
 enum conclave_code todo_own_proposals(const struct todo *todo)
@@ -371,7 +374,7 @@ static enum conclave_code is_managed(const struct todo *todo, const struct workf
 }
 
 /* Adds a proposal to a manager's list if its author cannot take the next action. Either it was
- * returned and its author may not revise it, or it needs tasks and its author is an applicant. */
+ * returned and its author may not revise it, or it needs tasks and its author is a newcomer. */
 static enum conclave_code add_of_other(const struct todo *todo, const struct workflow_run *run)
 {
     struct member author;
@@ -380,8 +383,11 @@ static enum conclave_code add_of_other(const struct todo *todo, const struct wor
     bool manages = false;
     TRY(member_load(todo->query->transaction, run->author, &author));
     bool is_returned = run->state == RUN_RETURNED;
-    if (is_returned ? !member_contributes(&author)
-                    : run->kind == STEP_WORK && author.status == MEMBER_APPLICANT) {
+    bool is_newcomer = author.status == MEMBER_APPLICANT;
+    if (run->kind == STEP_WORK && author.status == MEMBER_ACTIVE) {
+        TRY(manager_plans(todo->query->transaction, run->number, &is_newcomer));
+    }
+    if (is_returned ? !member_contributes(&author) : run->kind == STEP_WORK && is_newcomer) {
         TRY(is_managed(todo, run, &manages));
     }
     if (!manages) {
