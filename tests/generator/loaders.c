@@ -522,6 +522,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_CONCERN_COUNT] = load_concern_counts,
         [KEY_DISCUSSED] = load_number,
         [KEY_EXPERT] = load_number,
+        [KEY_READY] = load_number,
         [KEY_GROUP] = load_groups,
         [KEY_SEATS] = load_groups,
         [KEY_DAILY] = load_daily,

@@ -38,7 +38,7 @@ static uint64_t least_time(struct answer file, struct answer track, const char *
                         !answer_has(policy, "hidden") && !answer_has(step, "hidden");
         time_ms += is_early && early_ms < open_ms ? early_ms : open_ms;
         time_ms += answer_u64(step, "after") + answer_u64(step, "second") +
-                   answer_u64(step, "at_least");
+                   (answer_has(step, "ready") ? 0 : answer_u64(step, "at_least"));
         i = flow_next(&flow, i, flow_success(step));
     }
     return time_ms;

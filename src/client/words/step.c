@@ -128,6 +128,14 @@ static const char *queue_words(struct answer step, const char *turn_id, const ch
                      words_name(step.scope, WORDS_PROPOSAL, answer_text(step, "waits_for")));
 }
 
+static const char *ready_voters(struct answer step)
+{
+    return answer_has(step, "ready") && answer_is(step, "kind", "discussion")
+               ? words_say(step.scope, "step.ready", "said", words_number(step, "ready.said"), "of",
+                           words_number(step, "ready.of"))
+               : "";
+}
+
 static const char *active_step(struct answer step, uint64_t now_ms)
 {
     struct scope *scope = step.scope;
@@ -145,6 +153,7 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     }
     words_add(parts, words_list_join(words_review_conditions(step, true), "; "));
     words_add(parts, unless_zero(step, "objections", "step.objections"));
+    words_add(parts, ready_voters(step));
     words_add(parts, unless_zero(step, "concerns", "step.concerns"));
     words_add(parts, unless_zero(step, "tasks", "step.tasks"));
     if (!answer_is(step, "poll", "")) {
@@ -231,8 +240,12 @@ static const char *waits_in_step(struct answer step, const char *author)
         return words_say(scope, "waits.enactment");
     }
     if (answer_is(step, "kind", "discussion")) {
-        return answer_u64(step, "concerns") > 0 ? unless_zero(step, "concerns", "waits.concerns")
-                                                : words_say(scope, "waits.discussion");
+        return answer_u64(step, "concerns") > 0
+                   ? unless_zero(step, "concerns", "waits.concerns")
+                   : words_note(scope, words_say(scope, "waits.discussion"), ready_voters(step));
+    }
+    if (answer_has(step, "ready")) {
+        return words_say(scope, "waits.ready");
     }
     return answer_u64(step, "tasks") > 0 ? unless_zero(step, "tasks", "waits.tasks")
                                          : words_say(scope, "waits.plan", "author", author);
@@ -400,7 +413,8 @@ static const char *step_sentences(struct answer step, bool is_bound)
                                                length_at(step, "at_most")));
     }
     return words_sentences(scope,
-                           words_say(scope, "track.work", "length", length_at(step, "within")),
+                           words_say(scope, answer_has(step, "ready") ? "track.plan" : "track.work",
+                                     "length", length_at(step, "within")),
                            words_with_length(step, "report_every", "track.reports"));
 }
 
@@ -438,6 +452,9 @@ const char *words_step_terms(struct answer step)
         answer_has(step, "concerns") ? words_say(scope, "track.concerns", "holders",
                                                  words_holders(answer_at(step, "concerns")))
                                      : "",
+        answer_has(step, "ready") && answer_is(step, "kind", "discussion")
+            ? words_say(scope, "track.ready")
+            : "",
         words_with_length(step, "quiet", "track.quiet"),
         answer_count(tracks, "") > 0
             ? words_say(scope, "track.takes", "tracks", words_and_all(tracks))
@@ -505,11 +522,14 @@ const char *words_track_step_short(struct answer step)
                                  by, "objections", objections);
     }
     if (answer_is(step, "kind", "discussion")) {
-        return words_say(scope, "track.cell_discussion", "length",
-                         words_length_short(scope, answer_u64(step, "at_least")));
+        return words_say(scope,
+                         answer_has(step, "ready") ? "track.cell_ready" : "track.cell_discussion",
+                         "length", words_length_short(scope, answer_u64(step, "at_least")));
     }
-    return scope_join(scope, "; ", words_say(scope, "track.cell_work"),
-                      every_ms == 0 ? ""
-                                    : words_say(scope, "track.cell_reports", "length",
-                                                words_length_short(scope, every_ms)));
+    return scope_join(
+        scope, "; ",
+        words_say(scope, answer_has(step, "ready") ? "track.cell_plan" : "track.cell_work"),
+        every_ms == 0 ? ""
+                      : words_say(scope, "track.cell_reports", "length",
+                                  words_length_short(scope, every_ms)));
 }

@@ -13,7 +13,7 @@
       "vote, quorum, question, answered, mention, concern, task, reassign, review, discuss, " \
       "revise, plan, report, repeat, stuck, apply, applicant, notices, join, recovery, recover, " \
       "asks, moved, cancelled, meeting, reconsider, nominated, postponed, restored, restorer, " \
-      "offered, departure or depart") \
+      "offered, ready, departure or depart") \
     F(id, TEXT, REQUIRED, 0, 0, \
       "What to act on: the poll, proposal, meeting or member, or the number of the comment, " \
       "task or latest notice") \

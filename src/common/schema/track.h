@@ -23,7 +23,7 @@
 
 #define PROPOSAL_REVIEW(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
-    F(verdict, WORD, REQUIRED, 0, 0, "approve or object") \
+    F(verdict, WORD, REQUIRED, 0, 0, "approve, object or ready") \
     F(reason, PROSE, OPTIONAL, 0, LIMIT_RATIONALE_BYTES, "The reason; an objection needs one") \
     F(revision, NUMBER, OPTIONAL, 1, LIMIT_REVISIONS, "The revision that you have read")
 
@@ -51,7 +51,8 @@
       .summary = "Approve a proposal in review, or object to it", \
       .details = "For the members whom the step names. Authors can review only if it has " \
                  "`self_review`. A later review replaces your earlier one. If `revision` is " \
-                 "given and the proposal has been revised since, the review is refused.", \
+                 "given and the proposal has been revised since, the review is refused. From " \
+                 "version 6 on, the verdict `ready` answers a discussion or work with that key.", \
       .example = "{'id': 'P-003', 'verdict': 'approve'}") \
     C(track_put, TRACK_PUT, "track.put", STATE_VERSION_4, CHAIRS, \
       .summary = "Make a track, or the next version of one", \
@@ -132,6 +133,11 @@
     F(due, TIME, REQUIRED, 0, 0, "When the step should have ended") \
     F(late, WORD, REQUIRED, 0, 0, "remind, escalate, return, next or reject")
 
+#define PROPOSAL_READY(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(step, ID, REQUIRED, 0, 0, "The step") \
+    F(member, ID, REQUIRED, 0, 0, "Who is ready")
+
 #define PROPOSAL_REPORT_DUE(F) \
     F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
     F(step, ID, REQUIRED, 0, 0, "The step") \
@@ -171,6 +177,7 @@
 
 #define TRACK_EVENTS(E) \
     E(proposal_late, PROPOSAL_LATE, "proposal.late", "the time of a proposal's step is over") \
+    E(proposal_ready, PROPOSAL_READY, "proposal.ready", "a member is ready for the next step") \
     E(proposal_report_due, PROPOSAL_REPORT_DUE, "proposal.report_due", \
       "the author of a proposal should report on the work") \
     E(proposal_reviewed, PROPOSAL_REVIEWED, "proposal.reviewed", "a proposal was reviewed") \

@@ -11,7 +11,7 @@ struct step_keys {
     const msgpack_object *routes, *conditions, *concerns, *takes, *meeting;
     const msgpack_object *late, *approvals, *objections;
     uint64_t attempts, quiet_ms, notice_ms;
-    bool self_review;
+    bool self_review, ready;
 };
 
 #define FIELD(name_, type_, member_, min_, max_)                                           \
@@ -142,6 +142,22 @@ static enum conclave_code read_discussion(struct reading *reading)
     return CONCLAVE_OK;
 }
 
+/* Refuses `ready` in a discussion whose text can change without a restart, or whose voters have no
+ * counter. Without a counter, each member's word would cause a pass over their groups. */
+static enum conclave_code check_ready(struct reading *reading, uint32_t index)
+{
+    const struct track *track = reading->track;
+    const struct track_step *step = reading->step;
+    bool leads_to_vote = index + 1 < track->step_count &&
+                         track_route(track, index, ROUTE_DONE) == index + 1 &&
+                         step[1].kind == STEP_VOTE && step[1].classes.count <= 1;
+    if (leads_to_vote && step->quiet_ms == 0 && step->takes.count == 0 && !step->at_meeting) {
+        return CONCLAVE_OK;
+    }
+    file_place_step(reading->file, step, "ready");
+    return refuse(reading->context, REFUSAL_FILE_READY, .step = step->name);
+}
+
 /* --- The step --- */
 
 static enum conclave_code read_meeting(struct reading *reading)
@@ -163,6 +179,7 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
         FIELD("attempts", U64, attempts, 1, LIMIT_ATTEMPTS),
         FIELD("conditions", ARRAY, conditions, 1, LIMIT_TRACK_CONDITIONS),
         FIELD("self_review", BOOL, self_review, 0, 0),
+        FIELD("ready", BOOL, ready, 0, 0),
         FIELD("concerns", ARRAY, concerns, 1, 0),
         FIELD("quiet", U64, quiet_ms, 1, LIMIT_STEP_MS),
         FIELD("takes", ARRAY, takes, 0, LABELS_MAX),
@@ -198,7 +215,9 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
     for (uint32_t i = 0; i < file_count(reading.keys.routes); i++) {
         TRY(read_route(&reading, i));
     }
-    return CONCLAVE_OK;
+    step->ready = reading.keys.ready;
+    return step->ready && step->kind == STEP_DISCUSSION ? check_ready(&reading, index)
+                                                        : CONCLAVE_OK;
 }
 
 struct labels file_step_groups(const struct track_step *step)

@@ -105,6 +105,7 @@
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c
  *   REVIEW_SWEEP                                progress of a recount            review_sweep.c
  *   EXPERT          poll u32, member u32        enum expert_standing             ballot_count.c
+ *   READY           proposal, step, member u32  revision that they had read      ready.c
  *   DISCUSSED       proposal u32, member u32    step of their latest comment     discussed.c
  *   TIMER           time u64, kind u8, u32      empty; due at that log time      timer.c
  *   TASK            task u32                    a task (no task: latest number)  task.c
@@ -300,6 +301,7 @@ enum key_space {
     KEY_REVIEW_SWEEP = 0x6d,
     KEY_DISCUSSED = 0x6f,
     KEY_EXPERT = 0xc8,
+    KEY_READY = 0xc9,
     KEY_CONSTITUTION = 0x80,
     KEY_IN_FILE = 0x81,
     KEY_GROUP = 0x88,

@@ -150,6 +150,7 @@ static const struct codec_field work_fields[] = {
 
 #define OTHER(name_) FIELD(name_, ANY, false, other)
 #define ROUTE_FIELDS OTHER("routes"), OTHER("attempts")
+#define READY_FIELD  OTHER("ready") /* comes last, and exists from STATE_VERSION_6 on */
 
 static const struct codec_field file_review_fields[] = {
     NAME_AND_KIND,
@@ -174,6 +175,7 @@ static const struct codec_field file_discussion_fields[] = {
     OTHER("takes"),
     OTHER("meeting"),
     ROUTE_FIELDS,
+    READY_FIELD,
 };
 static const struct codec_field file_work_fields[] = {
     NAME_AND_KIND,
@@ -181,6 +183,7 @@ static const struct codec_field file_work_fields[] = {
     FIELD("report_every", U64, false, report_ms),
     FIELD("late", STRING, false, late),
     ROUTE_FIELDS,
+    READY_FIELD,
 };
 static const struct codec_field file_vote_fields[] = {
     NAME_AND_KIND,
@@ -477,7 +480,9 @@ static enum conclave_code decode_step(struct machine_context *context, const msg
     }
     const struct step_form *form = form_of(track, *kind);
     bool lacks_hiding = *kind == STEP_VOTE && context->head.state_version < STATE_VERSION_5;
-    size_t count = form->count - (lacks_hiding ? HIDING_FIELD_COUNT : 0);
+    bool lacks_ready = track->of_constitution && (*kind == STEP_DISCUSSION || *kind == STEP_WORK) &&
+                       context->head.state_version < STATE_VERSION_6;
+    size_t count = form->count - (lacks_hiding ? HIDING_FIELD_COUNT : 0) - (lacks_ready ? 1 : 0);
     return decode_fields(context, object, form->fields, count, true, number, map);
 }
 

@@ -135,6 +135,9 @@ static void write_file_pairs(struct buffer *buffer, const struct track *track,
     if (step->self_review) {
         pair_bool(buffer, "self_review", true);
     }
+    if (step->ready) {
+        pair_bool(buffer, "ready", true);
+    }
     if (is_timed_review(step)) {
         pair_u64(buffer, "at_least", step->at_least_ms);
     }
@@ -363,12 +366,13 @@ static uint32_t decode_conditions(struct decoder *decoder, struct slice *texts)
 #define STEP_SPONSORS    1
 #define STEP_SELF_REVIEW 2
 #define STEP_AT_MEETING  4
+#define STEP_READY       8
 
 static void encode_file_step(struct buffer *buffer, const struct track_step *step)
 {
-    encode_u8(buffer, (step->sponsors ? STEP_SPONSORS : 0) |
-                          (step->self_review ? STEP_SELF_REVIEW : 0) |
-                          (step->at_meeting ? STEP_AT_MEETING : 0));
+    encode_u8(buffer,
+              (step->sponsors ? STEP_SPONSORS : 0) | (step->self_review ? STEP_SELF_REVIEW : 0) |
+                  (step->at_meeting ? STEP_AT_MEETING : 0) | (step->ready ? STEP_READY : 0));
     encode_u64(buffer, step->extend_ms);
     encode_u64(buffer, step->quiet_ms);
     encode_u64(buffer, step->meeting_notice_ms);
@@ -385,6 +389,7 @@ static void decode_file_step(struct decoder *decoder, uint32_t step_count, struc
     step->sponsors = (flags & STEP_SPONSORS) != 0;
     step->self_review = (flags & STEP_SELF_REVIEW) != 0;
     step->at_meeting = (flags & STEP_AT_MEETING) != 0;
+    step->ready = (flags & STEP_READY) != 0;
     step->extend_ms = decode_u64(decoder);
     step->quiet_ms = decode_u64(decoder);
     step->meeting_notice_ms = decode_u64(decoder);

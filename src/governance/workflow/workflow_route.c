@@ -1,8 +1,8 @@
 /* Where a proposal goes when a step ends (docs/reference/STEPS.md).
  *
  * Routes can form loops, which always end, because each step has a limited number of attempts. No
- * loop runs within one log entry: the command or timer that begins a step never ends it, and a vote
- * that follows another one waits in the queue. */
+ * loop runs within one log entry: the command or timer that begins a step never ends it (except
+ * finished work after its plan), and a vote that follows another one waits in the queue. */
 #include "common/base/mutant.h"
 #include "governance/track/ways.h"
 #include "governance/workflow/election/election.h"

@@ -12,6 +12,7 @@
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/attached/slate_vote.h"
 #include "governance/workflow/election/election.h"
+#include "governance/workflow/ready.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
 #include "governance/workflow/turn.h"
@@ -440,11 +441,14 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
                    &workflow->version.track.steps[run->step], &counts));
     uint64_t least_ms = MUTANT(discussion_too_short) ? 0 : workflow_discussion_least_ms(workflow);
     bool discussed = run->kind == STEP_DISCUSSION &&
-                     (counts.concerns == 0 || MUTANT(open_concern_ignored)) &&
-                     workflow->context->head.time_ms >= least_ms;
+                     (counts.concerns == 0 || MUTANT(open_concern_ignored));
+    if (discussed && workflow->context->head.time_ms < least_ms) {
+        TRY(ready_are_all(workflow, &discussed));
+    }
+    bool is_complete = workflow->version.track.steps[run->step].ready ? run->approvals > 0
+                                                                      : counts.unfinished == 0;
     bool worked = run->kind == STEP_WORK && counts.tasks > 0 &&
-                  (counts.unfinished == 0 || MUTANT(unfinished_task_ignored)) &&
-                  !MUTANT(work_never_ends);
+                  (is_complete || MUTANT(unfinished_task_ignored)) && !MUTANT(work_never_ends);
     bool is_held = false;
     enum conclave_code code = discussed ? attached_hold_discussion(workflow, false, &is_held)
                                         : CONCLAVE_OK;

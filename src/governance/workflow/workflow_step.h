@@ -131,7 +131,7 @@ enum conclave_code workflow_emit_stuck(const struct workflow *workflow) MUST_USE
 enum conclave_code workflow_set_timer(struct workflow *workflow) MUST_USE;
 
 /* Begins the next step if a discussion has lasted long enough and has no open concerns, or if all
- * tasks of a work step are finished. Sets `moved` to whether it did. */
+ * tasks of a work step are finished, or as ready.h says. Sets `moved` to whether it did. */
 enum conclave_code workflow_try(struct workflow *workflow, bool *moved) MUST_USE;
 
 /* Starts the time of a discussion that has waited for its meeting. */

@@ -225,6 +225,11 @@ enum conclave_code audit_reviews_all_approve(const struct audit *audit,
                                              const struct audit_authorship *proposal, bool *approve)
     MUST_USE;
 
+/* Sets `ready` to whether all voters of the next step have said so in the present discussion. */
+enum conclave_code audit_reviews_all_ready(const struct audit *audit,
+                                           const struct audit_authorship *proposal, bool *ready)
+    MUST_USE;
+
 /* Notes the authors, and the experts who have approved already, for the poll that has opened. */
 enum conclave_code audit_reviews_note_experts(const struct audit *audit,
                                               const struct audit_authorship *proposal) MUST_USE;

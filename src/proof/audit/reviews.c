@@ -242,6 +242,55 @@ enum conclave_code audit_reviews_note_experts(const struct audit *audit,
     return CONCLAVE_OK;
 }
 
+/* --- Steps with `ready`. That verdict is noted as an approval in the step's own round. --- */
+
+/* Returns the vote after the present discussion. */
+static struct audit_step next_vote(const struct audit_authorship *proposal)
+{
+    const msgpack_object *steps = value_get(audit_steps_track(proposal), "steps");
+    return (struct audit_step){.map = value_item(steps, proposal->run.place + 1)};
+}
+
+static bool votes_next(const struct audit *audit, const struct audit_authorship *proposal,
+                       const struct audit_person *person)
+{
+    const struct audit_step vote = next_vote(proposal);
+    return person != audit_steps_recused(audit, proposal) &&
+           audit_groups_include(&audit->constitution.groups, value_name(audit_file_by(&vote), 0),
+                                person, audit->times.now_ms);
+}
+
+enum conclave_code audit_reviews_all_ready(const struct audit *audit,
+                                           const struct audit_authorship *proposal, bool *ready)
+{
+    const struct audit_step vote = next_vote(proposal);
+    *ready = proposal->run.reviews.approvals > 0;
+    for (size_t i = 0; *ready && i < audit->people.count; i++) {
+        const struct audit_person *person = audit->people.all[i];
+        paged_enforce_limit(audit->people.heap);
+        if (votes_next(audit, proposal, person)) {
+            uint8_t verdict = VERDICT_NONE;
+            TRY(read_verdict(audit, &proposal->run, person->number, &verdict));
+            *ready = verdict == VERDICT_APPROVE && holds_group(audit, &vote, person);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Notes the verdict `ready`. In a work step, audit_rights_apply has checked its author. */
+static enum conclave_code say_ready(struct audit_case *command, struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    if (run->state != AUDIT_RUN_ACTIVE || !run->step.ready ||
+        (run->step.kind == AUDIT_STEP_DISCUSSION &&
+         !votes_next(command->audit, proposal, command->author))) {
+        codec_error_set(&command->error, "proposal \"%s\" did not wait for \"%s\" to be ready",
+                        proposal->id, command->author->id);
+        return CONCLAVE_BAD_REQUEST;
+    }
+    return set_review(command->audit, proposal, command->author->number, VERDICT_APPROVE);
+}
+
 /* --- Commands --- */
 
 /* Returns why the command's author may not review the proposal now, or NULL if they may. */
@@ -303,6 +352,9 @@ enum conclave_code audit_reviews_apply(struct audit_case *command)
     ASSERT(proposal != NULL); /* audit_rights_apply has found it */
     if (transfers) {
         return transfer(command, proposal, joins ? command->author->number : proposal->author);
+    }
+    if (value_is(value_get(body, "verdict"), "ready")) {
+        return say_ready(command, proposal);
     }
     const char *objection = object_to_review(command, proposal);
     if (objection != NULL) {

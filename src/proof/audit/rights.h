@@ -363,6 +363,10 @@ enum conclave_code audit_task_apply(const struct audit_action *action) MUST_USE;
 enum conclave_code audit_text_apply(const struct audit_action *action) MUST_USE;
 enum conclave_code audit_meeting_apply(const struct audit_action *action) MUST_USE;
 
+/* Checks that the author of a command may complete the plan of a proposal. */
+enum conclave_code audit_task_check_planner(const struct audit_action *action,
+                                            const struct audit_authorship *proposal) MUST_USE;
+
 /* Calls the meetings of a constitution, and cancels the others of earlier files, unless they are
  * over. `meetings` is the file's map, or NULL. */
 enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,

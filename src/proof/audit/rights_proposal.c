@@ -346,6 +346,11 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
         return answer_offer(action, proposal);
     }
     if (audit_action_is(action, "proposal.review")) {
+        if (value_is(value_get(action->body, "verdict"), "ready")) {
+            return proposal->run.step.kind == AUDIT_STEP_WORK
+                       ? audit_task_check_planner(action, proposal)
+                       : CONCLAVE_OK;
+        }
         return audit_was_author(proposal, action->author) && !proposal->run.step.self_review
                    ? audit_action_wrong(action, "the proposal is or was the author's own")
                    : CONCLAVE_OK;

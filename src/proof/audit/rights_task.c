@@ -35,6 +35,15 @@ static struct standing standing_of(const struct audit_action *action,
                                                              slice_of("", 0), action->time_ms)};
 }
 
+enum conclave_code audit_task_check_planner(const struct audit_action *action,
+                                            const struct audit_authorship *proposal)
+{
+    const struct standing standing = standing_of(action, proposal);
+    return standing.is_author || standing.manages
+               ? CONCLAVE_OK
+               : audit_action_wrong(action, "the plan was somebody else's");
+}
+
 static bool has_any(struct standing standing)
 {
     return standing.is_author || standing.manages || standing.moderates;

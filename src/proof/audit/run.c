@@ -148,6 +148,10 @@ enum conclave_code audit_run_find_obstacle(struct audit *audit, struct audit_aut
                         : NULL;
         return CONCLAVE_OK;
     case AUDIT_STEP_WORK:
+        if (run->step.ready && tasks > 0) {
+            *obstacle = run->reviews.approvals == 0 ? "ended before its plan was ready" : NULL;
+            return CONCLAVE_OK;
+        }
         *obstacle = tasks == 0       ? "ended without a task"
                     : unfinished > 0 ? "ended while a task was unfinished"
                                      : NULL;
@@ -164,6 +168,24 @@ enum conclave_code audit_run_find_obstacle(struct audit *audit, struct audit_aut
     UNREACHABLE("kind of step");
 }
 
+enum conclave_code audit_run_is_waived(const struct audit *audit,
+                                       const struct audit_authorship *proposal, bool *waived)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    *waived = false;
+    if (run->step.kind == AUDIT_STEP_DISCUSSION && run->step.ready &&
+        !audit_discussion_is_blocked(&audit->rights, proposal)) {
+        return audit_reviews_all_ready(audit, proposal, waived);
+    }
+    /* An amendment needs no more sponsors than there are. */
+    if (run->step.sponsors && !audit_review_has_conditions(run) &&
+        audit_reviews_object_to_time(audit, proposal) == NULL &&
+        audit_file_amends(audit_steps_track(proposal))) {
+        return audit_reviews_all_approve(audit, proposal, waived);
+    }
+    return CONCLAVE_OK;
+}
+
 bool audit_run_can_finish(const struct audit_workflow_run *run, struct slice kind)
 {
     switch (run->step.kind) {
@@ -173,7 +195,8 @@ bool audit_run_can_finish(const struct audit_workflow_run *run, struct slice kin
     case AUDIT_STEP_DISCUSSION:
         return audit_kind_begins(kind, "comment.");
     case AUDIT_STEP_WORK:
-        return audit_kind_begins(kind, "task.");
+        return audit_kind_begins(kind, "task.") ||
+               (run->step.ready && slice_is_text(kind, "proposal.review"));
     case AUDIT_STEP_VOTE:
     case AUDIT_STEP_ENACT:
         return false;

@@ -49,4 +49,9 @@ uint32_t audit_run_first_to_repeat(const struct audit_workflow_run *run,
 uint32_t audit_run_skip_kept(const struct audit_workflow_run *run,
                              const struct audit_track_steps *track, uint32_t place);
 
+/* Sets `waived` if the step may end despite its obstacle, because all whom it asks agree. */
+enum conclave_code audit_run_is_waived(const struct audit *audit,
+                                       const struct audit_authorship *proposal, bool *waived)
+    MUST_USE;
+
 #endif

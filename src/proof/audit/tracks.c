@@ -188,6 +188,7 @@ enum conclave_code audit_steps_read(const msgpack_object *items, struct audit_tr
     for (uint32_t i = 0; i < value_count(items); i++) {
         const msgpack_object *item = value_item(items, i);
         struct audit_step *step = &steps->all[steps->count++];
+        step->ready = value_true(value_get(item, "ready"));
         step->approvals = value_u64(value_get(item, "approvals"), 0);
         step->objections = value_u64(value_get(item, "objections"), 0);
         step->keeps_reviews = value_true(value_get(item, "keep_reviews"));

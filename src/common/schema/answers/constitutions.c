@@ -116,6 +116,7 @@ const struct shape shapes_of_constitutions[] = {
         MAY("conditions", LIST(TEXT), "Of a review, in place of its numbers"),
         MAY("self_review", FLAG, ""),
         MAY("concerns", LIST(TEXT), ""),
+        MAY("ready", FLAG, ""),
         MAY("quiet", NUMBER, ""),
         MAY("takes", LIST(ID), ""),
         MAY("meeting", OBJECT(MAY("notice", NUMBER, "")), ""),

@@ -131,6 +131,8 @@ const struct shape shapes_of_proposals[] = {
         MAY("casting", NAMED("casting"), "If the vote has only the options of a tie"),
         MAY("conditions", LIST(NAMED("condition")),
             "Those of a review, with their figures. Then `needed` and `allowed` are 0"),
+        MAY("ready", OBJECT(F("said", NUMBER, ""), F("of", NUMBER, "")),
+            "The verdicts `ready` that the step has, and needs"),
         MAY("self_review", FLAG, "The author can review too"),
         MAY("earliest", TIME,
             "A review with `at_least`, or a discussion with `quiet`, is not done before this"),

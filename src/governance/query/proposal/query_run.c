@@ -7,6 +7,7 @@
 #include "governance/query/proposal/query_option.h"
 #include "governance/run/lapse.h"
 #include "governance/state/head.h"
+#include "governance/workflow/ready.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
 #include "governance/workflow/turn.h"
@@ -127,6 +128,24 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
     return write_demands(transaction, buffer, run, step);
 }
 
+static enum conclave_code write_ready(const struct query *query, struct buffer *buffer,
+                                      const struct workflow_run *run, const struct track *track)
+{
+    uint64_t now_ms = 0;
+    uint32_t needed = 0;
+    if (run->state != RUN_ACTIVE || !track->steps[run->step].ready) {
+        return CONCLAVE_OK;
+    }
+    TRY(query_now(query, &now_ms));
+    TRY(ready_needed(query->transaction, now_ms, run, track, &needed));
+    codec_write_text(buffer, "ready");
+    struct codec_map map = codec_map_begin(buffer);
+    pair_u64(buffer, "said", run->approvals < needed ? run->approvals : needed);
+    pair_u64(buffer, "of", needed);
+    codec_map_end(map);
+    return CONCLAVE_OK;
+}
+
 /* Writes the managers of a proposal from before the first constitution. They are those of its track
  * in the file in force, which may lack the track. */
 static enum conclave_code write_new_managers(struct kv_transaction *transaction,
@@ -162,7 +181,8 @@ static void write_step(struct buffer *buffer, const struct workflow_run *run,
     pair_bool(buffer, "late",
               run->late != 0 && run->state != RUN_RETURNED && run->state != RUN_POSTPONED);
     pair_string_or_nil(buffer, "by", run->by);
-    pair_u64(buffer, "approvals", run->approvals);
+    pair_u64(buffer, "approvals",
+             run->kind == STEP_DISCUSSION || run->kind == STEP_WORK ? 0 : run->approvals);
     pair_u64(buffer, "needed", run->needed);
     pair_u64(buffer, "objections", run->objections);
     pair_u64(buffer, "allowed", run->allowed);
@@ -246,6 +266,7 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
     TRY(option_write_step(transaction, &run, buffer));
     if (step != NULL) {
         TRY(write_bound(transaction, buffer, &run, &version.track));
+        TRY(write_ready(query, buffer, &run, &version.track));
     } else if (is_older) {
         TRY(write_new_managers(transaction, buffer, &run));
     }

@@ -12,6 +12,7 @@
 #include "governance/run/slate.h"
 #include "governance/state/subject.h"
 #include "governance/workflow/election/election.h"
+#include "governance/workflow/ready.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/review/reviewers.h"
 #include "governance/workflow/step_counts.h"
@@ -128,35 +129,32 @@ enum conclave_code todo_reviews(const struct todo *todo)
 
 /* --- Discussions --- */
 
-/* Sets `detail` if the present discussion of an election takes nominations. */
-static enum conclave_code find_nominations(const struct todo *todo, const struct workflow_run *run,
-                                           const char **detail)
-{
-    struct track_version version;
-    enum conclave_code code =
-        track_load(todo->query->transaction, run->track, run->version, NULL, &version);
-    if (code == CONCLAVE_OK && version.track.steps[run->step].takes.count > 0) {
-        *detail = "takes nominations";
-    }
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
-/* Adds a proposal that is under discussion, until the member has commented. The item's deadline is
- * the earliest time at which the discussion can end by itself. */
+/* Adds a proposal that is under discussion, until the member has commented, or has said `ready` if
+ * that can shorten it. The item's deadline is the earliest time at which it can end by itself. */
 static enum conclave_code add_discussion(const struct todo *todo, const struct workflow_run *run)
 {
-    struct proposal proposal;
+    struct kv_transaction *transaction = todo->query->transaction;
+    struct workflow_view view;
+    bool is_ready = false;
+    bool asked = false;
     bool has_commented = false;
-    TRY(discussed_has(todo->query->transaction, run, todo->member->number, &has_commented));
+    TRY(ready_is_said(transaction, run, todo->member->number, &is_ready));
+    if (is_ready || !todo_has_room(todo, run->author, run->timer_ms, run->since_ms)) {
+        return CONCLAVE_OK;
+    }
+    TRY(workflow_view_load(transaction, run->number, &view));
+    const struct track_step *step = &view.version.track.steps[run->step];
+    TRY(ready_is_asked(transaction, todo->now_ms, run, &view.version.track, todo->member, &asked));
+    if (asked && todo->now_ms < run->since_ms + step->at_least_ms) {
+        return add_due(todo, "ready", run, view.proposal.title, NULL, run->since_ms, run->timer_ms);
+    }
+    TRY(discussed_has(transaction, run, todo->member->number, &has_commented));
     if (has_commented || workflow_run_is_owner(run, todo->member->number)) {
         return CONCLAVE_OK;
     }
-    const char *detail = NULL;
-    if (workflow_run_is_election(run)) {
-        TRY(find_nominations(todo, run, &detail));
-    }
-    TRY(load_proposal(todo, run, &proposal));
-    return add_due(todo, "discuss", run, proposal.title, detail, run->since_ms, run->timer_ms);
+    const char *detail =
+        workflow_run_is_election(run) && step->takes.count > 0 ? "takes nominations" : NULL;
+    return add_due(todo, "discuss", run, view.proposal.title, detail, run->since_ms, run->timer_ms);
 }
 
 enum conclave_code todo_discussions(const struct todo *todo)
@@ -227,17 +225,20 @@ static enum conclave_code add_stuck(const struct todo *todo, struct reviewers_kn
 
 /* --- Proposals of the member --- */
 
-/* Adds a proposal in a work step if it has no unfinished tasks. `applicant` is NULL in the list of
- * the proposal's author. In a manager's list it is the author, who is an applicant and cannot add
- * tasks. */
+/* Adds a proposal in a work step if it has no unfinished tasks, or waits for `ready`. `applicant`
+ * is NULL in the list of the proposal's author. In a manager's list it is the author, who is an
+ * applicant and cannot add tasks. */
 static enum conclave_code add_plan(const struct todo *todo, const struct workflow_run *run,
                                    const struct member *applicant)
 {
-    struct proposal proposal;
+    struct workflow_view view;
     struct step_counts counts = {0};
     char detail[DETAIL_BYTES];
-    TRY(load_proposal(todo, run, &proposal));
-    TRY(step_count(todo->query->transaction, &proposal, NULL, &counts));
+    TRY(workflow_view_load(todo->query->transaction, run->number, &view));
+    TRY(step_count(todo->query->transaction, &view.proposal, NULL, &counts));
+    if (counts.tasks > 0 && view.version.track.steps[run->step].ready) {
+        return add(todo, "ready", run, view.proposal.title, "the plan");
+    }
     if (counts.unfinished > 0) {
         return CONCLAVE_OK;
     }
@@ -245,7 +246,7 @@ static enum conclave_code add_plan(const struct todo *todo, const struct workflo
              applicant == NULL ? "" : ": tasks for ",
              applicant == NULL ? 0 : (int)applicant->id.size,
              applicant == NULL ? "" : (const char *)applicant->id.data);
-    return add(todo, "plan", run, proposal.title, detail);
+    return add(todo, "plan", run, view.proposal.title, detail);
 }
 
 /* Adds a nomination of the member by somebody else, until the ballot is fixed. The item's deadline

@@ -13,6 +13,7 @@
 #include "governance/state/query.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/attached/option.h"
+#include "governance/workflow/ready.h"
 #include "governance/workflow/review/reviewers.h"
 #include "governance/workflow/workflow_step.h"
 
@@ -291,6 +292,9 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
     if (run->state == RUN_RETURNED) {
         return refuse(context, REFUSAL_REVIEW_RETURNED, .proposal = run->id);
     }
+    if (run->state == RUN_ACTIVE && step_of(workflow)->ready) {
+        return refuse(context, REFUSAL_READY_ONLY, .proposal = run->id, .step = run->name);
+    }
     if (run->state != RUN_ACTIVE || run->kind != STEP_REVIEW) {
         return refuse(
             context, REFUSAL_PROPOSAL_NOT_IN_REVIEW, .proposal = run->id, .step = run->name,
@@ -312,6 +316,17 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
     return check_group(workflow, command);
 }
 
+static enum conclave_code check_revision(struct machine_context *context,
+                                         const struct proposal_review_body *body,
+                                         const struct proposal *proposal)
+{
+    if (body->revision != SCHEMA_ABSENT && body->revision != proposal->revision) {
+        return refuse(context, REFUSAL_REVIEW_OUTDATED, .proposal = body->id, .got = body->revision,
+                      .current = proposal->revision);
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code check_review(struct machine_context *context,
                                        const struct proposal_review_body *body,
                                        const struct proposal *proposal, struct review *review)
@@ -327,12 +342,8 @@ static enum conclave_code check_review(struct machine_context *context,
         return refuse(context, REFUSAL_TEXT_SIZE, .field = slice_of_text("reason"), .got = 0,
                       .least = 1, .limit = LIMIT_RATIONALE_BYTES);
     }
-    if (body->revision != SCHEMA_ABSENT && body->revision != proposal->revision) {
-        return refuse(context, REFUSAL_REVIEW_OUTDATED, .proposal = body->id, .got = body->revision,
-                      .current = proposal->revision);
-    }
     review->revision = proposal->revision;
-    return CONCLAVE_OK;
+    return check_revision(context, body, proposal);
 }
 
 /* Returns whether the present step counts reviews with this verdict. */
@@ -637,6 +648,25 @@ static enum conclave_code review_or_sponsor(struct workflow *workflow,
                     : apply_review(workflow, command, &review);
 }
 
+static enum conclave_code apply_ready(struct workflow *workflow, const struct command *command,
+                                      const struct proposal_review_body *body,
+                                      const struct proposal *proposal)
+{
+    struct machine_context *context = workflow->context;
+    bool moved = false;
+    TRY(check_revision(context, body, proposal));
+    TRY(ready_say(workflow, command, proposal));
+    struct workflow_run counted = workflow->run;
+    TRY(ready_needed(context->transaction, context->head.time_ms, &counted,
+                     &workflow->version.track, &counted.needed));
+    TRY(workflow_try(workflow, &moved));
+    if (counted.kind == STEP_WORK && workflow->run.kind == STEP_WORK) {
+        TRY(workflow_try(workflow, &moved)); /* the plan's tasks may be finished already */
+    }
+    write_result(workflow, &counted);
+    return CONCLAVE_OK;
+}
+
 enum conclave_code proposal_apply_review(struct machine_context *context,
                                          const struct command *command)
 {
@@ -646,7 +676,9 @@ enum conclave_code proposal_apply_review(struct machine_context *context,
     TRY(body_decode(context, command, &body));
     enum conclave_code code = workflow_open_named(&workflow, context, body.id, &proposal);
     if (code == CONCLAVE_OK) {
-        code = review_or_sponsor(&workflow, command, &body, &proposal);
+        bool is_ready = context->head.state_version >= STATE_VERSION_6 &&
+                        slice_is_text(body.verdict, "ready");
+        code = (is_ready ? apply_ready : review_or_sponsor)(&workflow, command, &body, &proposal);
     }
     workflow_close(&workflow);
     return code;

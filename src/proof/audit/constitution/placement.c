@@ -62,7 +62,8 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
            same_names(value_get(one->map, "concerns"), value_get(other->map, "concerns")) &&
            same_names(value_get(one->map, "takes"), value_get(other->map, "takes")) &&
            same_names(value_get(one->map, "conditions"), value_get(other->map, "conditions")) &&
-           one->sponsors == other->sponsors && strcmp(one->name, other->name) == 0 &&
+           one->sponsors == other->sponsors && one->ready == other->ready &&
+           strcmp(one->name, other->name) == 0 &&
            value_u64(value_get(one->map, "open_for"), 0) ==
                value_u64(value_get(other->map, "open_for"), 0) &&
            value_u64(value_get(one->map, "extend"), 0) ==

@@ -3,7 +3,6 @@
  * condition or a deadline of the step, or an amendment. See constitution.h. */
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/discussion.h"
-#include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/constitution/convening.h"
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
@@ -436,11 +435,8 @@ static enum conclave_code finish(struct change *change)
     const char *obstacle;
     TRY(audit_run_find_obstacle(change->audit, change->proposal, &obstacle));
     bool can_end = obstacle == NULL;
-    /* An amendment needs no more sponsors than there are. */
-    if (!can_end && run->step.sponsors && !audit_review_has_conditions(run) &&
-        audit_reviews_object_to_time(change->audit, change->proposal) == NULL &&
-        audit_file_amends(audit_steps_track(change->proposal))) {
-        TRY(audit_reviews_all_approve(change->audit, change->proposal, &can_end));
+    if (!can_end) {
+        TRY(audit_run_is_waived(change->audit, change->proposal, &can_end));
     }
     if (can_end) {
         return leave(change, "done");

@@ -2,6 +2,7 @@
 #include "commands/proposals/proposal_review.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "client/words/step.h"
 #include "shared/session/own_clock.h"
@@ -17,6 +18,8 @@
 const struct args_option proposal_review_options[] = {
     {.name = "approve", .help = "Approve it"},
     {.name = "object", .help = "Object to it"},
+    {.name = "ready",
+     .help = "Say that you are ready to vote, or that your plan has all its tasks"},
     {.name = "reason", .argument = "TEXT", .help = "The reason, stored in the log"},
     REVISION_OPTION,
     CONSENT_OPTION,
@@ -46,14 +49,12 @@ static const char *review_line(const char *id, bool approves, struct answer resu
 
 /* Returns the line that reports a review under a constitution. The next step depends on conditions
  * and routes, so this asks the cluster where the proposal now stands. */
-static const char *bound_review_line(struct cli *cli, const char *id, bool approves)
+static const char *bound_review_line(struct cli *cli, const char *id, const char *verb)
 {
     struct answer proposal = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)),
                                      .is_fresh = true, .is_quiet = true);
-    return scope_join(
-        &cli->scope, ": ",
-        scope_format(&cli->scope, "you %s %s", approves ? "approved" : "objected to", id),
-        words_step(answer_at(proposal, "step"), own_clock_cluster_ms(cli)));
+    return scope_join(&cli->scope, ": ", scope_format(&cli->scope, "you %s %s", verb, id),
+                      words_step(answer_at(proposal, "step"), own_clock_cluster_ms(cli)));
 }
 
 /* Shows the effects of the proposal. Under a constitution, sets `revision` to the one that was
@@ -91,20 +92,25 @@ static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *rev
                        scope_format(&cli->scope, "--revision %" PRIu64 " --yes", newest));
 }
 
-static int review(struct cli *cli, bool approves)
+static int review(struct cli *cli, const char *verdict)
 {
     const char *id = args_word(&cli->args, 0);
     uint64_t revision;
-    bool is_bound = false;
+    const bool is_ready = strcmp(verdict, "ready") == 0;
+    const bool approves = strcmp(verdict, "approve") == 0;
+    const char *verb = is_ready ? "are ready with" : approves ? "approved" : "objected to";
+    bool is_bound = is_ready;
     TRY(cli_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision));
-    TRY(confirm(cli, id, approves, &revision, &is_bound));
-    struct answer reply = cli_submit(
-        cli, "proposal.review",
-        PARAMS(param_text("id", id), param_text("verdict", approves ? "approve" : "object"),
-               param_text("reason", args_text(&cli->args, "reason")),
-               param_if(revision > 0, param_number("revision", revision))));
+    if (!is_ready) {
+        TRY(confirm(cli, id, approves, &revision, &is_bound));
+    }
+    struct answer reply =
+        cli_submit(cli, "proposal.review",
+                   PARAMS(param_text("id", id), param_text("verdict", verdict),
+                          param_text("reason", args_text(&cli->args, "reason")),
+                          param_if(revision > 0, param_number("revision", revision))));
     if (is_bound && answer_has(reply, "result")) {
-        return cli_done(cli, reply, bound_review_line(cli, id, approves));
+        return cli_done(cli, reply, bound_review_line(cli, id, verb));
     }
     return cli_done(cli, reply, review_line(id, approves, answer_at(reply, "result")));
 }
@@ -112,16 +118,21 @@ static int review(struct cli *cli, bool approves)
 int proposal_review(struct cli *cli)
 {
     bool approves = args_given(&cli->args, "approve");
-    if (approves == args_given(&cli->args, "object")) {
+    bool objects = args_given(&cli->args, "object");
+    if (args_given(&cli->args, "ready")) {
+        return approves || objects ? cli_usage(cli, "give --ready without --approve and --object")
+                                   : review(cli, "ready");
+    }
+    if (approves == objects) {
         return cli_usage(cli, "give either --approve or --object");
     }
     if (!approves && !args_given(&cli->args, "reason")) {
         return cli_usage(cli, "an objection needs --reason TEXT: say what should change");
     }
-    return review(cli, approves);
+    return review(cli, approves ? "approve" : "object");
 }
 
 int proposal_second(struct cli *cli)
 {
-    return review(cli, true);
+    return review(cli, "approve");
 }

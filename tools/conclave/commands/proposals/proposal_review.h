@@ -11,7 +11,7 @@ int proposal_second(struct cli *cli);
 #define PROPOSAL_REVIEW_COMMAND                                                                    \
     {                                                                                              \
         .verb = "review", .summary = "Approve a proposal in review, or object to it",              \
-        .usage = "ID (--approve | --object) [--reason TEXT] [--revision N]",                       \
+        .usage = "ID (--approve | --object | --ready) [--reason TEXT] [--revision N]",             \
         .details = "For the members whom the step of its track names. Authors can review only "    \
                    "if it has `self_review`. A later review replaces your earlier one. An "        \
                    "objection needs a reason.",                                                    \

@@ -436,8 +436,9 @@ const struct agent_tool agent_contributing[] = {
      .run = run_withdraw_proposal},
     {.name = "review_give",
      .title = "Review a proposal",
-     .description = "Approves a proposal in review, or objects to it. Read it with proposal_get "
-                    "first, and pass its `revision`.",
+     .description =
+         "Approves a proposal in review, objects to it, or says `ready` in its "
+         "discussion or planning. Read it with proposal_get first, and pass its `revision`.",
      .source = "proposal.review",
      .fields = "id verdict reason revision",
      .add_arguments = add_step,

@@ -41,6 +41,7 @@ static const struct {
     {"poll.opening", NOBODY},
     {"poll.revealed", NOBODY}, /* members can revise their ballots only after poll.ready */
     {"proposal.replaced", NOBODY},
+    {"proposal.ready", NOBODY},
     {"proposal.reviewed", NOBODY}, /* the end of a step has an event of its own */
     {"proposal.shared", NAMED},
     {"proposal.transferred", NAMED},
