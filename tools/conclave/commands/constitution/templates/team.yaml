@@ -47,31 +47,37 @@ powers:
 
 # A policy says how a vote is counted. `pass: [1, 2, ">"]` needs more than 1/2 of the yes and no
 # votes. `quorum: [1, 2, heads]` needs a ballot from at least 1/2 of the voters. `rationale` makes
-# each voter give a reason.
+# each voter give a reason. `close_when: missing < 1` ends a vote when all have voted, unless it is
+# sealed or a second call.
 policies:
   majority:
-    {method: yesno, pass: [1, 2, ">"], quorum: [1, 2, heads], rationale: {mode: required}}
+    {method: yesno, pass: [1, 2, ">"], quorum: [1, 2, heads], rationale: {mode: required},
+     close_when: missing < 1}
   four-fifths:
-    {method: yesno, pass: [4, 5, ">="], quorum: [1, 2, heads], rationale: {mode: required}}
+    {method: yesno, pass: [4, 5, ">="], quorum: [1, 2, heads], rationale: {mode: required},
+     close_when: missing < 1}
   unanimous: # `base: eligible` counts abstentions and absent members against the proposal
-    {method: yesno, base: eligible, pass: [1, 1, ">="], rationale: {mode: required}}
+    {method: yesno, base: eligible, pass: [1, 1, ">="], rationale: {mode: required},
+     close_when: missing < 1}
   expert-review: # a majority, and two experts who approve while none objects
     method: yesno
     pass: [1, 2, ">"]
     quorum: [1, 2, heads]
-    experts: {domain: technical, approvals: 2, objections: 0}
+    experts: {domain: technical, approvals: 2, objections: 0} # the technical review counts
     rationale: {mode: required}
+    close_when: missing < 1
   appointment: # `base: cast` counts abstentions against, so that one yes among them is not enough
     {method: yesno, base: cast, pass: [1, 2, ">"], quorum: [1, 2, heads],
-     rationale: {mode: required}}
+     rationale: {mode: required}, close_when: missing < 1}
   expert-appointment:
     {method: yesno, base: cast, pass: [4, 5, ">="], quorum: [1, 2, heads],
-     rationale: {mode: required}}
+     rationale: {mode: required}, close_when: missing < 1}
   expulsion: # nobody votes no, and more than half of all voters (the `roll`) vote yes
     method: yesno
     pass: [1, 1, ">="]
     conditions: ["yes > 1/2 of roll"]
     rationale: {mode: required}
+    close_when: missing < 1
   uncontested: # every ballot is a yes, and they come from at least a quarter of the voters
     method: yesno
     base: cast
@@ -87,6 +93,8 @@ policies:
 # its effects. Effects are commands that the cluster runs if the proposal passes.
 # `managers` can reject the track's proposals. `late` says what happens at a step's deadline:
 # `escalate` notifies the managers, and `next` begins the next step.
+# With `ready`, a discussion ends early when every voter says so, and planning ends when the author
+# has added the tasks and says so:  conclave proposal review ID --ready
 # docs/reference/CONSTITUTION.md describes all keys.
 tracks:
   charter: # ordinary proposals
@@ -98,7 +106,7 @@ tracks:
          late: escalate}
       - {name: technical-review, kind: review, by: ["expert:technical"], approvals: 2, within: 5d,
          late: escalate}
-      - {name: discussion, kind: discussion, at_least: 3d, at_most: 14d, late: next}
+      - {name: discussion, kind: discussion, at_least: 3d, at_most: 14d, late: next, ready: true}
       - name: vote
         kind: vote
         by: [members]
@@ -109,7 +117,7 @@ tracks:
           breaking: unanimous
           security: unanimous
           technical: expert-review
-      - {name: planning, kind: work, within: 14d, late: escalate}
+      - {name: planning, kind: work, within: 14d, late: escalate, ready: true}
       - {name: execution, kind: work, within: 90d, report_every: 7d, late: escalate}
 
   # An officer registers a newcomer as an applicant, who then applies on this track. If the vote
@@ -151,7 +159,7 @@ tracks:
   amend: # replaces this file. It needs the strictest policy, because it can change all others
     may: [rules]
     steps:
-      - {name: discussion, kind: discussion, at_least: 7d, at_most: 14d, late: next}
+      - {name: discussion, kind: discussion, at_least: 7d, at_most: 14d, late: next, ready: true}
       - {name: vote, kind: vote, by: [members], policy: unanimous, open_for: 14d}
 
 # If an amendment fails only because members did not vote, its author can repeat the vote. This
