@@ -39,6 +39,7 @@ export type Step = {
   objections?: number | string;
   within?: number;
   at_least?: number;
+  ready?: boolean;
   at_most?: number;
   late?: string;
   policy?: string;

@@ -23,6 +23,7 @@ export function todoPage({ kind, id, on }: Api.TodoItem) {
     case 'quorum':
       return `/${pathOf('polls', id)}`;
     case 'review':
+    case 'ready':
     case 'plan':
     case 'report':
     case 'stuck':

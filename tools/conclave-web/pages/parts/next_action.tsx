@@ -7,6 +7,7 @@ import type { ClusterEvent } from '../lib/live.ts';
 import { isManager, type Reader } from '../lib/reader.ts';
 import { Time } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
+import { Act } from './act.tsx';
 import { Second } from './attached.tsx';
 import { amends } from './effects.tsx';
 import { Shortened } from './parts.tsx';
@@ -89,15 +90,32 @@ const Reviewing = ({ proposal }: { proposal: Api.Proposal }) =>
     <ReviewForm proposal={proposal} />
   );
 
+/** Shows the button that ends the reader's part in a discussion, or completes a plan. */
+const Ready = ({ proposal: { id, revision, step } }: { proposal: Api.Proposal }) => (
+  <Act
+    key={`${revision} ${step?.name}`}
+    label={step?.kind === 'work' ? t('The plan is ready') : t('I am ready to vote')}
+    main
+    command={() => ({
+      kind: 'proposal.review',
+      body: { id, verdict: 'ready', revision: Number(revision) },
+    })}
+  >
+    {step?.kind !== 'work' && <p>{t('You ask for a vote on it. You can still vote against it.')}</p>}
+  </Act>
+);
+
 export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reader: Reader }) {
   const items = useTodo(proposal, reader.id);
   const review = items.some(({ kind }) => kind === 'review');
   const others = items.filter((item) => addressOf(item, proposal, reader) !== null);
-  if (!review && others.length === 0) return null;
+  const ready = items.some(({ kind }) => kind === 'ready');
+  if (!review && !ready && others.length === 0) return null;
   return (
     <section class="card up" aria-labelledby="next">
       <h2 id="next">{t('Your turn')}</h2>
       {review && <Reviewing proposal={proposal} />}
+      {ready && <Ready proposal={proposal} />}
       <Shortened items={others} step={STEP} more={t('Show more')}>
         {(shown) =>
           shown.map((item) => {

@@ -24,6 +24,7 @@ const ICONS: Record<string, IconName> = {
   reassign: 'task',
   plan: 'task',
   review: 'eye',
+  ready: 'check',
   discuss: 'comment',
   revise: 'pencil',
   report: 'pencil',

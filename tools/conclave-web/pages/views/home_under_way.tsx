@@ -103,7 +103,7 @@ export function UnderWay({ reader, todo }: { reader: Reader; todo: Api.TodoItem[
     new Set(todo.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id));
   const [pollsListed, proposalsListed] = [
     listed('vote', 'reconsider'),
-    listed('discuss', 'review', 'revise', 'stuck', 'nominated', 'postponed'),
+    listed('discuss', 'ready', 'review', 'revise', 'stuck', 'nominated', 'postponed'),
   ];
   const mayStart = reader.chair === true;
   const open = (polls.value?.items ?? [])

@@ -93,7 +93,7 @@ function Discussion({ step, path }: StepAt) {
   // A longest time that was the shortest one stays so, and is never less.
   const follows = (ms: number) =>
     step.at_most && (step.at_most === step.at_least || step.at_most < ms);
-  return tx('We discuss it for at least {length}.', {
+  const sentence = tx('We discuss it for at least {length}.', {
     length: (
       <DurationValue
         path={[...path, 'at_least']}
@@ -109,6 +109,10 @@ function Discussion({ step, path }: StepAt) {
       />
     ),
   });
+  return (<>{sentence}{' '}
+      {step.ready && (<ChoiceValue<boolean | undefined> path={[...path, 'ready']} question={t('How long do we discuss it?')} value={step.ready}
+          options={[[true, t('It ends sooner if every voter is ready.')], [undefined, t('It never ends sooner.')]]} />)}
+  </>);
 }
 
 const Vote = ({ step, path }: StepAt) => (
@@ -158,7 +162,7 @@ const Enactment = ({ step, path }: StepAt) =>
     ),
   });
 
-const Work = () => t('Its tasks are carried out.');
+const Work = ({ step }: StepAt) => step.ready ? t('Its tasks are planned.') : t('Its tasks are carried out.');
 
 const SENTENCES = {
   review: Review,
@@ -174,7 +178,7 @@ function AddSteps({ track, path }: { track: Track; path: Path }) {
   const add = (step: Step) => {
     const steps = [...track.steps];
     const name = freeName(step.name, Object.fromEntries(steps.map((each) => [each.name, true])));
-    const vote = steps.findIndex(({ kind }) => kind === 'vote');
+    const vote = steps.findIndex(({ kind, ready }) => kind === 'vote' || ready);
     steps.splice(vote < 0 ? steps.length : vote, 0, { ...step, name });
     change?.(withValue(rules, [...path, 'steps'], steps));
   };
