@@ -264,7 +264,7 @@ static const struct route *find_recall(const struct planning *planning, const ch
             amendment = is_decided_by(route, group) ? NULL : route;
         } else if ((routes_changes(route->question.track, group) & ROUTES_REMOVE) != 0 &&
                    !is_decided_by(route, group) &&
-                   (recall == NULL || route->least_ms < recall->least_ms)) {
+                   (recall == NULL || route->opposed_ms < recall->opposed_ms)) {
             recall = route;
         }
     }
@@ -309,18 +309,18 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
             !is_decided_by(route, group)) {
             continue;
         }
-        if (route->least_ms <= recall->least_ms) {
+        if (route->least_ms <= recall->opposed_ms) {
             words_add(list,
                       words_say(list.scope, "plan.warn.purge", "group", group, "track", route->name,
                                 "time", words_length(list.scope, route->least_ms), "recall",
                                 recall->name, "recall_time",
-                                words_length(list.scope, recall->least_ms)));
+                                words_length(list.scope, recall->opposed_ms)));
             return;
         }
         /* A recall does not stop what the group has passed. A manager or an amendment does. */
         const struct route *amendment = planning->amendment;
         uint64_t amend_ms =
-            amendment == NULL || is_decided_by(amendment, group) ? 0 : amendment->least_ms;
+            amendment == NULL || is_decided_by(amendment, group) ? 0 : amendment->opposed_ms;
         if (route->least_ms <= amend_ms && answer_count(route->question.track, "managers") == 0) {
             words_add(list, words_say(list.scope, "plan.warn.purge_stays", "group", group, "track",
                                       route->name, "time", words_length(list.scope, amend_ms)));

@@ -27,9 +27,10 @@ struct route {
     struct answer categories; /* those that choose this policy */
     const char *label;        /* "charter (breaking, security)" */
     struct coalition figures;
-    uint64_t *alone;   /* the members who can pass it alone */
-    uint64_t least_ms; /* the shortest time from submission to enactment */
-    bool is_easiest;   /* no other route of its track needs fewer members */
+    uint64_t *alone;     /* the members who can pass it alone */
+    uint64_t least_ms;   /* the shortest time from submission to enactment */
+    uint64_t opposed_ms; /* likewise, if its opponents neither vote nor say `ready` */
+    bool is_easiest;     /* no other route of its track needs fewer members */
 };
 
 struct planning {

@@ -21,8 +21,10 @@ const char *routes_policy_for(struct answer vote, const char *category)
     return answer_text(vote, "policy");
 }
 
-/* Returns the shortest time until `enact`, if every step succeeds. */
-static uint64_t least_time(struct answer file, struct answer track, const char *category)
+/* Returns the shortest time until `enact`, if every step succeeds. If `is_opposed`, some voters
+ * delay it by staying silent. */
+static uint64_t least_time(struct answer file, struct answer track, const char *category,
+                           bool is_opposed)
 {
     struct flow flow;
     uint64_t time_ms = 0;
@@ -36,9 +38,11 @@ static uint64_t least_time(struct answer file, struct answer track, const char *
                             answer_u64(policy, "min_open_ms");
         bool is_early = (answer_has(policy, "early_close") || answer_has(policy, "close_when")) &&
                         !answer_has(policy, "hidden") && !answer_has(step, "hidden");
-        time_ms += is_early && early_ms < open_ms ? early_ms : open_ms;
+        bool is_delayed = is_opposed &&
+                          strstr(answer_text(policy, "close_when"), "missing") != NULL;
+        time_ms += is_early && !is_delayed && early_ms < open_ms ? early_ms : open_ms;
         time_ms += answer_u64(step, "after") + answer_u64(step, "second") +
-                   (answer_has(step, "ready") ? 0 : answer_u64(step, "at_least"));
+                   (answer_has(step, "ready") && !is_opposed ? 0 : answer_u64(step, "at_least"));
         i = flow_next(&flow, i, flow_success(step));
     }
     return time_ms;
@@ -76,7 +80,8 @@ static struct route *route_of(struct planning *planning, size_t first, const cha
                      .category = category},
         .categories = words_list(planning->scope),
         .label = name,
-        .least_ms = least_time(file, track, category)};
+        .least_ms = least_time(file, track, category, false),
+        .opposed_ms = least_time(file, track, category, true)};
     return route;
 }
 
