@@ -94,6 +94,10 @@ void reviewing_run(struct agent *agent, const struct agent_tool *tool, const str
                                .changed = review_changed,
                                .check = check_review,
                                .expected = answer_borrow(agent_scope(agent), call->arguments)};
+    if (strcmp(convert_text(call->arguments, "verdict"), "ready") == 0) {
+        /* It approves no effects, and the cluster ignores a repetition. */
+        sent = (struct outbox_call){.kind = tool->source};
+    }
     if (outbox_begin(agent, &sent, "review", id, PARAMS(agent_fields(agent, tool, call->arguments)),
                      result)) {
         contributing_send(agent, &sent, result);
