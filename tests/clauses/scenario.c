@@ -119,6 +119,11 @@ void approve(const char *who, const char *id)
     act(who, "proposal.review", "{'id':'%s','verdict':'approve'}", id);
 }
 
+void say_ready(const char *who, const char *id)
+{
+    act(who, "proposal.review", "{'id':'%s','verdict':'ready'}", id);
+}
+
 void object_to(const char *who, const char *id)
 {
     act(who, "proposal.review", "{'id':'%s','verdict':'object','reason':'Not yet'}", id);

@@ -97,6 +97,7 @@ void attach(const char *author, const char *id, const char *main_id, const char 
 const char *amended(const char *path, const char *key, const char *value);
 
 void approve(const char *who, const char *id);
+void say_ready(const char *who, const char *id);
 void object_to(const char *who, const char *id);
 void reject(const char *manager, const char *id);
 void resign(const char *who, const char *group);

@@ -149,18 +149,17 @@ CLAUSE(S8)
 {
     found();
     bring_to_vote("sound", "technical");
-    bring_to_vote("unchecked", "technical");
+    bring_to_vote("reviewed", "technical");
     bring_to_vote("flawed", "technical");
     vote_with("bob cy", "'a':'yes','why':'Checked','review':'approve'", "sound");
-    vote_with("bob", "'a':'yes','why':'Checked','review':'approve'", "unchecked");
-    REFUSED("not_expert", vote_with("ada", "'review':'approve'", "unchecked"));
+    REFUSED("not_expert", vote_with("ada", "'review':'approve'", "reviewed"));
     vote_with("bob cy", "'a':'yes','why':'Checked','review':'approve'", "flawed");
     vote_with("dee", "'review':'object'", "flawed");
     vote("ada eve", "yes", "sound");
-    vote("ada eve", "yes", "unchecked");
+    vote("ada bob eve", "yes", "reviewed");
     decide("flawed", "ada eve", "");
     expect_result("sound", "passed 4/4");
-    expect_result("unchecked", "experts_missing 3/3");
+    expect_result("reviewed", "passed 3/3");
     expect_result("flawed", "experts_missing 4/4");
 }
 
@@ -173,16 +172,15 @@ CLAUSE(S9)
     act("dee", "task.add", "{'on':'proposal/idea','title':'Nothing','owner':'dee'}");
     act("dee", "task.update", "{'task':1,'status':'done'}"); /* a bystander ends no step */
     expect_status("idea", "accepted at planning");
-    act("eve", "task.add", "{'on':'proposal/idea','title':'Plan','owner':'cy'}");
-    act("cy", "task.update", "{'task':2,'status':'done'}");
+    act("eve", "task.add", "{'on':'proposal/idea','title':'Build','owner':'cy'}");
+    say_ready("eve", "idea");
     expect_status("idea", "accepted at execution");
 
-    act("eve", "task.add", "{'on':'proposal/idea','title':'Build','owner':'cy'}");
     wait_for(7 * DAY + 1);
     expect_todo("eve", "report", "idea");
     comment("eve", "comment", "idea");
     expect_todo("eve", "report", "");
-    act("cy", "task.update", "{'task':3,'status':'done'}");
+    act("cy", "task.update", "{'task':2,'status':'done'}");
     expect_status("idea", "accepted");
 }
 

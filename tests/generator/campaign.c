@@ -187,6 +187,13 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
         campaign->id = own;
         return advanced;
     }
+    if (value_u64(value_get(value_get(step, "ready"), "said"), 1) == 0) {
+        begin_body(campaign, 2, campaign->id);
+        put_text(&campaign->body, "verdict", "ready");
+        if (send_as_members(campaign, "proposal.review", UINT32_MAX)) {
+            return true;
+        }
+    }
     if (value_get(meeting, "id") != NULL) {
         meet(campaign, meeting);
     } else if (value_is(kind, "review")) {

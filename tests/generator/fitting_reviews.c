@@ -37,6 +37,10 @@ bool reviewing_presence(struct draft *draft, const struct schema_field *field, u
     if (!same(draft->owner, "file_step")) {
         return false;
     }
+    if (same(field->name, "ready")) { /* it excludes several other keys */
+        *percent = draft->plain ? 0 : 15;
+        return true;
+    }
     if (same(field->name, "approvals")) { /* the first key that depends on the form */
         draft->place.review = choose_form(draft);
     }

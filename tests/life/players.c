@@ -137,6 +137,10 @@ static void discuss(struct matter *matter, const msgpack_object *proposal)
         world.comments += count_of(matter->critic);
         matter->concern = world.comments;
     }
+    if (at(proposal, "step.ready") != NULL) {
+        cluster_send(matter->opinion.pro & world_taking_part(), "proposal.review",
+                     "{'id':'%s','verdict':'ready'}", matter->id);
+    }
     bool needs_motion = number_at(proposal, "step.due") > cluster_now() + YEAR / 2;
     if (value_count(takes) > 0 && !matter->has_attached &&
         (needs_motion || (!world.drill.is_running && chance(50)))) {
