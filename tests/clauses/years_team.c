@@ -4,14 +4,6 @@
 
 #define FOUNDERS "ada bob cy dee eve"
 
-/* Gives a task of a work step to its author, who does it after some days. */
-static void work(const char *author, const char *id, unsigned task, unsigned days)
-{
-    act(author, "task.add", "{'on':'proposal/%s','title':'Work','owner':'%s'}", id, author);
-    wait_for(days * DAY);
-    act(author, "task.update", "{'task':%u,'status':'done'}", task);
-}
-
 static void bring_to_vote(const char *author, const char *id, const char *category)
 {
     propose(author, id, CATEGORY("%s"), category);
@@ -26,9 +18,12 @@ static void the_first_decisions(void)
     bring_to_vote("eve", "backups", "routine");
     decide("backups", "ada cy eve", "dee");
     expect_result("backups", "passed 3/4");
-    work("eve", "backups", 1, 2);
+    act("eve", "task.add", "{'on':'proposal/backups','title':'Work','owner':'eve'}");
+    wait_for(2 * DAY);
+    say_ready("eve", "backups");
     expect_status("backups", "accepted at execution");
-    work("eve", "backups", 2, 20);
+    wait_for(20 * DAY);
+    act("eve", "task.update", "{'task':1,'status':'done'}");
     expect_todo("eve", "report", "");
     expect_status("backups", "accepted");
 
@@ -58,7 +53,7 @@ static void fay_joins(void)
     propose("fay", "application", TRACK("join"));
     act("bob", "task.add", "{'on':'proposal/application','title':'Read','owner':'fay'}");
     wait_for(5 * DAY);
-    act("fay", "task.update", "{'task':3,'status':'done'}");
+    act("fay", "task.update", "{'task':2,'status':'done'}");
     approve("dee", "application");
     approve("eve", "application");
     approve("ada", "application");
