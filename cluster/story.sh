@@ -81,7 +81,7 @@ edit_constitution() { # PATTERN REPLACEMENT
 # requires final ballots.
 shorten_constitution() {
     edit_constitution 'at_least: 3d' 'at_least: 1s'
-    edit_constitution '\{method: yesno,' '& revote: final, early_close: {min_open: 0s},\n    '
+    edit_constitution 'close_when: missing < 1\}' 'revote: final, early_close: {min_open: 0s}}'
 }
 
 story_begin() { # NAME PORT: makes the directory of the cluster `NAME`

@@ -152,6 +152,7 @@ STORY(pace_a_complete_vote_fails_despite_delegations)
 
 STORY(pace_a_sealed_vote_keeps_its_time)
 {
+    write_in("policies.expert-review", "rationale", "{'mode':'optional'}"); /* for vote_hidden */
     hide("tracks.charter.steps.3", "sealed");
     found("team");
     bring_to_vote("technical");
