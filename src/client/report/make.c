@@ -157,11 +157,12 @@ static struct answer make_head(const struct facts *facts)
     struct answer before = compose_object(
         facts->scope,
         PARAMS(param_number("since", earlier->since_ms), param_number("until", earlier->until_ms)));
-    struct answer log = compose_object(facts->scope, PARAMS(param_number("index", facts->index),
-                                                            param_number("time", facts->now_ms)));
+    struct answer log =
+        compose_object(facts->scope, PARAMS(param_number("index", facts->index),
+                                            compose_number_at("time", facts->cluster, "time")));
     return compose_object(facts->scope,
                           PARAMS(compose_value("period", period), compose_value("before", before),
-                                 compose_value("log", log),
+                                 compose_value("log", log), param_number("now", facts->now_ms),
                                  compose_text_at("cluster", facts->cluster, "cluster"),
                                  param_json("summary", json_null())));
 }

@@ -98,6 +98,7 @@ bool period_parse(const char *text, const char *zone, uint64_t end_ms, struct re
     ASSERT(text != NULL && period != NULL && is_length != NULL);
     int year;
     *is_length = false;
+    period->now_ms = 0;
     for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
         if (strcmp(text, lengths[i].name) == 0) {
             uint64_t length_ms = lengths[i].days * DAY_MS;
@@ -122,4 +123,14 @@ bool period_parse(const char *text, const char *zone, uint64_t end_ms, struct re
         period->zone = zone;
     }
     return valid;
+}
+
+uint64_t period_ask_now(struct source *source, struct answer cluster)
+{
+    struct answer hello = cluster.json == NULL ? cluster : source_ask(source, "hello");
+    if (hello.json == NULL) {
+        return 0;
+    }
+    uint64_t last_ms = answer_u64(cluster, "time");
+    return answer_u64(hello, "time") > last_ms ? answer_u64(hello, "time") : last_ms;
 }

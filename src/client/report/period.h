@@ -13,4 +13,8 @@
 bool period_parse(const char *text, const char *zone, uint64_t end_ms, struct report_period *period,
                   bool *is_length) MUST_USE;
 
+/* Returns the log time that an entry written now would get, which is never before the last entry.
+ * `cluster` is the answer to cluster.get. Returns 0 if that is missing, or if the query fails. */
+uint64_t period_ask_now(struct source *source, struct answer cluster) MUST_USE;
+
 #endif

@@ -2,8 +2,7 @@
  *
  * A report is one JSON object, which report_make makes from answers to queries. The other functions
  * write it as text, Markdown or HTML, so all formats have the same contents. The same log and the
- * same period in the same time zone give the same report, byte for byte, because nothing in it
- * depends on the clock.
+ * same struct report_period give the same report, byte for byte, because nothing reads a clock.
  *
  * common/schema/answers/reports.c describes the object. Texts of users in it are not escaped.
  * Its arrays `decided`, `people`, `rationales.copies`, `insight.majority.items`, `process.lines`
@@ -27,6 +26,7 @@ struct report_period {
     /* The reader's time zone (timezone.h), by whose days the report is labelled and divided. NULL:
      * UTC, with the activity in equal parts. */
     const char *zone;
+    uint64_t now_ms; /* the present, which decides what is late; 0: the end of the log */
 };
 
 /* Makes the report, in the scope of the source. Leaves out what the node cannot read from its

@@ -176,7 +176,7 @@ unsigned machine_check_report(struct machine_fixture *fixture, uint64_t ago_ms, 
     uint64_t now_ms = machine_now(fixture);
     uint64_t until_ms = (now_ms > ago_ms ? now_ms - ago_ms : 0) + 1;
     const struct report_period period = {"", until_ms > length_ms ? until_ms - length_ms : 0,
-                                         until_ms, NULL};
+                                         until_ms, NULL, 0};
     struct asking usual = {.fixture = fixture};
     struct asking whole = {.fixture = fixture, .ignores_filters = true};
     json_t *report = make_report(&usual, &period);

@@ -30,7 +30,8 @@ static bool load_cluster(struct facts *facts)
 {
     facts->cluster = source_ask(facts->source, "cluster.get", .scope = facts->scope);
     facts->index = answer_u64(facts->cluster, "index");
-    facts->now_ms = answer_u64(facts->cluster, "time");
+    facts->now_ms = facts->period->now_ms != 0 ? facts->period->now_ms
+                                               : answer_u64(facts->cluster, "time");
     facts->has_version_4 = answer_u64(facts->cluster, "rules") >= STATE_VERSION_4;
     uint64_t created_ms = answer_u64(facts->cluster, "created");
     for (size_t i = 0; i < PERIODS; i++) {

@@ -57,7 +57,7 @@ struct facts {
     const struct report_period *period;
     struct answer cluster; /* the answer to cluster.get */
     uint64_t index;        /* log index of the last entry */
-    uint64_t now_ms;       /* log time of the last entry */
+    uint64_t now_ms;       /* see struct report_period */
     bool has_version_4;
     struct answer decisions; /* a long list of at least those of the two periods, oldest first */
     struct shelf decided;    /* the decisions of each poll, by its id */

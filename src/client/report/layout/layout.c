@@ -297,7 +297,7 @@ static void write_late(struct layout *layout)
 static void write_task(struct layout *layout, struct answer task)
 {
     uint64_t due_ms = answer_u64(task, "due");
-    bool overdue = due_ms != 0 && due_ms < answer_u64(layout->report, "log.time");
+    bool overdue = due_ms != 0 && due_ms < answer_u64(layout->report, "now");
     const char *facts = scope_join(layout->scope, ", ", answer_text(task, "owner"),
                                    describe_day(layout, "due", task, "due"),
                                    answer_format(task, "[for {on}]"));
@@ -341,7 +341,7 @@ static void write_alert(struct layout *layout, struct answer alert)
 {
     uint64_t time_ms = answer_u64(alert, "time");
     /* The time is left out if the alert is about the present, or if its text has the day. */
-    bool has_time = time_ms != 0 && time_ms != answer_u64(layout->report, "log.time") &&
+    bool has_time = time_ms != 0 && time_ms != answer_u64(layout->report, "now") &&
                     strstr(answer_text(alert, "text"),
                            label_long_day(layout->scope, layout->zone, time_ms)) == NULL;
     const struct layout_item item = {
@@ -371,11 +371,11 @@ static void write_alerts(struct layout *layout)
 static void write_head(struct layout *layout)
 {
     struct answer period = answer_at(layout->report, "period");
-    uint64_t now_ms = answer_u64(layout->report, "log.time");
+    uint64_t now_ms = answer_u64(layout->report, "now");
     const char *range = label_range(period);
     if (now_ms != 0 && now_ms + 1 < answer_u64(period, "until")) {
-        range = scope_format(layout->scope, "%s, so far: the log ends on %s", range,
-                             layout_time(layout, layout->report, "log.time"));
+        range = scope_format(layout->scope, "%s, so far: until %s", range,
+                             layout_time(layout, layout->report, "now"));
     }
     layout->form->head(layout, label_period(period), range);
 }

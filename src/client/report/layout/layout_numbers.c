@@ -53,7 +53,7 @@ static void write_activity(struct layout *layout)
 
 static bool is_over(struct answer report)
 {
-    uint64_t now_ms = answer_u64(report, "log.time");
+    uint64_t now_ms = answer_u64(report, "now");
     return answer_u64(report, "period.until") <= now_ms + 1;
 }
 

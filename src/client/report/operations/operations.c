@@ -118,5 +118,5 @@ void operations_set_unknown(struct answer report, const char *url, const char *p
     set_section(report, &server, problem, compose_array(report.scope));
     compose_add(answer_at(report, "alerts"),
                 PARAMS(param_text("level", "warning"), param_text("text", text),
-                       compose_number_at("time", report, "log.time")));
+                       compose_number_at("time", report, "now")));
 }

@@ -7,7 +7,7 @@
 #define AVERAGE                 N("of", "Questions"), N("average_tenths", "Their average agreement")
 
 const struct shape shapes_of_reports[] = {
-    GATEWAY("report", "The report on a period. \"Now\" is the end of the log.",
+    GATEWAY("report", "The report on a period.",
         F("period", OBJECT(
             F("name", TEXT, "day, week, month, quarter, all, or empty"),
             N("since", ""),
@@ -15,6 +15,7 @@ const struct shape shapes_of_reports[] = {
             MAY("zone", TEXT, "")), ""),
         F("before", OBJECT(N("since", ""), N("until", "")), "The period before it"),
         F("log", OBJECT(N("index", ""), N("time", "")), "The end of the log"),
+        N("now", "The cluster's time, which decides what is late"),
         F("cluster", TEXT, ""),
         F("summary", LIST(TEXT), "Five sentences"),
         F("decided", LIST(NAMED("report_decision")), "The oldest first"),

@@ -337,7 +337,7 @@ static void a_report_without_a_server(void **state)
 {
     (void)state;
     json_t *report = new_report();
-    json_object_set_new(report, "log", machine_json("%s", "{'time': 7}"));
+    json_object_set_new(report, "now", json_integer(7));
     operations_set_unknown(answer_borrow(&scope, report), "http://ann:secret@10.0.0.9:9090",
                            "no answer");
     assert_false(scope.failed);

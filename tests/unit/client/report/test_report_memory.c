@@ -117,7 +117,7 @@ static json_t *ask(void *answers, const char *method, json_t *params)
 static struct answer make_report(struct source *source)
 {
     const struct report_period week = {"week", REPORT_START_MS, REPORT_START_MS + REPORT_WEEK_MS,
-                                       NULL};
+                                       NULL, 0};
     struct answer report = report_make(source, &week);
     assert_int_equal(long_list_count(report, "people"), voters);
     assert_int_equal(long_list_count(report, "rationales.copies"), voters / 2);
@@ -228,7 +228,7 @@ static int append(const char *bytes, size_t size, void *buffer)
 static bool write_document(json_t *answers, bool is_report, struct buffer *out)
 {
     const struct report_period week = {"week", REPORT_START_MS, REPORT_START_MS + REPORT_WEEK_MS,
-                                       NULL};
+                                       NULL, 0};
     struct json_source fake;
     struct source *source = json_source_open(&fake, ask, answers);
     allocations = 0;

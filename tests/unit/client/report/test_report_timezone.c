@@ -68,10 +68,10 @@ static void a_period_without_a_beginning_has_no_first_day(void **state)
 {
     (void)state;
     const uint64_t end_ms = 1798169400000u;
-    expect_title(&(struct report_period){"all", 0, end_ms, "America/New_York"},
+    expect_title(&(struct report_period){"all", 0, end_ms, "America/New_York", 0},
                  "Everything up to 24 Dec 2026", "Up to 24 Dec 2026, 22:30 EST");
-    expect_title(&(struct report_period){"week", 0, 1, "America/New_York"}, "Before the log began",
-                 "Before the log began");
+    expect_title(&(struct report_period){"week", 0, 1, "America/New_York", 0},
+                 "Before the log began", "Before the log began");
 }
 
 /* From Friday noon to Monday noon. Sunday has 25 hours. */

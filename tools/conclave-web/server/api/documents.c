@@ -81,7 +81,7 @@ static bool parse_period(struct scope *scope, const char *name, const char *zone
         last.until_ms <= period->since_ms) {
         return false;
     }
-    *period = (struct report_period){"", period->since_ms, last.until_ms, zone};
+    *period = (struct report_period){"", period->since_ms, last.until_ms, zone, 0};
     return true;
 }
 
@@ -103,17 +103,17 @@ static void make_report(struct api_job *job, struct conclave_client *client)
         fail(job, "brief is false, or true with the format json");
         return;
     }
-    struct answer cluster = source_ask(source, "cluster.get");
-    if (cluster.json == NULL) {
+    uint64_t now_ms = period_ask_now(source, source_ask(source, "cluster.get"));
+    if (now_ms == 0) {
         return;
     }
-    uint64_t end_ms = answer_u64(cluster, "time") + 1;
-    if (!parse_period(&job->scope, name, zone[0] == '\0' ? NULL : zone, end_ms, &period)) {
+    if (!parse_period(&job->scope, name, zone[0] == '\0' ? NULL : zone, now_ms + 1, &period)) {
         fail(job, "the period is not day, week, month, quarter or all, nor a day such as "
                   "2026-12-24, a week such as 2026-W52, a month, a quarter, or two of these "
                   "in order, such as 2026-12-01..2026-12-15");
         return;
     }
+    period.now_ms = now_ms;
     struct answer report = report_make(source, &period);
     if (is_brief && report.json != NULL) {
         brief_report(report);

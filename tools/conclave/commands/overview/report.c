@@ -115,19 +115,16 @@ static int parse_period(struct cli *cli, const char *zone, uint64_t end_ms,
     return 0;
 }
 
-/* Reads the period. A length such as a week ends with the log, so that the same log gives the same
- * report. Returns 0 or the exit status. */
+/* Reads the period. A length such as a week ends now. Returns 0 or the exit status. */
 static int choose_period(struct cli *cli, const char *zone, struct report_period *period)
 {
     const char *since = args_text(&cli->args, "since");
-    struct answer cluster = cli_ask(cli, "cluster.get");
-    if (cluster.json == NULL) {
+    uint64_t now_ms = period_ask_now(cli_source(cli), cli_ask(cli, "cluster.get"));
+    if (now_ms == 0) {
         return cli->status;
     }
-    uint64_t last_ms = answer_u64(cluster, "time");
-    uint64_t now_ms = own_clock_cluster_ms(cli);
+    uint64_t last_ms = now_ms;
     uint64_t since_ms = 0;
-    now_ms = now_ms > last_ms ? now_ms : last_ms;
     TRY(past_read_option_at(cli, "since", now_ms, true, &since_ms));
     TRY(past_read_option_at(cli, "until", now_ms, false, &last_ms));
     if (since == NULL) {
@@ -135,18 +132,16 @@ static int choose_period(struct cli *cli, const char *zone, struct report_period
     } else if (args_given(&cli->args, "period")) {
         return cli_usage(cli, "--period and --since exclude each other");
     } else {
-        *period = (struct report_period){"", since_ms, last_ms + 1, zone};
+        *period = (struct report_period){"", since_ms, last_ms + 1, zone, 0};
     }
+    period->now_ms = now_ms;
     if (period->since_ms > now_ms) {
         return cli_usage(cli, "the period has not begun: it begins at %s",
                          until_both_time(&cli->scope, period->since_ms));
     }
     if (period->since_ms >= period->until_ms) {
-        return args_given(&cli->args, "until")
-                   ? cli_usage(cli, "--since %s is later than --until %s", since,
-                               args_text(&cli->args, "until"))
-                   : cli_error(cli, CONCLAVE_NOT_FOUND, "",
-                               "the cluster's log has nothing since %s", since);
+        return cli_usage(cli, "--since %s is later than --until %s", since,
+                         args_text(&cli->args, "until"));
     }
     return 0;
 }
@@ -259,14 +254,13 @@ static int run_report(struct cli *cli)
 static const struct args_option report_options[] = {
     {.name = "period",
      .argument = "PERIOD",
-     .help =
-         "day, week, month or quarter: the last 24 hours, 7, 30 or 91 days of the log; all; or a "
-         "calendar period, such as 2026-12-24, 2026-W52, 2026-12 or 2026-Q4 (default "
-         "week)"},
+     .help = "day, week, month or quarter: the last 24 hours, 7, 30 or 91 days; all; or a "
+             "calendar period, such as 2026-12-24, 2026-W52, 2026-12 or 2026-Q4 (default "
+             "week)"},
     {.name = "since",
      .argument = "TIME",
      .help = "Begin at this time, such as monday, 2026-12-01 or 3d"},
-    {.name = "until", .argument = "TIME", .help = "End at this time (default: the end of the log)"},
+    {.name = "until", .argument = "TIME", .help = "End at this time (default: now)"},
     {.name = "zone",
      .argument = "ZONE",
      .help = "The time zone of days and times, such as Europe/Berlin (default: yours, but UTC for "
@@ -286,8 +280,7 @@ static const struct command report_commands[] = {
               "[--out FILE] "
               "[--prometheus URL]",
      .details = "The report begins with a summary, and compares the period with the one before. "
-                "The HTML is one file with charts, which can be sent by mail and printed. The same "
-                "log and the same period in the same time zone give the same report.",
+                "The HTML is one file with charts, which can be sent by mail and printed.",
      .manual = "See REPORTS AND INSIGHTS.",
      .examples = "conclave report\n"
                  "conclave report --period 2026-Q4 --out q4.html\n"

@@ -189,21 +189,22 @@ void reading_report_get(struct agent *agent, const struct agent_tool *tool,
         return;
     }
     struct answer cluster = agent_ask(agent, result, "cluster.get");
-    if (cluster.json == NULL) {
+    struct source *source = agent_source(agent, result);
+    uint64_t now_ms = period_ask_now(source, cluster);
+    if (now_ms == 0) {
         return;
     }
-    uint64_t last_ms = answer_u64(cluster, "time");
-    if (!period_parse(name[0] == '\0' ? "week" : name, zone, last_ms + 1, &period, &is_length)) {
+    if (!period_parse(name[0] == '\0' ? "week" : name, zone, now_ms + 1, &period, &is_length)) {
         agent_fail(result,
                    "`period` must be day, week, month, quarter, all, or such as 2026-12-24, "
                    "2026-W52, 2026-12 or 2026-Q4");
         return;
     }
-    if (period.since_ms > last_ms) {
+    if (period.since_ms > now_ms) {
         agent_fail(result, "this period has not begun");
         return;
     }
-    struct source *source = agent_source(agent, result);
+    period.now_ms = now_ms;
     source->follows_first = true;
     struct answer report = report_make(source, &period);
     if (report.json != NULL) {

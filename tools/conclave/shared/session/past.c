@@ -56,6 +56,10 @@ static bool has_offset(const char *text)
 bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_ms)
 {
     ASSERT(text != NULL && time_ms != NULL);
+    if (strcasecmp(text, "now") == 0) {
+        *time_ms = now_ms;
+        return true;
+    }
     struct scope scope = {0};
     struct until found;
     bool named = !isdigit((unsigned char)text[0]);
