@@ -384,11 +384,12 @@ static void write_foot(struct layout *layout)
 {
     bool is_utc = layout->zone == NULL || strcmp(layout->zone, "UTC") == 0;
     const char *text = scope_format(
-        layout->scope, "%s, %s. Times are in %s.",
+        layout->scope, "%s, %s. Times are in %s.%s",
         answer_format(layout->report,
                       "Made from the log of cluster {cluster} up to entry {log.index:number}"),
         layout_time(layout, layout->report, "log.time"),
-        is_utc ? "UTC" : answer_format(layout->report, "the time zone {period.zone}"));
+        is_utc ? "UTC" : answer_format(layout->report, "the time zone {period.zone}"),
+        answer_has(layout->report, "operations") ? "" : " Availability was not measured.");
     layout->form->foot(layout, text);
 }
 

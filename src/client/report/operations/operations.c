@@ -62,7 +62,7 @@ static bool make(struct operations *operations)
     return clip_period(operations) && find_job(operations) && thresholds_add_missing(operations) &&
            thresholds_add_cluster(operations) && thresholds_add_nodes(operations) &&
            thresholds_add_failures(operations) && thresholds_add_duration(operations) &&
-           thresholds_add_resources(operations);
+           thresholds_add_resources(operations) && thresholds_add_availability(operations);
 }
 
 /* Appends the report's alerts of one level, and then those in `added`. */

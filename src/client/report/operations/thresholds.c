@@ -154,6 +154,58 @@ bool thresholds_add_nodes(struct operations *operations)
     return done;
 }
 
+/* --- Availability --- */
+
+/* A query that gives 1 if the cluster could decide: only a node with a majority behind it is ready.
+ * Prometheus repeats a sample for 5 minutes. Here it lasts just over the default scrape interval.
+ */
+#define CLUSTER "max(" NODES " and on (instance) count_over_time(up{$job}[65s]))"
+
+static void add_step(void *context, const char *node, uint64_t time_ms)
+{
+    (void)node;
+    (void)time_ms;
+    *(uint64_t *)context += STEP_MS;
+}
+
+bool thresholds_add_availability(struct operations *operations)
+{
+    struct scope *scope = operations->scope;
+    struct prometheus *server = &operations->server;
+    const struct prometheus_period *period = &operations->now;
+    uint64_t down_ms = 0;
+    uint64_t unknown_ms = 0;
+    if (!prometheus_scan(server, "0 == " CLUSTER, period, STEP_MS, add_step, &down_ms) ||
+        !prometheus_scan(server, "absent(" CLUSTER ")", period, STEP_MS, add_step, &unknown_ms)) {
+        return false;
+    }
+    uint64_t length_ms = period->until_ms - period->since_ms;
+    uint64_t allowed_ms = length_ms / 1000;
+    uint64_t lost_ms = down_ms + unknown_ms < length_ms ? down_ms + unknown_ms : length_ms;
+    unsigned hundredths = (unsigned)((length_ms - lost_ms) * 10000 / length_ms);
+    const char *verdict = down_ms > allowed_ms   ? "missed"
+                          : lost_ms > allowed_ms ? "cannot be shown to have met"
+                                                 : "met";
+    struct builder text = builder_begin(scope);
+    builder_format(
+        &text,
+        "The cluster %s the target of 99.9 %%: it could decide for %s%u.%02u %% of the period.",
+        verdict, unknown_ms > 0 ? "at least " : "", hundredths / 100, hundredths % 100);
+    if (unknown_ms > 0) {
+        builder_format(&text, " There is no data for %s.", phrase_duration(scope, unknown_ms));
+    }
+    row_add(operations, &(struct row){.name = "availability",
+                                      .unit = "ms",
+                                      .value = (int64_t)down_ms,
+                                      .threshold = (int64_t)allowed_ms,
+                                      .is_known = down_ms > allowed_ms || lost_ms <= allowed_ms,
+                                      .is_critical = true,
+                                      .text = text.text,
+                                      .alert = text.text,
+                                      .time_ms = period->until_ms - 1});
+    return true;
+}
+
 /* --- Requests --- */
 
 /* Formats a share above 0, so that it never reads "0 %". */

@@ -18,6 +18,9 @@ bool thresholds_add_cluster(struct operations *operations) MUST_USE;
 /* Adds the availability and the longest outage of each node. */
 bool thresholds_add_nodes(struct operations *operations) MUST_USE;
 
+/* Judges the share of the period in which the cluster could decide against 99.9 %. */
+bool thresholds_add_availability(struct operations *operations) MUST_USE;
+
 /* Add the share of failed requests, and the average duration of commands compared with the previous
  * period. */
 bool thresholds_add_failures(struct operations *operations) MUST_USE;

@@ -53,6 +53,7 @@ static const struct response answers[] = {
     {{QUERY, "query=time"}, TIME("1797903891.831")},
     {{QUERY, JOBS}, VECTOR("{\"metric\":{\"job\":\"conclave\"},\"value\":[1797903870,\"3\"]}")},
     {{RANGE, "query=max%28max"}, MATRIX("")},
+    {{RANGE, "%5B65s%5D"}, MATRIX("")}, /* tests/process/test_availability.mjs has other answers */
     {{QUERY, "query=avg_over_time"},
      VECTOR(OF_NODE("3", "0.12903225806451615") "," OF_NODE("1", "1") "," OF_NODE("2", "1"))},
     {{RANGE, "query=max%20by"},
@@ -154,7 +155,7 @@ static void a_node_was_down(void **state)
                "the period before.");
     expect_row(report, 6,
                "ok ConclaveResource 701: 127.0.0.1:24201 used up to 70.1 % of its disk.");
-    assert_int_equal(json_array_size(machine_at(report, "operations.rows")), 7);
+    assert_int_equal(json_array_size(machine_at(report, "operations.rows")), 8);
     machine_expect_at(
         report, "alerts",
         "[{'level': 'critical', 'text': 'A', 'time': 1}, {'level': 'critical', 'text': "
@@ -263,7 +264,7 @@ static void resources_above_the_threshold(void **state)
                "warning ConclaveResource 950: 127.0.0.1:24201 used up to 95 % of its processors.");
     expect_row(report, 7,
                "warning ConclaveResource 900: 127.0.0.1:24202 used up to 90 % of its disk.");
-    assert_int_equal(json_array_size(machine_at(report, "operations.rows")), 8);
+    assert_int_equal(json_array_size(machine_at(report, "operations.rows")), 9);
     machine_expect_at(report, "alerts.5",
                       "{'level': 'warning', 'text': '127.0.0.1:24202 used 90 %% of its disk.', "
                       "'time': 1797903600000}");

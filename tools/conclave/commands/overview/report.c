@@ -9,6 +9,7 @@
 #include "shared/session/own_clock.h"
 #include "shared/session/past.h"
 #include "shared/session/session.h"
+#include "shared/session/target.h"
 #include "client/report/operations/operations.h"
 #include "client/report/period.h"
 #include "client/report/operations/prometheus.h"
@@ -155,7 +156,7 @@ static struct answer make_report(struct cli *cli, const struct report_period *pe
 {
     struct source source = *cli_source(cli);
     source.follows_first = true;
-    const char *url = args_text(&cli->args, "prometheus");
+    const char *url = target_setting(cli, "prometheus", "CONCLAVE_PROMETHEUS");
     struct answer report = report_make(&source, period);
     if (report.json == NULL && cli->status == 0) {
         cli->status =
@@ -236,7 +237,7 @@ static int run_report(struct cli *cli)
     struct report_period period;
     char own[TIMEZONE_BYTES];
     const char *zone = NULL;
-    const char *url = args_text(&cli->args, "prometheus");
+    const char *url = target_setting(cli, "prometheus", "CONCLAVE_PROMETHEUS");
     struct prometheus server;
     if (url != NULL && !prometheus_open(&server, &cli->scope, url)) {
         return cli_usage(cli, "--prometheus: %s", server.problem);
@@ -271,7 +272,8 @@ static const struct args_option report_options[] = {
     {.name = "out", .argument = "FILE", .help = "Write to this file, and replace it as a whole"},
     {.name = "prometheus",
      .argument = "URL",
-     .help = "Add outages, failures and resources of the nodes, from this Prometheus server"},
+     .help = "Add availability, failures and resources, from this Prometheus server (default: "
+             "$CONCLAVE_PROMETHEUS)"},
     ARGS_END};
 
 static const struct command report_commands[] = {
