@@ -14,6 +14,7 @@
 #define ATTENDEES_MAX 2000u
 #define BUSINESS_MAX  500u
 #define NOTES_MAX     200u
+#define TASKS_MAX     200u
 #define QUOTE_BYTES   2000u
 
 /* --- Shared parts --- */
@@ -211,6 +212,45 @@ static void add_notes(struct minute_taker *taker, struct answer sections)
     }
 }
 
+static void add_task(const struct minute_taker *taker, struct answer entries, struct answer event)
+{
+    struct scope *scope = taker->scope;
+    uint64_t due_ms = answer_u64(event, "due");
+    const char *due =
+        due_ms == 0 ? "" : words_say(scope, "time.due", "time", minute_taker_time(taker, due_ms));
+    const char *owner = words_name(scope, WORDS_MEMBER, answer_text(event, "owner"));
+    (void)minute_taker_entry(taker, entries, answer_u64(event, "time"),
+                             words_commas(scope, owner, due), answer_text(event, "title"));
+}
+
+/* Reads the events of the occurrence, so that later changes of a task leave the minutes alone. */
+static void add_tasks(struct minute_taker *taker, struct answer sections)
+{
+    struct answer entries = compose_array(taker->scope);
+    const char *subject = answer_format(taker->sitting, "meeting/{meeting}");
+    uint64_t until_ms = answer_u64(taker->sitting, "until");
+    struct pager events =
+        pager_open(taker->source, "", "event.list",
+                   PARAMS(param_if(until_ms != UINT64_MAX, param_number("until", until_ms))));
+    events.start = compose_number_at("since", taker->sitting, "at");
+    if (taker->has_failed) {
+        return;
+    }
+    pager_foreach (event, &events) {
+        if (answer_is(event, "type", "task.added") && answer_is(event, "on", subject)) {
+            if (answer_count(entries, "") == TASKS_MAX) {
+                taker->is_cut = true;
+                break;
+            }
+            add_task(taker, entries, event);
+        }
+    }
+    taker->has_failed = events.code != CONCLAVE_OK;
+    if (answer_count(entries, "") > 0) {
+        add_section(sections, "tasks", "minutes.tasks", "", compose_value("entries", entries));
+    }
+}
+
 /* --- The document --- */
 
 /* Finds the sitting and the time zone. Returns false after a failure. */
@@ -250,6 +290,7 @@ struct answer meeting_minutes_make(struct source *source,
     add_agenda(&taker, sections);
     add_motions(&taker, sections);
     add_notes(&taker, sections);
+    add_tasks(&taker, sections);
     bool is_over = answer_is(taker.sitting, "state", "over");
     const char *foot = words_sentences(
         scope, taker.is_cut ? words_say(scope, "minutes.cut") : "",

@@ -4,7 +4,7 @@
  * Markdown, HTML and the web page only lay that object out, so all three have the same contents.
  * common/schema/answers/reports.c describes it. The texts that members wrote are not escaped in it.
  *
- * minutes.c           the heading, the attendance, the agenda and the notes
+ * minutes.c           the heading, the attendance, the agenda, the notes and the tasks
  * minutes_motion.c    each motion with its amendments, votes and result
  * minutes_write.c     Markdown and HTML
  */

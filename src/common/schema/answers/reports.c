@@ -270,7 +270,7 @@ const struct shape shapes_of_reports[] = {
         F("sections", LIST(NAMED("minutes_section")), ""),
         F("foot", TEXT, "")),
     GATEWAY("minutes_section", "",
-        F("id", WORD("attendance, agenda, motions or notes"), ""),
+        F("id", WORD("attendance, agenda, motions, notes or tasks"), ""),
         F("heading", TEXT, ""),
         F("text", TEXT, ""),
         MAY("names", LIST(TEXT), ""),
