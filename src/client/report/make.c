@@ -206,7 +206,7 @@ static bool add_body(struct facts *facts, struct answer report)
     compose_set(report, PARAMS(compose_value("summary", summary_make(facts, report)),
                                compose_value("alerts", alerts_make(facts, report)),
                                param_json("operations", json_null())));
-    return true;
+    return lists_add_roadmap(facts, report);
 }
 
 /* If the period begins before REPORT_EARLIEST_MS, moves its beginning to that of the log. The log

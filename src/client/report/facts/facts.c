@@ -194,6 +194,8 @@ static bool count_event(struct facts *facts, struct answer event)
         process_note_event(facts, event);
         if (answer_is(event, "type", "proposal.enacted")) {
             long_list_add(facts->enacted, event.json);
+        } else if (answer_is(event, "type", "task.changed") && answer_is(event, "status", "done")) {
+            long_list_add(facts->done, event.json);
         }
     }
     return true;
@@ -262,6 +264,7 @@ bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
                             .proposals = shelf_open(scope),
                             .tasks = compose_array(scope),
                             .enacted = compose_array(scope),
+                            .done = compose_array(scope),
                             .traces = {.indexes = spill_new(scope),
                                        .events = shelf_open(scope),
                                        .transfers = compose_object(scope, NULL),

@@ -69,6 +69,7 @@ struct facts {
     struct answer tasks; /* a long list of the unfinished tasks, by deadline */
     struct counts periods[PERIODS];
     struct answer enacted; /* a long list of the events `proposal.enacted` of the reported period */
+    struct answer done;    /* likewise of the events `task.changed` with the status `done` */
     /* What the events of the reported period say about acts (process/process.h). */
     struct {
         struct spill *indexes;   /* uint64_t: the log entries that may have acts, in order */

@@ -17,6 +17,9 @@ bool lists_add_superseded(const struct facts *facts, struct answer superseded) M
 /* Likewise adds the proposals that were enacted without a vote. */
 bool lists_add_unvoted(const struct facts *facts, struct answer unvoted) MUST_USE;
 
+/* Adds `roadmap` and `more_goals` to a report. Returns false if a query failed. */
+bool lists_add_roadmap(const struct facts *facts, struct answer report) MUST_USE;
+
 /* Returns the title of the proposal that was decided, or of the question if it has no proposal. */
 const char *lists_title(const struct facts *facts, struct answer decision);
 

@@ -297,18 +297,23 @@ static void write_late(struct layout *layout)
 static void write_task(struct layout *layout, struct answer task)
 {
     uint64_t due_ms = answer_u64(task, "due");
-    bool overdue = due_ms != 0 && due_ms < answer_u64(layout->report, "now");
+    bool is_done = answer_is(task, "status", "done");
+    bool overdue = !is_done && due_ms != 0 && due_ms < answer_u64(layout->report, "now");
     const char *facts = scope_join(layout->scope, ", ", answer_text(task, "owner"),
                                    describe_day(layout, "due", task, "due"),
                                    answer_format(task, "[for {on}]"));
+    const char *note =
+        scope_join(layout->scope, ": ", answer_text(task, "note_by"), answer_text(task, "note"));
     const struct layout_item item = {.title = answer_text(task, "title"),
                                      .id = answer_text(task, "id"),
                                      .status = overdue ? "overdue"
                                                : answer_is(task, "status", "doing")
                                                    ? "in progress"
                                                    : answer_text(task, "status"),
-                                     .tone = overdue ? LAYOUT_WARN : LAYOUT_PLAIN,
-                                     .details = {facts}};
+                                     .tone = overdue   ? LAYOUT_WARN
+                                             : is_done ? LAYOUT_GOOD
+                                                       : LAYOUT_PLAIN,
+                                     .details = {facts, note}};
     layout->form->item(layout, &item);
 }
 
@@ -328,6 +333,27 @@ static void write_tasks(struct layout *layout)
                                  "{overdue:number} of them overdue."));
         layout_write_list(layout, &choice, write_task);
         layout_write_rest(layout, &choice, "most urgent tasks");
+    }
+    layout->form->section_end(layout);
+}
+
+static void write_roadmap(struct layout *layout)
+{
+    if (answer_count(layout->report, "roadmap") == 0) {
+        return;
+    }
+    layout->form->section(layout, "roadmap", "Roadmap");
+    answer_foreach (goal, layout->report, "roadmap") {
+        struct layout_choice choice = layout_choose(answer_at(goal, "milestones"), NULL);
+        layout_paragraph(
+            layout, "%s %s, due %s%s:", phrase_title(layout->scope, answer_text(goal, "title")),
+            answer_format(goal, "({on}), {done:number} of {of:number} done"),
+            layout_day(layout, goal, "due"),
+            choice.count < answer_u64(goal, "of") ? ", among them" : "");
+        layout_write_list(layout, &choice, write_task);
+    }
+    if (answer_has(layout->report, "more_goals")) {
+        layout_paragraph(layout, "There are more goals: see `conclave task list`.");
     }
     layout->form->section_end(layout);
 }
@@ -409,6 +435,7 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
     write_late(&layout);
     write_superseded(&layout);
     layout_write_process(&layout);
+    write_roadmap(&layout);
     write_tasks(&layout);
     layout_write_measures(&layout);
     layout_write_people(&layout);

@@ -16,6 +16,8 @@ import { Face, Name } from './person.tsx';
 import { Subject } from './subject.tsx';
 import { Withhold } from './withhold.tsx';
 
+type Standing = Pick<Api.Task, 'status' | 'due'>;
+
 const TONES: Record<string, Tone> = { doing: 'accent', done: 'good' };
 
 const stateName = (status: Api.Task['status']) =>
@@ -25,11 +27,11 @@ const stateName = (status: Api.Task['status']) =>
 
 const STATUS_ORDER = ['open', 'doing', 'done', 'dropped'] as const;
 
-export const isUnfinished = ({ status }: Api.Task) => status === 'open' || status === 'doing';
-export const isOverdue = (task: Api.Task) =>
+export const isUnfinished = ({ status }: Standing) => status === 'open' || status === 'doing';
+export const isOverdue = (task: Standing) =>
   isUnfinished(task) && task.due !== '0' && Number(task.due) < Date.now();
 
-export const TaskBadge = ({ task }: { task: Api.Task }) =>
+export const TaskBadge = ({ task }: { task: Standing }) =>
   isOverdue(task) ? (
     <Badge tone="bad">{t('Overdue')}</Badge>
   ) : (

@@ -28,6 +28,7 @@ import { Name } from '../parts/person.tsx';
 import { ActivityChart, AgreementChart, DurationChart, TurnoutChart } from './report_charts.tsx';
 import { Decided } from './report_decided.tsx';
 import { Process } from './report_process.tsx';
+import { Roadmap } from './report_roadmap.tsx';
 
 const SHOWN_MAX = 20;
 const measureNames = (): Record<string, string> => ({
@@ -335,6 +336,7 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
         }))}
       />
       <Decided decided={decided} />
+      {report.roadmap.length > 0 && <Roadmap report={report} />}
       <Process process={report.process} />
       <Section title={t('In pictures')}>
         <div class="charts">

@@ -90,16 +90,31 @@ static json_t *show_open_proposal(struct agent *agent, struct answer item, uint6
     return shown;
 }
 
-static json_t *show_overdue(struct agent *agent, struct answer item, uint64_t index)
+static json_t *show_task(struct agent *agent, struct answer item, uint64_t index)
 {
     const char *subject = answer_format(item, "task/{id}");
-    if (!reading_sees_subject(agent, answer_text(item, "on"))) {
+    if (answer_has(item, "on") && !reading_sees_subject(agent, answer_text(item, "on"))) {
         return NULL;
     }
     json_t *shown = json_object();
     quote_words(shown, item, "id on owner status");
     reading_add_title(agent, shown, item, subject, index);
     quote_times(shown, item, "due");
+    quote_texts(shown, item, "note", answer_text(item, "note_by"));
+    return shown;
+}
+
+static json_t *show_goal(struct agent *agent, struct answer goal, uint64_t index)
+{
+    if (!reading_sees_subject(agent, answer_text(goal, "on"))) {
+        return NULL;
+    }
+    json_t *shown = json_object();
+    quote_words(shown, goal, "on");
+    reading_add_title(agent, shown, goal, answer_text(goal, "on"), index);
+    quote_times(shown, goal, "due");
+    quote_numbers(shown, goal, "done of overdue");
+    copy_list(agent, shown, "milestones", answer_at(goal, "milestones"), index, show_task);
     return shown;
 }
 
@@ -163,7 +178,9 @@ static json_t *show_report(struct agent *agent, struct answer report, uint64_t i
     copy_list(agent, shown, "open_polls", answer_at(report, "open.polls"), index, show_open_poll);
     copy_list(agent, shown, "open_proposals", answer_at(report, "open.proposals"), index,
               show_open_proposal);
-    copy_list(agent, shown, "overdue_tasks", answer_at(report, "tasks.items"), index, show_overdue);
+    copy_list(agent, shown, "overdue_tasks", answer_at(report, "tasks.items"), index, show_task);
+    copy_list(agent, shown, "roadmap", answer_at(report, "roadmap"), index, show_goal);
+    quote_words(shown, report, answer_has(report, "more_goals") ? "more_goals" : "");
     if (agent->polls == NULL) {
         add_process(agent, shown, report, index);
         add_measures(shown, report);
