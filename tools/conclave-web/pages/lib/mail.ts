@@ -21,6 +21,7 @@ export type Choices = {
   deadlines: 'now' | 'off';
   reminders: 'now' | 'off';
   digest: 'daily' | 'weekly' | 'off';
+  report: 'daily' | 'weekly' | 'monthly' | 'quarterly' | 'off';
 };
 export type MailSettings = {
   address: string | null;

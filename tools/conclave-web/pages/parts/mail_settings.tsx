@@ -109,6 +109,13 @@ function WhichEmails({ settings, reload }: Props) {
         ['weekly', t('On Monday mornings')],
         never,
       ])}
+      {choice('report', t('The report on decisions and goals'), [
+        ['daily', t('Daily')],
+        ['weekly', t('Weekly')],
+        ['monthly', t('Monthly')],
+        ['quarterly', t('Quarterly')],
+        never,
+      ])}
       <Choice
         label={t('Language of emails')}
         options={Object.entries(LANGUAGES)}

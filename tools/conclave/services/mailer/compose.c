@@ -12,6 +12,7 @@
 #include "client/words/todo.h"
 #include "services/mailer/alarms.h"
 #include "services/mailer/allowance.h"
+#include "services/mailer/reports.h"
 #include "shared/todo/delegate.h"
 #include "services/notify/message.h"
 #include "shared/todo/notices.h"
@@ -273,6 +274,19 @@ static void write_news(struct draft *draft)
             : subject;
 }
 
+/* Skips a suspended member, who may not read. */
+static void write_report(struct draft *draft)
+{
+    if (answer_is(draft->member, "status", "active") ||
+        answer_is(draft->member, "status", "applicant")) {
+        const char *subject = words_say(draft->scope, "mail.report.subject", "group", draft->group,
+                                        "period", answer_text(draft->letter, "key"));
+        draft->mail->subject = subject;
+        say(draft, subject, answer_format(draft->letter, "/reports?period={key}"));
+        builder_format(&draft->text, "%s\n", reports_text(draft->mailer, draft->letter));
+    }
+}
+
 /* --- Addresses, keys and recovery --- */
 
 static void write_confirmation(struct draft *draft)
@@ -449,6 +463,7 @@ enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct 
         {"warning", write_warning}, {"invitation", write_invitation},
         {"lost", write_lost},       {"confirmation", write_confirmation},
         {"request", write_request}, {"restored", write_restored},
+        {"report", write_report},
     };
     struct scope *scope = letter.scope;
     struct answer fields = mailbox_fields(scope, box);

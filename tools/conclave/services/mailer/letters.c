@@ -86,7 +86,8 @@ void letters_remove(struct mailer *mailer, struct mailbox *box, const char *fiel
 
 uint64_t letter_due_ms(const struct mailer *mailer, struct answer fields, struct answer letter)
 {
-    bool is_mine = mailer->role == MAILER_ACTIVE;
+    bool is_mine = mailer->role == MAILER_ACTIVE &&
+                   !(mailer->reports.are_held && answer_is(letter, "kind", "report"));
     if (mailer->follows) {
         if (answer_has(fields, "link") &&
             (answer_is(letter, "kind", "invitation") || answer_is(letter, "kind", "news"))) {
@@ -100,7 +101,7 @@ uint64_t letter_due_ms(const struct mailer *mailer, struct answer fields, struct
 bool letter_is_urgent(struct answer letter)
 {
     return !answer_is(letter, "kind", "news") && !answer_is(letter, "kind", "digest") &&
-           !answer_is(letter, "kind", "invitation");
+           !answer_is(letter, "kind", "invitation") && !answer_is(letter, "kind", "report");
 }
 
 /* --- Warnings --- */

@@ -2,7 +2,7 @@
  *
  *     id                for the Message-ID
  *     kind              "news", "digest", "invitation", "confirmation", "lost", "request" (to an
- *                       officer, for a recovery), "warning", "alarm" or "restored"
+ *                       officer, for a recovery), "warning", "alarm", "restored" or "report"
  *     key               a second letter with this key is not added while this one waits
  *     since, at         when it was first due, and when its next attempt is
  *     attempts          how often the relay has deferred it
@@ -13,6 +13,7 @@
  *     what, to, about   of warnings. One without `to` becomes a copy for each address when it
  *                       is due
  *     news              of an alarm: what its last attempt said (alarms.h)
+ *     choice, next_day  of a report (reports.h), whose key is its period
  *
  * Each sort of news and each kind of warning is limited to some mails a day. So no member can flood
  * another, or use up the allowance of other mails. Further news goes into the digest. */

@@ -20,10 +20,14 @@
 #define LANGUAGE_BYTES 16u
 
 const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES] = {
-    {"votes", {"now", "digest", "off"}},    {"receipts", {"now", "digest", "off"}},
-    {"results", {"now", "digest", "off"}},  {"questions", {"now", "digest", "off"}},
-    {"deadlines", {"now", "off"}},          {"reminders", {"now", "off"}},
+    {"votes", {"now", "digest", "off"}},
+    {"receipts", {"now", "digest", "off"}},
+    {"results", {"now", "digest", "off"}},
+    {"questions", {"now", "digest", "off"}},
+    {"deadlines", {"now", "off"}},
+    {"reminders", {"now", "off"}},
     {"digest", {"daily", "weekly", "off"}},
+    {"report", {"off", "daily", "weekly", "monthly", "quarterly"}},
 };
 
 /* --- The list --- */

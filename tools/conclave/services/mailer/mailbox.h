@@ -39,10 +39,10 @@ struct mailbox {
 /* The kinds of mail that members can choose, each with its values. The first is the default. */
 struct mailbox_choice {
     const char *name;
-    const char *values[4]; /* NULL after the last */
+    const char *values[6]; /* NULL after the last */
 };
 
-#define MAILBOX_CHOICES 7u
+#define MAILBOX_CHOICES 8u
 extern const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES];
 
 /* After a failure, these functions have reported it and set mailer->status. */

@@ -17,6 +17,7 @@
 #include "shared/session/own_clock.h"
 #include "services/mailer/letters.h"
 #include "services/mailer/post.h"
+#include "services/mailer/reports.h"
 #include "services/mailer/server.h"
 
 #define VALUES_MAX  10000000u
@@ -189,6 +190,9 @@ static int begin(void *context, struct service *service, const char *cluster)
                                 strlen(cluster), NULL, NULL, NULL);
     ASSERT(parsed == 0);
     mailbox_use_service(mailer, service);
+    for (size_t i = 0; i < mailer->count; i++) { /* a backup has the choices, but no letters */
+        reports_plan(mailer, mailer->mailboxes[i], 0);
+    }
     if (!mailer->follows) {
         say(mailer, "listens on ", running->listen);
     }
@@ -263,6 +267,7 @@ static int work(void *context, uint64_t wait_ms)
         mailbox_tidy_all(mailer);
         (void)json_object_clear(mailer->straw);
     }
+    reports_work(mailer);
     bool has_more = post_next(mailer);
     has_more = mailbox_save_some(mailer) || has_more;
     const struct timeval wait = {.tv_usec = has_more ? 0 : (suseconds_t)wait_ms * 1000};
@@ -307,6 +312,7 @@ static int open_parts(struct running *running)
     mailer->base = event_base_new();
     running->timer = mailer->base == NULL ? NULL : evtimer_new(mailer->base, wake, NULL);
     mailer->straw = scope_json(&cli->scope, json_object());
+    mailer->reports.texts = scope_json(&cli->scope, json_object());
     mailer->index = scope_json(&cli->scope, json_object());
     mailer->assembly = scope_json(&cli->scope, json_object());
     mailer->offsite = scope_json(&cli->scope, json_object());
@@ -333,6 +339,9 @@ static void close_parts(struct running *running)
     siblings_close(mailer);
     turns_close(&mailer->turns);
     post_close(mailer);
+    if (mailer->reports.program.id != 0) {
+        program_kill(&mailer->reports.program);
+    }
     mailbox_close_all(mailer);
     scope_clear(&mailer->settings);
     conclave_wipe_key(&mailer->key);

@@ -22,6 +22,7 @@
 #include "shared/session/session.h"
 #include "services/notify/queue.h"
 #include "services/notify/service.h"
+#include "shell/frame/program.h"
 
 #define MAILER_DAY_MS UINT64_C(86400000)
 
@@ -72,6 +73,16 @@ struct mailer {
     json_t *index;            /* see index.h */
     json_t *limits;           /* what was sent to unconfirmed addresses: see allowance.h */
     json_t *straw;            /* a cache of mailer_is_straw, by the id of the poll */
+
+    struct mailer_reports { /* see reports.h */
+        json_t *texts;      /* by period */
+        struct program program;
+        int output; /* the program's standard output */
+        char period[sizeof "2026-12-24"];
+        uint64_t ended_ms; /* of the last attempt; monotonic */
+        bool has_failed;
+        bool are_held; /* no report is due while the program runs, or pauses after a failure */
+    } reports;
 };
 
 /* Runs the mailer with the command line's options until SIGTERM or SIGINT. The state must be open.

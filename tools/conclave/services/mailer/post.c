@@ -8,6 +8,7 @@
 #include "services/mailer/alarms.h"
 #include "services/mailer/compose.h"
 #include "services/mailer/letters.h"
+#include "services/mailer/reports.h"
 
 #define CLUSTER_RETRY_MS 1000u
 #define LONG_STUCK_MS    60000u /* after a longer failure, letters skip their pauses */
@@ -37,6 +38,13 @@ static void report_sent(const struct mailer *mailer, struct answer letter)
                      answer_text(letter, "kind"), post->id);
     }
     (void)fflush(output->file);
+}
+
+static void settle(struct mailer *mailer, struct mailbox *box, struct answer letter)
+{
+    uint64_t next_day = answer_u64(letter, "next_day");
+    letters_remove(mailer, box, "id", answer_text(letter, "id"));
+    reports_plan(mailer, box, next_day);
 }
 
 static void record_letter(struct mailer *mailer, struct mailbox *box, struct answer letter,
@@ -72,7 +80,7 @@ static void record_letter(struct mailer *mailer, struct mailbox *box, struct ans
         mailer_set(answer_at(fields, "pending"), "refused", json_string(result->problem));
     }
     alarms_settle(mailer, fields, letter);
-    letters_remove(mailer, box, "id", post->id);
+    settle(mailer, box, letter);
 }
 
 /* Waits for the mail. A request may meanwhile have removed the letter, or the whole mailbox. */
@@ -170,7 +178,7 @@ static void send_letter(struct mailer *mailer, struct mailbox *box, struct answe
         start(mailer, box, letter, &mail);
         break;
     case COMPOSE_NEEDLESS:
-        letters_remove(mailer, box, "id", answer_text(letter, "id"));
+        settle(mailer, box, letter);
         break;
     case COMPOSE_LEFT:
         mailbox_delete(mailer, box);
@@ -200,6 +208,8 @@ bool post_next(struct mailer *mailer)
     struct answer letter = choose_letter(mailer, &scope, box, now_ms);
     if (answer_is(letter, "kind", "warning") && !answer_has(letter, "to")) {
         letters_address_warning(mailer, box, letter);
+    } else if (answer_is(letter, "kind", "report") && reports_text(mailer, letter) == NULL) {
+        reports_make(mailer, letter);
     } else if (queue_has_failed(&mailer->queue) && letters_merge_old(mailer, box, letter)) {
         fprintf(mailer->cli->output.error,
                 "conclave: a mail to %s has failed for 30 days, and is %s\n", box->recipient.member,

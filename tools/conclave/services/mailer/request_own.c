@@ -5,6 +5,7 @@
 #include "services/mailer/allowance.h"
 #include "services/mailer/index.h"
 #include "services/mailer/letters.h"
+#include "services/mailer/reports.h"
 #include "services/mailer/request.h"
 
 #define CONFIRM_MS            (7u * MAILER_DAY_MS)
@@ -133,6 +134,7 @@ void request_change(struct request *request)
     }
     mailbox_set_place(fields, request->body);
     letters_move_digest(request->mailer, request->scope, request->box);
+    reports_plan(request->mailer, request->box, 0);
     request_settings(request);
 }
 
@@ -180,4 +182,5 @@ void request_unsubscribe(struct request *request)
         mailer_set(answer_at(fields, "choices"), mailbox_choices[i].name, json_string("off"));
     }
     letters_move_digest(mailer, scope, request->box);
+    reports_plan(mailer, request->box, 0);
 }
