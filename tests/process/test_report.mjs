@@ -24,12 +24,13 @@ test('all nodes give the same report', { timeout: 600_000 }, async (t) => {
 
   const report = async (node, environment, ...more) =>
     cluster.conclave(['report', '--stale', '--endpoint', cluster.endpoint(node), ...more], { environment });
+  const end = new Date(Date.now() + 1000).toISOString().replace(/\.\d+/, '');
   for (const form of ['text', 'markdown', 'html', 'json']) {
     // Try again if the reports differ: each one names the last log entry, and a new entry may be written between them.
     const [first] = await until(`the same ${form} of all nodes`, async () => {
-      const reports = await Promise.all(environments.map((environment, i) => report(i + 1, environment, '--format', form, ...(form === 'json' ? [] : ['--zone', 'Europe/Berlin']))));
+      const reports = await Promise.all(environments.map((environment, i) => report(i + 1, environment, '--until', end, '--format', form, ...(form === 'json' ? [] : ['--zone', 'Europe/Berlin']))));
       assert.deepEqual(reports.map((one) => one.status), [0, 0, 0], reports[0].error);
-      return new Set(reports.map((one) => one.out)).size === 1 ? reports : null;
+      return new Set(reports.map((one) => one.out.replace(/"now": \d{13}/, ''))).size === 1 ? reports : null;
     });
     assert.match(first.out, /One vote ended: \\?\\?(&quot;|")Thé/);
   }

@@ -187,6 +187,27 @@ static void texts_of_members_stay_texts(void **state)
     assert_null(strstr(text, "<script"));
 }
 
+static void minutes_list_the_tasks_as_they_were_given(void **state)
+{
+    (void)state;
+    found();
+    move("bees", "'title':'Keep bees','body':'Two hives.'");
+    machine_ok(&audited, "bob", "task.add", "{'on':'meeting/m','title':'Other','owner':'bob'}");
+    sittings_run_until(FIRST + MINUTE);
+    sittings_arrive("ann bob", "m");
+    machine_ok(&audited, "bob", "task.add",
+               "{'on':'meeting/m','title':'Buy paint','owner':'bob','due':%llu}",
+               (unsigned long long)(FIRST + 2 * DAY));
+    machine_ok(&audited, "cy", "task.add", "{'on':'proposal/bees','title':'Other','owner':'cy'}");
+    sittings_run_until(FIRST + DAY);
+    machine_ok(&audited, "bob", "task.add", "{'on':'meeting/m','title':'Other','owner':'bob'}");
+    machine_ok(&audited, "bob", "task.update", "{'task':2,'title':'Other'}");
+    write_minutes(FIRST, meeting_minutes_write_markdown);
+    EXPECT(
+        "## Tasks\n\n- **18:01** bob, due Friday, 23 January 1970, 18:00 UTC\n\n  > Buy paint\n");
+    assert_null(strstr(text, "Other"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -194,6 +215,7 @@ int main(void)
         AUDITED_TEST(a_vote_without_a_quorum_decides_nothing),
         AUDITED_TEST(a_vote_goes_on_after_a_restore_and_says_so),
         AUDITED_TEST(an_amendment_whose_vote_needs_no_meeting_has_its_result),
+        AUDITED_TEST(minutes_list_the_tasks_as_they_were_given),
         AUDITED_TEST(texts_of_members_stay_texts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -215,12 +215,95 @@ static void a_cluster_that_stored_no_events(void **state)
     }
 }
 
+static void add_task(const char *on, const char *title, int due_hours)
+{
+    unsigned long long due_ms =
+        due_hours == 0 ? 0 : REPORT_START_MS + (uint64_t)due_hours * REPORT_HOUR_MS;
+    machine_ok(&fixture, "chair", "task.add",
+               "{'on': '%s', 'title': '%s', 'owner': 'bob', 'due': %llu}", on, title, due_ms);
+}
+
+static json_t *make_day_until(int hours)
+{
+    struct json_source fake;
+    uint64_t now_ms = REPORT_START_MS + (uint64_t)hours * REPORT_HOUR_MS;
+    const struct report_period day = {"day", now_ms - 24 * REPORT_HOUR_MS, now_ms + 1, NULL,
+                                      now_ms};
+    return json_source_close(&fake, report_make(json_source_open(&fake, ask, NULL), &day));
+}
+
+static void milestones_become_overdue_without_an_entry(void **state)
+{
+    (void)state;
+    admit_members();
+    at(1);
+    submit("ann", "P-1", "");
+    submit("ann", "P-2", "");
+    add_task("proposal/P-1", "Halve the time", 40);
+    add_task("proposal/P-1", "Measure", 20);
+    add_task("proposal/P-1", "Dropped", 90);
+    add_task("proposal/P-1", "Undated", 0);
+    add_task("proposal/P-2", "Reached", 20);
+    machine_ok(&fixture, "bob", "task.update", "{'task': 1, 'note': 'A tenth'}");
+    machine_ok(&fixture, "ann", "task.update", "{'task': 1, 'note': 'A third'}");
+    machine_ok(&fixture, "bob", "task.update", "{'task': 1, 'status': 'doing'}");
+    machine_ok(&fixture, "bob", "task.update", "{'task': 2, 'status': 'done'}");
+    machine_ok(&fixture, "ann", "task.update", "{'task': 3, 'status': 'dropped'}");
+    machine_ok(&fixture, "bob", "task.update", "{'task': 5, 'status': 'done'}");
+    json_t *report = make_day_until(10);
+    machine_expect_at(report, "roadmap.0.title", "'About P-1'");
+    machine_expect_at(report, "roadmap.0.done", "1");
+    machine_expect_at(report, "roadmap.0.of", "2");
+    machine_expect_at(report, "roadmap.0.overdue", "0");
+    machine_expect_at(report, "roadmap.0.milestones.1.note", "'A third'");
+    machine_expect_at(report, "roadmap.0.milestones.1.note_by", "'ann'");
+    machine_expect_at(report, "roadmap.1.done", "1");
+    json_decref(report);
+
+    report = make_day_until(50);
+    machine_expect_at(report, "tasks.overdue", "1");
+    machine_expect_at(report, "roadmap.0.overdue", "1");
+    assert_int_equal(json_array_size(machine_at(report, "roadmap")), 1);
+    json_decref(report);
+
+    report = make_day_until(368 * 24);
+    machine_expect_at(report, "roadmap.0.of", "1");
+    json_decref(report);
+}
+
+static void the_roadmap_is_bounded(void **state)
+{
+    (void)state;
+    admit_members();
+    at(1);
+    machine_ok(&fixture, "chair", "meeting.call",
+               "{'id': 'roadmap', 'title': 'Strategy', 'at': %llu}",
+               (unsigned long long)(REPORT_START_MS + REPORT_WEEK_MS));
+    for (int i = 0; i < 25; i++) {
+        char on[32];
+        (void)snprintf(on, sizeof on, "proposal/P-%d", i);
+        submit("chair", on + sizeof "proposal", "");
+        add_task(on, "Soon", 20 + i);
+        add_task("meeting/roadmap", "Later", 100);
+    }
+    json_t *report = make_day_until(10);
+    machine_expect_at(report, "roadmap.0.title", "'Strategy'");
+    machine_expect_at(report, "roadmap.0.of", "25");
+    machine_expect_at(report, "roadmap.19.on", "'proposal/P-18'");
+    machine_expect_at(report, "more_goals", "true");
+    assert_int_equal(json_array_size(machine_at(report, "roadmap")), 20);
+    assert_int_equal(json_array_size(machine_at(report, "roadmap.0.milestones")), 20);
+    json_decref(report);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         MACHINE_TEST(a_week_of_decisions, &fixture, STATE_VERSION_4),
         MACHINE_TEST(other_events_of_a_week, &fixture, STATE_VERSION_4),
         MACHINE_TEST(reports_depend_only_on_the_log, &fixture, STATE_VERSION_4),
+        MACHINE_TEST(milestones_become_overdue_without_an_entry, &fixture, STATE_VERSION_4),
+        MACHINE_TEST(the_roadmap_is_bounded, &fixture, STATE_VERSION_4),
         MACHINE_TEST(a_cluster_that_stored_no_events, &fixture, STATE_VERSION_3),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -126,6 +126,9 @@ json_t *report_source_ask(void *context, const char *method, json_t *params)
     const json_t *answers = context;
     json_t *answer = json_object_get(answers, method);
     char name[256] = "";
+    if (strcmp(method, "task.list") == 0 && json_object_get(params, "on") != NULL) {
+        return answer_page(NULL, params); /* test_machine_report.c tests the roadmap */
+    }
     for (size_t i = 0; i < sizeof named / sizeof named[0]; i++) {
         if (strcmp(method, named[i]) == 0) {
             write_name(params, name);

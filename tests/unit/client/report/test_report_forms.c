@@ -55,7 +55,7 @@ static json_t *empty_report(void)
     return machine_json(
         "{'period': {'name': 'week', 'since': 1797206400000, 'until': 1797811200000},"
         " 'before': {'since': 1796601600000, 'until': 1797206400000},"
-        " 'log': {'index': 1234, 'time': 1797811200000}, 'cluster': 'c1',"
+        " 'log': {'index': 1234, 'time': 1797811200000}, 'now': 1797811200000, 'cluster': 'c1',"
         " 'summary': ['Nothing was decided.'], 'decided': [], 'superseded': [],"
         " 'open': {'polls': [], 'proposals': []},"
         " 'tasks': {'added': 0, 'finished': 0, 'open': 0, 'overdue': 0, 'items': []},"

@@ -2298,6 +2298,29 @@ export type ReportProposal = {
   passed?: boolean;
 };
 
+/** A subject of tasks with deadlines, as it is now. */
+export type ReportGoal = {
+  on: string;
+  title: string;
+  /** The last deadline */
+  due: number;
+  done: number;
+  of: number;
+  overdue: number;
+  /** At most 20 */
+  milestones: Array<{
+    id: number;
+    title: string;
+    owner: string;
+    due: number;
+    status: 'open' | 'doing' | 'done';
+    /** The latest, shortened */
+    note: string;
+    /** Or empty */
+    note_by: string;
+  }>;
+};
+
 export type ReportPerson = {
   id: string;
   name: string;
@@ -2355,7 +2378,7 @@ export type ReportProcess = {
   }>;
 };
 
-/** The report on a period. "Now" is the end of the log. */
+/** The report on a period. */
 export type Report = {
   period: {
     /** day, week, month, quarter, all, or empty */
@@ -2375,6 +2398,8 @@ export type Report = {
     index: number;
     time: number;
   };
+  /** The cluster's time, which decides what is late */
+  now: number;
   cluster: string;
   /** Five sentences */
   summary: Array<string>;
@@ -2422,6 +2447,9 @@ export type Report = {
       status: string;
     }>;
   };
+  /** At most 20 */
+  roadmap: Array<ReportGoal>;
+  more_goals: boolean;
   measures: Array<{
     name: string;
     unit: 'count' | 'percent' | 'ms';
@@ -2795,7 +2823,7 @@ export type MinutesMotion = {
 };
 
 export type MinutesSection = {
-  id: 'attendance' | 'agenda' | 'motions' | 'notes';
+  id: 'attendance' | 'agenda' | 'motions' | 'notes' | 'tasks';
   heading: string;
   text: string;
   names?: Array<string>;

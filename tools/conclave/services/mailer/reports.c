@@ -5,10 +5,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "client/answer/fields.h"
 #include "client/report/period.h"
 #include "client/report/timezone.h"
 #include "common/base/clock.h"
 #include "services/mailer/letters.h"
+#include "shared/session/target.h"
 
 #define DELAY_MS      60000u /* after a period's end, so that all clocks agree that it is over */
 #define CATCH_UP_DAYS 92u    /* earlier periods are skipped after an outage */
@@ -93,8 +95,13 @@ void reports_make(struct mailer *mailer, struct answer letter)
     struct mailer_reports *reports = &mailer->reports;
     struct scope *scope = letter.scope;
     struct builder endpoints = builder_begin(scope);
-    for (size_t i = 0; i < mailer->nodes.endpoint_count; i++) {
-        builder_add_item(&endpoints, ",", mailer->endpoints[i]);
+    size_t room = LIMIT_ENDPOINTS - mailer->cli->endpoint_count;
+    builder_add(&endpoints, target_endpoints(mailer->cli, scope));
+    answer_foreach_field (id, address, answer_borrow(scope, mailer->assembly), "nodes") {
+        if (room > 0) {
+            room--;
+            builder_add_item(&endpoints, ",", answer_text(address, ""));
+        }
     }
     (void)snprintf(reports->period, sizeof reports->period, "%s", answer_text(letter, "key"));
     /* The child finds the cluster as this process did: by these options, and the environment. */
