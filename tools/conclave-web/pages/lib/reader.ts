@@ -81,7 +81,9 @@ export const isOwner = ({ id }: Reader, { author, co_owner = author }: Api.Propo
 /** Returns whether the reader is a manager of a proposal on a track of a constitution. */
 export const isManager = (reader: Reader, proposal: Api.Proposal) =>
   isAmong(reader, proposal.step?.managers) ||
-  (reader.active && isOwner(reader, proposal) && Boolean(proposal.step?.managers?.includes('author')));
+  (reader.active &&
+    isOwner(reader, proposal) &&
+    Boolean(proposal.step?.managers?.includes('author')));
 
 /** Returns the cluster's `constitution` and its `words`. It also works for visitors. */
 export const useConstitution = () =>

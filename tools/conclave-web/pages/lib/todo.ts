@@ -38,7 +38,9 @@ export function todoPage({ kind, id, on }: Api.TodoItem) {
     case 'restorer':
       return '/account';
     case 'apply':
-      return on ? `/submit?${new URLSearchParams({ track: on.slice('track/'.length) })}` : '/submit';
+      return on
+        ? `/submit?${new URLSearchParams({ track: on.slice('track/'.length) })}`
+        : '/submit';
     case 'applicant':
     case 'join':
     case 'departure':

@@ -133,7 +133,8 @@ export function Managing({ proposal, reader }: { proposal: Api.Proposal; reader:
   const manages = isManager(reader, proposal);
   const isActive = step.state === 'active';
   const repeats =
-    isActive && ((manages && step.stuck !== null) || (isOwner(reader, proposal) && authorRepeats(step)));
+    isActive &&
+    ((manages && step.stuck !== null) || (isOwner(reader, proposal) && authorRepeats(step)));
   const resumes = step.state === 'postponed' && (manages || isOwner(reader, proposal));
   if (!repeats && !resumes && !(manages && (isActive || step.state === 'returned'))) return null;
   const isNeeded = repeats || resumes || step.kind === 'work' || step.stuck !== null;

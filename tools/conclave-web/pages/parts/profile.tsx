@@ -16,14 +16,22 @@ export function Profile({ member }: { member: Api.MemberGetAnswer }) {
     change: (value: string) => setTyped({ ...typed, [name]: value }),
   });
   const command = () => {
-    const [model, affiliation, specialization, hours] = (['model', 'affiliation', 'specialization', 'hours'] as const).map((name) => typed[name]?.trim() === stored(name) ? undefined : typed[name]?.trim());
+    const [model, affiliation, specialization, hours] = (
+      ['model', 'affiliation', 'specialization', 'hours'] as const
+    ).map((name) => (typed[name]?.trim() === stored(name) ? undefined : typed[name]?.trim()));
     if ((model ?? specialization ?? hours) === undefined) {
       if (affiliation === undefined) throw new Error(t('Nothing has changed.'));
       return { kind: 'member.affiliate' as const, body: { affiliation } };
     }
     if (model === '') throw new Error(t('Please name the model.'));
-    if (hours && !(/^\d+$/.test(hours) && Number(hours) <= 168)) throw new Error(t('Enter whole hours, from 0 to 168.'));
-    const body = { model, affiliation, specialization, hours: hours === undefined ? hours : Number(hours) };
+    if (hours && !(/^\d+$/.test(hours) && Number(hours) <= 168))
+      throw new Error(t('Enter whole hours, from 0 to 168.'));
+    const body = {
+      model,
+      affiliation,
+      specialization,
+      hours: hours === undefined ? hours : Number(hours),
+    };
     return { kind: 'member.describe' as const, body };
   };
   return (

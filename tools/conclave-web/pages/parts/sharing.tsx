@@ -11,7 +11,8 @@ export function Sharing({ proposal, reader }: { proposal: Api.Proposal; reader: 
   const [to, setTo] = useState('');
   const { id, author, co_owner, offered_to, stage, attachment } = proposal;
   const isAsked = offered_to !== undefined && offered_to === reader.id;
-  const isOpen = reader.bound && !co_owner && !attachment && ['submitted', 'revision'].includes(stage);
+  const isOpen =
+    reader.bound && !co_owner && !attachment && ['submitted', 'revision'].includes(stage);
   if (!isOpen || !(isAsked || (author && author === reader.id))) return null;
   const rule = <p>{t('Both owners can revise and withdraw it, and neither reviews it.')}</p>;
   const offer = () => {
@@ -24,13 +25,27 @@ export function Sharing({ proposal, reader }: { proposal: Api.Proposal; reader: 
       {offered_to ? (
         <div class="stack tight" key="answer">
           <p>{tx('{name} is asked to be its second owner.', { name: <Name id={offered_to} /> })}</p>
-          {isAsked && <Act label={t('Accept the offer')} command={() => ({ kind: 'proposal.join', body: { id } })}>{rule}</Act>}
-          <Act label={isAsked ? t('Decline the offer') : t('Take the offer back')} command={() => ({ kind: 'proposal.decline', body: { id } })}><p>{t('The proposal keeps its one owner.')}</p></Act>
+          {isAsked && (
+            <Act
+              label={t('Accept the offer')}
+              command={() => ({ kind: 'proposal.join', body: { id } })}
+            >
+              {rule}
+            </Act>
+          )}
+          <Act
+            label={isAsked ? t('Decline the offer') : t('Take the offer back')}
+            command={() => ({ kind: 'proposal.decline', body: { id } })}
+          >
+            <p>{t('The proposal keeps its one owner.')}</p>
+          </Act>
         </div>
       ) : (
         <div class="stack tight">
           <MemberPicker label={t('Second owner')} value={to} change={setTo} />
-          <Act key={to} label={t('Make the offer')} command={offer}>{rule}</Act>
+          <Act key={to} label={t('Make the offer')} command={offer}>
+            {rule}
+          </Act>
         </div>
       )}
     </details>

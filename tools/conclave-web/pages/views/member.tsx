@@ -92,9 +92,22 @@ function Head({ member }: { member: Api.MemberGetAnswer }) {
               {t('{group} (inactive)', { group: titleOf(group) })}
             </a>
           ))}
-          {[member.model, member.affiliation, member.specialization].filter(Boolean).map((text) => (<Badge><bdi>{text}</bdi></Badge>))}
-{member.hours && <Badge>{t('{hours} h a week', { hours: Number(member.hours) })}</Badge>}
           <span class="small">{t('Since {date}', { date: longDate(Number(member.time)) })}</span>
+        </p>
+        <p class="small">
+          {[
+            member.model,
+            member.affiliation,
+            member.specialization,
+            member.hours && t('{hours} h a week', { hours: Number(member.hours) }),
+          ]
+            .filter(Boolean)
+            .map((text, i) => (
+              <>
+                {i > 0 && ' · '}
+                <bdi>{text}</bdi>
+              </>
+            ))}
         </p>
       </div>
     </header>

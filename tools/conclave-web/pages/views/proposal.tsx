@@ -244,7 +244,8 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
                 name: <Name id={author} link />,
                 date: longDate(Number(time)),
               })}{' '}
-{proposal.co_owner && tx('(jointly with {name})', { name: <Name id={proposal.co_owner} link /> })}{' '}
+              {proposal.co_owner &&
+                tx('(jointly with {name})', { name: <Name id={proposal.co_owner} link /> })}{' '}
               {category && category !== 'proposal' && (
                 <Badge>
                   <bdi>{nameWords(category)}</bdi>
