@@ -1,5 +1,6 @@
 /* Joint owners, proposals from outside, and profiles, under the template `team`. */
 #include "clauses/scenario.h"
+#include "unit/support/machine_audit.h"
 
 #define TEAM "ada rev e1 e2 e3 m1 m2"
 
@@ -143,7 +144,7 @@ STORY(two_outsiders_see_a_proposal_through)
     REFUSED("transfer_fixed", act("out", "proposal.share", "{'id':'a','to':'side'}"));
     act("out", "proposal.withdraw", "{'id':'a'}");
     REFUSED("register_has_applied", act("ada", "member.update", "{'id':'out','status':'retired'}"));
-    REFUSED("effects_not_allowed",
+    REFUSED("effects_none",
             act("side", "proposal.revise", "{'id':'p'" EFFECTS(ADD("architects", "m1")) "}"));
     comment("side", "comment", "p");
     act("side", "proposal.revise", "{'id':'p','body':'Better'}");
@@ -194,4 +195,33 @@ STORY(a_profile_undoes_no_corrected_affiliation)
     settle("p", "ada rev e1 e2 e3", "");
     REFUSED("affiliation_corrected", act("m2", "member.describe", "{'affiliation':'','hours':1}"));
     act("m2", "member.describe", "{'hours':1}");
+}
+
+#define ONE_VOTE "{'name':'vote','kind':'vote','policy':'majority','open_for':86400000}"
+
+STORY(owners_and_profiles_come_with_version_6)
+{
+    machine_close(&stage.machine);
+    machine_audit_open(&stage.machine, NULL, 5);
+    machine_ok(&stage.machine, "chair", "member.admit", "{'id':'ada','key':'%s','roles':['chair']}",
+               machine_real_key("ada"));
+    register_applicant("ada", "out");
+    act("ada", "constitution.apply",
+        "{'file':{'title':'Rules','powers':{'nodes':['members']},"
+        "'policies':{'majority':{'method':'yesno','pass':[1,2,'>']}},'tracks':{"
+        "'amend':{'may':['rules'],'steps':[" ONE_VOTE "]},"
+        "'join':{'admits':true,'steps':[" ONE_VOTE "]},"
+        "'charter':{'from':['members','applicants'],'categories':['routine'],'steps':["
+        "{'name':'review','kind':'review','by':['members'],'approvals':1,'within':86400000}"
+        "," ONE_VOTE "]}}}}");
+    propose("out", "p", CATEGORY("routine"));
+    REFUSED("application_open", propose("out", "a", TRACK("join")));
+    REFUSED("kind_unknown", offer("out", "ada"));
+    REFUSED("kind_unknown", act("ada", "member.describe", "{'hours':1}"));
+    act("ada", "cluster.upgrade", "{'rules':6}");
+    wait_for(MOMENT);
+    propose("out", "a", TRACK("join"));
+    offer("out", "ada");
+    send_for_p("ada", "join");
+    REFUSED("review_own", approve("ada", "p"));
 }

@@ -307,10 +307,27 @@ static void carry_through(struct campaign *campaign, const char *id)
     campaign->id = NULL;
 }
 
+/* Offers the proposal to a second owner, who mostly accepts. */
+static void share(struct campaign *campaign, const char *id)
+{
+    struct history *history = campaign->history;
+    const struct person *partner = people_pick(&history->people, ROLES_MEMBERS, &history->random);
+    begin_body(campaign, 2, id);
+    put_text(&campaign->body, "to", partner->id);
+    if (send_as_members(campaign, "proposal.share", 1)) {
+        begin_body(campaign, 1, id);
+        (void)send_as_members(
+            campaign, chance(&history->random, 70) ? "proposal.join" : "proposal.decline", 1);
+    }
+}
+
 /* Attaches some proposals to a main proposal, and brings it to a decision. */
 static void debate(struct campaign *campaign, const char *main_id)
 {
     struct history *history = campaign->history;
+    if (history->version >= STATE_VERSION_6 && chance(&history->random, 50)) {
+        share(campaign, main_id);
+    }
     for (uint64_t left = sim_random_below(&history->random, 6); left > 0; left--) {
         struct query_answer answer;
         char id[LIMIT_ID_BYTES + 1];

@@ -41,7 +41,9 @@ static const struct weight weights[] = {
     {"trustee.part", 2},        {"trustee.result", 2},    {"group.pause", 1},
     {"group.return", 1},        {"member.affiliate", 1},  {"node.invite", 2},
     {"node.uninvite", 1},       {"node.join", 3},         {"node.announce", 2},
-    {"member.leave", 1},        {"departure.record", 1},  {"departure.object", 1}};
+    {"member.leave", 1},        {"departure.record", 1},  {"departure.object", 1},
+    {"proposal.share", 1},      {"proposal.join", 1},     {"proposal.decline", 1},
+    {"member.describe", 2}};
 
 /* The differences under a constitution. */
 static const struct weight bound_weights[] = {

@@ -35,6 +35,10 @@ static const struct range presences[] = {
     {"file_group", "cap", 40, 0},
     {"file_group", "pause", 70, 0},
     {"member.affiliate", "id", 25, 0},
+    {"invitee", "model", 6, 0},
+    {"invitee", "affiliation", 6, 0},
+    {"invitee", "specialization", 6, 0},
+    {"invitee", "hours", 6, 0},
     {"file_track", "elects", 1, 0}, /* debates.c has valid tracks with these two keys */
     {"file_track", "conditions", 1, 0},
     {"file_step", "after", 70, 0},

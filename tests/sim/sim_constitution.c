@@ -186,6 +186,8 @@ static struct sim_motion *follow_proposal(struct sim *sim, const msgpack_object 
     const msgpack_object *step = unpack_get(map, "step");
     bool active = unpack_is(unpack_get(step, "state"), "active");
     motion->author = sim_model_member(sim->model, unpack_get(map, "author"));
+    motion->co_owner = sim_model_member(sim->model, unpack_get(map, "co_owner"));
+    motion->offered_to = sim_model_member(sim->model, unpack_get(map, "offered_to"));
     sim_model_name(motion->step, active ? unpack_get(step, "name") : NULL);
     sim_model_name(motion->kind, active ? unpack_get(step, "kind") : NULL);
     motion->due_ms = unpack_u64(unpack_get(step, "due"), 0);
@@ -316,7 +318,7 @@ static void follow(struct sim *sim, const msgpack_object *event)
         follow_enactment(sim, event);
         read_out(sim);
     } else if (unpack_is(name, "proposal.changed") || unpack_is(name, "proposal.stuck") ||
-               unpack_is(name, "proposal.transferred")) {
+               unpack_is(name, "proposal.transferred") || unpack_is(name, "proposal.shared")) {
         (void)follow_proposal(sim, event);
     } else if (unpack_is(name, "group.changed")) {
         follow_group(sim, event);

@@ -28,7 +28,7 @@
 /* A proposal under the constitution, as the events and answers show it. */
 struct sim_motion {
     char id[SIM_NAME];
-    unsigned author;
+    unsigned author, co_owner, offered_to;
     char step[SIM_NAME], kind[SIM_NAME]; /* of its active step; empty: there is none */
     uint64_t due_ms;
     bool undecided, returned, stuck; /* a postponed proposal counts as stuck */

@@ -293,7 +293,9 @@ static struct act attach(struct sim *sim, const struct sim_motion *debated, unsi
     static const char *const tracks[] = {"rival", "rival", "rival", "change", "change", "move"};
     if (strcmp(debated->step, "nominations") == 0) {
         return is_first(&sim->constitution->affiliated, member)
-                   ? ACT("member.affiliate", "{'affiliation':'firm %u'}", member % 2)
+                   ? ACT(sim->model->rules >= 6 && member % 3 == 0 ? "member.describe"
+                                                                   : "member.affiliate",
+                         "{'affiliation':'firm %u'}", member % 2)
                    : submit_text(sim, debated, "nominate");
     }
     return draw(sim, 3) == 0 && is_first(&sim->constitution->attending, member)
@@ -304,7 +306,15 @@ static struct act attach(struct sim *sim, const struct sim_motion *debated, unsi
 /* Returns what the proposal needs from the member. The kind is NULL if it needs nothing. */
 static struct act duty(struct sim *sim, const struct sim_motion *motion, unsigned member)
 {
-    bool own = motion->author == member;
+    bool own = motion->author == member || motion->co_owner == member;
+    bool can_share = motion->undecided && strcmp(motion->kind, "vote") != 0;
+    if (can_share && motion->offered_to == member) {
+        return ACT(draw(sim, 4) == 0 ? "proposal.decline" : "proposal.join", "{'id':'%s'}",
+                   motion->id);
+    }
+    if (own && can_share && sim->model->rules >= 6 && draw(sim, 6) == 0) {
+        return ACT("proposal.share", "{'id':'%s','to':'%s'}", motion->id, any_member(sim));
+    }
     if (own && motion->stuck && draw(sim, 4) != 0) {
         return ACT("proposal.repeat", "{'id':'%s'}", motion->id);
     }

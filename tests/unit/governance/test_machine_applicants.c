@@ -228,7 +228,7 @@ static void a_rejected_applicant_can_apply_again(void **state)
     assert_string_equal(
         machine_refused(&fixture, "limit_reached", "bob", "proposal.submit",
                         "{'id': 'B2', 'title': 'B', 'body': '', 'track': 'membership'}"),
-        "your application \"B\" has not ended yet: revise it, or withdraw it first");
+        "your proposal or application \"B\" has not ended yet: revise it, or withdraw it first");
     machine_ok(&fixture, "bob", "proposal.submit", "{'id': 'b', 'title': 'An idea', 'body': ''}");
     machine_ok(&fixture, "chair", "proposal.review", "{'id': 'B', 'verdict': 'approve'}");
     tracks_pass(&fixture, 7 * DAY + 1);

@@ -519,6 +519,37 @@ static void names_change_only_by_those_entitled(void **state)
     FORGE("not an active member", SEND("cy", "member.rename", "{'name':'The chair'}"));
 }
 
+static void offer_to_ann(void)
+{
+    audited_adopt("'tracks':{'read':{'categories':['read'],'steps':["
+                  "{'name':'review','kind':'review','by':['members'],'approvals':2,"
+                  "'within':86400000}," CONSTITUTION_VOTE "]}}");
+    OK(SEND("cy", "proposal.submit", "{'id':'p','title':'T','body':'B','category':'read'}"));
+    OK(SEND("cy", "proposal.share", "{'id':'p','to':'ann'}"));
+}
+
+static void a_second_owner_needs_the_offer_and_does_not_review(void **state)
+{
+    (void)state;
+    offer_to_ann();
+    FORGE("was not offered", SEND("bob", "proposal.join", "{'id':'p'}"));
+
+    offer_to_ann();
+    FORGE("somebody else's", SEND("ann", "proposal.withdraw", "{'id':'p'}"));
+
+    offer_to_ann();
+    OK(SEND("ann", "proposal.decline", "{'id':'p'}"));
+    FORGE("could not offer", SEND("ann", "proposal.share", "{'id':'p','to':'ann'}"));
+
+    offer_to_ann();
+    OK(SEND("ann", "proposal.review", "{'id':'p','verdict':'approve'}"));
+    FORGE("one of its reviewers", SEND("ann", "proposal.join", "{'id':'p'}"));
+
+    offer_to_ann();
+    OK(SEND("ann", "proposal.join", "{'id':'p'}"));
+    FORGE("is or was", SEND("ann", "proposal.review", "{'id':'p','verdict':'approve'}"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -537,6 +568,7 @@ int main(void)
         AUDITED_TEST(an_answer_needs_a_request_and_its_power),
         AUDITED_TEST(a_vote_on_texts_outranks_officers),
         AUDITED_TEST(names_change_only_by_those_entitled),
+        AUDITED_TEST(a_second_owner_needs_the_offer_and_does_not_review),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
