@@ -142,9 +142,8 @@ test('agents live under the constitution of a team', { timeout: 600_000 }, async
     assert.ok(isSame);
     assert.match(constitution.quote, /four-fifths/);
     await ada.call('comment_resolve', { comment });
-    endStep();
+    for (const agent of Object.values(agents)) await agent.call('review_give', { id: 'lower', verdict: 'ready', revision: 2 });
     for (const agent of Object.values(agents)) await vote(agent, (await nextItem(agent, 'vote_cast', 'lower-vote')).known.poll, 'yes');
-    endStep();
     await reaches('lower', 'accepted');
     assert.match(await ruleOf(), /three quarters/);
     const { settings, tracks } = await ada.call('rules_get');
