@@ -300,8 +300,6 @@ enum key_space {
     KEY_FORMER_AUTHOR = 0x67,
     KEY_REVIEW_SWEEP = 0x6d,
     KEY_DISCUSSED = 0x6f,
-    KEY_EXPERT = 0xc8,
-    KEY_READY = 0xc9,
     KEY_CONSTITUTION = 0x80,
     KEY_IN_FILE = 0x81,
     KEY_GROUP = 0x88,
@@ -351,6 +349,8 @@ enum key_space {
     KEY_ASK_OF = 0xb7,
     KEY_ASK_QUEUE = 0xb8,
     KEY_DEPARTURE = 0xb9,
+    KEY_EXPERT = 0xba,
+    KEY_READY = 0xbb,
     KEY_LEFT_TRACK = 0x9a
 };
 

@@ -44,7 +44,8 @@ static const struct form step = MAP("",
     KEY("hidden", TEXT), KEY("open_within", DURATION), KEY("least", NUMBER),
     KEY("second", DURATION),
     NESTED("routes", NAMED, &text), KEY("attempts", NUMBER), TEXTS("conditions"),
-    KEY("self_review", FLAG), TEXTS("concerns"), KEY("quiet", DURATION), TEXTS("takes"), KEY("ready", FLAG),
+    KEY("self_review", FLAG), TEXTS("concerns"), KEY("quiet", DURATION), TEXTS("takes"),
+    KEY("ready", FLAG),
     MAP("meeting", KEY("notice", DURATION)));
 
 static const struct form track = MAP("",
