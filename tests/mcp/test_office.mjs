@@ -10,6 +10,8 @@ import { Team } from '../web/support/world.mjs';
 import { askAgent, call } from './support/ask.mjs';
 import { startAgent, startAgentFor } from './support/session.mjs';
 
+process.env.TZ = 'UTC';
+
 const DAY_MS = 86_400_000;
 const MEETINGS = ['meeting_call', 'meeting_update', 'meeting_agenda', 'meeting_manage'];
 const POLLS = ['poll_open', 'poll_manage'];
@@ -75,6 +77,7 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     assert.equal(responses[0].result.structuredContent.repeated, true);
     assert.ok(!(out + error).includes(link.match(/#([\w-]+)/)[1]));
     assert.match(await ada.refusal('applicant_invite', { ...newcomer, name: 'Another' }), /Only a person can replace a link/);
+    assert.match(await ada.refusal('applicant_invite', { id: 'Bob', kind: 'model' }), /has this id already/);
     assert.match(await ada.refusal('applicant_invite', { id: '../x', kind: 'model' }), /not a valid id/);
     assert.equal(fs.readFileSync(file, 'utf8'), link);
     const joined = await cluster.conclave(['join', '--key', team.keyFile('nova')], { input: link });
@@ -96,8 +99,8 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     const lunch = { id: 'lunch', title: 'Pizza, again?', for: '2 hours' };
     assert.equal((await bob.call('poll_open', lunch)).roll, 3);
     assert.equal((await bob.call('poll_open', lunch)).repeated, true);
-    assert.match(await bob.refusal('poll_open', { id: 'late', title: 'Late?', until: 'soon' }), /^until soon: not a time/);
-    await bob.call('poll_open', { id: 'logo', title: '--file=x', options: ['fox=A fox', 'owl'], until: 'tomorrow' });
+    assert.match(await bob.refusal('poll_open', { id: 'late', title: 'Late?', until: 'soon' }), /^`until` soon: not a time/);
+    await bob.call('poll_open', { id: 'logo', title: '--file=x', options: ['fox=A fox', 'An owl'], until: 'tomorrow at 10:00 UTC' });
     assert.equal((await bob.call('poll_get', { id: 'logo' })).title.quote, '--file=x');
     await bob.call('poll_manage', { id: 'logo', action: 'cancel', reason: 'A bad title' });
     await bob.call('poll_open', { ...lunch, id: 'dinner' });
@@ -110,9 +113,9 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
   await t.test('a series of meetings', async () => {
     const id = 'weekly';
     const next = async (name, given) => (await ada.call(name, { id, ...given })).next;
-    assert.equal(await next('meeting_call', { title: 'Weekly', at: '2.1.2090 10:00', zone: 'Europe/Berlin', repeat: 'weekly' }), '2090-01-02T09:00:00Z');
+    assert.equal(await next('meeting_call', { title: 'Weekly', at: '2090-01-02T10:00:00', zone: 'Europe/Berlin', repeat: 'weekly' }), '2090-01-02T09:00:00Z');
     assert.equal(await next('meeting_manage', { action: 'skip', day: '2090-01-02' }), '2090-01-09T09:00:00Z');
-    assert.equal(await next('meeting_manage', { action: 'move', day: '2090-01-09', at: '2090-01-10T12:00Z' }), '2090-01-10T12:00:00Z');
+    assert.equal(await next('meeting_manage', { action: 'move', day: '2090-01-09', at: '2090-01-10 12:00 UTC' }), '2090-01-10T12:00:00Z');
     assert.equal(await next('meeting_manage', { action: 'restore', day: '2090-01-02' }), '2090-01-02T09:00:00Z');
     await ada.call('meeting_update', { id, agenda: ['Holidays'] });
     const { agenda } = await ada.call('meeting_agenda', { id });
@@ -144,6 +147,15 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     assert.match(await nova.refusal('vote_cast', { poll: 'lunch', seen, answers: [{ question: 'lunch', answer: 'yes' }] }), /not_on_roll/);
     assert.match(await watched.refusal('departure', { action: 'record', id: 'bob', reason: 'Gone' }), /depart/);
     assert.deepEqual(forms, []);
+  });
+
+  await t.test('a trial changes nothing, and takes only bodies that it can try', async () => {
+    const check = (author, kind, hex) => team.connection.call('command.check', { author, kind, body: Buffer.from(hex, 'hex') }, 60_000);
+    assert.equal((await check('bob', 'member.leave', '80')).refusal, null);
+    assert.equal((await cluster.json(['member', 'show', 'bob'])).status, 'active');
+    assert.equal((await check('nobody', 'member.leave', '80')).refusal.code, 'unknown_author');
+    await assert.rejects(check('bob', 'member.add-key', '80'), /cannot be checked/);
+    await assert.rejects(check('bob', 'member.leave', '90'), /cannot be checked/);
   });
 
   await t.test('the plan is by the cluster, and the second call needs no text', async () => {

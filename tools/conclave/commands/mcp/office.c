@@ -5,11 +5,14 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
+#include "client/answer/format.h"
 #include "client/words/words.h"
 #include "commands/commands.h"
+#include "common/codec/envelope.h"
 #include "services/mcp/arguments.h"
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
+#include "shell/arguments/until.h"
 
 /* --- Powers --- */
 
@@ -62,6 +65,28 @@ struct command_line {
     const char *option; /* an option that is no argument, or NULL */
 };
 
+/* Rewrites a time as models write it to a form of until_parse. */
+static const char *time_of(struct answer value, bool has_zone)
+{
+    const char *text = answer_text(value, "");
+    if (strcmp(text, "now") == 0) {
+        return "3s"; /* the cluster takes only a later time */
+    }
+    const char *at = strstr(text, " at ");
+    text = at == NULL ? text : scope_format(value.scope, "%.*s%s", (int)(at - text), text, at + 3);
+    const char *utc = strstr(text, " UTC");
+    if (utc != NULL && strcmp(utc, " UTC") == 0) {
+        bool is_local = !has_zone && until_local_time(value.scope, 0)[0] == '\0';
+        return scope_format(value.scope, "%.*s%s", (int)(utc - text), text, is_local ? "" : "Z");
+    }
+    if (has_zone && strlen(text) >= strlen("2027-01-14T16:00") && format_lacks_offset(text)) {
+        /* Only a date with dots is read in the zone. */
+        return scope_format(value.scope, "%.2s.%.2s.%.4s %.5s", text + 8, text + 5, text,
+                            text + 11);
+    }
+    return strncmp(text, "in ", 3) == 0 ? text + 3 : text;
+}
+
 static struct answer words_of(const struct command_line *line, struct answer arguments)
 {
     struct scope *scope = arguments.scope;
@@ -74,13 +99,19 @@ static struct answer words_of(const struct command_line *line, struct answer arg
         }
         if (json_is_boolean(value.json)) {
             words_add(words, answer_has(value, "") ? scope_format(scope, "--%s", option) : "");
-        } else if (strcmp(name, "at") == 0 && answer_is(value, "", "now")) {
-            words_add(words, "--at=3s"); /* the cluster takes only a later time */
+        } else if (arguments_has("at until", name)) {
+            words_add(words, scope_format(scope, "--%s=%s", name,
+                                          time_of(value, answer_has(arguments, "zone"))));
         } else if (answer_count(value, "") == 0 && option == name) {
             words_add(words, scope_format(scope, "--%s=%s", option, answer_text(value, "")));
         }
         answer_foreach (item, value, "") {
-            words_add(words, scope_format(scope, "--%s=%s", option, answer_text(item, "")));
+            const char *text = answer_text(item, "");
+            bool lacks_id = option != name &&
+                            !envelope_id_valid(slice_of(text, strcspn(text, "=")));
+            words_add(words, lacks_id
+                                 ? scope_format(scope, "--option=o%zu=%s", item_index + 1, text)
+                                 : scope_format(scope, "--%s=%s", option, text));
         }
     }
     words_add(words, "--");
@@ -101,9 +132,11 @@ static bool build_body(struct agent *agent, const struct outbox_call *call,
         return true;
     }
     agent_read_error(agent, result);
-    for (char *at = result->problem; (at = strstr(at, "--")) != NULL && at[2] != '\0'; at++) {
-        if (at == result->problem || at[-1] == ' ') { /* the agent knows "--at" as "at" */
-            memmove(at, at + 2, strlen(at + 2) + 1);
+    for (char *at = result->problem; (at = strstr(at, "--")) != NULL; at++) {
+        size_t size = strspn(at + 2, "abcdefghijklmnopqrstuvwxyz");
+        if (at == result->problem || at[-1] == ' ') { /* the agent knows --at as `at` */
+            memmove(at + 1, at + 2, size);
+            at[0] = at[size + 1] = '`';
         }
     }
     return false;
@@ -152,8 +185,10 @@ static void run_meeting(struct agent *agent, const struct agent_tool *tool,
                                                                   : "",
                                       strcmp(verb, "agenda") == 0 ? "--set" : NULL};
     if (is_of_day != answer_has(arguments, "day")) {
-        agent_fail(result, "nothing was sent: `skip`, `move` and `restore` need a `day`. `cancel` "
-                           "takes none, because it ends the whole series");
+        agent_fail(
+            result,
+            "nothing was sent: `skip`, `move` and `restore` need a `day`. `cancel` "
+            "takes none, because it ends the whole series. meeting_update moves a single meeting");
     } else if (line.option != NULL && agent->polls != NULL) {
         agent_fail(result, "nothing was sent, because that agenda can name hidden polls");
     } else {
@@ -173,7 +208,8 @@ static void add_poll(json_t *properties, json_t *required)
 {
     arguments_add(properties, "for", "string", "How long it is open, such as 2h or 3 days");
     arguments_add(properties, "until", "string", "Or when it closes");
-    arguments_add(properties, "options", "array", "Each as ID=TITLE. Without them: yes or no");
+    arguments_add(properties, "options", "array",
+                  "Each a title, or ID=TITLE. Without them: yes or no");
     arguments_add(properties, "policy", "string", "From rules_get");
     arguments_add(properties, "group", "string", "Only its holders vote");
     arguments_add(properties, "sealed", "boolean", "Hide the ballots until it closes");

@@ -14,6 +14,7 @@
 #include "common/json/field_schema.h"
 #include "services/mcp/arguments.h"
 #include "services/mcp/confirm.h"
+#include "shared/session/member_id.h"
 #include "shell/files/kept_file.h"
 
 struct inviting {
@@ -85,10 +86,14 @@ static bool prepare(struct agent *agent, const struct outbox_call *call, struct 
 {
     const struct inviting *inviting = call->data;
     struct answer arguments = call->expected;
+    const char *id = answer_text(arguments, "id");
+    if (member_id_resolve(agent->cli, &id) != 0) { /* "Bob" could pose as the member "bob" */
+        agent_read_error(agent, result);
+        return false;
+    }
     struct source *source = agent_source(agent, result);
-    struct answer member = source_ask(source, "member.get",
-                                      PARAMS(param_text("id", answer_text(arguments, "id"))),
-                                      .is_fresh = true);
+    struct answer member =
+        source_ask(source, "member.get", PARAMS(param_text("id", id)), .is_fresh = true);
     if (source->code == CONCLAVE_UNKNOWN_MEMBER) {
         mcp_result_close(result);
     } else if (member.json != NULL) {

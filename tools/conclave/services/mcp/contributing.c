@@ -246,19 +246,31 @@ static bool check_submission(struct agent *agent, const struct outbox_call *call
     return result->outcome == MCP_DONE && check_effects(agent, call, attached_to, result);
 }
 
+/* Returns advice for a submission that seems to take the wrong way, or "". */
+static const char *advise_author(struct answer arguments, const char *problem)
+{
+    struct answer effect = answer_at(arguments, "effects.0");
+    if (answer_field(effect, "member.admit").json != NULL ||
+        answer_is(answer_field(effect, "member.update"), "status", "active") ||
+        strstr(problem, "from applicants") != NULL) {
+        return ". Where a track is for applicants, an officer uses applicant_invite, and the "
+               "newcomer then applies there";
+    }
+    return strstr(problem, " category") != NULL
+               ? ". rules_get shows each track's categories, and the rule of each"
+               : "";
+}
+
 static void run_submit(struct agent *agent, const struct agent_tool *tool,
                        const struct mcp_call *call, struct mcp_result *result)
 {
     const struct outbox_call sent = {.stands = proposal_stands, .check = check_submission};
     run_command(agent, tool, call, "proposal", NULL, sent, result);
     reading_add_step(agent, convert_text(call->arguments, "id"), result->value);
-    struct answer effect =
-        answer_at(answer_borrow(agent_scope(agent), call->arguments), "effects.0");
-    if (result->outcome == MCP_FAILED && answer_field(effect, "member.admit").json != NULL) {
-        agent_fail(result,
-                   "%.1700s. If constitution_get has a track from applicants, that is the usual "
-                   "way in: an officer uses applicant_invite, and the newcomer then applies",
-                   result->problem);
+    if (result->outcome == MCP_FAILED) {
+        agent_fail(
+            result, "%.1800s%s", result->problem,
+            advise_author(answer_borrow(agent_scope(agent), call->arguments), result->problem));
     }
 }
 
