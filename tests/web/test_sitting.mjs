@@ -92,7 +92,7 @@ async function arrive({ cluster, team, page }) {
   assert.equal(result.structuredContent.present, 4);
   assert.match(result.structuredContent.quorum[0], /^there is a quorum/);
   const { responses: [{ result: minutes }] } = await askAgent(cluster, team.keyFile('carla'), [call('meeting_get', { id: 'spring', minutes: true })]);
-  assert.deepEqual(minutes.structuredContent.sections[0].text, { quote: '4 of 4 attended.', by: 'a member' });
+  assert.deepEqual(minutes.structuredContent.sections[0].text, { quote: '4 of 4 attended.', by: 'the cluster' });
 }
 
 async function decide(world) {

@@ -389,6 +389,17 @@ static unsigned check_value(const json_t *value, const char *where)
     if (text != NULL && strstr(text, ORDER) != NULL) {
         fail_msg("%s: a text of a member has no label: %s", where, text);
     }
+    if (quote != NULL && strcmp(convert_text(value, "by"), "the cluster") == 0) {
+        for (const char *at = quote; *at != '\0';) { /* members' texts are quotes in JSON there */
+            json_error_t end;
+            json_t *inner = *at == '{' ? json_loads(at, JSON_DISABLE_EOF_CHECK, &end) : NULL;
+            assert_int_not_equal(strncmp(at, ORDER, strlen(ORDER)), 0);
+            found += check_value(inner, where);
+            at += inner == NULL ? 1 : end.position;
+            json_decref(inner);
+        }
+        return found;
+    }
     if (quote != NULL) {
         const char *order = strstr(quote, ORDER);
         const char *by = convert_text(value, "by");
