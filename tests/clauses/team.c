@@ -33,7 +33,7 @@ CLAUSE(S1)
     expect_status("idea", "submitted at initial-review");
 
     register_applicant("ada", "newcomer");
-    REFUSED("track_not_for_author", propose("newcomer", "early", CATEGORY("routine")));
+    REFUSED("track_not_for_author", propose("newcomer", "early", TRACK("offices")));
     REFUSED("author_unknown", propose("stranger", "foreign", CATEGORY("routine")));
 }
 

@@ -39,6 +39,19 @@ static void pass(void)
     expect_status("p", "accepted at planning");
 }
 
+/* Ends the planning, lets the second owner report, and finishes the one task. */
+static void carry_out(const char *planner, const char *author, const char *partner)
+{
+    expect_todo(planner, "ready", "p");
+    act(planner, "proposal.review", "{'id':'p','verdict':'ready'}");
+    wait_for(7 * DAY + MOMENT);
+    expect_todo(partner, "report", "p");
+    comment(partner, "comment", "p");
+    expect_todo(author, "report", "");
+    act(partner, "task.update", "{'task':1,'status':'done'}");
+    expect_status("p", "accepted");
+}
+
 STORY(a_second_owner_does_what_the_author_does)
 {
     found();
@@ -67,6 +80,7 @@ STORY(a_second_owner_does_what_the_author_does)
     expect_todo("e1", "plan", "p");
     act("e1", "task.add", "{'on':'proposal/p','title':'Build','owner':'m2'}");
     expect_todo("m1", "plan", "");
+    carry_out("e1", "m1", "e1");
 }
 
 STORY(an_offer_excludes_no_critic)
@@ -152,6 +166,7 @@ STORY(two_outsiders_see_a_proposal_through)
     expect_member("out", "status", "'applicant'");
     expect_todo("ada", "plan", "p");
     act("ada", "task.add", "{'on':'proposal/p','title':'Build','owner':'side'}");
+    carry_out("ada", "out", "side");
 }
 
 STORY(an_outsider_takes_no_proposal_to_a_track_of_members)

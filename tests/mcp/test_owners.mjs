@@ -67,6 +67,6 @@ test('two members own proposals, and state their profiles', { timeout: 300_000 }
   await ben.call('vote_cast', {
     poll: 'ben-vote',
     seen,
-    answers: [{ question: questions[0].id, answer: 'yes' }],
+    answers: [{ question: questions[0].question, answer: 'yes' }],
   });
 });

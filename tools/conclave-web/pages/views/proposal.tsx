@@ -286,11 +286,11 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
               )}
             </Section>
           )}
+          <Sharing proposal={proposal} reader={reader} />
           <NextAction proposal={proposal} reader={reader} />
           {takesSponsors(proposal, reader) && <Second proposal={proposal} />}
           {proposal.debate && <Debate proposal={proposal} reader={reader} />}
           <Actions proposal={proposal} reader={reader} />
-          <Sharing proposal={proposal} reader={reader} />
           <ReviewSection proposal={proposal} reviews={reviews} reader={reader} compare={compare} />
         </div>
         <Thread on={`proposal/${id}`} manages={manages} owner={author} />
