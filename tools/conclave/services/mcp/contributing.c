@@ -167,7 +167,7 @@ static void run_comment_state(struct agent *agent, const struct agent_tool *tool
 
 static void add_seen(json_t *properties)
 {
-    arguments_add(properties, "seen", "string", "From the answer that showed the effects");
+    arguments_add(properties, "seen", "string", "The code of the effects");
 }
 
 static void add_contents(json_t *properties, json_t *required)

@@ -17,7 +17,7 @@ static void add_poll_arguments(json_t *properties, json_t *required)
 {
     (void)required;
     arguments_add(properties, "count", "boolean", "Show the count before you vote");
-    arguments_add(properties, "after", "string", "`next.after` of the previous part");
+    arguments_add(properties, "after", "string", "From `next`");
 }
 
 static void add_ballot_arguments(json_t *properties, json_t *required)
@@ -123,7 +123,7 @@ const struct agent_tool agent_reading[] = {
     {.name = "todo_wait",
      .title = "Wait for work",
      .description = "Waits for to-do items that you have not been shown, and lists them like todo. "
-                    "If none came, you can call it again.",
+                    "If none came, call again.",
      .add_arguments = add_wait_arguments,
      .run = todo_wait_run},
     {.name = "text_search",
@@ -236,8 +236,7 @@ const struct agent_tool agent_reading[] = {
      .run = reading_notice_list},
     {.name = "comment_list",
      .title = "Read a discussion",
-     .description =
-         "Shows the comments on a subject, oldest first. Read them before you write one.",
+     .description = "Shows the comments on a subject, oldest first. Read them first.",
      .source = "comment.list",
      .fields = "on open since after last limit",
      .run = reading_comment_list},
