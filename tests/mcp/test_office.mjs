@@ -154,8 +154,8 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     assert.equal((await check('bob', 'member.leave', '80')).refusal, null);
     assert.equal((await cluster.json(['member', 'show', 'bob'])).status, 'active');
     assert.equal((await check('nobody', 'member.leave', '80')).refusal.code, 'unknown_author');
-    await assert.rejects(check('bob', 'member.add-key', '80'), /cannot be checked/);
-    await assert.rejects(check('bob', 'member.leave', '90'), /cannot be checked/);
+    await assert.rejects(check('bob', 'node.remove', '80'), /cannot be checked/);
+    await assert.rejects(check('bob', 'member.leave', '01'), /cannot be checked/);
   });
 
   await t.test('the plan is by the cluster, and the second call needs no text', async () => {

@@ -300,7 +300,7 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
     await leo.call('proposal_revise', { id: 'M-1', body: 'At noon, outside.', revision: 1 });
     const change = { id: 'M-1a', title: 'Later', body: 'At one.', main: 'M-1', track: 'change' };
     assert.match(await leo.refusal('proposal_submit', change), /`main_revision`/);
-    assert.match(await leo.refusal('proposal_submit', await withSeen('proposal_submit', { ...change, main_revision: 1 })), /has changed since/);
+    assert.match(await leo.refusal('proposal_submit', { ...change, main_revision: 1 }), /has changed since/);
     await leo.call('proposal_submit', await withSeen('proposal_submit', { ...change, main_revision: 2 }));
     const revised = { id: 'M-1a', body: 'At one, outside.', revision: 1 };
     assert.match(await leo.refusal('proposal_revise', revised), /`main_revision`/);

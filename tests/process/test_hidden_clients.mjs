@@ -379,8 +379,9 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     const agent = await startAgent(context);
     const ballot = { poll: 'later', seen: (await agent.call('poll_get', { id: 'later' })).seen, answers: [{ question: 'q', answer: 'no' }] };
     await assert.rejects(agent.call('vote_cast', ballot), new RegExp(`${fingerprint}\\. Ask the person`));
-    const { out } = await askAgent(cluster, keys.max, [call('vote_cast', { ...ballot, trustees: fingerprint })], { capabilities: { elicitation: { form: {} } } });
+    const { out } = await askAgent(cluster, keys.max, [call('vote_cast', { ...ballot, trustees: fingerprint })], { capabilities: { elicitation: { form: {} } }, environment: environmentOf('max') });
     assert.match(out, new RegExp(`3 of the 4 trustees.*It trusts the trustees with the fingerprint ${fingerprint}`));
+    await assert.rejects(agent.call('vote_cast', ballot), /Ask the person/); // a form that nobody has accepted trusts nobody
     assert.equal((await agent.call('vote_cast', { ...ballot, trustees: fingerprint })).encrypted, true);
 
     const lines = await library('chair', ['vote strict q yes', 'vote later q yes', `accept ${fingerprint}`, 'vote later q yes']);

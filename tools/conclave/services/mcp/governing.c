@@ -119,7 +119,7 @@ static bool confirm_end(struct agent *agent, const struct mcp_call *call,
     builder_format(&message, "An agent wants to end the membership of %s.\n%s\nIts reason: ", id,
                    leaves ? words_say(arguments.scope, "leave.warning", "member", id) : "");
     confirm_quote(&message, answer_text(arguments, "reason"), LIMIT_TITLE_BYTES);
-    return outbox_try(agent, sent, result) &&
+    return (!mcp_can_ask(call->capabilities) || outbox_try(agent, sent, result)) &&
            confirm_message(call, &words, message.text, arguments.json, result);
 }
 

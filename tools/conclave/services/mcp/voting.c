@@ -417,9 +417,13 @@ static bool add_plans(struct agent *agent, struct answer poll, struct mcp_result
 static bool try_ballot(struct agent *agent, const struct casting *casting,
                        const struct outbox_call *sent, struct mcp_result *result)
 {
+    struct casting trial = *casting;
+    trial.hidden.is_trial = true;
+    if (!learn_mode(agent, &trial, result)) {
+        return false;
+    }
     return sent->is_encrypted
-               ? succeeds(agent,
-                          vote_hidden_encrypt(&casting->hidden, casting->draft, sent->packed),
+               ? succeeds(agent, vote_hidden_encrypt(&trial.hidden, trial.draft, sent->packed),
                           result)
                : outbox_try(agent, sent, result);
 }
@@ -437,10 +441,10 @@ static struct answer cast(struct agent *agent, const struct mcp_call *call, stru
         fail_uncast(result);
     } else if (check_poll(poll, answer_text(arguments, "seen"), draft, result) &&
                check_earlier(poll, ballot, answer_at(arguments, "answers"), result) &&
-               learn_mode(agent, casting, result) &&
                (!confirm_needed(agent, call) ||
                 (try_ballot(agent, casting, sent, result) && add_plans(agent, poll, result))) &&
-               confirm_ballot(agent, call, poll, ballot, draft, result)) {
+               confirm_ballot(agent, call, poll, ballot, draft, result) &&
+               learn_mode(agent, casting, result)) {
         sent->check = finish_body;
         sent->data = casting;
         sent->expected = ballot;

@@ -97,7 +97,7 @@ static int trust(const struct vote_hidden *hidden)
     /* Known trustees need the proof too. They may have been replaced because they were stolen, or
      * have published this key in a restored copy of the cluster. */
     TRY(trustees_known_prove(&hidden->known, hidden->vote));
-    if (found != TRUSTEES_KNOWN) {
+    if (found != TRUSTEES_KNOWN && !hidden->is_trial) {
         trustees_known_add(&hidden->known, hidden->vote);
     }
     return 0;

@@ -15,6 +15,7 @@ struct vote_hidden {
     enum poll_mode least; /* what the voter expects of the poll */
     /* The fingerprint of changed trustees that the voter accepts; NULL: none */
     const char *accepted;
+    bool is_trial; /* nobody has confirmed the trustees yet, so they are not remembered */
     /* Set by vote_hidden_open, and owned by cli->scope. */
     struct hidden_vote *vote;
     struct trustees_known known;
