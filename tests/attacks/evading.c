@@ -54,8 +54,8 @@ ATTACK(hide_a_repeal_or_a_weight_in_an_application)
     REFUSED("effects_fixed", propose("fay", "a", TRACK("join") EFFECTS(HEAVY)));
     propose("fay", "a", TRACK("join"));
     REFUSED("effects_fixed", act("fay", "proposal.revise", "{'id':'a'" EFFECTS(HEAVY) "}"));
-    REFUSED("track_not_for_author",
-            act("fay", "proposal.revise", "{'id':'a'" CATEGORY("routine") "}"));
+    act("fay", "proposal.revise", "{'id':'a'" CATEGORY("routine") "}");
+    expect_proposal("a", "effects", "[]"); /* as an ordinary proposal, it admits nobody */
     REFUSED("register_plain",
             act("ada", "member.admit", "{'id':'gus','status':'applicant','weight':9,'key':'%s'}",
                 machine_real_key("gus")));
