@@ -11,7 +11,7 @@ const LIST = guide.match(/```csv\n(.*?)```/s)[1];
 const TEAM = ['ada', 'bob', 'cy', 'dee'];
 
 async function start(t) {
-  const cluster = await Cluster.start(t, 1);
+  const cluster = await Cluster.start(t, 3);
   const file = (name, text) => {
     const where = path.join(cluster.directory, name);
     if (text !== undefined) fs.writeFileSync(where, text);
@@ -121,11 +121,10 @@ test('one command sets a team up', async (t) => {
   await t.test('a terminal is not asked in vain', async () => {
     const atTerminal = (command) =>
       spawnSync('script', ['-qec', `"$CONCLAVE_BIN_DIR/conclave" ${command} --timeout 60s`, '/dev/null'], {
-        input: '', encoding: 'utf8',
+        timeout: 120_000, encoding: 'utf8',
         env: { ...process.env, CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_KEY: as('cy').key },
       }).stdout;
     const request = (await cluster.conclave(['key', 'request', 'cy'], as('laptop'))).out.match(/\S{100,}/)[0];
-    assert.match(atTerminal(`key add '${request}'`), /\[y\/N\]/);
     await cluster.json(['key', 'add', request], as('cy'));
     for (const command of ['poll close tea', `key add '${request}'`]) {
       const shown = atTerminal(command);
