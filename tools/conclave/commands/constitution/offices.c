@@ -30,8 +30,7 @@ static void seat(struct answer file, struct answer row, const char *office, stru
         }
         return;
     }
-    if (strcasecmp(office, "member") != 0 && strcasecmp(office, "none") != 0 &&
-        strcmp(office, "-") != 0) {
+    if (strcasecmp(office, "member") != 0) {
         problems_add(problems, line, "\"%.100s\" is no office: write %s, or nothing", office,
                      words_list_join(names, ", "));
     }

@@ -13,6 +13,7 @@
 #include "shell/files/list.h"
 #include "shell/frame/warnings.h"
 #include "commands/people/letters.h"
+#include "commands/people/member_list.h"
 
 #define NOTHING_DONE "nobody was invited"
 
@@ -105,6 +106,8 @@ static bool is_valid(struct reading *reading, unsigned line, const char *name, c
     } else if (strlen(name) > LIMIT_NAME_BYTES || strpbrk(name, "\t\r\n") != NULL) {
         problems_add(problems, line, "\"%.100s\": a name is one line of at most %u bytes", name,
                      LIMIT_NAME_BYTES);
+    } else if (line > 0 && member_list_is_total(id[0] != '\0' ? id : name)) {
+        problems_add(problems, line, "remove the row if it has totals, or write another id");
     } else if (strchr(name, '@') != NULL) {
         problems_add(problems, line,
                      "\"%.100s\": names stay in the log for ever, so put the address into a column "
@@ -246,9 +249,17 @@ static void add_row(struct reading *reading, const struct list *list, const stru
     }
     for (size_t i = row->cell_count; i > 0; i--) { /* of several values, the first counts */
         const struct list_cell *cell = &list_cells(list, row)[i - 1];
+        const char *text = list_text(list, cell);
+        const char *point = text + strspn(text, "0123456789");
+        if (cell->field >= MODEL && member_list_is_nothing(text)) {
+            continue;
+        }
+        if (cell->field == HOURS && (strcmp(point, ".0") == 0 || strcmp(point, ".00") == 0)) {
+            text = scope_copy(&reading->cli->scope, slice_of(text, (size_t)(point - text)));
+        }
         bool is_list = cell->field == OFFICES || cell->field == SPECIALIZATION;
-        values[cell->field] = scope_join(&reading->cli->scope, ", ", list_text(list, cell),
-                                         is_list ? values[cell->field] : "");
+        values[cell->field] =
+            scope_join(&reading->cli->scope, ", ", text, is_list ? values[cell->field] : "");
     }
     add_person(reading, row->line, values);
 }

@@ -36,6 +36,12 @@ void member_list_check(struct people *people, const struct list *list, const cha
                        struct problems *problems, json_t **warnings);
 void member_list_close(struct people *people);
 
+/* Returns whether the text labels a row of totals in a spreadsheet: "Total", "Summe:". */
+bool member_list_is_total(const char *text);
+
+/* Returns whether a cell stands for no value, as "-" and "n/a" do. */
+bool member_list_is_nothing(const char *text);
+
 extern const struct list_field member_list_fields[];
 extern const size_t member_list_field_count;
 

@@ -85,8 +85,7 @@ static bool check_damage(struct checking *checking, const char *text)
     return damage == NULL;
 }
 
-/* Returns whether the text labels a row of totals in a spreadsheet: "Total", "Summe:". */
-static bool is_total(const char *text)
+bool member_list_is_total(const char *text)
 {
     static const char *const words[] = {"total", "totals",    "subtotal", "sum",
                                         "summe", "insgesamt", "gesamt",   "somme"};
@@ -118,7 +117,7 @@ static void check_id(struct checking *checking, const char *text)
               (int)digits, text);
         return;
     }
-    if (is_total(text)) {
+    if (member_list_is_total(text)) {
         WRONG(checking, "id \"%s\": remove the row if it has totals, or write another id", text);
         return;
     }
@@ -201,8 +200,7 @@ static bool is_active(const char *text)
     return found;
 }
 
-/* Returns whether a cell says that a member has no role, class or kind. */
-static bool is_nothing(const char *text)
+bool member_list_is_nothing(const char *text)
 {
     static const char *const words[] = {"-", "n/a", "none", "–", "—"};
     bool found = false;
@@ -362,7 +360,7 @@ static void check_cell(struct checking *checking, const struct list_cell *cell)
     const char *text = list_text(checking->list, cell);
     checking->line = cell->line;
     if ((cell->field == KIND || cell->field == CLASSES || cell->field == ROLES) &&
-        is_nothing(text)) {
+        member_list_is_nothing(text)) {
         return;
     }
     switch (cell->field) {
