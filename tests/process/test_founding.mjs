@@ -28,7 +28,14 @@ async function start(t) {
 
 test('one command sets a team up', async (t) => {
   const { cluster, file, as, refusal } = await start(t);
-  const found = (list, ...more) => ['constitution', 'found', file('team.csv', list), '--links', file('links'), ...more];
+  const found = (list, ...more) => [
+    'constitution',
+    'found',
+    file('team.csv', list),
+    '--links',
+    file('links'),
+    ...more,
+  ];
   const members = async () => (await cluster.json(['member', 'list'])).items;
   const link = (id) => fs.readFileSync(file(`links/${id}.link`), 'utf8');
   await cluster.json(['cluster', 'set', '--reads', 'members']);
@@ -42,7 +49,8 @@ test('one command sets a team up', async (t) => {
       [LIST.replace('leader', ''), /nobody is leader/],
       ['id,offices,status\nada,leader,applicant\n', /only an active member/],
     ])
-      for (const flag of ['--check', '--yes']) assert.match(await refusal(found(list, flag)), expected);
+      for (const flag of ['--check', '--yes'])
+        assert.match(await refusal(found(list, flag)), expected);
     await cluster.json(['cluster', 'set', '--confirm-joins', 'on']);
     assert.match(await refusal(found(LIST, '--yes')), /a second chair must confirm/);
     await cluster.json(['cluster', 'set', '--confirm-joins', 'off']);
@@ -64,32 +72,55 @@ test('one command sets a team up', async (t) => {
     assert.equal(link('bob'), first);
     await refusal(found(LIST, '--yes', '--again'));
     assert.notEqual(link('bob'), first);
-    await Promise.all([cluster.json(found(LIST, '--yes', '--wait')), ...TEAM.slice(1).map((id) => cluster.json(['join'], { ...as(id), input: link(id) }))]);
+    await Promise.all([
+      cluster.json(found(LIST, '--yes', '--wait')),
+      ...TEAM.slice(1).map((id) => cluster.json(['join'], { ...as(id), input: link(id) })),
+    ]);
     await cluster.json(found(LIST, '--yes'));
-    assert.deepEqual((await members()).filter(({ status }) => status === 'active').map(({ id }) => id), TEAM);
+    assert.deepEqual(
+      (await members()).filter(({ status }) => status === 'active').map(({ id }) => id),
+      TEAM,
+    );
     const dee = await cluster.json(['member', 'show', 'dee']);
-    assert.deepEqual([dee.kind, dee.model, dee.affiliation, dee.specialization, dee.hours, dee.classes, dee.roles], ['model', 'aria-2', 'Acme', 'networks', '5', ['architects'], ['expert:technical']]);
+    assert.deepEqual(
+      [dee.kind, dee.model, dee.affiliation, dee.specialization, dee.hours, dee.classes, dee.roles],
+      ['model', 'aria-2', 'Acme', 'networks', '5', ['architects'], ['expert:technical']],
+    );
     assert.match((await cluster.conclave(['constitution', 'show'])).out, /^reads: members #/m);
     assert.match(await refusal(found(`${LIST}eve,,,,,\n`, '--yes')), /has a constitution already/);
   });
 
   await t.test('a leader is told how to invite', async () => {
     for (const flags of [[], ['--check']])
-      assert.match(await refusal(['invite', '--name', 'Eve', ...flags], as('ada')), /hint: .*--status applicant/);
+      assert.match(
+        await refusal(['invite', '--name', 'Eve', ...flags], as('ada')),
+        /hint: .*--status applicant/,
+      );
   });
 
-  await cluster.json(['poll', 'open', 'tea', '--title', 'Tea', '--for', '1h', '--question', 'q,title=Tea?'], as('ada'));
-  await cluster.json(['proposal', 'submit', 'P', '--title', 'P', '--body', 'P', '--remove', 'leader=ada', '--yes'], as('bob'));
+  await cluster.json(
+    ['poll', 'open', 'tea', '--title', 'Tea', '--for', '1h', '--question', 'q,title=Tea?'],
+    as('ada'),
+  );
+  await cluster.json(
+    ['proposal', 'submit', 'P', '--title', 'P', '--body', 'P', '--remove', 'leader=ada', '--yes'],
+    as('bob'),
+  );
   await cluster.json(['comment', 'add', 'meeting/feedback', 'Too slow'], as('bob'));
 
   await t.test('checks and confirmations find what the command is refused for', async () => {
     const rules = (await cluster.conclave(['constitution', 'show'])).out;
     const amended = file('amended.yaml', rules.replace('second_call: 30d', 'second_call: 31d'));
-    const applicants = (name) => file(`${name}.csv`, `id,status\n${Array.from({ length: 101 }, (_, i) => `${name}${i},applicant\n`).join('')}`);
+    const applicants = (name) =>
+      file(
+        `${name}.csv`,
+        `id,status\n${Array.from({ length: 101 }, (_, i) => `${name}${i},applicant\n`).join('')}`,
+      );
     fs.mkdirSync(file('drafts'));
     file('drafts/Q.md', '# Without a category\n\nText.\n');
     const compare = async (who, checked, real) => {
-      const codeOf = async (args) => (await refusal(args, who === 'chair' ? {} : as(who))).match(/^conclave: .*\((\w+)\)$/m)[1];
+      const codeOf = async (args) =>
+        (await refusal(args, who === 'chair' ? {} : as(who))).match(/^conclave: .*\((\w+)\)$/m)[1];
       const code = await codeOf(checked);
       assert.notEqual(code, 'usage', checked.join(' '));
       assert.equal(code, await codeOf(real), real.join(' '));
@@ -121,11 +152,22 @@ test('one command sets a team up', async (t) => {
 
   await t.test('a terminal is not asked in vain', async () => {
     const atTerminal = (command) =>
-      spawnSync('script', ['-qec', `"$CONCLAVE_BIN_DIR/conclave" ${command} --timeout 60s`, '/dev/null'], {
-        timeout: 120_000, encoding: 'utf8',
-        env: { ...process.env, CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_KEY: as('cy').key },
-      }).stdout;
-    const request = (await cluster.conclave(['key', 'request', 'cy'], as('laptop'))).out.match(/\S{100,}/)[0];
+      spawnSync(
+        'script',
+        ['-qec', `"$CONCLAVE_BIN_DIR/conclave" ${command} --timeout 60s`, '/dev/null'],
+        {
+          timeout: 120_000,
+          encoding: 'utf8',
+          env: {
+            ...process.env,
+            CONCLAVE_ENDPOINTS: cluster.endpoints(),
+            CONCLAVE_KEY: as('cy').key,
+          },
+        },
+      ).stdout;
+    const request = (await cluster.conclave(['key', 'request', 'cy'], as('laptop'))).out.match(
+      /\S{100,}/,
+    )[0];
     await cluster.json(['key', 'add', request], as('cy'));
     for (const command of ['poll close tea', `key add '${request}'`]) {
       const shown = atTerminal(command);
@@ -148,8 +190,22 @@ policies:
 tracks:
   amend: {may: [rules], steps: [{name: vote, kind: vote, policy: all, open_for: 7d}]}
 `;
-  await cluster.json(['constitution', 'found', file('list.yaml', '- {id: chair, offices: [board]}\n'), '--file', file('rules.yaml', rules), '--yes']);
-  await cluster.json('poll open p --title P --for 1h --question a,title=A --question b,title=B --option x --option y'.split(' '));
+  await cluster.json([
+    'constitution',
+    'found',
+    file('list.yaml', '- {id: chair, offices: [board]}\n'),
+    '--file',
+    file('rules.yaml', rules),
+    '--yes',
+  ]);
+  await cluster.json(
+    'poll open p --title P --for 1h --question a,title=A --question b,title=B --option x --option y'.split(
+      ' ',
+    ),
+  );
   const { questions } = await cluster.json(['poll', 'show', 'p']);
-  assert.deepEqual(questions.map(({ policy }) => policy), ['most', 'choice']);
+  assert.deepEqual(
+    questions.map(({ policy }) => policy),
+    ['most', 'choice'],
+  );
 });

@@ -64,20 +64,24 @@ function OccurrenceForm({
         value={reason}
         change={setReason}
       />
-{!skippable && <Input
-        type="datetime-local"
-        label={t('New beginning')}
-        help={t('Only to move it. Your time: {zone}', { zone: timeZone() })}
-        value={at}
-        change={setAt}
-      />}
+      {!skippable && (
+        <Input
+          type="datetime-local"
+          label={t('New beginning')}
+          help={t('Only to move it. Your time: {zone}', { zone: timeZone() })}
+          value={at}
+          change={setAt}
+        />
+      )}
       <div class="stack" key={JSON.stringify([day, at, reason])}>
-        {!skippable && <Act label={t('Move this occurrence')} command={move} onDone={onDone}>
-          <p>
-            <strong>{t('Only the meeting of {time} is moved.', { time })}</strong>{' '}
-            {t('The others stay as they are.')}
-          </p>
-        </Act>}
+        {!skippable && (
+          <Act label={t('Move this occurrence')} command={move} onDone={onDone}>
+            <p>
+              <strong>{t('Only the meeting of {time} is moved.', { time })}</strong>{' '}
+              {t('The others stay as they are.')}
+            </p>
+          </Act>
+        )}
         {status !== 'cancelled' && (
           <Act
             label={t('Cancel this occurrence')}
@@ -124,7 +128,9 @@ export function ChangeOccurrence({
     <Section title={skippable ? t('Cancel this occurrence') : t('Cancel or move one occurrence')}>
       <Loaded from={answer}>
         {({ items }) =>
-          items.length > 0 && <OccurrenceForm meeting={meeting} occurrences={items} onDone={onDone} />
+          items.length > 0 && (
+            <OccurrenceForm meeting={meeting} occurrences={items} onDone={onDone} />
+          )
         }
       </Loaded>
     </Section>
