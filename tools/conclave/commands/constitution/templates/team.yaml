@@ -171,21 +171,13 @@ second_call: 30d
 # `at` is the start of any occurrence, even a past one. Z means UTC. For a local time, write
 # `at: 2027-01-04 10:00, zone: Europe/Berlin`.
 meetings:
-  monday: {title: Architecture and planning, at: 2027-01-04 10:00Z, for: 2h, repeat: weekly,
-    skippable: true}
-  wednesday: {title: Integration and blockers, at: 2027-01-06 10:00Z, for: 90m, repeat: weekly,
-    skippable: true}
-  friday: {title: Governance process, at: 2027-01-08 10:00Z, for: 1h, repeat: weekly,
-    skippable: true}
-  audit: {title: Retrospective and audit, at: 2027-01-28 14:00Z, for: 2h, repeat: monthly,
-    skippable: true}
-  roadmap: {title: Strategy and roadmap, at: 2027-01-15 14:00Z, for: 3h, repeat: quarterly,
-    skippable: true}
+  monday: {title: Architecture and planning, at: 2027-01-04 10:00Z, for: 2h, repeat: weekly, skippable: true}
+  wednesday: {title: Integration and blockers, at: 2027-01-06 10:00Z, for: 90m, repeat: weekly, skippable: true}
+  friday: {title: Governance process, at: 2027-01-08 10:00Z, for: 1h, repeat: weekly, skippable: true}
+  audit: {title: Retrospective and audit, at: 2027-01-28 14:00Z, for: 2h, repeat: monthly, skippable: true}
+  roadmap: {title: Strategy and roadmap, at: 2027-01-15 14:00Z, for: 3h, repeat: quarterly, skippable: true}
   # Standing topics, on which everybody can comment at any time. A question that mentions nobody
   # goes to the leader. They are meetings because a comment needs a subject, and meet once a year.
-  questions: {title: "Standing topic: questions and help", at: 2026-12-15 14:00Z, for: 30m,
-    repeat: yearly, skippable: true}
-  feedback: {title: "Standing topic: feedback", at: 2026-12-15 14:30Z, for: 30m,
-    repeat: yearly, skippable: true}
-  retrospectives: {title: "Standing topic: retrospectives", at: 2026-12-15 15:00Z, for: 30m,
-    repeat: yearly, skippable: true}
+  questions: {title: "Standing topic: questions and help", at: 2026-12-15 14:00Z, for: 30m, repeat: yearly, skippable: true}
+  feedback: {title: "Standing topic: feedback", at: 2026-12-15 14:30Z, for: 30m, repeat: yearly, skippable: true}
+  retrospectives: {title: "Standing topic: retrospectives", at: 2026-12-15 15:00Z, for: 30m, repeat: yearly, skippable: true}
