@@ -28,7 +28,7 @@ const file = {
     expel: { title: 'Expel a member', effects: [{ 'member.revoke': { id: '$member' } }], recuse: true, steps: [vote] },
     amend: { may: ['rules'], steps: [{ ...review, by: ['members'], objections: 'ignore' }, vote] },
   },
-  meetings: { annual: { title: 'Annual meeting', at: Date.UTC(2040, 2, 1, 18), for_ms: 3_600_000, repeat: 'yearly' } },
+  meetings: { annual: { title: 'Annual meeting', at: Date.UTC(2040, 2, 1, 18), for_ms: 3_600_000, repeat: 'yearly', skippable: true } },
 };
 
 // Checks the page at a phone's width. With CONCLAVE_SCREENSHOTS, it also saves pictures, as test_pages.mjs does.
@@ -168,11 +168,17 @@ async function usePowers({ ada, bob, site, get }) {
   await sees(bob, 'Nobody is in this group.');
 
   await ada.goto(`${site}/meetings/annual`);
-  await press(ada, 'Set the agenda');
+  await press(ada, 'Change or cancel');
   await fillIn(ada, 'Agenda', 'Boats');
   await confirm(ada, 'Save the agenda', 'What you sign');
   await sees(ada, 'Every year on March 1');
   assert.deepEqual((await get('meetings/annual')).agenda, ['Boats']);
+  await press(ada, 'Change or cancel');
+  await sees(ada, 'Everybody can read it');
+  await look(ada, 'skip');
+  await confirm(ada, 'Cancel this occurrence', 'You can restore it');
+  await sees(ada, 'Every year on March 1');
+  assert.equal((await get('meetings/annual')).exceptions[0].status, 'cancelled');
 }
 
 // Holds back the page's requests for a plan, until the returned function is called.
