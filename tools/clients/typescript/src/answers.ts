@@ -3787,6 +3787,7 @@ export type FileStepInput = {
   conditions?: Array<string>;
   self_review?: boolean;
   concerns?: Array<string>;
+  ready?: boolean;
   quiet?: number;
   takes?: Array<string>;
   meeting?: {
@@ -4581,7 +4582,7 @@ export type ProposalRepeatBody = {
 export type ProposalReviewBody = {
   /** The proposal */
   id: string;
-  verdict: 'approve' | 'object';
+  verdict: 'approve' | 'object' | 'ready';
   /** The reason; an objection needs one */
   reason?: string;
   /** The revision that you have read */
@@ -4630,6 +4631,8 @@ export type DiscussionStepInput = {
   attempts?: number;
   /** Likewise: the groups whose concerns count */
   concerns?: Array<string>;
+  /** Likewise: it ends early when all voters are ready */
+  ready?: boolean;
   /** Likewise: how long it stays open after a change */
   quiet?: number;
   /** Likewise: the tracks whose proposals can be attached */
@@ -4683,6 +4686,8 @@ export type WorkStepInput = {
   within: number;
   /** At least 1000 */
   report_every?: number;
+  /** Only in a constitution: it ends when its plan is ready */
+  ready?: boolean;
   /** Default `remind`; `reject` only in a constitution */
   late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
   /** Only in a constitution: the target for each end */
@@ -5446,6 +5451,7 @@ export type FileStep = {
   conditions?: Array<string>;
   self_review?: boolean;
   concerns?: Array<string>;
+  ready?: boolean;
   quiet?: Integer;
   takes?: Array<string>;
   meeting?: {
@@ -6709,6 +6715,23 @@ export type ProposalLateEvent = {
   late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
 };
 
+/** a member is ready for the next step */
+export type ProposalReadyEvent = {
+  type: 'proposal.ready';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** The step */
+  step: string;
+  /** Who is ready */
+  member: string;
+};
+
 /** the author of a proposal should report on the work */
 export type ProposalReportDueEvent = {
   type: 'proposal.report_due';
@@ -6880,6 +6903,7 @@ export type Event =
   | TextRestoredEvent
   | TextWithheldEvent
   | ProposalLateEvent
+  | ProposalReadyEvent
   | ProposalReportDueEvent
   | ProposalReviewedEvent
   | ProposalStepEvent
@@ -8501,6 +8525,11 @@ export type Step = {
   casting?: Casting;
   /** Those of a review, with their figures. Then `needed` and `allowed` are 0 */
   conditions?: Array<Condition>;
+  /** The verdicts `ready` that the step has, and needs */
+  ready?: {
+    said: Integer;
+    of: Integer;
+  };
   /** The author can review too */
   self_review?: boolean;
   /** A review with `at_least`, or a discussion with `quiet`, is not done before this */
@@ -8747,6 +8776,7 @@ export type TodoItem = {
     | 'restored'
     | 'restorer'
     | 'offered'
+    | 'ready'
     | 'departure'
     | 'depart';
   /** What to act on: the poll, proposal, meeting or member, or the number of the comment, task or latest notice */
@@ -8896,6 +8926,8 @@ export type DiscussionStep = {
   attempts?: Integer;
   /** Likewise: the groups whose concerns count */
   concerns?: Array<string>;
+  /** Likewise: it ends early when all voters are ready */
+  ready?: boolean;
   /** Likewise: how long it stays open after a change */
   quiet?: Integer;
   /** Likewise: the tracks whose proposals can be attached */
@@ -8949,6 +8981,8 @@ export type WorkStep = {
   within: Integer;
   /** At least 1000 */
   report_every?: Integer;
+  /** Only in a constitution: it ends when its plan is ready */
+  ready?: boolean;
   /** Default `remind`; `reject` only in a constitution */
   late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
   /** Only in a constitution: the target for each end */

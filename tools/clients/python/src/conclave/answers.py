@@ -294,7 +294,7 @@ FileStep = TypedDict("FileStep", {"name": str, "kind": Literal["review", "discus
     "least": NotRequired[Integer], "second": NotRequired[Integer], "routes": NotRequired[dict[str,
     str]], "attempts": NotRequired[Integer], "conditions": NotRequired[list[str]],
     "self_review": NotRequired[bool], "concerns": NotRequired[list[str]],
-    "quiet": NotRequired[Integer], "takes": NotRequired[list[str]],
+    "ready": NotRequired[bool], "quiet": NotRequired[Integer], "takes": NotRequired[list[str]],
     "meeting": NotRequired[FileStep_Meeting], "after": NotRequired[Integer],
     "report_every": NotRequired[Integer]})
 FileTrack = TypedDict("FileTrack", {"title": NotRequired[str], "for": NotRequired[str],
@@ -537,6 +537,9 @@ ProposalLateEvent = TypedDict("ProposalLateEvent", {"type": Literal["proposal.la
     "index": Integer, "time": Time, "position": NotRequired[Integer], "proposal": str, "step": str,
     "kind": Literal["review", "discussion", "vote", "work", "enact"], "due": Time,
     "late": Literal["remind", "escalate", "return", "next", "reject"]})
+ProposalReadyEvent = TypedDict("ProposalReadyEvent", {"type": Literal["proposal.ready"],
+    "index": Integer, "time": Time, "position": NotRequired[Integer], "proposal": str, "step": str,
+    "member": str})
 ProposalReportDueEvent = TypedDict("ProposalReportDueEvent",
     {"type": Literal["proposal.report_due"], "index": Integer, "time": Time,
     "position": NotRequired[Integer], "proposal": str, "step": str, "next": Time})
@@ -568,8 +571,8 @@ Event = Union[BallotInEvent, ArchiveAllowedEvent, ChecksChangedEvent, ClusterCha
     PollReadyEvent, PollRevealedEvent, TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent,
     ProposalReplacedEvent, ProposalSharedEvent, ProposalTransferredEvent, RecoveryChangedEvent,
     TaskAddedEvent, TaskChangedEvent, TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent,
-    TextWithheldEvent, ProposalLateEvent, ProposalReportDueEvent, ProposalReviewedEvent,
-    ProposalStepEvent, ProposalStuckEvent, TrackChangedEvent]
+    TextWithheldEvent, ProposalLateEvent, ProposalReadyEvent, ProposalReportDueEvent,
+    ProposalReviewedEvent, ProposalStepEvent, ProposalStuckEvent, TrackChangedEvent]
 EventListAnswer = TypedDict("EventListAnswer", {"index": Integer, "items": list[Event],
     "more": bool, "next": tuple[Integer, Integer], "stored_since": Time,
     "repairs_since": Optional[Time]})
@@ -1060,6 +1063,7 @@ OptionStep = TypedDict("OptionStep", {"member": Optional[str], "sponsors": Integ
 SlateOption = TypedDict("SlateOption", {"proposal": str, "member": Optional[str]})
 Casting = TypedDict("Casting", {"won": list[SlateOption], "tied": list[SlateOption],
     "seats": Integer})
+Step_Ready = TypedDict("Step_Ready", {"said": Integer, "of": Integer})
 AwaitedMeeting_Next = TypedDict("AwaitedMeeting_Next", {"id": str, "title": str, "at": Time})
 AwaitedMeeting = TypedDict("AwaitedMeeting", {"group": Optional[str], "notice_ms": Integer,
     "next": NotRequired[Optional[AwaitedMeeting_Next]]})
@@ -1073,11 +1077,12 @@ Step = TypedDict("Step", {"version": Integer, "name": str, "kind": Literal["revi
     "managers": NotRequired[list[str]], "groups": NotRequired[list[str]],
     "sponsors": NotRequired[bool], "option": NotRequired[OptionStep],
     "casting": NotRequired[Casting], "conditions": NotRequired[list[Condition]],
-    "self_review": NotRequired[bool], "earliest": NotRequired[Time], "waits": NotRequired[bool],
-    "waits_for": NotRequired[str], "meeting": NotRequired[AwaitedMeeting],
-    "call": NotRequired[Integer], "lapses": NotRequired[Time], "open_ballots": NotRequired[bool],
-    "repeats": NotRequired[Integer], "why": NotRequired[Optional[str]], "reason": NotRequired[str],
-    "details": NotRequired[dict[str, Union[str, Integer]]]})
+    "ready": NotRequired[Step_Ready], "self_review": NotRequired[bool],
+    "earliest": NotRequired[Time], "waits": NotRequired[bool], "waits_for": NotRequired[str],
+    "meeting": NotRequired[AwaitedMeeting], "call": NotRequired[Integer],
+    "lapses": NotRequired[Time], "open_ballots": NotRequired[bool], "repeats": NotRequired[Integer],
+    "why": NotRequired[Optional[str]], "reason": NotRequired[str], "details": NotRequired[dict[str,
+    Union[str, Integer]]]})
 ProposalWords = TypedDict("ProposalWords", {"election": NotRequired[str],
     "conditions": NotRequired[list[str]], "why": NotRequired[str], "waits_for": str,
     "effects": list[str]})
@@ -1149,7 +1154,7 @@ TodoItem = TypedDict("TodoItem", {"kind": Literal["vote", "quorum", "question", 
     "mention", "concern", "task", "reassign", "review", "discuss", "revise", "plan", "report",
     "repeat", "stuck", "apply", "applicant", "notices", "join", "recovery", "recover", "asks",
     "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed", "restored", "restorer",
-    "offered", "departure", "depart"], "id": str, "on": str, "title": str, "detail": str,
+    "offered", "ready", "departure", "depart"], "id": str, "on": str, "title": str, "detail": str,
     "since": Time, "due": Time, "state": NotRequired[str], "lost_from": NotRequired[Time],
     "lost_until": NotRequired[Time], "words": NotRequired[TodoWords]})
 TodoAnswer = TypedDict("TodoAnswer", {"items": list[TodoItem], "index": Integer, "more": bool,
@@ -1183,7 +1188,7 @@ DiscussionStep_Meeting = TypedDict("DiscussionStep_Meeting", {"notice": Integer}
 DiscussionStep = TypedDict("DiscussionStep", {"name": str, "kind": Literal["discussion"],
     "at_least": Integer, "at_most": Integer, "late": Literal["remind", "escalate", "return", "next",
     "reject"], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[Integer],
-    "concerns": NotRequired[list[str]], "quiet": NotRequired[Integer],
+    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[Integer],
     "takes": NotRequired[list[str]], "meeting": NotRequired[DiscussionStep_Meeting]})
 DelegationRule = TypedDict("DelegationRule", {"steps": Integer, "quorum": bool})
 VoteStep = TypedDict("VoteStep", {"name": str, "kind": Literal["vote"], "policy": str,
@@ -1194,8 +1199,9 @@ VoteStep = TypedDict("VoteStep", {"name": str, "kind": Literal["vote"], "policy"
     "secret"]], "open_within": NotRequired[Integer], "least": NotRequired[Integer],
     "second": NotRequired[Integer]})
 WorkStep = TypedDict("WorkStep", {"name": str, "kind": Literal["work"], "within": Integer,
-    "report_every": NotRequired[Integer], "late": Literal["remind", "escalate", "return", "next",
-    "reject"], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[Integer]})
+    "report_every": NotRequired[Integer], "ready": NotRequired[bool], "late": Literal["remind",
+    "escalate", "return", "next", "reject"], "routes": NotRequired[dict[str, str]],
+    "attempts": NotRequired[Integer]})
 EnactStep = TypedDict("EnactStep", {"name": str, "kind": Literal["enact"], "after": Integer})
 TrackMap_Elects = TypedDict("TrackMap_Elects", {"group": str, "before": Integer,
     "vacancy": NotRequired[Literal["rest", "whole"]]})
@@ -1245,6 +1251,10 @@ Report_Tasks_Items = TypedDict("Report_Tasks_Items", {"id": int, "title": str, "
     "owner": str, "due": int, "status": str})
 Report_Tasks = TypedDict("Report_Tasks", {"added": int, "finished": int, "open": int,
     "overdue": int, "items": list[Report_Tasks_Items]})
+ReportGoal_Milestones = TypedDict("ReportGoal_Milestones", {"id": int, "title": str, "owner": str,
+    "due": int, "status": Literal["open", "doing", "done"], "note": str, "note_by": str})
+ReportGoal = TypedDict("ReportGoal", {"on": str, "title": str, "due": int, "done": int, "of": int,
+    "overdue": int, "milestones": list[ReportGoal_Milestones]})
 Report_Measures = TypedDict("Report_Measures", {"name": str, "unit": Literal["count", "percent",
     "ms"], "now": Optional[int], "before": Optional[int]})
 Report_Activity = TypedDict("Report_Activity", {"since": int, "ballots": Optional[int],
@@ -1293,11 +1303,11 @@ Report_Operations_Rows = TypedDict("Report_Operations_Rows", {"name": str, "text
 Report_Operations = TypedDict("Report_Operations", {"source": str, "problem": Optional[str],
     "rows": list[Report_Operations_Rows]})
 Report = TypedDict("Report", {"period": Report_Period, "before": Report_Before, "log": Report_Log,
-    "cluster": str, "summary": list[str], "decided": list[ReportDecision],
+    "now": int, "cluster": str, "summary": list[str], "decided": list[ReportDecision],
     "unvoted": NotRequired[list[Report_Unvoted]], "superseded": list[Report_Superseded],
-    "open": Report_Open, "tasks": Report_Tasks, "measures": list[Report_Measures],
-    "activity": list[Report_Activity], "people": list[ReportPerson],
-    "more_people": NotRequired[int], "rationales": Report_Rationales,
+    "open": Report_Open, "tasks": Report_Tasks, "roadmap": list[ReportGoal], "more_goals": bool,
+    "measures": list[Report_Measures], "activity": list[Report_Activity],
+    "people": list[ReportPerson], "more_people": NotRequired[int], "rationales": Report_Rationales,
     "insight": Optional[Report_Insight], "process": ReportProcess, "alerts": list[Report_Alerts],
     "operations": Optional[Report_Operations]})
 Insight_Hidden = TypedDict("Insight_Hidden", {"mode": Literal["sealed", "secret"],
@@ -1345,7 +1355,7 @@ MinutesMotion = TypedDict("MinutesMotion", {"proposal": str, "title": str, "move
     "quote": list[str], "lines": list[str], "entries": list[MinutesEntry], "result": str,
     "tone": Literal["good", "bad", "warn", "plain"]})
 MinutesSection = TypedDict("MinutesSection", {"id": Literal["attendance", "agenda", "motions",
-    "notes"], "heading": str, "text": str, "names": NotRequired[list[str]],
+    "notes", "tasks"], "heading": str, "text": str, "names": NotRequired[list[str]],
     "topics": NotRequired[list[str]], "motions": NotRequired[list[MinutesMotion]],
     "entries": NotRequired[list[MinutesEntry]]})
 Minutes = TypedDict("Minutes", {"meeting": str, "at": int, "final": bool, "language": str,
@@ -1550,9 +1560,9 @@ FileStepInput = TypedDict("FileStepInput", {"name": str, "kind": Literal["review
     "secret"]], "open_within": NotRequired[int], "least": NotRequired[int],
     "second": NotRequired[int], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
     "conditions": NotRequired[list[str]], "self_review": NotRequired[bool],
-    "concerns": NotRequired[list[str]], "quiet": NotRequired[int], "takes": NotRequired[list[str]],
-    "meeting": NotRequired[FileStepInput_Meeting], "after": NotRequired[int],
-    "report_every": NotRequired[int]})
+    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[int],
+    "takes": NotRequired[list[str]], "meeting": NotRequired[FileStepInput_Meeting],
+    "after": NotRequired[int], "report_every": NotRequired[int]})
 FileTrackInput = TypedDict("FileTrackInput", {"title": NotRequired[str], "for": NotRequired[str],
     "categories": NotRequired[list[str]], "from": NotRequired[list[str]],
     "managers": NotRequired[list[str]], "may": NotRequired[list[str]],
@@ -1717,7 +1727,7 @@ ProposalMoveBody = TypedDict("ProposalMoveBody", {"id": str, "to": str, "why": s
 ProposalRejectBody = TypedDict("ProposalRejectBody", {"id": str, "reason": str})
 ProposalRepeatBody = TypedDict("ProposalRepeatBody", {"id": str, "reason": NotRequired[str]})
 ProposalReviewBody = TypedDict("ProposalReviewBody", {"id": str, "verdict": Literal["approve",
-    "object"], "reason": NotRequired[str], "revision": NotRequired[int]})
+    "object", "ready"], "reason": NotRequired[str], "revision": NotRequired[int]})
 ProposalReviewResult = TypedDict("ProposalReviewResult", {"approvals": Integer, "needed": Integer,
     "objections": Integer, "allowed": Integer, "step": Optional[str]})
 ReviewStepInput = TypedDict("ReviewStepInput", {"name": str, "kind": Literal["review"], "by": str,
@@ -1731,8 +1741,8 @@ DiscussionStepInput_Meeting = TypedDict("DiscussionStepInput_Meeting", {"notice"
 DiscussionStepInput = TypedDict("DiscussionStepInput", {"name": str, "kind": Literal["discussion"],
     "at_least": int, "at_most": int, "late": NotRequired[Literal["remind", "escalate", "return",
     "next", "reject"]], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
-    "concerns": NotRequired[list[str]], "quiet": NotRequired[int], "takes": NotRequired[list[str]],
-    "meeting": NotRequired[DiscussionStepInput_Meeting]})
+    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[int],
+    "takes": NotRequired[list[str]], "meeting": NotRequired[DiscussionStepInput_Meeting]})
 DelegationRuleInput = TypedDict("DelegationRuleInput", {"steps": NotRequired[int],
     "quorum": NotRequired[bool]})
 VoteStepInput = TypedDict("VoteStepInput", {"name": str, "kind": Literal["vote"], "policy": str,
@@ -1743,8 +1753,9 @@ VoteStepInput = TypedDict("VoteStepInput", {"name": str, "kind": Literal["vote"]
     "secret"]], "open_within": NotRequired[int], "least": NotRequired[int],
     "second": NotRequired[int]})
 WorkStepInput = TypedDict("WorkStepInput", {"name": str, "kind": Literal["work"], "within": int,
-    "report_every": NotRequired[int], "late": NotRequired[Literal["remind", "escalate", "return",
-    "next", "reject"]], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int]})
+    "report_every": NotRequired[int], "ready": NotRequired[bool],
+    "late": NotRequired[Literal["remind", "escalate", "return", "next", "reject"]],
+    "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int]})
 EnactStepInput = TypedDict("EnactStepInput", {"name": str, "kind": Literal["enact"],
     "after": NotRequired[int]})
 TrackMapInput_Elects = TypedDict("TrackMapInput_Elects", {"group": str, "before": int,
