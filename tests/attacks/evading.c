@@ -68,8 +68,8 @@ ATTACK(store_up_proposals_before_a_rule_gets_stricter)
     decide("stored", "eve", "");
     expect_status("stored", "submitted at vote, stuck: no_quorum");
     bring_amendment_to_vote("stricter", "policies.majority", "pass", "[2,3,'>=']");
-    decide("stricter", TEAM, "");
-    wait_for(1);
+    vote(TEAM, "yes", "stricter");
+    wait_for(MOMENT);
     expect_status("stored", "submitted at initial-review");
 }
 
