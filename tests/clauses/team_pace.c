@@ -211,6 +211,7 @@ STORY(pace_an_objection_does_not_prolong_a_vote)
     vote_with("dee", "'review':'approve'", "p");
     vote_now("ada bob dee eve", "yes");
     expect_result("p", "experts_missing 5/5");
+    expect_todo("dee", "revise", "p");
 }
 
 STORY(pace_approvals_of_another_text_do_not_count)

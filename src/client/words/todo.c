@@ -21,6 +21,7 @@ static const struct worded_detail {
     {"review", "needs sponsors", "todo.detailed.needs_sponsors", "todo.may_sponsor"},
     {"review", "it lacks sponsors", .detailed = "todo.detailed.sponsors"},
     {"review", "late, and you have objected", .detailed = "todo.detailed.late"},
+    {"revise", "after its vote", "todo.detailed.voted_back", "todo.text.revise"},
     {"ready", "the plan", "todo.detailed.plan_ready", "todo.plan_open"},
     {"discuss", "takes nominations", "todo.detailed.nominations", "todo.may_nominate"},
     {"applicant", "has not applied yet", .detailed = "todo.detailed.not_applied"},

@@ -323,7 +323,8 @@ static enum conclave_code add_own(const struct todo *todo, const struct workflow
     char detail[DETAIL_BYTES];
     TRY(load_proposal(todo, run, &proposal));
     if (run->state == RUN_RETURNED) {
-        return add(todo, "revise", run, proposal.title, NULL);
+        bool by_vote = run->constitution != 0 && run->poll.size > 0;
+        return add(todo, "revise", run, proposal.title, by_vote ? "after its vote" : NULL);
     }
     if (run->kind == STEP_REVIEW && run->stuck == STUCK_NOT) {
         return add_late_review(todo, run, proposal.title);

@@ -449,8 +449,7 @@ const struct agent_tool agent_contributing[] = {
     {.name = "review_give",
      .title = "Review a proposal",
      .description =
-         "Approves a proposal in review, objects to it, or says `ready` in its "
-         "discussion or planning. Read it with proposal_get first, and pass its `revision`.",
+         "Reviews a proposal, or says `ready`. Read it with proposal_get first, and pass its `revision`.",
      .source = "proposal.review",
      .fields = "id verdict reason revision",
      .add_arguments = add_step,
