@@ -92,6 +92,7 @@ const cases = {
       .map(([method, params], id) => `${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`).join(''));
     await ada.open('1');
     const { error } = await ada.once(['--read-only'], `${mcp} <requests >taken; ${mcp} --read-only --polls '*' <requests >refused;
+      ${mcp} --office --read-only --polls '${ada.id}-*' <requests >>refused;
       ${mcp} --read-only --polls '${ada.id}-*' <requests >kept`);
     for (const name of ['taken', 'kept']) {
       assert.match(ada.read(name), /"poll_get"/);
@@ -99,6 +100,7 @@ const cases = {
     }
     assert.equal(ada.read('refused'), '');
     assert.match(error, /lacks the limit --polls of `conclave agent`/);
+    assert.match(error, /has --office, which `conclave agent` was not given/);
   },
 
   async 'the agent gets its task, and votes through the configuration'(ada) {
