@@ -51,18 +51,36 @@ test('availability is judged against 99.9 %', async (t) => {
   const address = `127.0.0.1:${cluster.portBase + 290}`;
   fs.writeFileSync(`${cwd}/samples`, invent());
   fs.writeFileSync(`${cwd}/prometheus.yml`, '');
-  execFileSync('promtool', ['tsdb', 'create-blocks-from', 'openmetrics', '--max-block-duration=200h', 'samples', 'tsdb'], { cwd });
-  const server = spawn('prometheus', ['--config.file=prometheus.yml', '--storage.tsdb.path=tsdb', `--web.listen-address=${address}`], { cwd, stdio: 'ignore' });
+  execFileSync(
+    'promtool',
+    ['tsdb', 'create-blocks-from', 'openmetrics', '--max-block-duration=200h', 'samples', 'tsdb'],
+    { cwd },
+  );
+  const server = spawn(
+    'prometheus',
+    ['--config.file=prometheus.yml', '--storage.tsdb.path=tsdb', `--web.listen-address=${address}`],
+    { cwd, stdio: 'ignore' },
+  );
   const ended = once(server, 'exit');
   try {
-    await until('Prometheus', () => fetch(`http://${address}/-/ready`).then(({ ok }) => ok, () => false));
+    await until('Prometheus', () =>
+      fetch(`http://${address}/-/ready`).then(
+        ({ ok }) => ok,
+        () => false,
+      ),
+    );
     for (const [i, { row, text }] of DAYS.entries()) {
       const day = new Date((FIRST_S + i * DAY_S) * 1000).toISOString().slice(0, 10);
-      const { operations, alerts } = await cluster.json(['report', '--period', day], { environment: { CONCLAVE_PROMETHEUS: `http://${address}` } });
+      const { operations, alerts } = await cluster.json(['report', '--period', day], {
+        environment: { CONCLAVE_PROMETHEUS: `http://${address}` },
+      });
       const found = operations.rows.find(({ name }) => name === 'availability');
       assert.equal(found.text, `The cluster ${text}`);
       assert.deepEqual([found.level, found.value], row);
-      assert.equal(alerts.some((alert) => alert.text === found.text), row[0] === 'critical');
+      assert.equal(
+        alerts.some((alert) => alert.text === found.text),
+        row[0] === 'critical',
+      );
     }
   } finally {
     server.kill();

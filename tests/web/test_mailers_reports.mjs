@@ -15,9 +15,19 @@ test('reports by mail', async (t) => {
   const step = steps(t);
   const today = Math.floor(Date.now() / DAY_MS);
   const choose = (member, report) => assembly.ask(2, member, 'change', { choices: { report } });
-  const planned = (member, choice) => assembly.copies(ALL, member, `the next ${choice} report`, (box) => waiting(box)?.choice === choice && waiting(box).at > Date.now());
+  const planned = (member, choice) =>
+    assembly.copies(
+      ALL,
+      member,
+      `the next ${choice} report`,
+      (box) => waiting(box)?.choice === choice && waiting(box).at > Date.now(),
+    );
   // Leaves out today's report, which comes if the test runs at midnight.
-  const periods = (member) => relay.all(`${member}@example.org`, /^Report of/).map(({ subject }) => subject.split(' ').at(-1)).filter((period) => period !== dateOf(today));
+  const periods = (member) =>
+    relay
+      .all(`${member}@example.org`, /^Report of/)
+      .map(({ subject }) => subject.split(' ').at(-1))
+      .filter((period) => period !== dateOf(today));
   const restart = async (members, change) => {
     await Promise.all(ALL.map((n) => assembly.stopMailer(n)));
     for (const n of ALL) {
@@ -29,7 +39,8 @@ test('reports by mail', async (t) => {
       assembly.startMailer(n);
     }
   };
-  const dateBack = (key, day) => (box) => Object.assign(waiting(box), { key, next_day: day, at: day * DAY_MS, since: day * DAY_MS });
+  const dateBack = (key, day) => (box) =>
+    Object.assign(waiting(box), { key, next_day: day, at: day * DAY_MS, since: day * DAY_MS });
 
   for (const n of ALL) assembly.startMailer(n);
   await assembly.setUpMail(1);
@@ -39,8 +50,26 @@ test('reports by mail', async (t) => {
   }
   await hosts.json(['cluster', 'set', '--reads', 'members']);
   await hosts.json(['meeting', 'call', 'roadmap', 'Strategy', '--at', 'in 3 days']);
-  await hosts.json(['task', 'add', 'meeting/roadmap', 'Decide faster', '--due', 'in 9 days', '--note', 'Call Mira Primer']);
-  await hosts.json(['text', 'withhold', 'Mira Primer', '--ground', 'personal', '--reason', 'Asked', '--yes']);
+  await hosts.json([
+    'task',
+    'add',
+    'meeting/roadmap',
+    'Decide faster',
+    '--due',
+    'in 9 days',
+    '--note',
+    'Call Mira Primer',
+  ]);
+  await hosts.json([
+    'text',
+    'withhold',
+    'Mira Primer',
+    '--ground',
+    'personal',
+    '--reason',
+    'Asked',
+    '--yes',
+  ]);
 
   await step('a choice plans the end of its period', async () => {
     assert.equal((await choose('ada', 'hourly')).code, 'bad_value');
@@ -77,7 +106,9 @@ test('reports by mail', async (t) => {
 
   await step('the operators learn of a report that cannot be made', async () => {
     await restart(['ada'], dateBack('2026-Q5', today));
-    await hosts.until('the alarm', () => relay.all('alice@example.org').some(({ text }) => /a report cannot be made/.test(text)));
+    await hosts.until('the alarm', () =>
+      relay.all('alice@example.org').some(({ text }) => /a report cannot be made/.test(text)),
+    );
     await choose('ada', 'off');
     await assembly.copies(ALL, 'ada', 'no report waits', (box) => !waiting(box));
   });
