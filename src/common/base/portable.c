@@ -160,6 +160,11 @@ void portable_name_thread(const char *name)
     (void)pthread_setname_np(pthread_self(), name);
 }
 
+const char *portable_own_program(const char *name)
+{
+    return access("/proc/self/exe", X_OK) == 0 ? "/proc/self/exe" : name;
+}
+
 int portable_open_own(const char *name)
 {
     char path[OWN_PATH_BYTES];
@@ -360,6 +365,11 @@ unsigned portable_processors(void)
 void portable_name_thread(const char *name)
 {
     (void)name;
+}
+
+const char *portable_own_program(const char *name)
+{
+    return name;
 }
 
 int portable_open_own(const char *name)

@@ -131,6 +131,9 @@ void portable_name_thread(const char *name);
 /* Opens the file `name` of /proc/self. The fallback always fails. */
 int portable_open_own(const char *name) MUST_USE;
 
+/* Returns a path that runs this program again. The fallback is `name`, to be found in PATH. */
+const char *portable_own_program(const char *name);
+
 /* Like dlopen, for a name of the form libNAME.so.VERSION. macOS has libNAME.VERSION.dylib. */
 void *portable_open_library(const char *name, int flags) MUST_USE;
 

@@ -3,7 +3,6 @@
 
 #include <string.h>
 #include <sys/wait.h>
-#include <unistd.h>
 
 #include "client/answer/fields.h"
 #include "client/report/period.h"
@@ -17,7 +16,6 @@
 #define TIMEOUT_MS    1800000u
 #define RETRY_MS      30000u
 #define KEEP_MS       120000u /* short, because a member's text may be taken down */
-#define OWN_PROGRAM   "/proc/self/exe"
 
 /* Returns the period of this choice that contains a day, as period_parse reads it. */
 static const char *period_of(struct scope *scope, const char *choice, uint64_t day)
@@ -106,13 +104,12 @@ void reports_make(struct mailer *mailer, struct answer letter)
     (void)snprintf(reports->period, sizeof reports->period, "%s", answer_text(letter, "key"));
     /* The child finds the cluster as this process did: by these options, and the environment. */
     static const char *const passed[] = {"context", "cluster", "key", "ca", "cert", "cert-key"};
-    const char *words[8 + sizeof passed / sizeof passed[0]] = {
-        access(OWN_PROGRAM, X_OK) == 0 ? OWN_PROGRAM : "conclave",
-        "report",
-        "--period",
-        reports->period,
-        "--zone",
-        mailer->zone};
+    const char *words[8 + sizeof passed / sizeof passed[0]] = {portable_own_program("conclave"),
+                                                               "report",
+                                                               "--period",
+                                                               reports->period,
+                                                               "--zone",
+                                                               mailer->zone};
     size_t count = 6;
     if (mailer->cli->context == NULL) {
         words[count++] = scope_format(scope, "--endpoint=%s", endpoints.text);
