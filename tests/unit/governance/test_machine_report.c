@@ -217,8 +217,7 @@ static void a_cluster_that_stored_no_events(void **state)
 
 static void add_task(const char *on, const char *title, int due_hours)
 {
-    unsigned long long due_ms =
-        due_hours == 0 ? 0 : REPORT_START_MS + (uint64_t)due_hours * REPORT_HOUR_MS;
+    unsigned long long due_ms = REPORT_START_MS + (uint64_t)due_hours * REPORT_HOUR_MS;
     machine_ok(&fixture, "chair", "task.add",
                "{'on': '%s', 'title': '%s', 'owner': 'bob', 'due': %llu}", on, title, due_ms);
 }
@@ -242,7 +241,8 @@ static void milestones_become_overdue_without_an_entry(void **state)
     add_task("proposal/P-1", "Halve the time", 40);
     add_task("proposal/P-1", "Measure", 20);
     add_task("proposal/P-1", "Dropped", 90);
-    add_task("proposal/P-1", "Undated", 0);
+    machine_ok(&fixture, "bob", "task.add",
+               "{'on': 'proposal/P-1', 'title': 'Undated', 'owner': 'bob'}");
     add_task("proposal/P-2", "Reached", 20);
     machine_ok(&fixture, "bob", "task.update", "{'task': 1, 'note': 'A tenth'}");
     machine_ok(&fixture, "ann", "task.update", "{'task': 1, 'note': 'A third'}");
@@ -277,7 +277,7 @@ static void the_roadmap_is_bounded(void **state)
     admit_members();
     at(1);
     machine_ok(&fixture, "chair", "meeting.call",
-               "{'id': 'roadmap', 'title': 'Strategy', 'at': %llu}",
+               "{'id': 'roadmap', 'title': 'Strategy', 'for_ms': 3600000, 'at': %llu}",
                (unsigned long long)(REPORT_START_MS + REPORT_WEEK_MS));
     for (int i = 0; i < 25; i++) {
         char on[32];

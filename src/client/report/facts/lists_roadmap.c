@@ -86,20 +86,20 @@ static bool add_goal(const struct facts *facts, struct answer roadmap, const cha
 {
     struct goal goal = {.on = on, .milestones = compose_array(facts->scope)};
     uint64_t since_ms = facts->now_ms > COUNTS_MS ? facts->now_ms - COUNTS_MS : 0;
-    const char *title = ask_title(facts, on);
-    if (title == NULL || !add_milestones(facts, &goal, param_flag("unfinished", true)) ||
+    if (!add_milestones(facts, &goal, param_flag("unfinished", true)) ||
         !add_milestones(facts, &goal, param_number("finished_since", since_ms))) {
         return false;
     }
     compose_sort(goal.milestones, "due", "title");
-    if (goal.of > 0) {
+    const char *title = goal.of > 0 ? ask_title(facts, on) : "";
+    if (goal.of > 0 && title != NULL) {
         compose_add(roadmap,
                     PARAMS(param_text("on", on), param_text("title", title),
                            param_number("due", goal.due_ms), param_number("done", goal.done),
                            param_number("of", goal.of), param_number("overdue", goal.overdue),
                            compose_value("milestones", goal.milestones)));
     }
-    return true;
+    return title != NULL;
 }
 
 /* Adds the subjects of the milestones among `tasks`, until there are more than GOALS_MAX. */

@@ -164,7 +164,7 @@ static void an_empty_week_is_short(void **state)
                         "\n"
                         "  Made from the log of cluster c1 up to entry 1,234, 21 Dec 2026, 00:00 "
                         "UTC.\n"
-                        "  Times are in UTC.\n");
+                        "  Times are in UTC. Availability was not measured.\n");
     buffer_close(&buffer);
 }
 
