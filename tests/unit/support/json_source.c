@@ -4,18 +4,20 @@
 #include <conclave/limits.h>
 
 #include "unit/support/machine_json.h"
+#include "client/answer/pager.h"
 #include "common/json/convert.h"
 
 static enum conclave_code send_query(void *context, const char *method, struct slice params,
                                      struct slice *answer)
 {
     struct json_source *fake = context;
-    static const char *const text_keys[] = {"id", "after", "poll", "question", NULL};
+    static const char *const text_keys[] = {"after", "id", "poll", "question", NULL};
     json_t *given = convert_packed_to_json(params);
     if (given == NULL) { /* tests make allocations fail */
         return CONCLAVE_NO_MEMORY;
     }
-    convert_restore_integers(given, text_keys);
+    bool is_numbered = json_object_get(given, "after") != NULL && pager_is_numbered(method);
+    convert_restore_integers(given, is_numbered ? text_keys + 1 : text_keys);
     json_t *json = fake->ask(fake->context, method, given);
     json_decref(given);
     if (json == NULL) {
