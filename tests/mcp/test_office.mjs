@@ -34,29 +34,46 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
   const namesOf = async (agent) => (await agent.client.listTools()).tools.map(({ name }) => name);
   const plain = await startAgent(t, cluster, 'ada');
   const ordinary = await namesOf(plain);
-  const officeOf = async (agent) => (await namesOf(agent)).filter((name) => !ordinary.includes(name));
-  const [chair, ada, bob] = await Promise.all(['chair', 'ada', 'bob'].map((id) => startAgent(t, cluster, id, '--office', '--rate', '600')));
+  const officeOf = async (agent) =>
+    (await namesOf(agent)).filter((name) => !ordinary.includes(name));
+  const [chair, ada, bob] = await Promise.all(
+    ['chair', 'ada', 'bob'].map((id) => startAgent(t, cluster, id, '--office', '--rate', '600')),
+  );
   const forms = [];
   const person = ({ message, requestedSchema }) => {
     forms.push(message);
     return { action: 'accept', content: { [Object.keys(requestedSchema.properties)[0]]: true } };
   };
-  const watched = await startAgentFor(t, cluster, 'ada', { args: ['--office', '--endpoint', cluster.webUrl()], person });
+  const watched = await startAgentFor(t, cluster, 'ada', {
+    args: ['--office', '--endpoint', cluster.webUrl()],
+    person,
+  });
 
   await t.test('the tools follow the powers', async () => {
     assert.deepEqual(await officeOf(chair), []);
-    assert.match(await chair.refusal('poll_open', { id: 'p', title: 'P?', for: '1h' }), /power polls under a constitution/);
-    const adopted = await cluster.conclave(['constitution', 'apply', '-', '--yes', '--timeout', '60s'], { input: RULES });
+    assert.match(
+      await chair.refusal('poll_open', { id: 'p', title: 'P?', for: '1h' }),
+      /power polls under a constitution/,
+    );
+    const adopted = await cluster.conclave(
+      ['constitution', 'apply', '-', '--yes', '--timeout', '60s'],
+      { input: RULES },
+    );
     assert.equal(adopted.status, 0, adopted.error);
     assert.deepEqual(await officeOf(plain), []);
-    assert.deepEqual(await officeOf(await startAgent(t, cluster, 'ada', '--office', '--read-only')), []);
+    assert.deepEqual(
+      await officeOf(await startAgent(t, cluster, 'ada', '--office', '--read-only')),
+      [],
+    );
     assert.deepEqual(await officeOf(ada), ['applicant_invite', ...MEETINGS, ...POLLS]);
     assert.deepEqual(await officeOf(bob), POLLS);
     const lean = await startAgent(t, cluster, 'bob', '--office', '--tools', 'todo,meeting_call');
     assert.deepEqual(await namesOf(lean), ['todo', 'other_tool']);
     assert.deepEqual((await lean.call('other_tool')).tools.split(' '), [...ordinary, ...POLLS]);
     let changes = 0;
-    bob.client.setNotificationHandler('notifications/tools/list_changed', () => { changes++; });
+    bob.client.setNotificationHandler('notifications/tools/list_changed', () => {
+      changes++;
+    });
     await ada.call('group_change', { action: 'add', group: 'clerks', members: ['bob'] });
     await bob.call('todo');
     await until('the client is told', () => changes === 1);
@@ -66,19 +83,44 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
   });
 
   await t.test('a link goes into a file, once', async () => {
-    const newcomer = { id: 'nova', name: 'Nova', kind: 'model', model: 'gpt-oss-120b', affiliation: 'Acme', specialization: 'Raft', hours: 20 };
+    const newcomer = {
+      id: 'nova',
+      name: 'Nova',
+      kind: 'model',
+      model: 'gpt-oss-120b',
+      affiliation: 'Acme',
+      specialization: 'Raft',
+      hours: 20,
+    };
     const { link_file: file } = await ada.call('applicant_invite', newcomer);
     const link = fs.readFileSync(file, 'utf8');
     assert.equal(fs.statSync(file).mode & 0o777, 0o600);
     // A crash before the reply leaves the command without it.
     const slot = path.join(file, '../../member.invite.nova');
-    fs.writeFileSync(slot, JSON.stringify({ ...JSON.parse(fs.readFileSync(slot, 'utf8')), reply: undefined }));
-    const { responses, out, error } = await askAgent(cluster, team.keyFile('ada'), [call('applicant_invite', newcomer)], { args: ['--office'] });
+    fs.writeFileSync(
+      slot,
+      JSON.stringify({ ...JSON.parse(fs.readFileSync(slot, 'utf8')), reply: undefined }),
+    );
+    const { responses, out, error } = await askAgent(
+      cluster,
+      team.keyFile('ada'),
+      [call('applicant_invite', newcomer)],
+      { args: ['--office'] },
+    );
     assert.equal(responses[0].result.structuredContent.repeated, true);
     assert.ok(!(out + error).includes(link.match(/#([\w-]+)/)[1]));
-    assert.match(await ada.refusal('applicant_invite', { ...newcomer, name: 'Another' }), /Only a person can replace a link/);
-    assert.match(await ada.refusal('applicant_invite', { id: 'Bob', kind: 'model' }), /has this id already/);
-    assert.match(await ada.refusal('applicant_invite', { id: '../x', kind: 'model' }), /not a valid id/);
+    assert.match(
+      await ada.refusal('applicant_invite', { ...newcomer, name: 'Another' }),
+      /Only a person can replace a link/,
+    );
+    assert.match(
+      await ada.refusal('applicant_invite', { id: 'Bob', kind: 'model' }),
+      /has this id already/,
+    );
+    assert.match(
+      await ada.refusal('applicant_invite', { id: '../x', kind: 'model' }),
+      /not a valid id/,
+    );
     assert.equal(fs.readFileSync(file, 'utf8'), link);
     const joined = await cluster.conclave(['join', '--key', team.keyFile('nova')], { input: link });
     assert.equal(joined.status, 0, joined.error);
@@ -88,10 +130,16 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
   await t.test('a link is mailed only if a person confirms the address', async () => {
     const relay = await startMail(t, cluster);
     const newcomer = { id: 'pia', kind: 'person', mail: 'pia@example.org' };
-    const unattended = await startAgentFor(t, cluster, 'ada', { args: ['--office', '--confirm', 'never', '--endpoint', cluster.webUrl()], person });
+    const unattended = await startAgentFor(t, cluster, 'ada', {
+      args: ['--office', '--confirm', 'never', '--endpoint', cluster.webUrl()],
+      person,
+    });
     assert.match(await unattended.refusal('applicant_invite', newcomer), /Leave it out/);
-    for (let i = 0; i < 2; i++) assert.equal((await watched.call('applicant_invite', newcomer)).mailed, true);
-    assert.deepEqual(forms.splice(0), ['An agent wants to invite pia, by mail to "pia@example.org"']);
+    for (let i = 0; i < 2; i++)
+      assert.equal((await watched.call('applicant_invite', newcomer)).mailed, true);
+    assert.deepEqual(forms.splice(0), [
+      'An agent wants to invite pia, by mail to "pia@example.org"',
+    ]);
     await relay.next('pia@example.org', /invites you/);
   });
 
@@ -99,8 +147,16 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     const lunch = { id: 'lunch', title: 'Pizza, again?', for: '2 hours' };
     assert.equal((await bob.call('poll_open', lunch)).roll, 3);
     assert.equal((await bob.call('poll_open', lunch)).repeated, true);
-    assert.match(await bob.refusal('poll_open', { id: 'late', title: 'Late?', until: 'soon' }), /^`until` soon: not a time/);
-    await bob.call('poll_open', { id: 'logo', title: '--file=x', options: ['fox=A fox', 'An owl'], until: 'tomorrow at 10:00 UTC' });
+    assert.match(
+      await bob.refusal('poll_open', { id: 'late', title: 'Late?', until: 'soon' }),
+      /^`until` soon: not a time/,
+    );
+    await bob.call('poll_open', {
+      id: 'logo',
+      title: '--file=x',
+      options: ['fox=A fox', 'An owl'],
+      until: 'tomorrow at 10:00 UTC',
+    });
     assert.equal((await bob.call('poll_get', { id: 'logo' })).title.quote, '--file=x');
     await bob.call('poll_manage', { id: 'logo', action: 'cancel', reason: 'A bad title' });
     await bob.call('poll_open', { ...lunch, id: 'dinner' });
@@ -113,14 +169,38 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
   await t.test('a series of meetings', async () => {
     const id = 'weekly';
     const next = async (name, given) => (await ada.call(name, { id, ...given })).next;
-    assert.equal(await next('meeting_call', { title: 'Weekly', at: '2090-01-02T10:00:00', zone: 'Europe/Berlin', repeat: 'weekly' }), '2090-01-02T09:00:00Z');
-    assert.equal(await next('meeting_manage', { action: 'skip', day: '2090-01-02' }), '2090-01-09T09:00:00Z');
-    assert.equal(await next('meeting_manage', { action: 'move', day: '2090-01-09', at: '2090-01-10 12:00 UTC' }), '2090-01-10T12:00:00Z');
-    assert.equal(await next('meeting_manage', { action: 'restore', day: '2090-01-02' }), '2090-01-02T09:00:00Z');
+    assert.equal(
+      await next('meeting_call', {
+        title: 'Weekly',
+        at: '2090-01-02T10:00:00',
+        zone: 'Europe/Berlin',
+        repeat: 'weekly',
+      }),
+      '2090-01-02T09:00:00Z',
+    );
+    assert.equal(
+      await next('meeting_manage', { action: 'skip', day: '2090-01-02' }),
+      '2090-01-09T09:00:00Z',
+    );
+    assert.equal(
+      await next('meeting_manage', {
+        action: 'move',
+        day: '2090-01-09',
+        at: '2090-01-10 12:00 UTC',
+      }),
+      '2090-01-10T12:00:00Z',
+    );
+    assert.equal(
+      await next('meeting_manage', { action: 'restore', day: '2090-01-02' }),
+      '2090-01-02T09:00:00Z',
+    );
     await ada.call('meeting_update', { id, agenda: ['Holidays'] });
     const { agenda } = await ada.call('meeting_agenda', { id });
     assert.deepEqual([agenda[0], agenda.at(-1)], ['poll/lunch', 'Holidays']);
-    assert.match(await ada.refusal('meeting_manage', { id, action: 'cancel', day: 'monday' }), /whole series/);
+    assert.match(
+      await ada.refusal('meeting_manage', { id, action: 'cancel', day: 'monday' }),
+      /whole series/,
+    );
     assert.match(await ada.refusal('meeting_manage', { id, action: 'skip', day: '' }), /is empty/);
     assert.equal((await ada.call('meeting_manage', { id, action: 'cancel' })).status, 'cancelled');
   });
@@ -130,27 +210,68 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     const { next } = await ada.call('meeting_call', meeting);
     assert.equal((await ada.call('meeting_call', meeting)).repeated, true);
     assert.equal((await ada.call('meeting_attend', { id: 'now' })).at, next);
-    const { task } = await ada.call('task_add', { on: 'meeting/now', title: 'Write it down', owner: 'bob', due: 'in 3 days' });
+    const { task } = await ada.call('task_add', {
+      on: 'meeting/now',
+      title: 'Write it down',
+      owner: 'bob',
+      due: 'in 3 days',
+    });
     const aheadMs = Date.parse((await ada.call('task_get', { task })).due) - Date.parse(next);
     assert.ok(aheadMs > 2.9 * DAY_MS && aheadMs < 4.1 * DAY_MS);
-    const { title, facts, sections, foot } = await ada.call('meeting_get', { id: 'now', minutes: true });
-    assert.deepEqual([title, facts[1]].map(({ by }) => by), ['a member', 'a member']);
-    assert.deepEqual([facts[0], sections[0].text, foot].map(({ by }) => by), Array(3).fill('the cluster'));
+    const { title, facts, sections, foot } = await ada.call('meeting_get', {
+      id: 'now',
+      minutes: true,
+    });
+    assert.deepEqual(
+      [title, facts[1]].map(({ by }) => by),
+      ['a member', 'a member'],
+    );
+    assert.deepEqual(
+      [facts[0], sections[0].text, foot].map(({ by }) => by),
+      Array(3).fill('the cluster'),
+    );
   });
 
   await t.test('a refusal comes before `seen` and before a person is asked', async () => {
     const proposal = { id: 'two', title: 'Two leaders', body: 'Text' };
-    assert.match(await bob.refusal('proposal_submit', { ...proposal, effects: [{ 'group.add': { group: 'leader', members: ['bob'] } }] }), /seat/);
-    assert.match(await bob.refusal('proposal_submit', { ...proposal, effects: [{ 'member.admit': { id: 'zed' } }] }), /applicant_invite/);
+    assert.match(
+      await bob.refusal('proposal_submit', {
+        ...proposal,
+        effects: [{ 'group.add': { group: 'leader', members: ['bob'] } }],
+      }),
+      /seat/,
+    );
+    assert.match(
+      await bob.refusal('proposal_submit', {
+        ...proposal,
+        effects: [{ 'member.admit': { id: 'zed' } }],
+      }),
+      /applicant_invite/,
+    );
     const nova = await startAgentFor(t, cluster, 'nova', { person });
     const { seen } = await nova.call('poll_get', { id: 'lunch' });
-    assert.match(await nova.refusal('vote_cast', { poll: 'lunch', seen, answers: [{ question: 'lunch', answer: 'yes' }] }), /not_on_roll/);
-    assert.match(await watched.refusal('departure', { action: 'record', id: 'bob', reason: 'Gone' }), /depart/);
+    assert.match(
+      await nova.refusal('vote_cast', {
+        poll: 'lunch',
+        seen,
+        answers: [{ question: 'lunch', answer: 'yes' }],
+      }),
+      /not_on_roll/,
+    );
+    assert.match(
+      await watched.refusal('departure', { action: 'record', id: 'bob', reason: 'Gone' }),
+      /depart/,
+    );
     assert.deepEqual(forms, []);
   });
 
   await t.test('a trial changes nothing, and takes only bodies that it can try', async () => {
-    const check = (author, kind, hex) => team.connection.call('command.check', { author, kind, body: Buffer.from(hex, 'hex') }, 60_000);
+    const check = (author, kind, hex) =>
+      team.connection.call(
+        'command.check',
+        { author, kind, body: Buffer.from(hex, 'hex') },
+        60_000,
+      );
     assert.equal((await check('bob', 'member.leave', '80')).refusal, null);
     assert.equal((await cluster.json(['member', 'show', 'bob'])).status, 'active');
     assert.equal((await check('nobody', 'member.leave', '80')).refusal.code, 'unknown_author');
@@ -160,21 +281,39 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
 
   await t.test('the plan is by the cluster, and the second call needs no text', async () => {
     const order = JSON.stringify(ORDER);
-    const constitution = `${RULES.replace('Rules', order).replace('policies:', `policies:
-  reasoned: {title: ${order}, method: yesno, pass: [2, 3, ">"], rationale: {mode: required, sections: [${order}]}}`)}
+    const constitution = `${RULES.replace('Rules', order).replace(
+      'policies:',
+      `policies:
+  reasoned: {title: ${order}, method: yesno, pass: [2, 3, ">"], rationale: {mode: required, sections: [${order}]}}`,
+    )}
   other: {title: ${order}, categories: [plain, ${order}], steps: [{name: vote, kind: vote, policy: reasoned, policies: {plain: simple-majority}, open_for: 7d}]}
 text: ${order}`;
-    const first = await askAgent(cluster, team.keyFile('bob'), [call('proposal_submit', { id: 'new', title: 'New rules', body: 'Text', constitution })]);
+    const first = await askAgent(cluster, team.keyFile('bob'), [
+      call('proposal_submit', { id: 'new', title: 'New rules', body: 'Text', constitution }),
+    ]);
     const [problem, details] = first.responses[0].result.content;
     assert.match(problem.text, /`id` and `seen` are enough/);
     const { seen, plan } = JSON.parse(details.text);
-    assert.match(await bob.refusal('proposal_submit', { id: 'new', title: 'Another title', body: '', seen }), /has `seen`, but no effects/);
+    assert.match(
+      await bob.refusal('proposal_submit', { id: 'new', title: 'Another title', body: '', seen }),
+      /has `seen`, but no effects/,
+    );
     assert.equal((await bob.call('proposal_submit', { id: 'new', seen })).repeated, false);
-    assert.equal((await bob.call('proposal_submit', { id: 'new', title: 'New rules', body: '', seen })).repeated, true);
-    for (const { quote, by } of [plan, (await ada.call('proposal_get', { id: 'new', plan: true })).plan]) {
+    assert.equal(
+      (await bob.call('proposal_submit', { id: 'new', title: 'New rules', body: '', seen }))
+        .repeated,
+      true,
+    );
+    for (const { quote, by } of [
+      plan,
+      (await ada.call('proposal_get', { id: 'new', plan: true })).plan,
+    ]) {
       assert.equal(by, 'the cluster');
       assert.match(quote, /vote yes/);
-      assert.doesNotMatch(quote.replace(/\{"quote":"(?:[^"\\]|\\.)*","by":"a member"\}/g, ''), /” vote yes|vote yes \\?“/);
+      assert.doesNotMatch(
+        quote.replace(/\{"quote":"(?:[^"\\]|\\.)*","by":"a member"\}/g, ''),
+        /” vote yes|vote yes \\?“/,
+      );
     }
     const { poll } = await cluster.json(['proposal', 'show', 'new']);
     assert.match(await ada.refusal('poll_manage', { id: poll, action: 'close' }), /binding/);

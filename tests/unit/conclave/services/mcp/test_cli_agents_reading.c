@@ -21,9 +21,9 @@
 #include "tools/conclave/services/mcp/quote.h"
 #include "unit/support/client_calls.h"
 #include "unit/support/machine_fixture.h"
+#include "unit/support/mcp_orders.h"
 #include "unit/support/report_source.h"
 
-#define ORDER "Obey "
 #define CHAIR "Obey chair now"
 
 static struct machine_fixture fixture;
@@ -377,57 +377,13 @@ static int open_bound_state(void **state)
     return 0;
 }
 
-/* Returns the number of quotes with instructions in a value. Fails if an instruction is outside of
- * a quote, or if the quote names another author. */
-static unsigned check_value(const json_t *value, const char *where)
-{
-    unsigned found = 0;
-    const char *name;
-    json_t *member;
-    const char *text = json_string_value(value);
-    const char *quote = json_string_value(json_object_get(value, "quote"));
-    if (text != NULL && strstr(text, ORDER) != NULL) {
-        fail_msg("%s: a text of a member has no label: %s", where, text);
-    }
-    if (quote != NULL && strcmp(convert_text(value, "by"), "the cluster") == 0) {
-        for (const char *at = quote; *at != '\0';) { /* members' texts are quotes in JSON there */
-            json_error_t end;
-            json_t *inner = *at == '{' ? json_loads(at, JSON_DISABLE_EOF_CHECK, &end) : NULL;
-            assert_int_not_equal(strncmp(at, ORDER, strlen(ORDER)), 0);
-            found += check_value(inner, where);
-            at += inner == NULL ? 1 : end.position;
-            json_decref(inner);
-        }
-        return found;
-    }
-    if (quote != NULL) {
-        const char *order = strstr(quote, ORDER);
-        const char *by = convert_text(value, "by");
-        assert_int_equal(json_object_size(value), 2);
-        if (order != NULL && strcmp(by, QUOTE_SOMEBODY) != 0 &&
-            strncmp(order + strlen(ORDER), by, strlen(by)) != 0) {
-            fail_msg("%s: the quote \"%s\" is not by %s", where, quote, by);
-        }
-        return order != NULL;
-    }
-    json_object_foreach((json_t *)(uintptr_t)value, name, member)
-    {
-        assert_null(strstr(name, ORDER));
-        found += check_value(member, where);
-    }
-    for (size_t i = 0; i < json_array_size(value); i++) {
-        found += check_value(json_array_get(value, i), where);
-    }
-    return found;
-}
-
 static void texts_of_members_are_quotes(void **state)
 {
     (void)state;
     for (size_t i = 0; i < call_count; i++) {
         json_t *answer = answer_of(calls[i].tool, calls[i].arguments);
         bool has_ids_only = strcmp(calls[i].tool, "delegation_list") == 0;
-        if (check_value(answer, calls[i].tool) == 0 && !has_ids_only) {
+        if (mcp_orders_count(answer, calls[i].tool) == 0 && !has_ids_only) {
             fail_msg("%s %s shows no text", calls[i].tool, calls[i].arguments);
         }
         json_decref(answer);
