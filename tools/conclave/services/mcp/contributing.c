@@ -448,8 +448,8 @@ const struct agent_tool agent_contributing[] = {
      .run = run_withdraw_proposal},
     {.name = "review_give",
      .title = "Review a proposal",
-     .description =
-         "Reviews a proposal, or says `ready`. Read it with proposal_get first, and pass its `revision`.",
+     .description = "Reviews a proposal, or says `ready`. Read it with proposal_get first, and "
+                    "pass its `revision`.",
      .source = "proposal.review",
      .fields = "id verdict reason revision",
      .add_arguments = add_step,
