@@ -14,11 +14,15 @@ const file = {
   title: 'Bylaws',
   policies: { majority: { method: 'yesno', pass: [1, 2, '>'], close_when: 'missing < 1' } },
   tracks: {
-    idea: { categories: ['idea'], steps: [
-      { name: 'discussion', kind: 'discussion', at_least: DAY_MS, at_most: DAY_MS, ready: true },
-      vote,
-      { name: 'planning', kind: 'work', within: DAY_MS, ready: true },
-      { name: 'execution', kind: 'work', within: DAY_MS }] },
+    idea: {
+      categories: ['idea'],
+      steps: [
+        { name: 'discussion', kind: 'discussion', at_least: DAY_MS, at_most: DAY_MS, ready: true },
+        vote,
+        { name: 'planning', kind: 'work', within: DAY_MS, ready: true },
+        { name: 'execution', kind: 'work', within: DAY_MS },
+      ],
+    },
     amend: { may: ['rules'], steps: [vote] },
   },
 };
@@ -30,7 +34,12 @@ test('a member is ready to vote, and completes a plan', { timeout: 300_000 }, as
   t.after(() => team.close());
   await team.admit('ada', { name: 'Ada Example', kind: 'person' });
   await team.submit('chair', 'constitution.apply', { file });
-  await team.submit('ada', 'proposal.submit', { id: 'P', title: 'Logs', body: 'Keep them.', category: 'idea' });
+  await team.submit('ada', 'proposal.submit', {
+    id: 'P',
+    title: 'Logs',
+    body: 'Keep them.',
+    category: 'idea',
+  });
   const page = await open(await launch(t), site);
   await signIn(page, site, team.keyFile('ada'));
   await page.goto(`${site}/proposals/P`);
@@ -44,7 +53,8 @@ test('a member is ready to vote, and completes a plan', { timeout: 300_000 }, as
   await confirm(page, 'I am ready to vote', 'You can still vote against it.');
   await sees(page, 'The vote is open');
 
-  for (const id of ['chair', 'ada']) await team.submit(id, 'ballot.cast', { poll: 'P-vote', answers: [{ q: 'P', a: 'yes' }] });
+  for (const id of ['chair', 'ada'])
+    await team.submit(id, 'ballot.cast', { poll: 'P-vote', answers: [{ q: 'P', a: 'yes' }] });
   await sees(page, 'Its tasks are being planned.');
   await team.submit('ada', 'task.add', { on: 'proposal/P', title: 'Buy a disk', owner: 'chair' });
   await confirm(page, 'The plan is ready', 'The plan is ready');

@@ -225,7 +225,11 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
       ? tx('{name} approved {title}.', values)
       : tx('{name} objected to {title}.', values);
   },
-  'proposal.ready': (event) => tx('{name} is ready for the next step of {title}.', { name: person(event.member), title: proposal(event.proposal) }),
+  'proposal.ready': (event) =>
+    tx('{name} is ready for the next step of {title}.', {
+      name: person(event.member),
+      title: proposal(event.proposal),
+    }),
   'proposal.late': (event) =>
     tx('{title} is late in the step “{step}”.', {
       title: proposal(event.proposal),

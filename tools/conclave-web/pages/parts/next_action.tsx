@@ -101,7 +101,9 @@ const Ready = ({ proposal: { id, revision, step } }: { proposal: Api.Proposal })
       body: { id, verdict: 'ready', revision: Number(revision) },
     })}
   >
-    {step?.kind !== 'work' && <p>{t('You ask for a vote on it. You can still vote against it.')}</p>}
+    {step?.kind !== 'work' && (
+      <p>{t('You ask for a vote on it. You can still vote against it.')}</p>
+    )}
   </Act>
 );
 

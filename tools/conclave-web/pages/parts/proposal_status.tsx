@@ -225,7 +225,11 @@ function InDiscussion({ step }: { step: Api.Step }) {
   ) : (
     <Status icon="comment" action={action}>
       <b>{t('We are discussing this.')}</b> <Earliest step={step} />
-{step.ready && t('Ready to vote: {said} of {all}.', { said: Number(step.ready.said), all: Number(step.ready.of) })}
+      {step.ready &&
+        t('Ready to vote: {said} of {all}.', {
+          said: Number(step.ready.said),
+          all: Number(step.ready.of),
+        })}
     </Status>
   );
 }
@@ -349,7 +353,8 @@ function Phase(props: Props) {
         icon="task"
         action={<a href="#tasks">{t('See the tasks')}</a>}
       >
-        <b>{step?.ready ? t('Its tasks are being planned.') : t('This is being carried out.')}</b> {step?.late && t('The work is late.')}
+        <b>{step?.ready ? t('Its tasks are being planned.') : t('This is being carried out.')}</b>{' '}
+        {step?.late && t('The work is late.')}
       </Status>
     );
   return (

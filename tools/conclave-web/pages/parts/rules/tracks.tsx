@@ -109,10 +109,22 @@ function Discussion({ step, path }: StepAt) {
       />
     ),
   });
-  return (<>{sentence}{' '}
-      {step.ready && (<ChoiceValue<boolean | undefined> path={[...path, 'ready']} question={t('How long do we discuss it?')} value={step.ready}
-          options={[[true, t('It ends sooner if every voter is ready.')], [undefined, t('It never ends sooner.')]]} />)}
-  </>);
+  return (
+    <>
+      {sentence}{' '}
+      {step.ready && (
+        <ChoiceValue<boolean | undefined>
+          path={[...path, 'ready']}
+          question={t('How long do we discuss it?')}
+          value={step.ready}
+          options={[
+            [true, t('It ends sooner if every voter is ready.')],
+            [undefined, t('It never ends sooner.')],
+          ]}
+        />
+      )}
+    </>
+  );
 }
 
 const Vote = ({ step, path }: StepAt) => (
@@ -162,7 +174,8 @@ const Enactment = ({ step, path }: StepAt) =>
     ),
   });
 
-const Work = ({ step }: StepAt) => step.ready ? t('Its tasks are planned.') : t('Its tasks are carried out.');
+const Work = ({ step }: StepAt) =>
+  step.ready ? t('Its tasks are planned.') : t('Its tasks are carried out.');
 
 const SENTENCES = {
   review: Review,
