@@ -382,7 +382,7 @@ function SetAgenda({ meeting }: { meeting: Api.Meeting }) {
   const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
   const [typed, setTyped] = useState(agenda.join('\n'));
   return (
-    <div class="narrow">
+    <div class="narrow stack wide">
       <Section title={t('Set the agenda')}>
         <p>{t('Only an enacted proposal can move or cancel this meeting.')}</p>
         <AgendaInput value={typed} change={setTyped} />
