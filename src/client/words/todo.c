@@ -4,7 +4,8 @@
 #include "client/words/restore.h"
 #include "client/words/time.h"
 
-#define BEGUN "has begun"
+#define BEGUN       "has begun"
+#define NOMINATIONS "takes nominations"
 
 /* The details that have messages of their own. */
 static const struct worded_detail {
@@ -23,7 +24,7 @@ static const struct worded_detail {
     {"review", "late, and you have objected", .detailed = "todo.detailed.late"},
     {"revise", "after its vote", "todo.detailed.voted_back", "todo.text.revise"},
     {"ready", "the plan", "todo.detailed.plan_ready", "todo.plan_open"},
-    {"discuss", "takes nominations", "todo.detailed.nominations", "todo.may_nominate"},
+    {"discuss", NOMINATIONS, "todo.detailed.nominations", "todo.may_nominate"},
     {"applicant", "has not applied yet", .detailed = "todo.detailed.not_applied"},
     {"apply", NULL, .detailed = "todo.detailed.apply_again"},
 };
@@ -83,6 +84,9 @@ const char *words_todo_action(struct answer item)
 
 const char *words_todo_advice(struct answer item)
 {
+    if (answer_is(item, "detail", NOMINATIONS)) {
+        return words_sentences(item.scope, words_todo(item), words_say(item.scope, "todo.stand"));
+    }
     return words_sentences(item.scope, words_todo(item),
                            find_detail(item).text != NULL ? words_todo_detailed(item)
                                                           : of_kind(item, "todo.advice.", ""));

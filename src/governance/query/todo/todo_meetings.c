@@ -46,20 +46,29 @@ static bool is_near(const struct todo *todo, uint64_t begin_ms)
     return begin_ms <= todo->now_ms || begin_ms - todo->now_ms <= MEETING_NOTICE_MS;
 }
 
-/* Sets the state of a running meeting. It expects the member if it has business: it was just called
- * or changed, and has an agenda or is none of the constitution's regular meetings. */
+/* Returns whether somebody has prepared this occurrence: it is the first since the meeting's last
+ * change, and has an agenda or is none of the constitution's regular meetings. */
+static bool is_prepared(const struct meeting *meeting, uint64_t at_ms)
+{
+    uint64_t first_ms;
+    bool has_agenda = meeting->agenda.size > 1; /* an empty array takes one byte */
+    return (has_agenda || meeting->origin != MEETING_BY_CONSTITUTION) &&
+           meeting_next(&meeting->times, meeting->changed_ms, &first_ms) && first_ms == at_ms;
+}
+
+/* Sets the state of a running meeting, which expects the member if it is prepared or has motions.
+ */
 static enum conclave_code find_state(const struct todo *todo, const struct meeting *meeting,
                                      uint64_t at_ms, const char **state)
 {
     const struct sitting_id id = sitting_id_of(meeting->id, at_ms);
+    struct sitting sitting = {0};
     struct sitting_member member;
-    uint64_t first_ms;
-    bool has_agenda = meeting->agenda.size > 1; /* an empty array takes one byte */
-    bool has_business = (has_agenda || meeting->origin != MEETING_BY_CONSTITUTION) &&
-                        meeting_next(&meeting->times, meeting->changed_ms, &first_ms) &&
-                        first_ms == at_ms;
-    enum conclave_code code =
-        sitting_load_member(todo->query->transaction, &id, todo->member->number, &member);
+    enum conclave_code code = sitting_load(todo->query->transaction, &id, &sitting);
+    if (code == CONCLAVE_OK) {
+        code = sitting_load_member(todo->query->transaction, &id, todo->member->number, &member);
+    }
+    bool has_business = sitting.items > 0 || is_prepared(meeting, at_ms);
     *state = code == CONCLAVE_OK ? "attended" : has_business ? "expected" : NULL;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

@@ -11,6 +11,7 @@
 #include "governance/run/manager.h"
 #include "governance/run/slate.h"
 #include "governance/state/subject.h"
+#include "governance/workflow/attached/option.h"
 #include "governance/workflow/election/election.h"
 #include "governance/workflow/ready.h"
 #include "governance/workflow/review/review.h"
@@ -28,6 +29,25 @@ static enum conclave_code load_proposal(const struct todo *todo, const struct wo
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+/* Sets the state of a `stuck` item, which says what the member can do about it. A manager gets
+ * none if neither a repeat nor a transfer would help. */
+static enum conclave_code find_remedy(const struct todo *todo, const struct workflow_run *run,
+                                      const char **state)
+{
+    struct member author;
+    bool manages = false;
+    TRY(manager_is(todo->query->transaction, run->id, todo->member, todo->now_ms, &manages));
+    TRY(member_load(todo->query->transaction, run->author, &author));
+    if (!manages) {
+        *state = "author";
+    } else if (run->state == RUN_RETURNED) {
+        *state = author.status == MEMBER_SUSPENDED ? NULL : "orphaned";
+    } else if (run->stuck != STUCK_NOT && run->stuck != STUCK_NO_REVIEWERS) {
+        *state = "repeatable";
+    }
+    return CONCLAVE_OK;
+}
+
 /* Adds a proposal to the to-do list, with these times. `detail` may be NULL. */
 static enum conclave_code add_due(const struct todo *todo, const char *kind,
                                   const struct workflow_run *run, struct slice title,
@@ -37,7 +57,12 @@ static enum conclave_code add_due(const struct todo *todo, const char *kind,
     size_t prefix = strlen(on);
     ASSERT(prefix + run->id.size <= SUBJECT_BYTES);
     memcpy(on + prefix, run->id.data, run->id.size);
+    const char *state = NULL;
+    if (todo->has_constitution && strcmp(kind, "stuck") == 0) {
+        TRY(find_remedy(todo, run, &state));
+    }
     return todo_add(todo, &(struct todo_waiting){.kind = kind,
+                                                 .state = state,
                                                  .id = run->id,
                                                  .on = slice_of(on, prefix + run->id.size),
                                                  .title = title,
@@ -137,7 +162,7 @@ static enum conclave_code add_discussion(const struct todo *todo, const struct w
     struct workflow_view view;
     bool is_ready = false;
     bool asked = false;
-    bool has_commented = false;
+    bool is_settled = false;
     TRY(ready_is_said(transaction, run, todo->member->number, &is_ready));
     if (is_ready || !todo_has_room(todo, run->author, run->timer_ms, run->since_ms)) {
         return CONCLAVE_OK;
@@ -148,12 +173,14 @@ static enum conclave_code add_discussion(const struct todo *todo, const struct w
     if (asked && todo->now_ms < run->since_ms + step->at_least_ms) {
         return add_due(todo, "ready", run, view.proposal.title, NULL, run->since_ms, run->timer_ms);
     }
-    TRY(discussed_has(transaction, run, todo->member->number, &has_commented));
-    if (has_commented || workflow_run_is_owner(run, todo->member->number)) {
+    /* A comment makes nobody a candidate. */
+    bool nominates = workflow_run_is_election(run) && step->takes.count > 0;
+    TRY(nominates ? option_was_nominated(transaction, run->number, todo->member->id, &is_settled)
+                  : discussed_has(transaction, run, todo->member->number, &is_settled));
+    if (is_settled || workflow_run_is_owner(run, todo->member->number)) {
         return CONCLAVE_OK;
     }
-    const char *detail =
-        workflow_run_is_election(run) && step->takes.count > 0 ? "takes nominations" : NULL;
+    const char *detail = nominates ? "takes nominations" : NULL;
     return add_due(todo, "discuss", run, view.proposal.title, detail, run->since_ms, run->timer_ms);
 }
 

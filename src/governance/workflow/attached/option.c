@@ -61,6 +61,15 @@ enum conclave_code option_candidate(struct kv_transaction *transaction, struct s
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+enum conclave_code option_was_nominated(struct kv_transaction *transaction, uint32_t main_number,
+                                        struct slice member, bool *was)
+{
+    struct key key;
+    option_key(&key, OPTION_NOMINATION, main_number);
+    key_bytes(&key, member);
+    return store_has(transaction, &key, was);
+}
+
 enum conclave_code option_effects(struct kv_transaction *transaction, struct slice proposal,
                                   uint32_t revision, bool is_main, struct buffer *effects)
 {

@@ -24,6 +24,10 @@ static inline bool option_is_qualified(const struct workflow_run *run)
 enum conclave_code option_candidate(struct kv_transaction *transaction, struct slice option,
                                     char candidate[LIMIT_ID_BYTES + 1]) MUST_USE;
 
+/* Sets `was` to whether the member has ever been nominated in an election. */
+enum conclave_code option_was_nominated(struct kv_transaction *transaction, uint32_t main_number,
+                                        struct slice member, bool *was) MUST_USE;
+
 /* Sets `is_fixed` to whether the proposal is an option on a slate. Such an option changes only with
  * its main proposal. */
 enum conclave_code option_is_fixed(struct kv_transaction *transaction,

@@ -106,6 +106,21 @@ static void run_command(struct agent *agent, const struct agent_tool *tool,
     }
 }
 
+/* Returns whether the command's subject has got a to-do item of this kind since the reply. The same
+ * words are then a new answer, and no repeated call. */
+static bool is_asked_again(struct agent *agent, const struct outbox_call *call, const char *kind,
+                           struct answer reply, struct mcp_result *result)
+{
+    struct answer todo =
+        agent_ask_fresh(agent, result, "todo", PARAMS(param_text("member", agent->cli->author)));
+    answer_foreach (item, todo, "items") {
+        if (answer_is(item, "kind", kind) && answer_is(item, "on", answer_text(call->body, "on"))) {
+            return answer_u64(item, "since") > answer_u64(reply, "time");
+        }
+    }
+    return false;
+}
+
 /* --- Candidates --- */
 
 static void run_withdraw(struct agent *agent, const struct agent_tool *tool,
@@ -130,8 +145,8 @@ static void run_attend(struct agent *agent, const struct agent_tool *tool,
 static bool comment_stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
                            struct mcp_result *result)
 {
-    (void)call;
-    return has_number(ask_comment(agent, reply, "result.comment", result), "index",
+    return !is_asked_again(agent, call, "report", reply, result) &&
+           has_number(ask_comment(agent, reply, "result.comment", result), "index",
                       answer_u64(reply, "index"));
 }
 
@@ -374,8 +389,8 @@ static uint64_t task_changed(struct agent *agent, const struct outbox_call *call
 static bool new_task_stands(struct agent *agent, const struct outbox_call *call,
                             struct answer reply, struct mcp_result *result)
 {
-    (void)call;
-    return has_number(ask_task(agent, reply, "result.task", result), "time",
+    return !is_asked_again(agent, call, "plan", reply, result) &&
+           has_number(ask_task(agent, reply, "result.task", result), "time",
                       answer_u64(reply, "time"));
 }
 

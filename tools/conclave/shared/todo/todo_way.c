@@ -61,7 +61,7 @@ static const struct todo_way ways[] = {
     {"postponed/*", TODO_NEWS, "proposal repeat {id}", PROPOSAL, MANAGE("repeat")},
     {"stuck/author/*", TODO_CHANCE, "proposal show {id}", REVIEWS,
      .also = "comment_add proposal_revise proposal_withdraw"},
-    {"stuck/repeatable/*", TODO_DUTY, "proposal repeat {id}", REVIEWS, MANAGE("repeat")},
+    {"stuck/repeatable/*", TODO_CHANCE, "proposal repeat {id}", REVIEWS, MANAGE("repeat")},
     {"stuck/orphaned/*", TODO_DUTY, "proposal transfer {id} --to MEMBER", REVIEWS,
      MANAGE("transfer"), .also = "member_list"},
     {"stuck/*", TODO_CHANCE, "proposal show {id}", REVIEWS, MANAGE(""), .needs_constitution = true},
@@ -74,7 +74,7 @@ static const struct todo_way ways[] = {
     {"reassign/*", TODO_DUTY, TASK("--owner MEMBER"), .also = "member_list"},
 
     {"meeting/expected/*", TODO_DUTY, "meeting attend {id}", MEETING, ATTEND,
-     .also = "comment_list comment_add task_add"},
+     .also = "comment_add meeting_update task_add"},
     {"meeting/attended/*", TODO_NEWS, "meeting show {id}", MEETING},
     {"meeting//has begun", TODO_NEWS, "meeting show {id}", MEETING, ATTEND,
      .needs_constitution = true},

@@ -164,7 +164,7 @@ static void expect_command(char *command)
     }
 }
 
-/* Each word of `kind` in common/schema/todo.h needs a row in the table of todo_item.c, and its
+/* Each word of `kind` in common/schema/todo.h needs a row in the table of todo_way.c, and its
  * messages. */
 static void every_kind_has_a_command(void **state)
 {
@@ -184,7 +184,7 @@ static void every_kind_has_a_command(void **state)
         struct answer item = item_of(kind, "id", "poll/lunch", "", "0");
         char command[256];
         if (snprintf(command, sizeof command, "%s", todo_command(&cli, item)) == 0) {
-            fail_msg("todo_item.c has no row for %s", kind);
+            fail_msg("todo_way.c has no row for %s", kind);
         }
         expect_command(command);
         assert_non_null(words_id(&scope, "todo.short.", kind));

@@ -88,8 +88,8 @@ static void expect_call(const json_t *call)
     json_decref(schema);
 }
 
-/* Expects tools for every kind except the `hidden` ones. */
-static void expect_tools(const char *hidden)
+/* Expects tools for every kind except those in `owners`. */
+static void expect_tools(const char *owners)
 {
     const char *kind = "";
     const struct fake_script script[] = {
@@ -111,10 +111,13 @@ static void expect_tools(const char *hidden)
         kind = convert_item_text(words, i);
         todo->run(&agent, todo, &call, &result);
         agent_finish(&agent, &result);
-        assert_int_equal(result.outcome, MCP_DONE);
+        if (result.outcome != MCP_DONE) {
+            fail_msg("%s: %s", kind, result.problem);
+        }
         const json_t *item = json_array_get(json_object_get(result.value, "items"), 0);
-        if ((item == NULL) != arguments_has(hidden, kind)) {
-            fail_msg("reading_todo.c does not say how an agent settles \"%s\"", kind);
+        if (item == NULL ||
+            (json_object_get(item, "owner_runs") != NULL) != arguments_has(owners, kind)) {
+            fail_msg("todo_way.c does not say how an agent settles \"%s\"", kind);
         }
         if (strcmp(kind, "departure") == 0) { /* of another member */
             assert_null(json_object_get(item, "settle"));
@@ -136,7 +139,7 @@ static void expect_tools(const char *hidden)
 }
 
 /* No tool admits a member or changes keys. */
-#define ABOUT_KEYS "applicant join recovery recover asks restorer depart"
+#define ABOUT_KEYS "applicant join recover asks restorer depart"
 
 /* Chairs settle their own kinds at the command line. */
 static void every_kind_leads_to_a_tool(void **state)
