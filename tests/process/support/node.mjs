@@ -17,7 +17,7 @@ export class Node {
 
   start(...more) {
     const log = fs.openSync(this.log, 'a');
-    this.process = spawn(path.join(binaryDirectory, 'conclaved'), [...this.args, ...more], { stdio: ['ignore', log, log] });
+    this.process = spawn(path.join(binaryDirectory, 'conclaved'), [...this.args, ...more], { env: { ...process.env, ...this.environment }, stdio: ['ignore', log, log] });
     fs.closeSync(log);
     this.ended = new Promise((resolve) => this.process.on('exit', (status) => resolve(status)));
     return this;
