@@ -214,6 +214,18 @@ STORY(pace_an_objection_does_not_prolong_a_vote)
     expect_todo("dee", "revise", "p");
 }
 
+STORY(pace_a_transfer_silences_no_expert)
+{
+    found("team");
+    propose("eve", "p", CATEGORY("technical"));
+    approve("ada bob cy", "p");
+    act("eve", "proposal.transfer", "{'id':'p','to':'dee'}");
+    say_ready(EVERYBODY, "p");
+    vote_with("dee", OBJECTING, "p");
+    vote_now("ada bob cy eve", "yes");
+    expect_result("p", "experts_missing 5/5");
+}
+
 STORY(pace_approvals_of_another_text_do_not_count)
 {
     write_in("tracks.charter.steps.1", "keep_reviews", "true");

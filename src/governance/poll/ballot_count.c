@@ -36,7 +36,8 @@ enum conclave_code ballot_count_expert(struct machine_context *context, struct p
     return store_put_u32(context->transaction, &key, standing);
 }
 
-/* Lets the review in an answer replace the expert's earlier approval, or drops an author's. */
+/* Lets the review in an answer replace the expert's earlier approval, and drops an author's
+ * approval. An author's objection counts, or a transfer to a critic would silence her. */
 static enum conclave_code apply_standing(struct machine_context *context, struct poll *poll,
                                          uint32_t member, struct tally_answer *answer, bool adds)
 {
@@ -46,7 +47,7 @@ static enum conclave_code apply_standing(struct machine_context *context, struct
     enum conclave_code code = store_get_u32(context->transaction, &key, &standing);
     if (standing == EXPERT_APPROVED) {
         change(&poll->counts[0].tally.approvals, 1, !adds);
-    } else if (standing == EXPERT_AUTHOR) {
+    } else if (standing == EXPERT_AUTHOR && answer->review == TALLY_APPROVE) {
         answer->review = TALLY_REVIEW_NONE;
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

@@ -18,7 +18,7 @@ enum conclave_code ballot_count_voter(struct machine_context *context, struct po
 /* What the vote of a track knows about an expert before any ballot. */
 enum expert_standing {
     EXPERT_APPROVED = 1, /* counts as an approval, unless the ballot has a review */
-    EXPERT_AUTHOR        /* the review on the ballot does not count */
+    EXPERT_AUTHOR        /* an approval on the ballot does not count */
 };
 
 /* Records a member's standing in a poll that is opening, and has one question. Does nothing unless

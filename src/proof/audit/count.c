@@ -70,10 +70,8 @@ static void add(struct audit_figures *figures, const struct audit_voter *voter, 
     } else if (voter->elector) {
         figures->left_out++;
     }
-    if (!voter->is_author || voter->answers == NULL) {
-        figures->approvals += answer->review > 0;
-        figures->objections += answer->review < 0;
-    }
+    figures->approvals += answer->review > 0 && (!voter->is_author || voter->answers == NULL);
+    figures->objections += answer->review < 0;
 }
 
 /* Compares have/of with a fraction. Returns -1, 0 or 1. */
