@@ -144,6 +144,21 @@ STORY(a_transfer_ends_joint_ownership)
     send_for_p("m2", "withdraw");
 }
 
+STORY(a_second_owner_goes_on_after_the_author_has_left)
+{
+    found();
+    propose_jointly("m1", "m2");
+    act("m1", "member.leave", "{}");
+    object_to("ada", "p");
+    act("m2", "proposal.revise", "{'id':'p','body':'Better'}");
+    approve("ada", "p");
+    propose("ada", "new", AMENDMENT, amended("tracks.charter.steps.1", "approvals", "1"));
+    say_ready("ada rev e1 e2 e3 m2", "new");
+    vote("ada rev e1 e2 e3 m2", "yes", "new");
+    wait_for(MOMENT);
+    expect_status("p", "submitted at initial-review");
+}
+
 STORY(two_outsiders_see_a_proposal_through)
 {
     found();

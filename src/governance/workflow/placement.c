@@ -310,7 +310,7 @@ static enum conclave_code check_author(struct search *search)
                   .group = placement_join_names(&track->from, names));
 }
 
-/* Refuses a revision by the second owner that this member could not have submitted. */
+/* Refuses a revision that the second owner could not have submitted. */
 static enum conclave_code check_co_owner(struct search *search)
 {
     struct machine_context *context = search->context;
@@ -437,7 +437,9 @@ static enum conclave_code search_place(struct search *search, struct slice was_o
     if (placement->of_applicant && by_sort && counted && !slice_is_text(was_on, placement->track)) {
         TRY(check_only_application(search, true));
     }
-    TRY(check_author(search));
+    if (search->request->co_owner == 0 || member_contributes(&search->author)) {
+        TRY(check_author(search));
+    }
     if (search->request->co_owner != 0) {
         TRY(check_co_owner(search));
     }
@@ -539,6 +541,21 @@ static enum conclave_code load_kept(struct machine_context *context,
     return codec_parse(&kept->tree, buffer_slice(&kept->effects));
 }
 
+/* Names both owners in the request if the second one has sent it, or is the only one left. */
+static enum conclave_code name_owners(struct kv_transaction *transaction, uint32_t proposal,
+                                      struct placement_request *request)
+{
+    struct workflow_run run;
+    struct member author;
+    TRY(workflow_run_load(transaction, proposal, NULL, &run));
+    TRY(member_load(transaction, run.author, &author));
+    if (request->author == run.partner || !member_contributes(&author)) {
+        request->author = run.author;
+        request->co_owner = run.partner;
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code placement_for_revision(struct machine_context *context,
                                           const struct proposal *proposal,
                                           const struct placement_request *changes, bool counted,
@@ -546,6 +563,9 @@ enum conclave_code placement_for_revision(struct machine_context *context,
 {
     struct placement_request request = *changes;
     struct kept kept = {.track = ""};
+    if (proposal->co_owner.size > 0) {
+        TRY(name_owners(context->transaction, proposal->number, &request));
+    }
     buffer_init(&kept.effects, KV_VALUE_BYTES);
     enum conclave_code code = load_kept(context, proposal, &kept);
     request.category = changes->category.data != NULL ? changes->category : proposal->category;

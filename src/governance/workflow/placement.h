@@ -13,7 +13,7 @@
 struct placement_request {
     struct slice proposal;
     uint32_t author;   /* member number */
-    uint32_t co_owner; /* the second owner, if that member sends the revision; otherwise 0 */
+    uint32_t co_owner; /* set by placement_for_revision: a second owner who must be checked */
     struct slice category;
     struct slice track;
     const msgpack_object *effects;

@@ -252,12 +252,7 @@ static enum conclave_code revise(struct machine_context *context, const struct c
                        !slice_equal(body->category, proposal->category);
     enum conclave_code code = CONCLAVE_OK;
     if (has_constitution(context)) {
-        struct placement_request request = request_of(command, body, &replaces);
-        if (slice_equal(proposal->co_owner, command->envelope->author)) {
-            bool key_ended;
-            request.co_owner = command->author;
-            TRY(member_find(context->transaction, proposal->author, &request.author, &key_ended));
-        }
+        const struct placement_request request = request_of(command, body, &replaces);
         code = placement_for_revision(context, proposal, &request, true, placement);
         categorized = !track_category_equal(slice_of_text(placement->category), proposal->category);
     } else if (categorized && (command->author_roles & ROLES_CHAIRS) == 0) {

@@ -292,6 +292,10 @@ static const char *object_to_track(const struct audit *audit,
     if (!fits_category(constitution->file, proposal, id)) {
         return "its category chooses another";
     }
+    if (proposal->co_owner != NULL && !audit_contributes(author) &&
+        !audit_file_fixes_effects(track)) {
+        author = audit->people.all[proposal->co_owner->number];
+    }
     if (!audit_groups_include_any(&constitution->groups, audit_file_from(track), author, now_ms) &&
         !(author->active && audit_place_is_taken_over(constitution, track, now_ms))) {
         return "its author may not submit there";
