@@ -72,12 +72,12 @@ policies:
   expert-appointment:
     {method: yesno, base: cast, pass: [4, 5, ">="], quorum: [1, 2, heads],
      rationale: {mode: required}, close_when: missing < 1}
+  # An expulsion keeps its full time, so that the member concerned can answer.
   expulsion: # nobody votes no, and more than half of all voters (the `roll`) vote yes
     method: yesno
     pass: [1, 1, ">="]
     conditions: ["yes > 1/2 of roll"]
     rationale: {mode: required}
-    close_when: missing < 1
   uncontested: # every ballot is a yes, and they come from at least a quarter of the voters
     method: yesno
     base: cast
