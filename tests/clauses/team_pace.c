@@ -164,6 +164,18 @@ STORY(pace_a_sealed_vote_keeps_its_time)
     expect_result("p", "passed 5/5");
 }
 
+STORY(pace_a_hidden_vote_drops_the_groups_of_close_when)
+{
+    write_in("policies.simple-majority", "close_when", "'missing in leader < 1'");
+    write_in("tracks.offices.steps.0", "policy", "'simple-majority'");
+    hide("tracks.offices.steps.0", "sealed");
+    found("team");
+    propose("ada", "p", TRACK("offices") EFFECTS(REMOVE("reviewer", "bob")));
+    vote_hidden(EVERYBODY, "yes", "p");
+    wait_for_opening("p");
+    expect_result("p", "passed 5/5");
+}
+
 STORY(pace_a_sealed_vote_with_approvals_is_never_opened)
 {
     hide("policies.expert-review", "sealed");
