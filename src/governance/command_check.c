@@ -5,15 +5,15 @@
 #include "governance/command.h"
 #include "governance/constitution/adopt.h"
 #include "governance/member/member.h"
+#include "governance/text/withheld.h"
 #include "governance/trial/trial.h"
 
 /* Every reader can ask in any member's name. So a kind belongs here only if its refusals reveal
  * nothing that other queries hide, and its handler does not look at the signature. */
 static const char KINDS[] =
     "ballot.cast, cluster.time, comment.hide, constitution.apply, delegation.end, delegation.set, "
-    "departure.record, member.add-key, member.admit, member.invite, member.leave, member.update, "
-    "poll.cancel, poll.close, "
-    "poll.open, proposal.reject, proposal.review, proposal.revise, proposal.submit, "
+    "departure.record, member.add-key, member.admit, member.invite, member.leave, poll.cancel, "
+    "poll.close, proposal.reject, proposal.review, proposal.revise, proposal.submit, "
     "proposal.withdraw, task.update or text.withhold";
 
 static void write_place(struct buffer *buffer, const struct place *place)
@@ -26,6 +26,24 @@ static void write_place(struct buffer *buffer, const struct place *place)
             codec_write_u64(buffer, place->parts[i].index);
         }
     }
+}
+
+/* A member's model is the only text that a refusal quotes from the state and that can be withheld.
+ * The filter for answers cannot find it, because the refusal may have cut it. */
+static enum conclave_code withhold_model(const struct query *query, struct slice id,
+                                         struct refusal *refusal)
+{
+    struct member author;
+    uint32_t number;
+    bool key_ended;
+    bool withheld;
+    TRY(member_find(query->transaction, id, &number, &key_ended));
+    TRY(member_load(query->transaction, number, &author));
+    TRY(query_withheld(query, author.model, id, &withheld));
+    if (withheld) {
+        refusal_pack(refusal, REFUSAL_BY_MODEL_UNKNOWN, &(struct refusal_details){.member = id});
+    }
+    return CONCLAVE_OK;
 }
 
 /* Writes the pair `refusal` for the code of a trial. It has the `place` in a file, or the refusal's
@@ -158,6 +176,9 @@ enum conclave_code query_command_check(const struct query *query)
                                 .body = &body.root};
     code = trial_of_query(query, decide_all, &envelope, &error);
     codec_tree_close(&body);
+    if (error.refusal.reason == REFUSAL_BY_MODEL) {
+        TRY(withhold_model(query, params.author, &error.refusal));
+    }
     query_begin(query);
     return write_refusal(query, code, &error.refusal, NULL);
 }

@@ -359,7 +359,7 @@ enum conclave_code withheld_from_answer(const struct query *query, size_t start)
     const char *method = query->schema->rule.name;
     struct codec_tree tree;
     if (MUTANT(withheld_text_shown) || schema_is_trial(method)) {
-        return CONCLAVE_OK; /* it is the refusal of what the client has sent */
+        return CONCLAVE_OK; /* see command_check.c */
     }
     enum conclave_code code =
         codec_parse(&tree, slice_of(answer->data + start, answer->size - start));
