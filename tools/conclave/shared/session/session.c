@@ -16,6 +16,7 @@
 #include "shell/files/map_file.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/target.h"
+#include "shell/frame/warnings.h"
 #include "shell/terminal/text.h"
 #include "common/json/convert.h"
 #include "shared/session/receipts_guard.h"
@@ -361,6 +362,12 @@ int cli_check_packed(struct cli *cli, const char *kind, struct slice body)
         PARAMS(param_text("author", author), param_text("kind", kind), param_bytes("body", body)),
         .is_fresh = true, .is_quiet = true);
     enum conclave_code code = cli_source(cli)->code;
+    /* Any reader can keep the trials busy, which must not cost a member a vote. */
+    if (code == CONCLAVE_BUSY || code == CONCLAVE_RATE_LIMITED || code == CONCLAVE_INTERNAL) {
+        warnings_now(cli, "the cluster could not check the command first (%s)",
+                     conclave_code_name(code));
+        return 0;
+    }
     if (check.json == NULL) {
         bool is_unavailable = code == CONCLAVE_UNKNOWN_METHOD || code == CONCLAVE_NOT_ACTIVE;
         return is_unavailable ? 0 : cli_query_failure(cli, code);

@@ -55,7 +55,7 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
 struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
 
 /* Ask whether the cluster would accept a command, which is not signed. Report a refusal, and return
- * its exit status. Return 0 if the node is too old to tell, or a suspended member may not ask. */
+ * its exit status. Return 0 if the node is too old or busy, or a suspended member may not ask. */
 int cli_check(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;
 int cli_check_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
 
