@@ -42,8 +42,11 @@ static json_t *show_step(struct answer step)
     reading_add_words(shown, "waits_for_meeting", words_awaited_meeting(step));
     reading_add_words(shown, "ballot", words_option_step(step));
     if (answer_has(step, "why")) {
-        (void)json_object_set_new(shown, "why",
-                                  quote_text(step.scope, words_step_why(step), QUOTE_SOMEBODY));
+        /* The catalogue's sentences have only ids, but the node's own can have a member's text. */
+        const char *why = words_step_why(step);
+        bool is_raw = strstr(why, answer_text(step, "why")) != NULL;
+        (void)json_object_set_new(
+            shown, "why", quote_text(step.scope, why, is_raw ? QUOTE_SOMEBODY : QUOTE_CLUSTER));
     }
     quote_times(shown, step, "due report_due");
     if (answer_has(step, "earliest")) {
