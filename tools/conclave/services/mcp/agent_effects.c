@@ -12,6 +12,8 @@
 #include "shared/constitutions/rules_file.h"
 #include "shell/files/kept_file.h"
 
+#define SEEN_LENGTH 32
+
 /* --- Writing --- */
 
 /* Parses a text of the agent. On failure returns false and sets `result`. */
@@ -133,7 +135,7 @@ bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effect
 
 static const char *seen_of(struct answer effects)
 {
-    return scope_format(effects.scope, "%.*s", AGENT_EFFECTS_SEEN_LENGTH, outbox_hash(effects));
+    return scope_format(effects.scope, "%.*s", SEEN_LENGTH, outbox_hash(effects));
 }
 
 void agent_effects_add_seen(json_t *shown, struct answer effects)
@@ -152,9 +154,39 @@ static const char *stored_name(const char *kind, struct answer arguments)
                         outbox_hash(answer_own(arguments.scope, key)));
 }
 
+/* Returns the arguments of a first call, or a missing answer. `path` may be NULL. */
+static struct answer read_stored(struct scope *scope, const char *path)
+{
+    struct buffer *text = scope_buffer(scope, MCP_LINE_BYTES);
+    json_t *stored = path != NULL && text != NULL && kept_file_read(path, text) == CONCLAVE_OK
+                         ? json_loadb((const char *)text->data, text->size, 0, NULL)
+                         : NULL;
+    return stored == NULL ? answer_borrow(scope, NULL) : answer_own(scope, stored);
+}
+
+/* Returns whether a call is shortened but was not recalled, and would lose its text or effects. */
+static bool loses_parts(const struct outbox_call *call, struct answer effects)
+{
+    struct answer given = call->expected;
+    struct answer first = read_stored(
+        given.scope, scope_join(given.scope, "/", call->directory, stored_name(call->kind, given)));
+    bool lacks_text = json_is_string(answer_at(given, "body").json) && answer_is(given, "body", "");
+    bool lacks_effects = answer_count(effects, "") == 0 && !answer_has(given, "effects");
+    if (first.json == NULL) {
+        return lacks_text && lacks_effects && strlen(answer_text(given, "seen")) == SEEN_LENGTH;
+    }
+    return (lacks_text && !answer_is(first, "body", "")) ||
+           (lacks_effects && strcmp(call->kind, "proposal.review") != 0);
+}
+
 bool agent_effects_check_seen(struct agent *agent, const struct outbox_call *call,
                               struct answer effects, struct mcp_result *result)
 {
+    if (loses_parts(call, effects)) {
+        agent_fail(result, "nothing was sent: this call has `seen`, but no effects or no text. "
+                           "Give all arguments again, or leave `seen` out");
+        return false;
+    }
     if (answer_count(effects, "") == 0 || answer_is(call->expected, "seen", seen_of(effects))) {
         return true;
     }
@@ -187,11 +219,8 @@ const json_t *agent_effects_recall(struct agent *agent, const struct agent_tool 
         return given;
     }
     const char *path = outbox_path(agent, stored_name(tool->source, arguments), &ignored);
-    struct buffer *text = scope_buffer(arguments.scope, MCP_LINE_BYTES);
-    json_t *stored = path != NULL && text != NULL && kept_file_read(path, text) == CONCLAVE_OK
-                         ? json_loadb((const char *)text->data, text->size, 0, NULL)
-                         : NULL;
-    if (stored == NULL || scope_json(arguments.scope, stored) == NULL) {
+    const json_t *stored = read_stored(arguments.scope, path).json;
+    if (stored == NULL) {
         return given;
     }
     answer_foreach_field (name, value, arguments, "") {

@@ -9,8 +9,6 @@
 
 #include "services/mcp/outbox.h"
 
-#define AGENT_EFFECTS_SEEN_LENGTH 32
-
 /* Writes the field `effects` from the argument `effects`, or from `constitution`, the text of a new
  * file. Writes nothing if there is neither. On failure returns false and sets `result`. */
 bool agent_effects_write(struct agent *agent, struct answer arguments, struct body *body,

@@ -239,13 +239,6 @@ static bool check_effects(struct agent *agent, const struct outbox_call *call,
                            "`main_revision`");
         return false;
     }
-    /* A shortened second call that was not recognised must not lose its effects. */
-    if (answer_count(effects, "") == 0 && !answer_has(call->expected, "effects") &&
-        strlen(answer_text(call->expected, "seen")) == AGENT_EFFECTS_SEEN_LENGTH) {
-        agent_fail(result, "nothing was sent: this call has `seen`, but no effects. Give all "
-                           "arguments again, or leave `seen` out");
-        return false;
-    }
     return agent_effects_check_seen(agent, call, effects, result);
 }
 
