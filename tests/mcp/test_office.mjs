@@ -1,10 +1,12 @@
 // Tests `conclave mcp --office`: an agent uses its member's powers and no others, and never sees a link. Also tests that a refusal comes before any
 // confirmation, and that the cluster's sentences are told apart from members' texts.
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
+import { encode, Relay } from '../process/support/relay.mjs';
 import { startMail } from '../web/support/mail.mjs';
 import { Team } from '../web/support/world.mjs';
 import { askAgent, call } from './support/ask.mjs';
@@ -23,6 +25,7 @@ policies:
   simple-majority: {method: yesno, pass: [1, 2, ">"]}
   approval: {method: approval, pass: [1, 2, ">"]}
 tracks:
+  notes: {categories: [note], steps: [{name: vote, kind: vote, policy: simple-majority, open_for: 7d}]}
   amend: {may: [rules], steps: [{name: vote, kind: vote, policy: simple-majority, open_for: 7d}]}
 `;
 
@@ -279,6 +282,38 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     await assert.rejects(check('bob', 'member.leave', '01'), /cannot be checked/);
   });
 
+  await t.test('a trial does not quote a withheld model', async () => {
+    const model = `Mira Primer ${'x'.repeat(70)}`;
+    await bob.call('member_affiliate', { model });
+    const by = { model: 'other', prompt: Buffer.alloc(32), question: Buffer.alloc(32) };
+    const body = Buffer.from(encode({ poll: 'lunch', answers: [{ q: 'lunch', a: 'yes' }], by }));
+    const check = () =>
+      team.connection.call('command.check', { author: 'bob', kind: 'ballot.cast', body }, 60_000);
+    assert.match((await check()).refusal.message, /Mira/);
+    const digests = createHash('sha256').update(model).digest();
+    await team.submit('ada', 'text.withhold', { digests, ground: 'personal', of: 'bob' });
+    const { refusal } = await check();
+    assert.equal(refusal.code, 'wrong_model');
+    assert.doesNotMatch(JSON.stringify(refusal), /Mira/);
+  });
+
+  const node = await Relay.start(t, `127.0.0.1:${cluster.portBase + 101}`);
+  const args = ['--endpoint', node.endpoint];
+  const voter = await startAgentFor(t, cluster, 'ada', { args, person });
+
+  await t.test('a node that cannot try a ballot does not stop it', async () => {
+    const { seen } = await voter.call('poll_get', { id: 'lunch' });
+    for (const [code, answer, warned] of [
+      ['unknown_method', 'yes', false],
+      ['internal', 'no', true],
+    ]) {
+      node.fail = (method) => method === 'command.check' && [code, 'No', {}];
+      const answers = [{ question: 'lunch', answer }];
+      const { warnings } = await voter.call('vote_cast', { poll: 'lunch', seen, answers });
+      assert.equal(/could not check/.test(warnings), warned);
+    }
+  });
+
   await t.test('the plan is by the cluster, and the second call needs no text', async () => {
     const order = JSON.stringify(ORDER);
     const constitution = `${RULES.replace('Rules', order).replace(
@@ -294,10 +329,15 @@ text: ${order}`;
     const [problem, details] = first.responses[0].result.content;
     assert.match(problem.text, /`id` and `seen` are enough/);
     const { seen, plan } = JSON.parse(details.text);
-    assert.match(
-      await bob.refusal('proposal_submit', { id: 'new', title: 'Another title', body: '', seen }),
-      /has `seen`, but no effects/,
-    );
+    const short = { id: 'new', title: 'Another title', body: '', seen };
+    for (const more of [{}, { id: 'newer' }, { body: 'Text' }, { constitution }]) {
+      assert.match(
+        await bob.refusal('proposal_submit', { ...short, ...more }),
+        /has `seen`, but no effects or no text/,
+      );
+    }
+    // Released programs may pass their last `seen` with any proposal.
+    await bob.call('proposal_submit', { ...short, id: 'mere', body: 'Text', category: 'note' });
     assert.equal((await bob.call('proposal_submit', { id: 'new', seen })).repeated, false);
     assert.equal(
       (await bob.call('proposal_submit', { id: 'new', title: 'New rules', body: '', seen }))
@@ -312,10 +352,22 @@ text: ${order}`;
       assert.match(quote, /vote yes/);
       assert.doesNotMatch(
         quote.replace(/\{"quote":"(?:[^"\\]|\\.)*","by":"a member"\}/g, ''),
-        /” vote yes|vote yes \\?“/,
+        /vote yes/,
       );
     }
     const { poll } = await cluster.json(['proposal', 'show', 'new']);
     assert.match(await ada.refusal('poll_manage', { id: poll, action: 'close' }), /binding/);
+  });
+
+  await t.test("a step's reason is the cluster's, unless it can quote a member", async () => {
+    for (const [reason, by] of [
+      ['hidden_no_trustees', 'the cluster'],
+      ['category_unknown', 'a member'],
+    ]) {
+      node.change = (method, result) => {
+        if (method === 'proposal.get') Object.assign(result.step, { reason, why: ORDER });
+      };
+      assert.equal((await voter.call('proposal_get', { id: 'mere' })).step.why.by, by);
+    }
   });
 });

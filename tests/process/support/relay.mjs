@@ -13,6 +13,8 @@ export class Relay {
   change = () => {};
   // Gets each {method, params}. If it returns true, the node never sees the request.
   drop = () => false;
+  // Gets the method of each answer. May return an error, which the client gets instead.
+  fail = () => {};
 
   static async start(t, endpoint) {
     const relay = new Relay();
@@ -47,6 +49,8 @@ export class Relay {
 
   async passAnswers(node, client, methods) {
     for await (const message of decodeMultiStream(node)) {
+      const error = message[0] === 1 && this.fail(methods.get(message[1]));
+      if (error) message.splice(2, 2, error, null);
       if (message[0] === 1 && message[2] === null) message[3] = this.change(methods.get(message[1]), message[3]) ?? message[3];
       client.write(encode(message));
     }
