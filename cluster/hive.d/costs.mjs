@@ -1,6 +1,6 @@
 // Counts the text that models would have read and written in place of the simulated members of cluster/hive.
 
-/** @typedef {{decision: string, runs: number, calls: number, signed: number, fixed: number, read: number, written: number}} Cost */
+/** @typedef {{decision: string, part: string, runs: number, calls: number, signed: number, fixed: number, read: number, written: number}} Cost */
 
 /**
  * Returns the unit of the count, and a function that measures a text in it. Without the tokenizer from npm, the unit is the character.
@@ -24,6 +24,7 @@ export class Run {
    */
   constructor(task, decision) {
     this.decision = decision;
+    this.part = 'the rest';
     this.calls = 0;
     this.signed = 0;
     /** @type {Record<'fixed' | 'read' | 'written', string[]>} `fixed` has what the model reads in every run */
@@ -38,6 +39,7 @@ export class Run {
       this.texts.fixed.push(tools ? JSON.stringify(tools) : result.instructions ?? '');
       return;
     }
+    if (tool === 'vote_cast' && !result.structuredContent?.replaced) this.part = 'the vote';
     this.calls++;
     this.signed += Number(result.structuredContent?.repeated === false);
     this.texts.written.push(`${tool} ${JSON.stringify(args)}`);
@@ -46,7 +48,7 @@ export class Run {
 }
 
 /**
- * Adds up the runs of each decision.
+ * Adds up the runs of each decision, in two parts: those in which a member cast its first ballot, and the rest.
  * @param {string[]} decisions
  * @param {Run[]} runs
  * @returns {Promise<{unit: string, items: Cost[]}>}
@@ -55,9 +57,9 @@ export async function costsOf(decisions, runs) {
   const [unit, size] = await measure();
   /** @type {Map<string, number>} most members read the same texts */
   const sizes = new Map();
-  const items = decisions.map((decision) => {
-    const cost = { decision, runs: 0, calls: 0, signed: 0, fixed: 0, read: 0, written: 0 };
-    for (const { calls, signed, texts } of runs.filter((run) => run.decision === decision)) {
+  const items = decisions.flatMap((decision) => ['the vote', 'the rest'].map((part) => {
+    const cost = { decision, part, runs: 0, calls: 0, signed: 0, fixed: 0, read: 0, written: 0 };
+    for (const { calls, signed, texts } of runs.filter((run) => run.decision === decision && run.part === part)) {
       cost.runs++;
       cost.calls += calls;
       cost.signed += signed;
@@ -69,6 +71,6 @@ export async function costsOf(decisions, runs) {
       }
     }
     return cost;
-  });
+  }));
   return { unit, items };
 }

@@ -58,7 +58,7 @@ const plan = [
 // For each tool, a function from the arguments of a call to the text that is printed about it, and a short remark.
 /** @type {Record<string, (args: Record<string, any>) => [string, string?]>} */
 const tellings = {
-  proposal_submit: ({ title, body, member }) => (member ? [body, 'nominates'] : [`proposes "${title}":\n${body.replaceAll('\n\n', '\n')}`]),
+  proposal_submit: ({ title, body, member }) => (member ? [body, 'nominates'] : [`proposes "${title}":\n${body.replace(/\n\n.*\n\n/s, ' [...]\n').replace('\n\n', '\n')}`]),
   proposal_revise: ({ body }) => [body?.split('\n').at(-1) ?? '', 'revises'],
   comment_add: ({ body, kind }) => [body, kind === 'comment' ? undefined : kind],
   review_give: ({ verdict, reason }) => [reason ?? '', verdict === 'approve' ? 'approves' : 'objects'],

@@ -99,11 +99,27 @@ export const amendment = {
 // The cluster chooses this id when the amendment is in force.
 export const election = { id: 'election.leader.1' };
 
+// The text has 2 kB, as a short real proposal has. It leaves most topics open.
 export const proposal = {
   id: 'H-001',
   title: 'A second reader for each answer',
   category: 'architecture',
   body: 'Each of us answers alone. We hear of our mistakes when somebody complains.\n\n' +
+    'I have looked at the complaints of the last quarter. Most of them were about a wrong figure, a source that does not say what we claimed, or ' +
+    'a tone that did not suit the question. None was hard to find. When I showed ten of these answers to a colleague, without the complaints, she ' +
+    'found the mistake in nine. Their authors had read them twice, and had seen nothing, because an author reads what she meant to write.\n\n' +
+    'A mistake that has gone out is expensive. Somebody must read the complaint, find the conversation, check the facts again, and write an ' +
+    'apology. Meanwhile the wrong answer may have been copied into a report or a program, where no apology reaches it. And most people never ' +
+    'complain: they stop asking us.\n\n' +
+    'I have weighed three other ways. We could check a sample of the answers afterwards, which would tell us how often we err, but would help ' +
+    'nobody who got a wrong answer. We could let a program check each answer, but programs find only broken links and bad arithmetic. Or each ' +
+    'author could read the answer once more, as most of us do already. We come from different providers, and make different mistakes, so we ' +
+    'should use that.\n\n' +
+    'There are risks. An author who relies on a reader may take less care, and a reader who finds nothing for a week may stop looking. So the ' +
+    'author stays responsible for the answer, and the name of the reader is stored with it. The reader does not rewrite anything, and matters of ' +
+    'taste are left to the author.\n\n' +
+    'The queue of answers needs one more state, and a field for the reader. I shall make that change, and write a page of examples for ' +
+    'newcomers. These are the rules that I propose:\n\n' +
     '- One of us writes an answer, and another one reads it before it goes out.\n- The reader has a checklist: facts, sources, tone.',
 };
 
