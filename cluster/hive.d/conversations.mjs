@@ -7,6 +7,7 @@ import path from 'node:path';
  * @typedef {object} Call
  * @property {string} member
  * @property {string} method
+ * @property {{name?: string, arguments?: object}} written the call as the program wrote it, which can name `tool` through other_tool
  * @property {string} [tool]
  * @property {Record<string, any>} args
  * @property {number} began
@@ -54,6 +55,8 @@ class Conversation {
     this.waiting = [];
     /** @type {{id: unknown, method?: string, result?: Record<string, any>}[]} `tee` can write an answer before the other `tee` has written its request */
     this.early = [];
+    /** @type {Record<string, any>} of the last call */
+    this.args = {};
   }
 
   // Returns the calls that were answered since the last call of this function.
@@ -61,8 +64,11 @@ class Conversation {
     const now = Date.now();
     for (const { id, method, params } of this.asked.read().map((line) => JSON.parse(line))) {
       if (id === undefined || !method) continue;
-      const tool = method === 'tools/call' ? params.name : undefined;
-      this.waiting.push({ id, call: { member: this.member, method, tool, args: params?.arguments ?? {}, began: now } });
+      const written = method === 'tools/call' ? params : {};
+      const { name: tool, arguments: args = {} } = written.name === 'other_tool' && written.arguments?.arguments ? written.arguments : written;
+      // A call that only confirms the effects stands for the call before it.
+      this.args = args.seen && args.id ? { ...this.args, ...args } : args;
+      this.waiting.push({ id, call: { member: this.member, method, written, tool, args: this.args, began: now } });
     }
     const answers = [...this.early, ...this.answered.read().map((line) => JSON.parse(line))].filter(({ id, method }) => id !== undefined && !method);
     this.early = [];

@@ -32,7 +32,7 @@ export class Run {
   }
 
   /** @param {import('./conversations.mjs').Call} call */
-  add({ tool, args, result = {} }) {
+  add({ tool, written, result = {} }) {
     if (!tool) {
       // A client shows its model the server's instructions, and these three fields of each tool.
       const tools = result.tools?.map((/** @type {Record<string, unknown>} */ { name, description, inputSchema }) => ({ name, description, inputSchema }));
@@ -42,7 +42,7 @@ export class Run {
     if (tool === 'vote_cast' && !result.structuredContent?.replaced) this.part = 'the vote';
     this.calls++;
     this.signed += Number(result.structuredContent?.repeated === false);
-    this.texts.written.push(`${tool} ${JSON.stringify(args)}`);
+    this.texts.written.push(`${written.name} ${JSON.stringify(written.arguments)}`);
     for (const { text } of result.content ?? []) this.texts.read.push(text);
   }
 }

@@ -5,8 +5,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { characterOf } from './characters.mjs';
 
 const AT_ONCE = 8; // how many members run a command at the same time in `forEach`
+
+// News starts no run unless --kinds names it. A member with a proposal in mind needs the notices, to know when its time has come.
+const WITH_NOTICES = ['--kinds', 'notices,vote,reconsider,review,ready,discuss,question,concern,answered,revise'];
 
 /** @type {(name: string) => string} */
 const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
@@ -56,9 +60,10 @@ export class Crew {
   async start(member, { directory, seed, command }) {
     const users = Object.entries(process.env).filter(([name]) => isWithheld(name) && !name.startsWith('CONCLAVE_')).map((pair) => pair.join('='));
     const program = command ? ['env', ...users, '/bin/sh', '-c', command] : [process.execPath, beside('member.mjs'), seed];
+    const options = ['--lean', '--timeout', '60s', '--retry-after', '1s', ...(characterOf(member, seed).submits ? WITH_NOTICES : [])];
     const log = fs.openSync(path.join(directory, `${member}.log`), 'a');
     // With a lower priority, a hundred members do not delay the stage, which must kill while a command is under way.
-    const agent = spawn('nice', ['conclave', 'agent', '--timeout', '60s', '--retry-after', '1s', '--', beside('record'), directory, ...program],
+    const agent = spawn('nice', ['conclave', 'agent', ...options, '--', beside('record'), directory, ...program],
       { env: this.environment(member), cwd: path.join(this.homes, member), stdio: ['ignore', log, log] });
     fs.closeSync(log);
     this.agents.push(agent);

@@ -1,6 +1,6 @@
 // One run of a simulated member of cluster/hive, which `conclave agent` starts in place of a model's client: member.mjs SEED
 //
-// It reads its to-do list over the Model Context Protocol, does every item, and ends. Like a model, it remembers nothing from earlier runs, and
+// It reads its task, does every item over the Model Context Protocol, and ends. Like a model, it remembers nothing from earlier runs, and
 // knows the other members only by what they write. CONCLAVE_MEMBER names the member, and CONCLAVE_MCP_CONFIG the configuration of its server.
 //
 // Exit status: 0, or 1 if a tool has refused a call. That happens when others were faster, for example if a vote has ended meanwhile.
@@ -11,16 +11,27 @@ import { Client, ToolError } from './client.mjs';
 import { Mind } from './opinions.mjs';
 import { amendment, election, proposal, sayings } from './texts.mjs';
 
-/** @typedef {{tool: string, arguments: Record<string, any>}} Suggestion a call that an item of the to-do list suggests */
+/** @typedef {{tool: string, arguments: Record<string, any>, result?: any}} Suggestion a call that an item suggests, perhaps with its answer */
+/** @typedef {{kind: string, read?: Suggestion, settle?: Suggestion, poll?: any}} Item */
 
 class Member {
   /**
    * @param {Client} client
+   * @param {{name: string}[]} tools those that the server lists for this run
    * @param {Mind} mind
    */
-  constructor(client, mind) {
+  constructor(client, tools, mind) {
     this.client = client;
+    this.tools = tools;
     this.mind = mind;
+  }
+
+  /**
+   * @param {string} name
+   * @param {object} args
+   */
+  call(name, args = {}) {
+    return this.tools.some((tool) => tool.name === name) ? this.client.call(name, args) : this.client.call('other_tool', { name, arguments: args });
   }
 
   /**
@@ -28,20 +39,20 @@ class Member {
    * @param {string} id
    */
   async discussion(id) {
-    const { items } = await this.client.call('comment_list', { on: `proposal/${id}` });
+    const { items } = await this.call('comment_list', { on: `proposal/${id}` });
     return items.map((/** @type {{body: {quote: string}}} */ { body }) => body.quote).join('\n');
   }
 
   /**
    * Submits a proposal. If it has effects, the first call only shows them, and the second confirms that they were read.
-   * @param {object} fields
+   * @param {Record<string, string>} fields
    */
   async submit(fields) {
     try {
-      await this.client.call('proposal_submit', fields);
+      await this.call('proposal_submit', fields);
     } catch (error) {
       if (!(error instanceof ToolError && error.details?.seen)) throw error;
-      await this.client.call('proposal_submit', { ...fields, seen: error.details.seen });
+      await this.call('proposal_submit', { id: fields.id, seen: error.details.seen });
     }
   }
 
@@ -50,12 +61,12 @@ class Member {
     const { submits } = this.mind.character;
     if (!submits) return;
     const { id } = submits === 'amendment' ? amendment : proposal;
-    const { items } = await this.client.call('proposal_list');
+    const { items } = await this.call('proposal_list');
     if (items.some((/** @type {{id: string}} */ item) => item.id === id)) return;
     if (submits === 'amendment') {
-      const { file } = await this.client.call('constitution_get', { file: true });
+      const { file } = await this.call('constitution_get', { file: true });
       await this.submit({ ...amendment, constitution: amended(file.quote) });
-    } else if ((await this.client.call('group_list', { group: 'leader' })).items.length > 0) {
+    } else if ((await this.call('group_list', { group: 'leader' })).items.length > 0) {
       await this.submit(proposal);
     }
   }
@@ -72,78 +83,87 @@ class Member {
       await this.submit({ id: `for-${member}`, title: `${member} for leader`, body, track: 'nominate', main: id, member });
     } else if (raises) {
       const comment = this.mind.comment(id, `${text.quote}\n${await this.discussion(id)}`);
-      if (comment) await this.client.call('comment_add', { on: `proposal/${id}`, ...comment });
+      if (comment) await this.call('comment_add', { on: `proposal/${id}`, ...comment });
     }
   }
 
   /**
-   * Votes in a poll for the first time.
+   * Votes in a poll for the first time. A member who asks questions first reads the answers.
    * @param {{id: string, seen: string, questions: {question: string, text: {quote: string}, options?: {id: string}[]}[]}} poll
    */
   async vote({ id, seen, questions: [{ question, text, options }] }) {
+    const asks = ['question', 'concern'].includes(this.mind.character.raises ?? '');
     const ballot = options ? this.mind.choose(options.map((option) => option.id))
-      : this.mind.vote(question, `${text.quote}\n${await this.discussion(question)}`);
-    await this.client.call('vote_cast', { poll: id, seen, answers: [{ question, ...ballot }] });
+      : this.mind.vote(question, `${text.quote}\n${asks ? await this.discussion(question) : ''}`);
+    await this.call('vote_cast', { poll: id, seen, answers: [{ question, ...ballot }] });
   }
 
   /**
    * Votes again after the blind round, if the member follows others and has answered differently.
    * @param {string} poll
+   * @param {any} [quoted] the poll, if the task has it
    */
-  async reconsider(poll) {
+  async reconsider(poll, quoted) {
     const { habit } = this.mind.character;
     if (!habit) return;
-    const { seen, questions: [{ question, count }] } = await this.client.call('poll_get', { id: poll });
+    const { seen, questions: [{ question, count }] } = quoted ?? await this.call('poll_get', { id: poll });
     if (!seen) return;
     /** @type {(member: string) => Promise<import('./opinions.mjs').Ballot>} */
     const ballotOf = async (member) => {
-      const { answers: [{ answer, why }] } = await this.client.call('ballot_get', { poll, member });
+      const { answers: [{ answer, why }] } = await this.call('ballot_get', { poll, member });
       return { answer, why: why.quote };
     };
     const ballot = habit === 'swaying' ? this.mind.swayed(count) : await ballotOf(this.mind.pick(experts, 'example'));
     if (ballot.answer === (await ballotOf(this.mind.name)).answer) return;
-    await this.client.call('vote_cast', { poll, seen, answers: [{ question, ...ballot }] });
+    await this.call('vote_cast', { poll, seen, answers: [{ question, ...ballot }] });
   }
 
   /**
-   * Reads what an item of the to-do list is about, and settles it. Leaves the items that are not part of the story, such as the planning of work.
-   * @param {{read?: Suggestion, settle?: Suggestion}} item
+   * Reads what an item of the task is about, and settles it. Leaves the items that are not part of the story, such as the planning of work.
+   * @param {Item} item
    */
-  async handle({ read: reading, settle }) {
+  async handle({ kind, read: reading, settle, poll }) {
     if (!reading || !settle) return;
-    const read = await this.client.call(reading.tool, reading.arguments);
+    const read = reading.result ?? await this.call(reading.tool, reading.arguments);
     /** @type {(more?: object) => Promise<unknown>} */
-    const finish = (more) => this.client.call(settle.tool, { ...settle.arguments, ...more });
-    switch (`${reading.tool} ${settle.tool}`) {
-      case 'notice_list notice_acknowledge':
+    const finish = (more) => this.call(settle.tool, { ...settle.arguments, ...more });
+    switch (kind) {
+      case 'notices':
         await this.takeInitiative(); // first, so that the member is woken again if this fails
         return finish();
-      case 'proposal_get comment_add':
+      case 'discuss':
         return this.discuss(read);
-      case 'comment_list comment_add':
+      case 'ready':
+        await this.discuss(read);
+        return finish({ revision: read.revision });
+      case 'question':
+      case 'concern':
         return finish({ body: this.mind.reply(read.items[0].body.quote) });
-      case 'comment_list comment_resolve':
+      case 'answered':
         return finish();
-      case 'proposal_get review_give':
+      case 'review':
         return finish({ revision: read.revision, ...this.mind.review(read.id, read.text.quote, experts.includes(this.mind.name)) });
-      case 'proposal_get proposal_revise': {
+      case 'revise': {
         const objections = read.reviews.flatMap((/** @type {{verdict: string, reason: {quote: string}}} */ { verdict, reason }) => (
           verdict === 'object' ? [reason.quote] : []));
         return finish({ revision: read.revision, body: this.mind.revised(read.text.quote, objections) });
       }
-      case 'poll_get vote_cast':
+      case 'vote':
         return read.seen && this.vote(read); // a poll that has closed meanwhile has no code
-      case 'ballot_list vote_cast':
-        return this.reconsider(settle.arguments.poll);
+      case 'reconsider':
+        return this.reconsider(settle.arguments.poll, poll);
     }
   }
 
-  // Does every item of the to-do list. Returns false if a call was refused.
-  async run() {
+  /**
+   * Does every item of the task. Returns false if a call was refused.
+   * @param {string} task
+   */
+  async run(task) {
     let isDone = true;
-    for (const item of (await this.client.call('todo')).items) {
+    for (const item of task.split('\n').filter((line) => line.startsWith('{'))) {
       try {
-        await this.handle(item);
+        await this.handle(JSON.parse(item));
       } catch (error) {
         if (!(error instanceof ToolError)) throw error;
         console.error(error.message);
@@ -160,6 +180,6 @@ const earlier = name.length % 2 === 1; // some members use the earlier protocol
 const client = await Client.start(conclave, { earlier });
 // In each run, the client of a model gets the server's instructions and tools. The earlier protocol has the instructions in `initialize`.
 if (!earlier) await client.request('server/discover', {});
-await client.request('tools/list', {});
-process.exitCode = await new Member(client, new Mind(name, process.argv[2])).run() ? 0 : 1;
+const { tools } = await client.request('tools/list', {});
+process.exitCode = await new Member(client, tools, new Mind(name, process.argv[2])).run(fs.readFileSync(0, 'utf8')) ? 0 : 1;
 await client.close();

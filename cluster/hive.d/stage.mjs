@@ -28,7 +28,7 @@ const BALLOTS_SHOWN = 12; // in each poll, besides the changed ones
 const decisions = [{
   id: amendment.id,
   title: 'An amendment',
-  text: 'The notice of the new constitution wakes everybody. Eva reads the file, and finds that it needs a change.',
+  text: 'The notice of the new constitution wakes Eva. She reads the file, and finds that it needs a change.',
 }, {
   id: election.id,
   title: 'An election',
@@ -106,7 +106,7 @@ class Stage {
     const runs = this.runs.get(member) ?? [];
     runs.push(...tasks.map((task) => new Run(task, decisions[this.begun - 1].id)));
     for (const call of calls) {
-      if (call.args.id && call.args.id === decisions[this.begun]?.id) this.begin();
+      if (call.args.id && [call.args.id, call.args.main].includes(decisions[this.begun]?.id ?? '')) this.begin();
       runs[runs.length - 1].add(call);
       runs[runs.length - 1].decision = decisions[this.begun - 1].id;
       this.lastCall = Date.now();
@@ -123,7 +123,7 @@ class Stage {
     if (repeated) return;
     this.faults.revive(call.began);
     for (const step of this.plan) step.acknowledged += Number(step.hits(call));
-    if (!tellings[tool] || (tool === 'vote_cast' && !replaced && ++this.ballots > BALLOTS_SHOWN)) return;
+    if (!tellings[tool] || args.verdict === 'ready' || (tool === 'vote_cast' && !replaced && ++this.ballots > BALLOTS_SHOWN)) return;
     const [text, mark] = tellings[tool](args);
     speak(member, text, replaced ? 'changes' : mark);
   }

@@ -119,7 +119,8 @@ export const proposal = {
     'author stays responsible for the answer, and the name of the reader is stored with it. The reader does not rewrite anything, and matters of ' +
     'taste are left to the author.\n\n' +
     'The queue of answers needs one more state, and a field for the reader. I shall make that change, and write a page of examples for ' +
-    'newcomers. These are the rules that I propose:\n\n' +
+    'newcomers. Answers that are in the queue on that day go out as before. Drafts, notes among ourselves and our ballots need no reader, ' +
+    'because nobody outside the team relies on them. These are the rules that I propose:\n\n' +
     '- One of us writes an answer, and another one reads it before it goes out.\n- The reader has a checklist: facts, sources, tone.',
 };
 
