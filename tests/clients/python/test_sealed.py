@@ -180,3 +180,18 @@ class Sealed(ClusterTest):
         relay.faults.append(later)
         connect([URLS[0], relay.url, URLS[1]]).ballot(id, "no")
         self.assertEqual(relay.faults, [])
+
+    @mock.patch("conclave._gateways._OPINION_S", PATIENCE)
+    def test_one_gateway_cannot_call_the_poll_ordinary(self):
+        (id, poll, _), relay = self.ready(), self.relay()
+        for index in 0, 10**19 - 1, 10**20 - 1:  # the client passes it on to the honest gateway
+
+            def lie(request, index=index):
+                request.answer(200, {**poll, "hidden": None}, **{"Conclave-Index": index})
+
+            relay.faults.extend([(f"polls/{id}", lie)] * 2)
+            self.fails("not_proven", connect([relay.url, URLS[0]]).vote, id, "yes")
+        self.assertEqual(relay.posts(), [])
+        id = self.open_poll()
+        relay.faults.append((f"polls/{id}", lambda request: request.refuse(404, "unknown_poll")))
+        connect([URLS[0], relay.url]).vote(id, "yes")

@@ -113,9 +113,9 @@ def json_object(data: bytes) -> dict[str, Any] | None:
 
 
 def number_in(headers: Message, name: str) -> int:
-    """Returns the value of a header, or 0 if it is not a number."""
+    """Returns the value of a header, or 0 if it is not a number that all gateways accept."""
     text = headers.get(name, "")
-    return int(text) if re.fullmatch("[0-9]{1,20}", text) else 0
+    return int(text) if re.fullmatch("[0-9]{1,19}", text) else 0
 
 
 def _problem_of(url: str, response: http.client.HTTPResponse) -> Problem:
@@ -353,7 +353,7 @@ class Gateways:
             self.index = max(self.index, number_in(response.headers, "Conclave-Index"))
         return answer, response.headers
 
-    def is_disputed(self, target: str, reader: Key, agrees: Callable[[Any], bool]) -> bool:
+    def is_disputed(self, target: str, reader: Key | None, agrees: Callable[[Any], bool]) -> bool:
         """Returns true if a gateway contradicts a claim about `target`, and no two confirm it."""
         opinions = []
         for gateway in self._all if len(self._all) > 1 else []:
@@ -364,7 +364,7 @@ class Gateways:
             except Problem as problem:
                 log.info("%s does not confirm %s: %s", gateway.url, target, problem)
                 if isinstance(problem, OtherCluster) or problem.code in _DENIALS:
-                    opinions.append(False)
+                    opinions += [] if agrees({}) else [False]  # a denial never confirms
             if opinions.count(True) == 2:
                 return False
         return False in opinions

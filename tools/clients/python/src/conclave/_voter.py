@@ -59,6 +59,10 @@ class Voter:
         shown = (_MODES.index(hidden["mode"]), int(hidden["round"])) if hidden else (0, 0)
         if shown < self._seen.get(id, shown) or shown[0] < _MODES.index(least):
             raise NotProven(f"no ballot was sent: the poll {id} would not hide it as expected")
+        if not hidden and id != self._ordinary:
+            target, reader = f"polls/{quote(id)}", self._client.key
+            if self._gateways.is_disputed(target, reader, lambda its: not its.get("hidden")):
+                raise NotProven(f"no ballot was sent: another gateway calls the poll {id} hidden")
         self._ordinary = None if hidden else id
         if hidden:
             self._seen[id] = shown
