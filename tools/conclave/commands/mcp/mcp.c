@@ -240,6 +240,35 @@ static size_t add_tools(const struct agent *agent, const struct agent_tool *tabl
     return used;
 }
 
+static size_t list_tools(const struct agent *agent, struct mcp_tool tools[TOOLS_MAX])
+{
+    size_t count = add_tools(agent, agent_reading, agent_reading_count, tools, 0);
+    count = add_tools(agent, agent_voting, agent_voting_count, tools, count);
+    count = add_tools(agent, agent_contributing, agent_contributing_count, tools, count);
+    count = add_tools(agent, agent_governing, agent_governing_count, tools, count);
+    return add_tools(agent, office_tools, agent->has_office ? office_tools_count : 0, tools, count);
+}
+
+/* Checks the list of --tools, which may name tools that other options leave out. */
+static int check_tools(struct cli *cli, const char *names)
+{
+    struct mcp_tool tools[TOOLS_MAX];
+    size_t count = list_tools(&(struct agent){.has_office = true}, tools);
+    for (const char *rest = names; rest != NULL && *rest != '\0'; rest += strspn(rest, " ,")) {
+        const char *name = scope_copy(&cli->scope, slice_of(rest, strcspn(rest, " ,")));
+        bool is_known = strcmp(name, "other_tool") == 0;
+        for (size_t i = 0; i < count; i++) {
+            is_known = is_known || strcmp(tools[i].name, name) == 0;
+        }
+        if (!is_known) {
+            return cli_usage(
+                cli, "--tools: there is no tool \"%s\"; docs/guides/AGENTS.md lists them", name);
+        }
+        rest += strlen(name);
+    }
+    return 0;
+}
+
 static int parse_confirm(struct cli *cli, struct agent *agent)
 {
     const char *text = args_text(&cli->args, "confirm");
@@ -293,18 +322,12 @@ static int run_mcp(struct cli *cli)
     cli->asks_nobody = true;
     TRY(passphrase_check_option(cli));
     agent.signs_per_minute = (uint32_t)rate;
-    size_t count = add_tools(&agent, agent_reading, agent_reading_count, tools, 0);
-    count = add_tools(&agent, agent_voting, agent_voting_count, tools, count);
-    count = add_tools(&agent, agent_contributing, agent_contributing_count, tools, count);
-    count = add_tools(&agent, agent_governing, agent_governing_count, tools, count);
-    count =
-        add_tools(&agent, office_tools, agent.has_office ? office_tools_count : 0, tools, count);
     const struct mcp_service service = {.name = "conclave",
                                         .title = "Conclave",
                                         .version = version_number,
                                         .instructions = instructions,
                                         .tools = tools,
-                                        .tool_count = count,
+                                        .tool_count = list_tools(&agent, tools),
                                         .prompts = agent_prompts,
                                         .prompt_count = agent_prompts_count,
                                         .refresh_tools = agent.has_office ? refresh_tools : NULL,
@@ -314,6 +337,7 @@ static int run_mcp(struct cli *cli)
                                         .context = &agent};
     struct mcp_tool listed[TOOLS_MAX + 1];
     const char *names = args_text(&cli->args, "tools");
+    TRY(check_tools(cli, names));
     const struct mcp_service served = names == NULL ? service
                                                     : short_list_service(&service, names, listed);
     FILE *error = cli->output.error;
