@@ -25,8 +25,6 @@ to_kafka() {
 
 [[ ${1:-} = rabbitmq || ${1:-} = kafka ]] || { echo 'usage: feed-queue.sh rabbitmq|kafka [OPTION...]' >&2 && exit 2; }
 place=$1-${CONCLAVE_CLUSTER:?set it to the id that conclave status prints}.place
-found=$(conclave cluster show --json | jq -r .cluster)
-[[ $found = "$CONCLAVE_CLUSTER" ]] || { echo "feed-queue.sh: the cluster's id is $found, not $CONCLAVE_CLUSTER. Was it restored?" >&2 && exit 2; }
 [[ -s $place ]] || echo 1 >"$place"
 
 conclave watch --json --from "$(<"$place")" | while IFS= read -r event; do

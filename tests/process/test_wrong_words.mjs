@@ -63,6 +63,7 @@ const cases = [
   [['report', '--since', 'today', '--until', 'yesterday'], 2, /--since today is later than --until yesterday/],
   [['report', '--prometheus', 'ftp://example.org'], 2, /--prometheus: not an http or https URL/],
   [['report', '--out', 'report'], 2, /--out report: the name does not tell the form; add --format/],
+  [['mcp', '--read-only', '--tools', 'vote_cast,poll_open,tood'], 2, /--tools: there is no tool "tood"/],
   [['verify', 'ada.key'], 1, /this is no receipt/],
   [['policy', 'put', 'p', 'nowhere.json'], 3, /nowhere\.json cannot be read: No such file/],
   [['cluster', 'add', '0', '--peer', 'a', '--client', 'b'], 2, /0: not a node's id, a number from 1/],
@@ -80,6 +81,10 @@ test('mistakes in commands are explained', { timeout: 1_500_000 }, async (t) => 
     assert.equal(status, wanted, said);
     assert.match(error, pattern, said);
     assert.ok(error.startsWith('conclave: '), said);
+  }
+  for (const [id, wanted] of [[(await cluster.json(['cluster', 'show'])).cluster, 0], ['1'.repeat(32), 4]]) {
+    const watched = await cluster.conclave(['watch', '--from', '1', '--count', '1'], { environment: { CONCLAVE_CLUSTER: id } });
+    assert.equal(watched.status, wanted, watched.error);
   }
   // Use a shell, because Node.js can only pass valid text as arguments.
   const script = path.join(cluster.directory, 'open.sh');

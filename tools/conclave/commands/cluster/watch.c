@@ -12,7 +12,9 @@
 #include "common/schema/schema.h"
 #include "shared/counts/count.h"
 #include "commands/voting/todo_watch.h"
+#include "shared/receipts/tlog_ask.h"
 #include "shared/session/restored.h"
+#include "shared/session/target.h"
 
 #define EVENT_WAIT_MS 1000u
 #define RECONNECT_MS  200u
@@ -248,6 +250,10 @@ static int run_watch(struct cli *cli)
             return cli_usage(cli, "--for %s: not a duration such as 90s or 1h", duration);
         }
         watching.until_ms = now_ms() + ms;
+    }
+    uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
+    if (target_variable(cli, "CONCLAVE_CLUSTER") != NULL) {
+        TRY(tlog_cluster(cli, cluster));
     }
     if (args_given(&cli->args, "mine")) {
         return todo_watch(cli, watching.events_left, watching.until_ms);
