@@ -1,6 +1,8 @@
 // Tests the tasks and tools of `conclave agent --lean` under the template `team`. The agent's command only keeps its task and its server's
 // configuration, and the test then plays the model with these two.
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -8,7 +10,7 @@ import test from 'node:test';
 import { get_encoding as getEncoding } from 'tiktoken';
 import { Client } from '../../cluster/hive.d/client.mjs';
 import { Clock } from '../process/support/clock.mjs';
-import { Cluster, until } from '../process/support/cluster.mjs';
+import { binaryDirectory, Cluster, until } from '../process/support/cluster.mjs';
 
 const HOUR_MS = 3_600_000;
 const MEMBERS = ['ada', 'bob', 'cyd', 'dee', 'chair'];
@@ -54,6 +56,10 @@ test('conclave agent --lean', { timeout: 600_000 }, async (t) => {
       ...more,
     );
 
+  const written = (name) =>
+    fs.readFileSync(path.join(home, name), { encoding: 'utf8', flag: 'a+' });
+  const environment = { ...clock.environment, HOME: home, XDG_DATA_HOME: '', XDG_STATE_HOME: '' };
+
   // Returns what the model of a member gets, or null if no run starts.
   async function wake(id, ...options) {
     const { out, error } = await cluster.conclave(
@@ -67,13 +73,9 @@ test('conclave agent --lean', { timeout: 600_000 }, async (t) => {
         '-c',
         'cat >task; cp "$CONCLAVE_MCP_CONFIG" config',
       ],
-      {
-        key: keys[id],
-        directory: home,
-        environment: { ...clock.environment, HOME: home, XDG_DATA_HOME: '', XDG_STATE_HOME: '' },
-      },
+      { key: keys[id], directory: home, environment },
     );
-    if (out === '') return assert.match(error, /^$|needs you/) ?? null;
+    if (!/: run \d/.test(out)) return assert.match(error, /^$|needs you/) ?? null;
     const task = fs.readFileSync(path.join(home, 'task'), 'utf8');
     const client = await Client.start(
       JSON.parse(fs.readFileSync(path.join(home, 'config'))).mcpServers.conclave,
@@ -189,6 +191,17 @@ test('conclave agent --lean', { timeout: 600_000 }, async (t) => {
     assert.doesNotMatch(task, /[@$<]/);
   });
 
+  await t.test('straw polls leave runs for a binding vote, and share an alert', async () => {
+    const limits = ['--budget', '2/1d', '--state', 'flooded', '--alert', 'cat >>flood'];
+    for (const id of ['s1', 's2']) {
+      await open(id);
+      assert.equal((await wake('chair', ...limits, '--polls', id)) === null, id === 's2');
+    }
+    assert.deepEqual(written('flood').match(/vote s\d,/g), ['vote s1,']);
+    const { items } = await wake('chair', ...limits);
+    assert.equal(items[0].settle.arguments.poll, 'P-001-vote');
+  });
+
   await t.test('a poll that has changed must be read again', async () => {
     await as(
       'ada',
@@ -278,5 +291,39 @@ test('conclave agent --lean', { timeout: 600_000 }, async (t) => {
       );
       assert.equal(await wake('cyd', '--polls', 'none'), null);
     }
+  });
+
+  await t.test('the owner hears of a run that hangs, and of a dead cluster', async (one) => {
+    const start = (id, polls) => {
+      const words = `agent --state last --kinds vote --timeout 3s --polls ${polls} --alert`.split(
+        ' ',
+      );
+      const agent = spawn(
+        path.join(binaryDirectory, 'conclave'),
+        [...words, `cat >>${id}.alerts`, '--', 'sh', '-c', 'echo >hangs; exec sleep 600'],
+        {
+          cwd: home,
+          stdio: ['ignore', 'pipe', 'ignore'],
+          env: {
+            ...process.env,
+            ...environment,
+            CONCLAVE_ENDPOINTS: cluster.endpoints(),
+            CONCLAVE_KEY: keys[id],
+          },
+        },
+      );
+      const ended = once(agent, 'exit');
+      one.after(() => agent.kill() && ended);
+      return once(agent.stdout, 'data');
+    };
+    let offsetMs = Number(fs.readFileSync(clock.file).readBigInt64LE() / 1_000_000n);
+    const alertOf = (id) =>
+      until('an alert', () => clock.set((offsetMs += HOUR_MS / 6)) ?? written(`${id}.alerts`));
+    await open('last');
+    await Promise.all([start('bob', 'last'), start('cyd', 'none')]);
+    await until('the run begins', () => written('hangs'));
+    assert.match(await alertOf('bob'), /its run has not ended yet\n {2}vote last/);
+    for (const node of ['1', '2', '3']) await cluster.local('kill', node);
+    assert.match(await alertOf('cyd'), /cannot read its to-do list/);
   });
 });

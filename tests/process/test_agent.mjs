@@ -177,7 +177,7 @@ const cases = {
     await ada.open('3');
     await once('true');
     await once('true');
-    await once('true', '--endpoint', ada.cluster.endpoint(7), '--timeout', '100ms');
+    for (let i = 0; i < 2; i++) await once('true', '--endpoint', ada.cluster.endpoint(7), '--timeout', '100ms');
     assert.match(ada.read('alerts'), /^.*not settled\n {2}vote \S+-2, due .*: conclave vote \S+-2\n.*budget allows no run until .*\n {2}vote \S+-3.*\n.*ended with an error.*\n$/);
     await ada.open('4');
     assert.match((await ada.once(['--alert', 'exit 7'], 'true')).error, /--alert has failed: .* status 7/);

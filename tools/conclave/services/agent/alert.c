@@ -45,6 +45,9 @@ struct answer alert_due(struct answer ledger, uint64_t time_ms, uint64_t *wake_m
     struct answer items = answer_own(ledger.scope, json_array());
     answer_foreach_field (key, alert, ledger, "alerts") {
         uint64_t at_ms = answer_u64(alert, "at");
+        if (answer_has(alert, "item.straw") && at_ms < answer_u64(ledger, "straw_alert")) {
+            at_ms = answer_u64(ledger, "straw_alert");
+        }
         if (at_ms > time_ms) {
             *wake_ms = at_ms < *wake_ms ? at_ms : *wake_ms;
         } else if (json_array_append(items.json, answer_at(alert, "item").json) != 0) {
@@ -58,6 +61,10 @@ void alert_postpone(struct answer ledger, struct answer items, uint64_t until_ms
 {
     answer_foreach (item, items, "") {
         set_alert(answer_at(ledger, "alerts"), item, until_ms);
+        if (answer_has(item, "straw")) {
+            (void)json_object_set_new(ledger.json, "straw_alert",
+                                      json_integer((json_int_t)until_ms));
+        }
     }
 }
 

@@ -2,7 +2,8 @@
  * item is one that no tool may settle. The cause does not matter, so the alerts depend only on the
  * time and on the last list that could be read.
  *
- * The ledger's field `alerts` is {KEY: {item, at: the time of its next alert}}. */
+ * The ledger's field `alerts` is {KEY: {item, at: the time of its next alert}}. A member can
+ * open many straw polls, so all of them also wait for the time `straw_alert`. */
 #ifndef CONCLAVE_AGENT_ALERT_H
 #define CONCLAVE_AGENT_ALERT_H
 

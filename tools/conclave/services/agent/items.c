@@ -89,23 +89,23 @@ static json_t *find_revision(struct cli *cli, struct items_source *source, struc
     return revision;
 }
 
-/* Sets whether the item is a vote in a hidden poll whose trustees have not made the key yet. An
- * agent that ran now could not vote. Returns false if the query fails. */
-static bool find_preparing(struct cli *cli, struct items_source *source, struct answer item,
-                           bool *is_preparing)
+/* Returns {preparing, straw} for the poll of a vote. It is missing if the query fails. */
+static struct answer find_poll(struct cli *cli, struct items_source *source, struct answer item)
 {
     const char *key = answer_format(item, "poll/{id}");
-    *is_preparing = false;
-    if (!answer_is(item, "kind", "vote") || json_object_get(source->cache, key) != NULL) {
-        return true;
+    struct answer known = answer_field(answer_borrow(item.scope, source->cache), key);
+    if (known.json != NULL) {
+        return known;
     }
     struct answer poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))),
                                  .scope = item.scope, .is_fresh = true, .is_quiet = true);
-    *is_preparing = answer_is(poll, "hidden.phase", "preparing");
-    if (poll.json != NULL && !*is_preparing) {
-        remember(source, key, json_true());
+    bool is_preparing = answer_is(poll, "hidden.phase", "preparing");
+    known = answer_own(item.scope, json_pack("{s:b, s:b}", "preparing", is_preparing, "straw",
+                                             answer_has(poll, "straw")));
+    if (poll.json != NULL && !is_preparing) {
+        remember(source, key, json_incref(known.json));
     }
-    return poll.json != NULL;
+    return poll.json == NULL ? poll : known;
 }
 
 struct answer items_read(struct cli *cli, struct items_source *source, struct answer todo,
@@ -121,11 +121,12 @@ struct answer items_read(struct cli *cli, struct items_source *source, struct an
         if (!is_wanted(source, item)) {
             continue;
         }
-        bool is_preparing;
-        if (!find_preparing(cli, source, item, &is_preparing)) {
-            return answer_borrow(todo.scope, NULL);
+        struct answer poll = todo_is_vote(item) ? find_poll(cli, source, item)
+                                                : answer_borrow(todo.scope, json_null());
+        if (poll.json == NULL) {
+            return poll;
         }
-        if (is_preparing) {
+        if (answer_has(poll, "preparing")) { /* without the poll's key, a run could not vote */
             continue;
         }
         json_t *revision = NULL;
@@ -139,10 +140,11 @@ struct answer items_read(struct cli *cli, struct items_source *source, struct an
                                                                 : UINT64_MAX;
         *wake_ms = begins_ms > now_ms && begins_ms < *wake_ms ? begins_ms : *wake_ms;
         json_t *copy = json_pack(
-            "{s:s, s:s, s:s, s:s, s:s, s:O*, s:o*, s:s}", "kind", answer_text(item, "kind"), "id",
-            answer_text(item, "id"), "on", answer_text(item, "on"), "since",
+            "{s:s, s:s, s:s, s:s, s:s, s:O*, s:o*, s:s, s:o*}", "kind", answer_text(item, "kind"),
+            "id", answer_text(item, "id"), "on", answer_text(item, "on"), "since",
             answer_text(item, "since"), "due", answer_text(item, "due"), "revision", revision,
-            "begun", begins_ms <= now_ms ? json_true() : NULL, "demand", demand_of(source, item));
+            "begun", begins_ms <= now_ms ? json_true() : NULL, "demand", demand_of(source, item),
+            "straw", answer_has(poll, "straw") ? json_true() : NULL);
         if (json_array_append_new(answer_at(list, "items").json, copy) != 0) {
             scope_fail(todo.scope);
         }

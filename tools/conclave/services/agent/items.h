@@ -11,8 +11,7 @@ struct items_source {
     bool is_read_only; /* the agent can settle nothing, so it has no duties */
     const char *polls; /* the pattern of --polls; NULL: all */
     const char *kinds; /* the list of --kinds; NULL: all */
-    /* {PROPOSAL: {since, revision}}, and {"poll/ID": true} for polls that take ballots. NULL: empty
-     */
+    /* {PROPOSAL: {since, revision}, "poll/ID": {straw} once it takes ballots}. NULL: empty */
     json_t *cache;
     uint64_t cache_end_ms; /* when the cache expires */
 };

@@ -7,7 +7,6 @@
 #include "services/mcp/arguments.h"
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
-#include "shared/todo/todo_item.h"
 #include "shared/todo/todo_way.h"
 
 #define FULL_BYTES 32768u /* from this size on, the task gets no further answers */
@@ -86,11 +85,11 @@ static void add_item(struct task *task, struct answer item)
     add_tools(&task->tools, todo_way_tools(scope, way), is_read ? answer_text(read, "tool") : "");
 }
 
-/* Adds the planned items that are votes, or the others. */
-static void add_items(struct task *task, struct answer items, bool votes)
+/* Adds the planned items of a rank. */
+static void add_items(struct task *task, struct answer items, enum ledger_rank rank)
 {
     answer_foreach (item, items, "") {
-        if (todo_is_vote(item) != votes) {
+        if (ledger_rank_of(item) != rank) {
             continue;
         }
         if (!answer_is(item, "demand", "news")) {
@@ -129,8 +128,9 @@ const char *lean_task(struct cli *cli, const struct wake_settings *settings, str
     cli->output.warnings = NULL;
     cli->output.error = open_memstream(&task.agent.errors, &task.agent.errors_size);
     if (cli->output.error != NULL) {
-        add_items(&task, items, true);
-        add_items(&task, items, false);
+        add_items(&task, items, LEDGER_VOTE);
+        add_items(&task, items, LEDGER_PROPOSAL);
+        add_items(&task, items, LEDGER_TALK);
         (void)fclose(cli->output.error);
     }
     bool has_failed = cli->output.error == NULL || cli->scope.failed;

@@ -20,10 +20,10 @@ const char *ledger_key(struct answer item)
                         answer_has(item, "begun") ? " begun" : "");
 }
 
-static enum ledger_rank rank_of(struct answer item)
+enum ledger_rank ledger_rank_of(struct answer item)
 {
     static const char steps[] = "review discuss ready revise repeat report plan apply stuck";
-    return todo_is_vote(item)                                ? LEDGER_VOTE
+    return todo_is_vote(item) && !answer_has(item, "straw")  ? LEDGER_VOTE
            : arguments_has(steps, answer_text(item, "kind")) ? LEDGER_PROPOSAL
                                                              : LEDGER_TALK;
 }
@@ -179,7 +179,7 @@ static bool plan_item(struct answer ledger, const struct ledger_rules *rules, st
         return !rules->is_lean &&
                has_come(plan, least(since_ms + NEWS_WAIT_MS, halfway_ms), now_ms);
     }
-    enum ledger_rank rank = rank_of(item);
+    enum ledger_rank rank = ledger_rank_of(item);
     if (is_retry && !is_urgent) {
         rank = rank == LEDGER_VOTE ? LEDGER_PROPOSAL : LEDGER_TALK;
     }
@@ -198,7 +198,7 @@ struct ledger_plan ledger_plan(struct answer ledger, const struct ledger_rules *
     plan.has_changed = forget_items(ledger, list);
     plan.has_changed = forget_runs(ledger, rules, now_ms) || plan.has_changed;
     answer_foreach (item, list, "items") {
-        enum ledger_rank rank = rank_of(item);
+        enum ledger_rank rank = ledger_rank_of(item);
         bool has_room = !rules->is_lean || rank == LEDGER_VOTE || counts[rank] < LEAN_ITEMS;
         if (has_room && plan_item(ledger, rules, item, now_ms, &plan)) {
             counts[rank]++;

@@ -15,7 +15,7 @@
 
 /* What a run is for. A run has the highest rank of its items. The values are stored. */
 enum ledger_rank {
-    LEDGER_TALK,     /* comments, tasks, notices, and all else */
+    LEDGER_TALK,     /* straw polls, comments, tasks, notices, and all else */
     LEDGER_PROPOSAL, /* a step of a proposal waits for the member */
     LEDGER_VOTE
 };
@@ -43,7 +43,7 @@ struct ledger_rules {
  *      outages: how many of the latest runs in a row had one,
  *      items: {KEY: {attempts, ended: the time of its last run's end, pause,
  *                    done: how many runs ended with LEDGER_DONE, or false, was_news}},
- *      alerts: see alert.h,
+ *      alerts, straw_alert: see alert.h,
  *      running: {run: its number, started, items}, from ledger_begin to ledger_end}
  *
  * If memory runs out, the functions mark the ledger's scope as failed. */
@@ -61,9 +61,10 @@ struct ledger_plan {
 
 /* Returns the identity of an item, which omits `demand`, and `due` except for meetings. */
 const char *ledger_key(struct answer item);
+enum ledger_rank ledger_rank_of(struct answer item);
 
 /* Plans with the to-do list, {items, more}. An item is {kind, id, on, since, due, demand}, and may
- * have `revision`, and `begun` for a meeting. `demand` is news, chance, duty or owner. */
+ * have `revision`, `straw` and `begun`. `demand` is news, chance, duty or owner. */
 struct ledger_plan ledger_plan(struct answer ledger, const struct ledger_rules *rules,
                                struct answer list, uint64_t now_ms);
 

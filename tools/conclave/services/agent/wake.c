@@ -53,7 +53,7 @@ struct wake {
     bool has_failed;        /* the last run has failed, or had an outage */
     bool has_outage;        /* a probe has failed during the present run */
     uint64_t probe_next_ms; /* the monotonic time of the next probe */
-    uint64_t blind_ms;      /* the monotonic time of the next alert about an outage; 0: no outage */
+    uint64_t blind_ms;      /* the wall time of the next alert about an outage; 0: no outage */
     char cause[256];        /* what the last run says about an undone duty */
 };
 
@@ -199,7 +199,7 @@ static void take_outage(void *context)
 {
     static const char cause[] = "it cannot read its to-do list, and may miss votes";
     struct wake *wake = context;
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = clock_wall_ms(&clock_system);
     (void)send_alerts(wake, cause, 0, &(uint64_t){0}); /* a restart may repeat them */
     if (wake->blind_ms == 0) {
         wake->blind_ms = now_ms + BLIND_MS;
@@ -469,6 +469,24 @@ static int begin(void *context, struct service *service, const char *cluster)
     return service_add(service, &wake->recipient, NULL);
 }
 
+/* Reports an exit with an error, unless that was done lately: cron or systemd will repeat it. */
+static void alert_exit(struct cli *cli, const struct wake_settings *settings)
+{
+    const struct state state = {.directory = settings->directory};
+    const char *name = scope_format(&cli->scope, "exit-%s", settings->member);
+    struct answer last = answer_borrow(&cli->scope, NULL);
+    uint64_t now_ms = clock_wall_ms(&clock_system);
+    if (state_read(cli, &state, "", name, &last) == 0 &&
+        now_ms - answer_u64(last, "at") < ALERT_AFTER_MS) {
+        return;
+    }
+    (void)alert_send(cli, settings->member, "it has ended with an error, and may miss votes",
+                     answer_borrow(&cli->scope, NULL));
+    if (kept_directory_make(state.directory) == CONCLAVE_OK) {
+        (void)!state_write(cli, &state, "", name, json_pack("{s:I}", "at", (json_int_t)now_ms));
+    }
+}
+
 int wake_serve(struct cli *cli, const struct wake_settings *settings)
 {
     struct wake wake = {.cli = cli,
@@ -494,8 +512,7 @@ int wake_serve(struct cli *cli, const struct wake_settings *settings)
     /* If the lock was refused, another process serves the member. */
     if (status != 0 && args_given(&cli->args, "alert") &&
         (wake.state.directory == NULL || wake.ledger != NULL)) {
-        (void)alert_send(cli, settings->member, "it has ended with an error, and may miss votes",
-                         answer_borrow(&cli->scope, NULL));
+        alert_exit(cli, settings);
     }
     items_forget(&wake.source);
     json_decref(wake.ledger);
