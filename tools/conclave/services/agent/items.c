@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/words/todo.h"
 #include "services/mcp/arguments.h"
 #include "services/mcp/reading.h"
 #include "shared/session/session.h"
@@ -10,6 +11,7 @@
 #include "shared/todo/todo_way.h"
 
 #define CACHE_MS      300000u /* the cache expires, because events can be missed after a restore */
+#define LAG_MS        2000u   /* the wait for a node whose clock has not reached a meeting yet */
 #define SUMMARY_ITEMS 5u
 #define TASK_ITEMS    20u /* the most items of one kind that the task names, except votes */
 
@@ -138,6 +140,9 @@ struct answer items_read(struct cli *cli, struct items_source *source, struct an
         }
         uint64_t begins_ms = answer_is(item, "kind", "meeting") ? answer_u64(item, "due")
                                                                 : UINT64_MAX;
+        if (begins_ms <= now_ms && !words_todo_has_begun(item)) {
+            begins_ms = now_ms + LAG_MS;
+        }
         *wake_ms = begins_ms > now_ms && begins_ms < *wake_ms ? begins_ms : *wake_ms;
         json_t *copy = json_pack(
             "{s:s, s:s, s:s, s:s, s:s, s:O*, s:o*, s:s, s:o*}", "kind", answer_text(item, "kind"),

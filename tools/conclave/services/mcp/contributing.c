@@ -355,8 +355,7 @@ static void add_step(json_t *properties, json_t *required)
 {
     add_argument(
         properties, "step",
-        "{\"type\": \"string\", \"description\": \"Only to review a revision again in this "
-        "later step\"}");
+        "{\"type\": \"string\", \"description\": \"The step, as the to-do item names it\"}");
     add_seen(properties);
     (void)json_array_append_new(required, json_string("revision"));
 }

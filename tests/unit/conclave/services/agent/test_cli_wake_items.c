@@ -1,4 +1,4 @@
-/* Tests how many queries `conclave agent` needs for the revisions of the proposals on a list. */
+/* Tests when `conclave agent` reads proposals and its to-do list again. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -51,8 +51,24 @@ static void only_a_changed_proposal_is_read_again(void **state)
     fake_node_stop(node);
 }
 
+/* No event announces a meeting, and it is a duty only once the node says that it has begun. */
+static void a_node_that_lags_behind_a_meeting_is_asked_again(void **state)
+{
+    (void)state;
+    struct cli cli = {0};
+    struct items_source source = {.member = "ada"};
+    uint64_t wake_ms = UINT64_MAX;
+    json_t *todo = json_pack("{s:[{s:s, s:s}]}", "items", "kind", "meeting", "due", "5000");
+    struct answer list = items_read(&cli, &source, answer_own(&cli.scope, todo), 5000, &wake_ms);
+    assert_false(answer_has(list, "items.0.begun"));
+    assert_in_range(wake_ms, 5001, 10000);
+    cli_release(&cli);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(only_a_changed_proposal_is_read_again)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_a_changed_proposal_is_read_again),
+        cmocka_unit_test(a_node_that_lags_behind_a_meeting_is_asked_again)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
