@@ -172,6 +172,10 @@ test('to-do items and mails say what a member can do', { timeout: 300_000 }, asy
   await subscribe(site, team, relay, 'bob');
   const main = 'election.board.1';
   await until('the election', async () => (await fetch(`${site}/api/v1/proposals/${main}`)).ok);
+  const bob = await open(await launch(t), site);
+  await signIn(bob, site, team.keyFile('bob'));
+  await bob.goto(site);
+  await sees(bob, 'This election takes candidates now');
   await team.submit('ada', 'proposal.submit', { id: 'n-bob', title: 'Bob for the board', body: '', main, member: 'bob' });
   const mail = await relay.next('bob@example.org', /^You were nominated, and can withdraw until the vote opens: Bob for the board/);
   assert.ok(mail.links.includes(`${site}/proposals/n-bob`));
@@ -186,9 +190,7 @@ test('to-do items and mails say what a member can do', { timeout: 300_000 }, asy
   const { out } = await cluster.conclave(['todo', '--key', team.keyFile('bob')]);
   assert.match(out, /nominated +Bob for the board \(you were nominated[^]*conclave proposal withdraw n-bob/);
   assert.match(out, /postponed +A new roof \(your proposal was postponed[^]*conclave proposal repeat roof/);
-  const bob = await open(await launch(t), site);
-  await signIn(bob, site, team.keyFile('bob'));
   await bob.goto(site);
-  for (const text of ['This election takes candidates now', 'You were nominated', 'Your proposal was postponed']) await sees(bob, text);
+  for (const text of ['You were nominated', 'Your proposal was postponed']) await sees(bob, text);
   await look(bob, 'nominated');
 });
