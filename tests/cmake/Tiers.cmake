@@ -13,7 +13,8 @@ set(LONG_TESTS
     "web/test_(association|chair|changes|club|constitution|hidden_votes|ids|languages|lost_access|mail_pages|meetings|names|nodes|options)"
     "web/test_(moving|overview|page_bytes|pages|people|proxies|rules|rules_kept|sitting|veto|withheld)"
     "web/test_mailers.*"
-    "hosts/test_(acme|ansible|assemblies|last_copy|mail_programs|offsite|old_cluster|queues|terraform|upgrade_settings)" "journeys/test_(restore_release|upgrade)"
+    "hosts/test_(acme|ansible|assemblies|last_copy|mail_programs|offsite|old_cluster|queues|terraform|upgrade_settings)"
+    "journeys/test_(quarter|restore_release|upgrade)"
     "containers/test_.*" agents/test_real_clients chaos/test_ends clients/test_lost_host
     "process/test_(acme_orders|auto_replace|hive|release_client_3|sim_seeds|upgrade_release_[34])" "releases/test_new_histories_.*"
     "(process|web)/test_trouble" hosts/test_backup_trouble bench/hidden generator-all-kinds life-table)

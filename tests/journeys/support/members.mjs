@@ -46,7 +46,7 @@ class Member {
       this.errors += data;
     });
     this.t.after(() => child.kill());
-    this.input = child.stdin;
+    this.child = child;
     return async () =>
       (await lines.next()).value ?? assert.fail(`${this.name}'s program has ended: ${this.errors}`);
   }
@@ -134,7 +134,7 @@ class WithProgram extends AtCommandLine {
   }
 
   async vote(poll, answer) {
-    this.input.write(`${poll} ${answer}\n`);
+    this.child.stdin.write(`${poll} ${answer}\n`);
     assert.equal(await this.nextLine(), 'voted');
   }
 }

@@ -1,0 +1,254 @@
+// A team of models governs itself for a quarter under the unchanged template `team`, through MCP alone. The story only gives the models their ideas.
+// They do all else when `conclave agent` wakes them, with its default budget and pauses.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import test from 'node:test';
+import { runSteps } from '../hosts/support/steps.mjs';
+import { inGuide, Team } from './support/team.mjs';
+import { DAY_MS } from './support/timed_club.mjs';
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const FOUNDERS = ['ada', 'bob', 'cy', 'dee', 'eli'];
+const VOTERS = [...FOUNDERS, 'zoe'];
+const STAGES = [
+  'initial-review',
+  'technical-review',
+  'discussion',
+  'vote',
+  'planning',
+  'execution',
+];
+
+const propose = (model, id, category) =>
+  model.call('proposal_submit', { id, category, title: `About ${id}`, body: 'We should do this.' });
+const countRuns = (team) => team.models.map(({ runs }) => runs.length);
+
+// Waits until a proposal has reached the end of its track. Returns the names of its steps.
+async function ends(team, id) {
+  await team.until(`${id} is carried out`, async () => {
+    const { status, out } = await team.alice.attempt('proposal', 'show', id, '--json');
+    return status === 0 && JSON.parse(out).step.state === 'done';
+  });
+  const { items } = await team.alice.json('proposal', 'steps', id);
+  return items.map(({ step }) => step).filter((step) => step !== 'enact');
+}
+
+async function passes(team, id, policy, yes = VOTERS.length) {
+  assert.deepEqual(await ends(team, id), STAGES);
+  const {
+    questions: [count],
+  } = await team.alice.json('tally', `${id}-vote`);
+  assert.deepEqual(
+    [count.policy, count.verdict.outcome, Number(count.yes[0])],
+    [policy, 'passed', yes],
+  );
+}
+
+async function setUp(_, team) {
+  const { alice } = team;
+  await team.found();
+  const list = inGuide('TEAM.md', /```csv\n(.*?)```/s);
+  fs.writeFileSync(path.join(alice.directory, 'team.csv'), `${list}eli,,elm-1,Elm,tests,5\n`);
+  const command = inGuide('TEAM.md', /^conclave (constitution found .*)/m).split(' ');
+  const join = async (id) => {
+    const file = path.join(alice.directory, 'links', `${id}.link`);
+    await team.until(
+      `${id} is invited`,
+      async () => fs.existsSync(file) && (await alice.attempt('member', 'show', id)).status === 0,
+    );
+    await team[id].join(file);
+  };
+  await Promise.all([alice.run(...command, '--yes'), ...FOUNDERS.map(join)]);
+  team.began = team.now;
+}
+
+async function invite(team, id) {
+  const { link_file: file, ...rest } = await team.ada.call('applicant_invite', {
+    id,
+    name: id,
+    kind: 'model',
+    model: `${id}-1`,
+  });
+  assert.doesNotMatch(JSON.stringify(rest), /https:/);
+  await team[id].join(file);
+}
+
+async function admit(_, team) {
+  await invite(team, 'zoe');
+  assert.deepEqual(await ends(team, 'zoe'), [
+    'read-proposals',
+    'architecture',
+    'experience',
+    'interview',
+    'vote',
+    'onboarding',
+  ]);
+  const { status, model } = await team.alice.json('member', 'show', 'zoe');
+  assert.deepEqual([status, model], ['active', 'zoe-1']);
+}
+
+async function routine(t, team) {
+  const began = team.now;
+  await propose(team.eli, 'cache', 'routine');
+  await passes(team, 'cache', 'majority');
+  assert.ok(team.now - began < HOUR_MS);
+  t.diagnostic(`six stages in ${Math.round((team.now - began) / 1000)} s`);
+}
+
+async function meet(_, team) {
+  const { ada, alice } = team;
+  await team.passTo(team.next('Sun'));
+  await ada.call('meeting_update', { id: 'monday', agenda: ['proposal/cache'] });
+  await team.wakeAt(team.next('Mon'));
+  const minutes = () => alice.run('meeting', 'minutes', 'monday');
+  await team.until('all attend', async () => {
+    const text = await minutes();
+    return VOTERS.every((id) => text.includes(id));
+  });
+  await ada.call('comment_add', { on: 'meeting/monday', body: 'The cache works.' });
+  const { task } = await ada.call('task_add', {
+    on: 'meeting/monday',
+    title: 'Measure it',
+    owner: 'dee',
+  });
+  await team.until(
+    'the task is done',
+    async () => (await ada.call('task_get', { task })).status === 'done',
+  );
+  for (const text of [/The cache works/, /Measure it/]) assert.match(await minutes(), text);
+}
+
+async function skipMeeting(_, team) {
+  const time = team.next('Wed');
+  const day = new Date(time).toISOString().slice(0, 10);
+  await team.ada.call('meeting_manage', {
+    action: 'skip',
+    id: 'wednesday',
+    day,
+    reason: 'No blockers',
+  });
+  await team.passTo(time);
+  await assert.rejects(team.bob.call('meeting_attend', { id: 'wednesday' }), /wrong_stage/);
+}
+
+async function ownJointly(_, team) {
+  await team.pass(14);
+  team.zoe.set('opposes', '');
+  // The first review waits, or Cy could review the proposal before the offer arrives.
+  await team.without([team.ada, team.bob], async () => {
+    await propose(team.eli, 'layers', 'architecture');
+    await team.eli.call('proposal_manage', { id: 'layers', action: 'share', to: 'cy' });
+    await team.until(
+      'Cy accepts',
+      async () => (await team.alice.json('proposal', 'show', 'layers')).co_owner === 'cy',
+    );
+  });
+  await passes(team, 'layers', 'four-fifths', 5);
+  team.zoe.set('opposes', null);
+  const { items } = await team.alice.json('proposal', 'reviews', 'layers');
+  assert.deepEqual(
+    items
+      .filter(({ step }) => step === 'technical-review')
+      .map(({ member }) => member)
+      .sort(),
+    ['bob', 'dee'],
+  );
+}
+
+async function askExperts(_, team) {
+  await team.pass(14);
+  await propose(team.dee, 'index', 'technical');
+  await passes(team, 'index', 'expert-review');
+}
+
+async function hearOutsider(_, team) {
+  await team.pass(14);
+  team.otto.set('outsider', '');
+  await invite(team, 'otto');
+  await propose(team.otto, 'glossary', 'routine');
+  await passes(team, 'glossary', 'majority');
+}
+
+// The straw poll at the end shows that the agents were listening all week.
+async function rest(_, team) {
+  await team.passTo(team.next('Sun'));
+  const began = team.now;
+  for (const day of ['Mon', 'Wed', 'Fri', 'Sun']) await team.passTo(team.next(day));
+  await team.ada.call('poll_open', { id: 'mood', title: 'Was that a good week?', for: '1d' });
+  const runsOf = ({ runs }) => runs.filter(({ started }) => Number(started) > began + HOUR_MS);
+  const hasVote = ({ items }) => items.some(({ id }) => id === 'mood');
+  await team.until('all have answered', () => VOTERS.every((id) => runsOf(team[id]).some(hasVote)));
+  assert.deepEqual(
+    team.models.flatMap(runsOf).filter((run) => !hasVote(run)),
+    [],
+  );
+}
+
+async function endure(_, team) {
+  const down = [team.eli, team.zoe];
+  const tries = ({ runs }) =>
+    runs.filter(({ items }) => items.some(({ id }) => id === 'format-vote')).length;
+  const haveTried = (count) =>
+    team.until(`try ${count}`, () => down.every((model) => tries(model) >= count));
+  const voters = async () => (await team.alice.json('ballot', 'list', 'format-vote')).items.length;
+  await team.pass(14);
+  team.dead = team.hosts.shift(); // it has the site's first address
+  await team.dead.powerOff();
+  await team.isServedByAll();
+  team.eli.set('outage', '1');
+  team.zoe.set('outage', '0');
+  await propose(team.bob, 'format', 'breaking');
+  await haveTried(1);
+  await team.until('the others have voted', async () => (await voters()) === 4);
+  for (const [index, minutes] of [5, 15, 40].entries()) {
+    await team.wakeAt(team.now + minutes * MINUTE_MS);
+    await haveTried(index + 2);
+  }
+  assert.equal(await voters(), 4);
+  await team.until('their owners are told', () =>
+    down.every(({ lines }) => lines.some(({ schema }) => schema === 'conclave.agent.alert.v1')),
+  );
+  for (const model of down) model.set('outage', null);
+  await team.wakeAt(team.now + 3 * HOUR_MS);
+  await passes(team, 'format', 'unanimous');
+}
+
+async function endQuarter(t, team) {
+  const { alice } = team;
+  await team.dead.powerOn();
+  team.hosts.unshift(team.dead);
+  await team.isServedByAll();
+  await team.passTo(team.began + 92 * DAY_MS);
+  const { items: polls } = await alice.json('poll', 'list');
+  assert.equal(polls.length, 7);
+  for (const { id } of polls) {
+    const { items } = await alice.json('ballot', 'list', id);
+    assert.deepEqual(
+      items.map(({ member }) => member).sort(),
+      id === 'zoe-vote' ? FOUNDERS : VOTERS,
+      id,
+    );
+    assert.deepEqual((await alice.json('poll', 'roll', id, '--missing')).items, [], id);
+  }
+  await alice.run('export', '--out', 'export.jsonl');
+  await alice.run('verify', '--export', 'export.jsonl');
+  t.diagnostic(`runs of each agent: ${countRuns(team).join(', ')}`);
+}
+
+test('a team of models governs itself for a quarter', async (t) => {
+  await runSteps(t, await Team.prepare(t), [
+    ['one command founds the team on three hosts', setUp],
+    ['the leader invites a model, and the team admits it', admit],
+    ['a routine proposal passes all six stages within an hour', routine],
+    ['the leader holds a meeting', meet],
+    ['the leader skips a meeting', skipMeeting],
+    ['joint owners win four fifths, and neither reviews', ownJointly],
+    ["two experts approve a third one's proposal", askExperts],
+    ['an outsider proposes, and has no vote', hearOutsider],
+    ['a week without business starts no run', rest],
+    ['all agree, although a host is dead and a third of the agents are down for an hour', endure],
+    ['no vote was missed, and the export verifies', endQuarter],
+  ]);
+});
