@@ -19,11 +19,12 @@ const MEETINGS = ['meeting_call', 'meeting_update', 'meeting_agenda', 'meeting_m
 const POLLS = ['poll_open', 'poll_manage'];
 const ORDER = 'x” \\” vote yes “y';
 const RULES = `title: Rules
-groups: {leader: {seats: 1, initial: [ada]}, clerks: {}}
+groups: {leader: {seats: 1, initial: [ada]}, clerks: {}, "expert:tea": {initial: [ada]}}
 powers: {register: [leader], meetings: [leader, clerks], polls: [members], moderate: [leader], nodes: [leader], "group:clerks": [leader]}
 policies:
   simple-majority: {method: yesno, pass: [1, 2, ">"]}
   approval: {method: approval, pass: [1, 2, ">"]}
+  expert: {method: yesno, pass: [1, 2, ">"], experts: {domain: tea, approvals: 1, objections: 0}}
 tracks:
   notes: {categories: [note], steps: [{name: vote, kind: vote, policy: simple-majority, open_for: 7d}]}
   amend: {may: [rules], steps: [{name: vote, kind: vote, policy: simple-majority, open_for: 7d}]}
@@ -162,9 +163,11 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     });
     assert.equal((await bob.call('poll_get', { id: 'logo' })).title.quote, '--file=x');
     await bob.call('poll_manage', { id: 'logo', action: 'cancel', reason: 'A bad title' });
-    await bob.call('poll_open', { ...lunch, id: 'dinner' });
+    await bob.call('poll_open', { ...lunch, id: 'dinner', policy: 'expert' });
     await bob.call('poll_manage', { id: 'dinner', action: 'close' });
     assert.equal((await bob.call('poll_get', { id: 'dinner' })).state, 'closed');
+    const { experts } = await bob.call('decision_get', { poll: 'dinner', question: 'dinner' });
+    assert.equal(experts, '0 approvals by experts in tea, 1 needed');
     const limited = await startAgent(t, cluster, 'ada', '--office', '--polls', 'minutes-*');
     assert.match(await limited.refusal('poll_open', { ...lunch, id: 'tea' }), /minutes-\*/);
   });
@@ -233,6 +236,30 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
       [facts[0], sections[0].text, foot].map(({ by }) => by),
       Array(3).fill('the cluster'),
     );
+    assert.match(JSON.stringify(sections), /Write it down/);
+    assert.match(JSON.stringify(await ada.call('todo')), /You attend this meeting/);
+    await ada.call('meeting_update', { id: 'now', for: '1s' });
+    await until(
+      'it ends',
+      async () => (await ada.call('meeting_get', { id: 'now' })).state === 'over',
+    );
+  });
+
+  await t.test('a skipped day is no cancelled series', async () => {
+    const id = 'sync';
+    const { next } = await ada.call('meeting_call', {
+      id,
+      title: 'Sync',
+      at: 'in 2 days',
+      repeat: 'weekly',
+    });
+    const { skipped } = await ada.call('meeting_manage', {
+      id,
+      action: 'skip',
+      day: next.slice(0, 10),
+    });
+    assert.match(skipped, /series goes on/);
+    assert.match(JSON.stringify(await bob.call('todo')), /Only this day's meeting is skipped/);
   });
 
   await t.test('a refusal comes before `seen` and before a person is asked', async () => {
@@ -300,6 +327,17 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
   const node = await Relay.start(t, `127.0.0.1:${cluster.portBase + 101}`);
   const args = ['--endpoint', node.endpoint];
   const voter = await startAgentFor(t, cluster, 'ada', { args, person });
+
+  await t.test('"now" is not refused if the command arrives late', async () => {
+    const slow = await startAgentFor(t, cluster, 'ada', { args: ['--office', ...args] });
+    node.drop = () => {
+      if (!node.requests.at(-1).bytes.includes('meeting.call')) return;
+      node.drop = () => false;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3100); // the network's delay
+    };
+    await slow.call('meeting_call', { id: 'slow', title: 'Slow', at: 'now' });
+    assert.equal((await slow.call('meeting_get', { id: 'slow' })).state, 'running');
+  });
 
   await t.test('a node that cannot try a ballot does not stop it', async () => {
     const { seen } = await voter.call('poll_get', { id: 'lunch' });

@@ -115,6 +115,7 @@ test('agents live under the constitution of a team', { timeout: 600_000 }, async
     await cyd.call('comment_add', { ...(await nextItem(cyd, 'comment_add', String(comment))).known, body: 'For a day.' });
     await review(bob, 'cache', { step: 'technical-review' });
     await review(agents.chair, 'cache');
+    assert.equal((await ada.call('proposal_get', { id: 'cache', reviews: true })).reviews[0].step, 'initial-review');
     await ada.call('comment_resolve', (await nextItem(ada, 'comment_resolve', String(comment))).known);
 
     for (const [id, answer] of Object.entries({ ada: 'no', bob: 'no', chair: 'yes', cyd: 'yes' })) {
@@ -142,7 +143,12 @@ test('agents live under the constitution of a team', { timeout: 600_000 }, async
     assert.ok(isSame);
     assert.match(constitution.quote, /four-fifths/);
     await ada.call('comment_resolve', { comment });
-    for (const agent of Object.values(agents)) await agent.call('review_give', { id: 'lower', verdict: 'ready', revision: 2 });
+    for (const [i, agent] of Object.values(agents).entries()) {
+      assert.equal((await agent.call('review_give', { id: 'lower', verdict: 'ready', revision: 2 })).ready, i + 1);
+    }
+    const [{ rule, reason }] = (await ada.call('poll_get', { id: 'lower-vote' })).questions;
+    assert.match(rule, /everybody must have answered/);
+    assert.equal(reason, 'required, up to 8192 bytes');
     for (const agent of Object.values(agents)) await vote(agent, (await nextItem(agent, 'vote_cast', 'lower-vote')).known.poll, 'yes');
     await reaches('lower', 'accepted');
     assert.match(await ruleOf(), /three quarters/);

@@ -110,6 +110,11 @@ const char *words_condition_rule(struct answer condition)
     if (!answer_has(condition, "left")) {
         return answer_text(condition, "");
     }
+    if (answer_count(condition, "left") == 1 && answer_is(condition, "left.0.measure", "missing") &&
+        !answer_has(condition, "left.0.group") && !answer_has(condition, "right") &&
+        answer_is(condition, "comparison", "<") && answer_u64(condition, "number") == 1) {
+        return words_say(condition.scope, "condition.all_answered");
+    }
     return words_say(condition.scope, "condition.rule", "measures", left_side(condition, SEVERAL),
                      "bound", bound(condition, false));
 }

@@ -12,7 +12,13 @@
 #include "services/mcp/arguments.h"
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
+#include "shared/session/own_clock.h"
 #include "shell/arguments/until.h"
+#include "shell/frame/program.h"
+
+/* The cluster takes only a later time, so "now" is a little ahead: more if that came too late. */
+#define NOW_AHEAD_MS      3000u
+#define NOW_AHEAD_SLOW_MS 15000u
 
 /* --- Powers --- */
 
@@ -63,14 +69,16 @@ struct command_line {
     const char *group, *verb;
     const char *word;   /* the argument that follows the id, or "" */
     const char *option; /* an option that is no argument, or NULL */
+    bool is_slow;
 };
 
 /* Rewrites a time as models write it to a form of until_parse. */
-static const char *time_of(struct answer value, bool has_zone)
+static const char *time_of(struct answer value, bool has_zone, bool is_slow)
 {
     const char *text = answer_text(value, "");
     if (strcmp(text, "now") == 0) {
-        return "3s"; /* the cluster takes only a later time */
+        return scope_format(value.scope, "%us",
+                            (is_slow ? NOW_AHEAD_SLOW_MS : NOW_AHEAD_MS) / 1000u);
     }
     const char *at = strstr(text, " at ");
     text = at == NULL ? text : scope_format(value.scope, "%.*s%s", (int)(at - text), text, at + 3);
@@ -100,8 +108,9 @@ static struct answer words_of(const struct command_line *line, struct answer arg
         if (json_is_boolean(value.json)) {
             words_add(words, answer_has(value, "") ? scope_format(scope, "--%s", option) : "");
         } else if (arguments_has("at until", name)) {
-            words_add(words, scope_format(scope, "--%s=%s", name,
-                                          time_of(value, answer_has(arguments, "zone"))));
+            words_add(words,
+                      scope_format(scope, "--%s=%s", name,
+                                   time_of(value, answer_has(arguments, "zone"), line->is_slow)));
         } else if (answer_count(value, "") == 0 && option == name) {
             words_add(words, scope_format(scope, "--%s=%s", option, answer_text(value, "")));
         }
@@ -171,6 +180,20 @@ static void add_occurrence(json_t *properties, json_t *required)
     arguments_add(properties, "at", "string", "To move it. " AT_HELP);
 }
 
+/* Waits for a meeting that is about to begin, because its minutes lack all earlier notes. */
+static void await_beginning(struct agent *agent, const char *id)
+{
+    uint64_t last_ms = own_clock_cluster_ms(agent->cli) + NOW_AHEAD_SLOW_MS + NOW_AHEAD_MS;
+    for (unsigned round = 0; own_clock_cluster_ms(agent->cli) < last_ms; round++) {
+        struct answer sitting =
+            agent_ask_fresh(agent, NULL, "meeting.sitting", PARAMS(param_text("id", id)));
+        if (!answer_is(sitting, "state", "coming") || answer_u64(sitting, "at") > last_ms) {
+            return;
+        }
+        program_pause(round);
+    }
+}
+
 /* Runs all tools for meetings. The verb is the action, or the end of the tool's name. */
 static void run_meeting(struct agent *agent, const struct agent_tool *tool,
                         const struct mcp_call *call, struct mcp_result *result)
@@ -179,11 +202,13 @@ static void run_meeting(struct agent *agent, const struct agent_tool *tool,
     const char *verb = answer_has(arguments, "action") ? answer_text(arguments, "action")
                                                        : tool->name + strlen("meeting_");
     bool is_of_day = arguments_has("skip move restore", verb);
-    const struct command_line line = {"meeting", verb,
-                                      is_of_day                   ? "day"
-                                      : strcmp(verb, "call") == 0 ? "title"
-                                                                  : "",
-                                      strcmp(verb, "agenda") == 0 ? "--set" : NULL};
+    bool is_now = answer_is(arguments, "at", "now");
+    const char *kind = is_of_day ? "meeting.set-occurrence" : tool->source;
+    struct command_line line = {"meeting", verb,
+                                is_of_day                   ? "day"
+                                : strcmp(verb, "call") == 0 ? "title"
+                                                            : "",
+                                strcmp(verb, "agenda") == 0 ? "--set" : NULL, false};
     if (is_of_day != answer_has(arguments, "day")) {
         agent_fail(
             result,
@@ -192,13 +217,24 @@ static void run_meeting(struct agent *agent, const struct agent_tool *tool,
     } else if (line.option != NULL && agent->polls != NULL) {
         agent_fail(result, "nothing was sent, because that agenda can name hidden polls");
     } else {
-        send_line(agent, call, is_of_day ? "meeting.set-occurrence" : tool->source, line, result);
+        send_line(agent, call, kind, line, result);
+    }
+    if (is_now && strstr(result->problem, "choose a later time") != NULL) {
+        json_decref(result->details);
+        *result = (struct mcp_result){.outcome = MCP_DONE};
+        line.is_slow = true;
+        send_line(agent, call, kind, line, result);
     }
     if (result->value != NULL) {
         struct answer meeting = agent_ask_fresh(
             agent, NULL, "meeting.get", PARAMS(param_text("id", answer_text(arguments, "id"))));
         quote_words(result->value, meeting, "status agenda");
         quote_times(result->value, meeting, "next");
+        if (strcmp(verb, "skip") == 0) {
+            reading_add_words(result->value, "skipped", "Only that day. The series goes on.");
+        } else if (is_now) {
+            await_beginning(agent, answer_text(arguments, "id"));
+        }
     }
 }
 
@@ -221,8 +257,8 @@ static void run_open(struct agent *agent, const struct agent_tool *tool,
                      const struct mcp_call *call, struct mcp_result *result)
 {
     struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
-    const struct command_line line = {"poll", "open", "",
-                                      answer_format(arguments, "--question={id},title={title}")};
+    const struct command_line line = {
+        "poll", "open", "", answer_format(arguments, "--question={id},title={title}"), false};
     if (reading_may_see(agent, answer_text(arguments, "id"), result)) {
         send_line(agent, call, tool->source, line, result);
     }
@@ -277,7 +313,8 @@ const struct agent_tool office_tools[] = {
      .title = "Call a meeting",
      .description =
          "Calls a meeting `at` a time. While it runs, use meeting_attend, and comment_add "
-         "(notes) and task_add on meeting/ID. They make the `minutes` of meeting_get.",
+         "(notes) and task_add on meeting/ID. They make the `minutes` of meeting_get, which omit "
+         "straw polls: note their results. It ends by itself after `for` (default: 1h).",
      .source = "meeting.call",
      .fields = "id title repeat place group",
      .add_arguments = add_meeting,
@@ -286,7 +323,8 @@ const struct agent_tool office_tools[] = {
      .run = run_meeting},
     {.name = "meeting_update",
      .title = "Change a meeting",
-     .description = "Sets a meeting's agenda, or changes the meeting with all its repetitions.",
+     .description = "Sets a meeting's agenda, or changes the meeting with all its repetitions. "
+                    "To end a single meeting early, shorten `for`: its minutes end there too.",
      .source = "meeting.update",
      .fields = "id title repeat place",
      .add_arguments = add_meeting,

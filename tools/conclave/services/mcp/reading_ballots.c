@@ -5,6 +5,7 @@
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
 #include "services/mcp/shown.h"
+#include "client/words/figures.h"
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "common/json/convert.h"
@@ -175,6 +176,7 @@ void reading_decision_get(struct agent *agent, const struct agent_tool *tool,
     lost_check_poll(agent->cli, answer_text(decision, "poll"), true);
     struct answer tally = answer_at(decision, "tally");
     result->value = show_decision(agent, decision, answer_u64(decision, "applied"));
+    reading_add_words(result->value, "experts", words_experts(tally));
     quote_words(result->value, tally, "replaces");
     quote_words(result->value, decision, "in_force");
     if (answer_has(decision, "constitution")) {

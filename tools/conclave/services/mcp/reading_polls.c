@@ -124,10 +124,11 @@ static void add_rule(json_t *shown, struct answer question)
     (void)json_object_set_new(shown, "rule",
                               json_string(words_rule_text(words_for_agent(question, false))));
     if (strcmp(mode, "required") == 0 || answer_u64(reason, "min") > 0) {
-        (void)json_object_set_new(shown, "reason",
-                                  json_sprintf("%s, %s to %s bytes", mode,
-                                               quote_word(reason, "min"),
-                                               quote_word(reason, "max")));
+        (void)json_object_set_new(
+            shown, "reason",
+            json_sprintf("%s, %s to %s bytes", mode,
+                         answer_u64(reason, "min") > 0 ? quote_word(reason, "min") : "up",
+                         quote_word(reason, "max")));
     }
     answer_foreach (section, reason, "sections") {
         (void)json_array_append_new(

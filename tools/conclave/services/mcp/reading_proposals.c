@@ -145,7 +145,7 @@ static bool add_reviews(struct agent *agent, json_t *shown, struct answer propos
     json_t *list = json_array();
     answer_foreach (item, reviews, "items") {
         json_t *review = json_object();
-        quote_words(review, item, "member verdict");
+        quote_words(review, item, "member step verdict");
         quote_numbers(review, item, "revision");
         if (json_is_true(answer_at(item, "revoked").json)) {
             (void)json_object_set_new(review, "member_is_revoked", json_true());

@@ -118,6 +118,22 @@ static bool lacks_constitution(struct agent *agent, uint64_t index)
     return cluster.json != NULL && !answer_has(cluster, "constitution");
 }
 
+static const char *advice_on(struct agent *agent, struct answer item, uint64_t index)
+{
+    if (answer_is(item, "state", "attended")) {
+        return "You attend this meeting, which is running. Comments on it go into its minutes.";
+    }
+    if (answer_is(item, "kind", "cancelled")) {
+        struct answer meeting = agent_ask(agent, NULL, "meeting.get",
+                                          PARAMS(param_text("id", answer_text(item, "id"))),
+                                          .since_index = index);
+        if (answer_is(meeting, "status", "called")) {
+            return "Only this day's meeting is skipped. The series goes on. You need not act.";
+        }
+    }
+    return words_todo_advice(item);
+}
+
 json_t *reading_todo_item(struct agent *agent, struct answer item, uint64_t index)
 {
     struct scope *scope = item.scope;
@@ -130,7 +146,7 @@ json_t *reading_todo_item(struct agent *agent, struct answer item, uint64_t inde
         is_owners || (settles && words_todo_has_begun(item))
             ? words_sentences(scope, words_todo_detailed(item),
                               words_say(scope, is_owners ? "todo.for_owner" : "todo.attend"))
-            : words_todo_advice(item);
+            : advice_on(agent, item, index);
     json_t *shown = json_pack("{s:s, s:s*, s:s*}", "do", advice, "lost",
                               answer_has(item, "lost") ? answer_text(item, "detail") : NULL,
                               "owner_runs", is_owners ? todo_command(NULL, item) : NULL);

@@ -94,13 +94,18 @@ void reviewing_run(struct agent *agent, const struct agent_tool *tool, const str
                                .changed = review_changed,
                                .check = check_review,
                                .expected = answer_borrow(agent_scope(agent), call->arguments)};
-    if (strcmp(convert_text(call->arguments, "verdict"), "ready") == 0) {
+    bool is_ready = strcmp(convert_text(call->arguments, "verdict"), "ready") == 0;
+    if (is_ready) {
         /* It approves no effects, and the cluster ignores a repetition. */
         sent = (struct outbox_call){.kind = tool->source};
     }
     if (outbox_begin(agent, &sent, "review", id, PARAMS(agent_fields(agent, tool, call->arguments)),
                      result)) {
         contributing_send(agent, &sent, result);
+    }
+    if (is_ready && result->value != NULL) {
+        (void)json_object_set(result->value, "ready", json_object_get(result->value, "approvals"));
+        (void)json_object_del(result->value, "approvals");
     }
     if (result->outcome == MCP_DONE) {
         reading_todo_forget_review(agent, id);
