@@ -330,6 +330,9 @@ static struct act duty(struct sim *sim, const struct sim_motion *motion, unsigne
                    draw(sim, strcmp(motion->step, "review") == 0 ? 6 : 3) == 0 ? "object"
                                                                                : "approve");
     }
+    if (strcmp(motion->step, "discussion") == 0 && sim->model->rules >= 6 && draw(sim, 2) == 0) {
+        return ACT("proposal.review", "{'id':'%s','verdict':'ready'}", motion->id);
+    }
     if (motion->takes && draw(sim, motion->author == SIM_NOBODY ? 3 : 5) == 0) {
         return attach(sim, motion, member);
     }

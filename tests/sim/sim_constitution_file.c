@@ -148,6 +148,7 @@ static void write_motions(struct draft *draft)
     number(draft, "},{'name':'discussion','kind':'discussion','at_least':", 0, 600);
     number(draft, ",'at_most':", 600, 900);
     ONE_OF(draft, ",'late':", "'next'", "'next'", "'escalate'");
+    fputs(draft->sim->model->rules >= 6 ? ",'ready':true" : "", draft->out);
     fputs("},{'policy':'easy','policies':{'budget':'quick'}", draft->out);
     write_vote(draft);
     number(draft, ",{'name':'work','kind':'work','late':'escalate','within':", 500, 3000);
