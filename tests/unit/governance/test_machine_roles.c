@@ -279,8 +279,11 @@ static const struct {
     {"meeting.attend", "ukaaYYYYYaakaa", "{'id': 'weekly'}"},
     {"member.affiliate", "ukaaYYYYYaakaa", "{'affiliation': 'Acme'}"},
     {"notice.acknowledge", "ukaaYYYYYaakaa", "{'through': 1}"},
+    {"proposal.decline", "ukaaYooYoaakaa", "{'id': 'stuck'}"},
+    {"proposal.join", "ukaaYooooaakaa", "{'id': 'stuck'}"},
     {"proposal.reject", "ukaaccccYaakaa", "{'id': 'stuck', 'reason': 'so'}"},
     {"proposal.repeat", "ukaacccYYaakaa", "{'id': 'stuck'}"},
+    {"proposal.share", "ukaaoooYoaakaa", "{'id': 'stuck', 'to': 'member'}"},
 };
 
 #define BOUND_COMMANDS (sizeof bound_commands / sizeof bound_commands[0])
@@ -410,6 +413,9 @@ static json_t *attempt(const char *kind, const char *body, enum actor actor)
     }
     if (strcmp(kind, "group.return") == 0) { /* after a pause, if the author may take one */
         (void)machine_submit(&fixture, id, "group.pause", "%s", body);
+    }
+    if (strcmp(kind, "proposal.join") == 0 || strcmp(kind, "proposal.decline") == 0) {
+        machine_ok(&fixture, "author", "proposal.share", "{'id': 'stuck', 'to': 'member'}");
     }
     if (strcmp(kind, "text.restore") == 0) {
         machine_ok(&fixture, "chair", "text.withhold",
