@@ -40,11 +40,13 @@ class Deployment extends Hosts {
     return out;
   }
 
-  // Runs aria's agent and notifier once. Returns the polls that each of them was given.
+  // Runs aria's agent and notifier once. Returns the polls that each of them was given. Aria
+  // does not vote, so only the stored attempt keeps the agent from returning to a poll.
   async wake() {
     const [agent, notify] = ['agent.out', 'notify.out'].map((name) => this.file(name));
     for (const file of [agent, notify]) fs.writeFileSync(file, '');
-    await this.aria(['agent', '--once', '--kinds', 'vote', '--', 'sh', '-c', `cat >>${agent}`]);
+    const options = ['--once', '--kinds', 'vote', '--attempts', '1'];
+    await this.aria(['agent', ...options, '--', 'sh', '-c', `cat >>${agent}`]);
     await this.aria(['notify', '--once', '--command', `cat >>${notify}`]);
     return [agent, notify].map((file) => [
       ...new Set(fs.readFileSync(file, 'utf8').match(/\b(lunch|dinner)\b/g)),
