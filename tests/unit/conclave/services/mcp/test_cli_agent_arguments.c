@@ -90,7 +90,7 @@ static void clients_get_a_short_schema(void **state)
     char *text = json_dumps(schema, JSON_COMPACT | JSON_SORT_KEYS);
     assert_string_equal(text, "{\"properties\":{\"id\":"
                               "{\"description\":\"The proposal\",\"type\":\"string\"},\"verdict\":"
-                              "{\"enum\":[\"approve\",\"object\"],\"type\":\"string\"}},"
+                              "{\"enum\":[\"approve\",\"object\",\"ready\"],\"type\":\"string\"}},"
                               "\"required\":[\"id\",\"verdict\"],\"type\":\"object\"}");
     free(text);
     json_decref(schema);
