@@ -24,7 +24,7 @@ const CALL_MS = 90_000; // after this time without an answer, the run of a call 
 const SILENCE_MS = 120_000; // after this time and three rounds without any call, the story is stuck
 const BALLOTS_SHOWN = 12; // in each poll, besides the changed ones
 
-// The decisions in their order. Each begins with the first call that names its proposal.
+// The decisions in their order. Each begins with the first task or call that names its proposal.
 const decisions = [{
   id: amendment.id,
   title: 'An amendment',
@@ -104,9 +104,10 @@ class Stage {
    */
   hear(member, tasks, calls) {
     const runs = this.runs.get(member) ?? [];
+    if (tasks.some((task) => task.includes(`"id":"${decisions[this.begun]?.id}"`))) this.begin();
     runs.push(...tasks.map((task) => new Run(task, decisions[this.begun - 1].id)));
     for (const call of calls) {
-      if (call.args.id && [call.args.id, call.args.main].includes(decisions[this.begun]?.id ?? '')) this.begin();
+      if (call.args.id && call.args.id === decisions[this.begun]?.id) this.begin();
       runs[runs.length - 1].add(call);
       runs[runs.length - 1].decision = decisions[this.begun - 1].id;
       this.lastCall = Date.now();
