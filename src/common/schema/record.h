@@ -32,8 +32,8 @@
     F(author, ID, REQUIRED, 0, 0, "The command's author") \
     F(nonce, BYTES, REQUIRED, 16, 16, "The command's nonce")
 
-#define COMMAND_CHECK_SERIES 128u /* more than the applicants whom one officer registers in a day \
-                                   */
+/* More than the applicants whom one officer registers in a day. */
+#define COMMAND_CHECK_SERIES 128u
 
 #define COMMAND_CHECK(F) \
     F(author, ID, REQUIRED, 0, 0, "The member who would sign it") \
