@@ -37,7 +37,9 @@ function invent() {
     const running = DAYS[Math.floor(i / SAMPLES)].running(i % SAMPLES);
     for (const node of running === null ? [] : [1, 2, 3]) {
       const add = (name, value) =>
-        lines.push(`${name}{job="conclave",instance="n${node}"} ${+value} ${FIRST_S + i * 15}`);
+        lines.push(
+          `${name}{job="conclave",instance="n${node}"} ${Number(value)} ${FIRST_S + i * 15}`,
+        );
       add('up', node <= running);
       add('conclave_ready', node <= running && running >= 2);
     }
