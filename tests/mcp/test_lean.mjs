@@ -11,6 +11,7 @@ import { get_encoding as getEncoding } from 'tiktoken';
 import { Client } from '../../cluster/hive.d/client.mjs';
 import { Clock } from '../process/support/clock.mjs';
 import { binaryDirectory, Cluster, until } from '../process/support/cluster.mjs';
+import { setTime } from './support/time.mjs';
 
 const HOUR_MS = 3_600_000;
 const MEMBERS = ['ada', 'bob', 'cyd', 'dee', 'chair'];
@@ -252,14 +253,14 @@ test('conclave agent --lean', { timeout: 600_000 }, async (t) => {
         .encrypted,
       true,
     );
-    clock.set(HOUR_MS);
+    await setTime(cluster, clock, HOUR_MS);
     const run = await until('the second round', () => wake('cyd', '--polls', 'blind'));
     assert.deepEqual(run.items[0].read.result.items[0].answers[0].why, { quote: WHY, by: 'cyd' });
     assert.equal((await run.vote(run.items[0].poll)).replaced, true);
   });
 
   await t.test("a called meeting starts a run, with the tools of the member's office", async () => {
-    clock.set(72 * HOUR_MS);
+    await setTime(cluster, clock, 72 * HOUR_MS);
     const leader = await until(
       'the meeting begins',
       async () =>
@@ -284,7 +285,7 @@ test('conclave agent --lean', { timeout: 600_000 }, async (t) => {
     for (const id of ['monday', 'wednesday', 'friday']) {
       const item = async () => (await as('cyd', 'todo')).items.find((each) => each.id === id);
       const { due, detail } = await item();
-      if (detail !== 'has begun') clock.set(due - Date.now());
+      if (detail !== 'has begun') await setTime(cluster, clock, due - Date.now());
       await until(
         'the meeting begins',
         async () => detail === 'has begun' || (await item()).detail === 'has begun',

@@ -33,7 +33,7 @@ async function withoutConstitution(_, world) {
     await world.cluster.admit(id, '--kind', 'person');
   await openPoll(world, 'early');
   await world.run('chair', `meeting call early Early --at ${world.inHours(3)} --for 1h`);
-  world.pass(3.5);
+  await world.pass(3.5);
   await world.leaveToOwner('chair', 'quorum/*', 'early', {
     next: 'poll cancel early --reason Late',
   });
@@ -93,7 +93,7 @@ async function reviews(_, world) {
   await world.run('bob', 'proposal revise tolerant --body Better');
   await world.settle('cy', 'review//revised *', 'tolerant', APPROVE);
   for (const id of ['tolerant', 'sponsored']) await object(world, 'dan', id);
-  world.pass(3); // a late review asks its objectors again
+  await world.pass(3); // a late review asks its objectors again
   for (const id of ['tolerant', 'sponsored']) await world.settle('dan', 'review/*', id, APPROVE);
 }
 
@@ -113,15 +113,15 @@ async function comments(_, world) {
 async function votes(_, world) {
   await submit(world, 'bob', 'few', 'vote');
   await world.settle('cy', 'vote/*', 'few-vote', VOTE);
-  world.pass(3.5);
+  await world.pass(3.5);
   await world.settle('bob', 'quorum/*', 'few-vote', {
     add: { body: 'Please vote, @dan' },
     shows: true,
     becomes: 'quorum/*',
   });
-  world.pass(1);
+  await world.pass(1);
   await world.settle('bob', 'repeat/*', 'few');
-  world.pass(4.5);
+  await world.pass(4.5);
   await world.notice('bob', 'stuck/author/*', 'few');
   await world.settle('ada', 'stuck/repeatable/*', 'few');
   await world.run('ada', 'proposal reject few --reason Enough');
@@ -133,7 +133,7 @@ async function votes(_, world) {
     async () => (await world.json('ada', `poll show ${poll}`)).hidden.phase === 'open',
   );
   for (const member of ['ada', 'chair']) await world.settle(member, 'vote/*', poll, VOTE);
-  world.pass(1);
+  await world.pass(1);
   await world.settle('ada', 'reconsider/*', poll, {
     add: async () => ballot(await world.call('ada', 'poll_get', { id: poll })),
     words: 'yes',
@@ -145,7 +145,7 @@ async function work(_, world) {
   await world.settle('cy', 'review//', 'job', APPROVE);
   await world.settle('cy', 'ready/*', 'job', READY);
   await world.settle('cy', 'vote/*', 'job-vote', VOTE);
-  world.pass(1);
+  await world.pass(1);
   await world.settle('bob', 'plan/*', 'job', titled('Build'));
   await world.run('bob', 'task add job Test --owner dan');
   await world.run('bob', `task add job Ship --owner cy --due ${world.inHours(5)}`);
@@ -158,7 +158,7 @@ async function work(_, world) {
   await world.settle('bob', 'task/doing/*', 1, { add: { status: 'done' } });
   for (let day = 0; day < 2; day++) {
     // the same words are a new report
-    world.pass(25);
+    await world.pass(25);
     await world.settle('bob', 'report/*', 'job', saying('Going'));
   }
   await world.settle('cy', 'task/*', 3, { add: { status: 'done' } }); // it is late
@@ -185,7 +185,7 @@ async function stuck(_, world) {
   });
   await submit(world, 'ada', 'late', 'review'); // its author is a manager
   await submit(world, 'bob', 'audited', 'audited');
-  world.pass(3);
+  await world.pass(3);
   await world.settle('ada', 'stuck/repeatable/*', 'late');
   await world.run('ada', 'proposal withdraw late');
 
@@ -194,7 +194,7 @@ async function stuck(_, world) {
   await object(world, 'cy', 'audited'); // it is enacted, and cannot be revised
   await world.settle('ada', 'stuck/repeatable/*', 'audited');
   await world.settle('cy', 'review//', 'audited', APPROVE);
-  world.pass(3); // late work
+  await world.pass(3); // late work
   await world.settle('ada', 'stuck/repeatable/*', 'audited');
 }
 
@@ -210,10 +210,10 @@ async function meetings(_, world) {
   await world.run('ada', 'meeting cancel off');
   await world.notice('eve', 'cancelled/*', 'off');
   const becomes = 'meeting/attended/*';
-  world.pass(2);
+  await world.pass(2);
   await world.settle('eve', 'meeting/expected/*', 'weekly', { becomes });
   await world.notice('eve', becomes, 'weekly');
-  world.pass(7 * 24); // nobody has given the next one any business
+  await world.pass(7 * 24); // nobody has given the next one any business
   await world.settle('eve', 'meeting//has begun', 'weekly', { becomes, shows: true });
   await submit(world, 'bob', 'motion', 'motion');
   await world.settle('cy', 'meeting/expected/*', 'weekly', { becomes });
@@ -235,7 +235,7 @@ async function newcomers(_, world) {
   await world.run('ada', 'proposal reject zoe --reason Later');
   await world.settle('zoe', 'apply/*', 'zoe', application('again'));
   await world.run('zoe', 'proposal withdraw again');
-  world.pass(8 * 24);
+  await world.pass(8 * 24);
   await world.leaveToOwner('ada', 'applicant/*', 'zoe', {
     next: 'member update zoe --status retired',
   });

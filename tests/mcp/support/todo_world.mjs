@@ -12,6 +12,7 @@ import {
   sourceDirectory,
   until,
 } from '../../process/support/cluster.mjs';
+import { setTime } from './time.mjs';
 
 const source = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
 
@@ -116,7 +117,7 @@ export class World {
 
   pass(hours) {
     this.#offsetMs += hours * 3_600_000;
-    this.clock.set(this.#offsetMs);
+    return setTime(this.cluster, this.clock, this.#offsetMs);
   }
 
   async #list(member) {
