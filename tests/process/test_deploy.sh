@@ -48,12 +48,13 @@ for program in conclave conclaved conclave-web; do
     done < <(objdump -p "$work/unpacked/usr/bin/$program" | awk '$1 == "NEEDED" && $2 !~ /^ld-linux/ { print $2 }')
 done
 # conclave loads some libraries only when it needs them (src/common/base/library.h). The package must need or recommend their packages.
+relations=$(dpkg-deb -f "$package" Depends Recommends)
 while read -r library; do
     case $library in
     lib25519.so.1) owner=lib25519-1 ;; # dpkg cannot tell, because Debian 12 has no such package
     *) owner=$(dpkg-query -S "*/$multiarch/$library" 2>/dev/null | sed -n '1s/:.*//p') ;;
     esac
-    if [[ -z $owner ]] || ! dpkg-deb -f "$package" Depends Recommends | grep -qwF -- "$owner"; then
+    if [[ -z $owner ]] || ! grep -qwF -- "$owner" <<<"$relations"; then
         fail "conclave loads $library of $owner, which is neither needed nor recommended"
     fi
 done < <(grep -rhoE 'library_load\("[^"]+' "$source_dir/src" --include='*.c' | sed 's/.*"//')
