@@ -9,7 +9,7 @@ export async function setTime(cluster, clock, offsetMs) {
   for (const endpoint of cluster.endpoints().split(',')) {
     await until(`${endpoint} has the new time`, async () => {
       const { result } = await ask(Number(endpoint.split(':')[1]), 'hello', {});
-      return result.time >= reachedMs;
+      return (result.clock ?? result.time) >= reachedMs;
     });
   }
 }
