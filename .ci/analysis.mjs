@@ -27,7 +27,7 @@ const tools = {
   'clang-tidy': {
     build: 'build/clang',
     settings: '*.clang-tidy',
-    batch: 3,
+    batch: 1, // with several files in one process, clang 14 now and then takes some other call for va_start
     options: ['-p', 'build/clang', '--quiet', ...analyzerLimit.map((argument) => `--extra-arg=${argument}`)],
   },
   cppcheck: {
