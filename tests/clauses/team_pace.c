@@ -45,6 +45,11 @@ static void finish_task(const char *who, unsigned task)
     act(who, "task.update", "{'task':%u,'status':'done'}", task);
 }
 
+static void reopen_task(const char *who, unsigned task)
+{
+    act(who, "task.update", "{'task':%u,'status':'open'}", task);
+}
+
 static void expect_approvals(unsigned count)
 {
     expect_answer("tally", "{'poll':'p-vote'}", "questions.0.verdict.approvals", "%u", count);
@@ -289,16 +294,22 @@ STORY(pace_managers_give_a_newcomers_tasks)
     propose("fay", "p", TRACK("join"));
     add_task("bob", "fay");
     finish_task("fay", 1);
+    REFUSED("task_of_application", reopen_task("fay", 1));
     approve("cy eve ada", "p");
     vote_now(EVERYBODY, "yes");
     expect_member("fay", "status", "'active'");
 
     add_task("fay", "fay");
     finish_task("fay", 2);
+    reopen_task("fay", 2);
+    REFUSED("task_of_application", reopen_task("fay", 1));
     expect_status("p", "accepted at onboarding");
     expect_todo("fay", "plan", "");
     expect_todo("ada", "plan", "p");
     add_task("ada", "fay");
+    reopen_task("bob", 1);
     finish_task("fay", 3);
+    expect_status("p", "accepted at onboarding");
+    finish_task("fay", 1);
     expect_status("p", "accepted");
 }

@@ -5,6 +5,7 @@
 #include "governance/decision/decision.h"
 #include "governance/group/power.h"
 #include "governance/member/member.h"
+#include "governance/proposal/proposal.h"
 #include "governance/run/manager.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
@@ -244,15 +245,39 @@ static enum conclave_code emit_changed(struct machine_context *context,
     return event_emit(context, "task.changed", &event);
 }
 
+static enum conclave_code find_proposals(struct machine_context *context, const struct task *task,
+                                         struct task_proposals *proposals)
+{
+    struct subject subject;
+    return subject_parse(task->on, &subject)
+               ? task_subject_proposals(context->transaction, &subject, proposals)
+               : CONCLAVE_CORRUPT;
+}
+
+/* Refuses to let its owner open a task of an application again. Finishing it once more would end a
+ * later step before the managers have planned it. */
+static enum conclave_code check_reopening(struct machine_context *context, const struct task *task)
+{
+    struct task_proposals proposals;
+    struct proposal proposal;
+    bool is_application = false;
+    enum conclave_code code = find_proposals(context, task, &proposals);
+    if (code == CONCLAVE_OK && proposals.count == 1 && has_constitution(context)) {
+        code = proposal_load(context->transaction, slice_of_text(proposals.ids[0]), &proposal);
+        if (code == CONCLAVE_OK) {
+            code = manager_plans(context->transaction, proposal.number, &is_application);
+        }
+    }
+    TRY(code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code);
+    return is_application ? refuse(context, REFUSAL_TASK_OF_APPLICATION, .task = task->number)
+                          : CONCLAVE_OK;
+}
+
 /* Reports to the tracks of the subject's proposals that the task was finished. */
 static enum conclave_code report_finished(struct machine_context *context, const struct task *task)
 {
-    struct subject subject;
     struct task_proposals proposals;
-    if (!subject_parse(task->on, &subject)) {
-        return CONCLAVE_CORRUPT;
-    }
-    enum conclave_code code = task_subject_proposals(context->transaction, &subject, &proposals);
+    enum conclave_code code = find_proposals(context, task, &proposals);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < proposals.count; i++) {
         code = workflow_task_finished(context, slice_of_text(proposals.ids[i]));
     }
@@ -277,6 +302,9 @@ static enum conclave_code update(struct machine_context *context, const struct c
     }
     struct task task = was;
     TRY(change(context, command, body, task_rights_any(&rights), &task));
+    if (task_is_finished(was.status) && !was.unplanned && !task_rights_any(&rights)) {
+        TRY(check_reopening(context, &was));
+    }
     TRY(task_share_charge(context, command, &was, &task, only_finishes(context, body)));
     TRY(task_save(context, command->author, &was, &task));
     if (rights.manages && !rights.is_author && !rights.moderates &&
