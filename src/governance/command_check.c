@@ -116,12 +116,19 @@ static enum conclave_code decide(struct machine_context *context, const struct e
     return code == CONCLAVE_OK ? command_decide(context, &command) : code;
 }
 
+struct series {
+    struct envelope envelope;
+    uint32_t tried;
+};
+
 /* Decides one body, or a list of bodies in order. Leaves the rest of a list untried if that could
  * be more work than one roll of the largest cluster. */
 static enum conclave_code decide_all(struct machine_context *context, void *argument)
 {
-    struct envelope envelope = *(const struct envelope *)argument;
+    struct series *series = argument;
+    struct envelope envelope = series->envelope;
     if (envelope.body->type != MSGPACK_OBJECT_ARRAY) {
+        series->tried = 1;
         return decide(context, &envelope);
     }
     const msgpack_object_array bodies = envelope.body->via.array;
@@ -133,6 +140,7 @@ static enum conclave_code decide_all(struct machine_context *context, void *argu
     for (uint32_t i = 0;
          i < bodies.size && i < most && (uint64_t)i * context->head.members < LIMIT_MEMBERS; i++) {
         envelope.body = &bodies.ptr[i];
+        series->tried++;
         buffer_clear(&context->result);
         TRY(decide(context, &envelope));
         most = query_map_value(envelope.body, "effects") != NULL ? 0 : most;
@@ -174,11 +182,13 @@ enum conclave_code query_command_check(const struct query *query)
                                 .nonce = slice_of(zeros, ENVELOPE_NONCE_BYTES),
                                 .kind = params.kind,
                                 .body = &body.root};
-    code = trial_of_query(query, decide_all, &envelope, &error);
+    struct series series = {.envelope = envelope};
+    code = trial_of_query(query, decide_all, &series, &error);
     codec_tree_close(&body);
     if (error.refusal.reason == REFUSAL_BY_MODEL) {
         TRY(withhold_model(query, params.author, &error.refusal));
     }
     query_begin(query);
+    pair_u64(query->answer, "tried", series.tried);
     return write_refusal(query, code, &error.refusal, NULL);
 }

@@ -352,6 +352,13 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     }
   });
 
+  await t.test('but it fails a check', async () => {
+    const check = ['vote', 'lunch', 'yes', '--check', ...args];
+    const { status, error } = await cluster.conclave(check, { key: team.keyFile('ada') });
+    assert.notEqual(status, 0);
+    assert.match(error, /conclave: .*\(internal\)/);
+  });
+
   await t.test('the plan is by the cluster, and the second call needs no text', async () => {
     const order = JSON.stringify(ORDER);
     const constitution = `${RULES.replace('Rules', order).replace(

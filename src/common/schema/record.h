@@ -32,8 +32,8 @@
     F(author, ID, REQUIRED, 0, 0, "The command's author") \
     F(nonce, BYTES, REQUIRED, 16, 16, "The command's nonce")
 
-/* More than the applicants whom one officer registers in a day. */
-#define COMMAND_CHECK_SERIES 128u
+/* More than LIMIT_REGISTERED_A_DAY and LIMIT_SHARE_PROPOSALS, so that one trial reaches them. */
+#define COMMAND_CHECK_SERIES 256u
 
 #define COMMAND_CHECK(F) \
     F(author, ID, REQUIRED, 0, 0, "The member who would sign it") \

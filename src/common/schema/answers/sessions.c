@@ -51,6 +51,7 @@ const struct shape shapes_of_sessions[] = {
     ANSWER("submit", ALL_OF("reply")),
     ANSWER("command.check",
         STATE_INDEX,
+        F("tried", NUMBER, "How many bodies were tried. A refusal is for the last of them"),
         F("refusal", NULLABLE(OBJECT(
             F("details", BY_KEY(ONE_OF(OR(TEXT), OR(SIGNED))), ""),
             F("code", TEXT, ""),

@@ -103,18 +103,37 @@ static bool sort_drafts(struct submission *submission)
 
 /* --- Submitting --- */
 
-static void write_draft(const void *context, size_t i, struct body *body)
+static void write_about(const struct submission *submission, const struct draft *draft,
+                        struct body *body)
 {
-    const struct submission *submission = context;
-    const struct draft *draft = submission->missing[i];
     const char *category = draft->about.category;
     body_text(body, "id", draft->about.id);
     body_text(body, "title", draft->about.title);
     body_text(body, "category", category[0] == '\0' ? NULL : category);
     proposal_replaces_write(&draft->about.replaces, body);
     body_text(body, "track", args_text(&submission->drafts.cli->args, "track"));
+}
+
+static void write_draft(const void *context, size_t i, struct body *body)
+{
+    const struct submission *submission = context;
+    write_about(submission, submission->missing[i], body);
     body_key(body, "body");
-    codec_write_string(&body->pairs, body_of(submission, draft));
+    codec_write_string(&body->pairs, body_of(submission, submission->missing[i]));
+}
+
+static void write_without_text(const void *context, size_t i, struct body *body)
+{
+    const struct submission *submission = context;
+    write_about(submission, submission->missing[i], body);
+    body_text(body, "body", "-");
+}
+
+/* The texts were checked as they were read. Without them, one trial reaches the author's quota. */
+static int check_drafts(struct cli *cli, struct submit_many commands)
+{
+    commands.write = write_without_text;
+    return submit_many_check(cli, &commands);
 }
 
 static const char *name_draft(const void *context, size_t i)
@@ -213,7 +232,7 @@ static int confirm(struct submission *submission, const struct submit_many *comm
         return source->code == CONCLAVE_OK ? 0 : cli->status;
     }
     TRY(session_load_key(cli));
-    int status = args_given(&cli->args, "yes") ? 0 : submit_many_check(cli, commands);
+    int status = args_given(&cli->args, "yes") ? 0 : check_drafts(cli, *commands);
     for (size_t i = 0; status == 0 && i < submission->missing_count; i++) {
         const struct draft *draft = submission->missing[i];
         struct scope round = {.parent = &cli->scope};
@@ -239,7 +258,7 @@ static int submit(struct submission *submission)
                                          .name = name_draft,
                                          .on_repeated = compare_late_proposal};
     if (args_given(&cli->args, "check")) {
-        TRY(submit_many_check(cli, &commands));
+        TRY(check_drafts(cli, commands));
         return report(submission, true);
     }
     size_t accepted = 0;

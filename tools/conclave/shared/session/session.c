@@ -352,9 +352,10 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
     return reply;
 }
 
-int cli_check_packed(struct cli *cli, const char *kind, struct slice body)
+int cli_check_series(struct cli *cli, const char *kind, struct slice body, size_t *tried)
 {
     const char *author = NULL;
+    *tried = 0;
     TRY(session_own_id(cli, &author));
     TRY(session_connect(cli));
     struct answer check = cli_ask(
@@ -363,7 +364,8 @@ int cli_check_packed(struct cli *cli, const char *kind, struct slice body)
         .is_fresh = true, .is_quiet = true);
     enum conclave_code code = cli_source(cli)->code;
     /* Any reader can keep the trials busy, which must not cost a member a vote. */
-    if (code == CONCLAVE_BUSY || code == CONCLAVE_RATE_LIMITED || code == CONCLAVE_INTERNAL) {
+    if ((code == CONCLAVE_BUSY || code == CONCLAVE_RATE_LIMITED || code == CONCLAVE_INTERNAL) &&
+        !args_given(&cli->args, "check")) {
         warnings_now(cli, "the cluster could not check the command first (%s)",
                      conclave_code_name(code));
         return 0;
@@ -372,7 +374,14 @@ int cli_check_packed(struct cli *cli, const char *kind, struct slice body)
         bool is_unavailable = code == CONCLAVE_UNKNOWN_METHOD || code == CONCLAVE_NOT_ACTIVE;
         return is_unavailable ? 0 : cli_query_failure(cli, code);
     }
+    *tried = (size_t)answer_u64(check, "tried");
     return answer_has(check, "refusal") ? cli_refusal(cli, answer_at(check, "refusal")) : 0;
+}
+
+int cli_check_packed(struct cli *cli, const char *kind, struct slice body)
+{
+    size_t tried;
+    return cli_check_series(cli, kind, body, &tried);
 }
 
 int cli_check(struct cli *cli, const char *kind, const struct param *fields)

@@ -10,8 +10,11 @@
 #include "shared/session/receipts_guard.h"
 #include "common/codec/writer.h"
 #include "common/schema/record.h"
+#include "shell/frame/warnings.h"
 
 #define PROGRESS_EVERY 500u
+#define SERIES_BYTES   (LIMIT_COMMAND_BYTES - 1024u) /* leaves room for the rest of a query */
+#define TRIALS_MAX     (SUBMIT_MANY_CHECKED / COMMAND_CHECK_SERIES) /* a node runs five a second */
 
 struct sending {
     struct cli *cli; /* not changed while threads run */
@@ -230,34 +233,50 @@ int submit_many(struct cli *cli, const struct submit_many *commands, size_t *acc
     return status;
 }
 
-int submit_many_check(struct cli *cli, const struct submit_many *commands)
+/* Tries commands from `first` on, in one query. Sets `tried` as cli_check_series does. */
+static int check_series(struct cli *cli, const struct submit_many *commands, size_t first,
+                        size_t *tried)
 {
-    size_t count = commands->count < SUBMIT_MANY_CHECKED ? commands->count : SUBMIT_MANY_CHECKED;
     struct buffer *bodies = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
     struct buffer *series = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
     uint32_t length = 0;
-    if (!cli->key_loaded && access(cli->key_path, F_OK) != 0) {
-        return 0; /* a list can be checked without a key, and then has no author */
-    }
-    for (size_t i = 0; i < count; i++) {
+    size_t size = 0;
+    while (length < COMMAND_CHECK_SERIES && first + length < commands->count) {
         struct body *body = body_new(&cli->scope);
         if (body == NULL || bodies == NULL || series == NULL) {
             return cli_no_memory(cli);
         }
-        commands->write(commands->context, i, body);
+        commands->write(commands->context, first + length, body);
         if (body_finish(body, bodies) != CONCLAVE_OK) {
             return cli_no_memory(cli);
         }
-        /* The rest of a query must have room for the next body. */
-        if (++length == COMMAND_CHECK_SERIES || i + 1 == count ||
-            bodies->size > LIMIT_COMMAND_BYTES / 3) {
-            codec_write_array(series, length);
-            codec_write_raw(series, buffer_slice(bodies));
-            TRY(cli_check_packed(cli, commands->kind, buffer_slice(length == 1 ? bodies : series)));
-            buffer_clear(series);
-            buffer_clear(bodies);
-            length = 0;
+        if (length > 0 && bodies->size > SERIES_BYTES) {
+            break;
         }
+        size = bodies->size;
+        length++;
+    }
+    ASSERT(length > 0);
+    if (length > 1) {
+        codec_write_array(series, length);
+    }
+    codec_write_raw(series, slice_of(bodies->data, size));
+    return cli_check_series(cli, commands->kind, buffer_slice(series), tried);
+}
+
+int submit_many_check(struct cli *cli, const struct submit_many *commands)
+{
+    if (!cli->key_loaded && access(cli->key_path, F_OK) != 0) {
+        return 0; /* a list can be checked without a key, and then has no author */
+    }
+    size_t tried = 1;
+    for (size_t first = 0, trials = 0; first < commands->count && tried > 0; first += tried) {
+        if (trials++ == TRIALS_MAX) {
+            warnings_now(cli, "the cluster has tried only the first %zu %% of this long list",
+                         100 * first / commands->count);
+            break;
+        }
+        TRY(check_series(cli, commands, first, &tried));
     }
     return 0;
 }

@@ -10,7 +10,7 @@
 #include "shared/session/session.h"
 
 #define SUBMIT_MANY_CONNECTIONS 64u
-#define SUBMIT_MANY_CHECKED     1024u /* the most commands that submit_many_check tries */
+#define SUBMIT_MANY_CHECKED     8192u /* the most commands that submit_many_check tries */
 
 struct submit_many {
     const char *kind;
@@ -39,8 +39,9 @@ struct submit_many {
  * commands. */
 int submit_many(struct cli *cli, const struct submit_many *commands, size_t *accepted) MUST_USE;
 
-/* Finds what the cluster would refuse, as cli_check does. Tries the commands
- * in series, so that it finds quotas too. Uses only `kind`, `count`, `context` and `write`. */
+/* Finds what the cluster would refuse, as cli_check does. Tries the commands in series, so that it
+ * finds quotas too. Warns if they are too many to try. Uses only `kind`, `count`, `context` and
+ * `write`. */
 int submit_many_check(struct cli *cli, const struct submit_many *commands) MUST_USE;
 
 #endif
