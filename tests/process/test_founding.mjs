@@ -47,6 +47,7 @@ test('one command sets a team up', async (t) => {
       [`${LIST}eve,,,,,169\n`, /team.csv:6: "169".* at most 168 hours/],
       [`${LIST}Total,,,,,45\n`, /team.csv:6: remove the row if it has totals/],
       [LIST.replace('leader', ''), /nobody is leader/],
+      ['name,offices\nAda,leader\n', /team.csv:2: "Ada" has no id/],
       ['id,offices,status\nada,leader,applicant\n', /only an active member/],
     ])
       for (const flag of ['--check', '--yes'])
@@ -208,4 +209,78 @@ tracks:
     questions.map(({ policy }) => policy),
     ['most', 'choice'],
   );
+});
+
+test('checks go beyond the first trial, and beyond those who have joined', async (t) => {
+  const { cluster, file, as, refusal } = await start(t);
+  const lines = (count, line) => Array.from({ length: count }, (_, i) => `${line(i)}\n`).join('');
+  await cluster.json([
+    'member',
+    'admit',
+    '--file',
+    file('ada.csv', 'id,class\nada,treasurer\n'),
+    '--make-keys',
+    file(''),
+  ]);
+
+  await t.test('offices that the file forbids', async () => {
+    const rules = `title: Strict
+groups:
+  board: {seats: 3}
+  treasurer: {seats: 1}
+  president: {seats: 1, requires: [board]}
+  auditor: {seats: 1, excludes: [board, treasurer]}
+policies: {all: {method: yesno, pass: [1, 1, ">="]}}
+tracks:
+  amend: {may: [rules], steps: [{name: vote, kind: vote, policy: all, open_for: 7d}]}
+`;
+    const check = (row) => [
+      'constitution',
+      'found',
+      file('list.csv', `id,offices\nchair,\n${row}\n`),
+      '--file',
+      file('rules.yaml', rules),
+      '--check',
+    ];
+    for (const [row, expected] of [
+      ['bob,president', /list.csv:3: "president" requires "board"/],
+      ['bob,board auditor', /list.csv:3: "auditor" excludes "board"/],
+      ['ada,auditor', /list.csv:3: "auditor" excludes "treasurer"/],
+      ['bob,treasurer', /list.csv:3: "treasurer" has more holders than seats/],
+    ])
+      assert.match(await refusal(check(row)), expected);
+    await cluster.json(check('bob,president board'));
+  });
+
+  await t.test('one proposal more than a member may have on tracks', async () => {
+    const draft = (i) => `- {id: p${i}, title: P${i}, body: ${'x'.repeat(2000)}}`;
+    const submit = (count) => [
+      'proposal',
+      'submit',
+      '--from',
+      file('drafts.yaml', lines(count, draft)),
+      '--track',
+      'charter',
+    ];
+    await cluster.json([...submit(200), '--check'], as('ada'));
+    for (const flag of ['--check', '--yes'])
+      assert.match(await refusal([...submit(201), flag], as('ada')), /\b200\b.*limit_reached/);
+  });
+
+  await t.test('a list that is too long to try says so', async () => {
+    for (const [count, warns] of [
+      [1500, false],
+      [9000, true],
+    ]) {
+      const list = file('long.csv', `id\n${lines(count, (i) => `m${i}`)}`);
+      const { status, error } = await cluster.conclave([
+        'invite',
+        list,
+        '--check',
+        '--timeout',
+        '60s',
+      ]);
+      assert.deepEqual([status, /has tried only the first/.test(error)], [0, warns], error);
+    }
+  });
 });

@@ -98,10 +98,11 @@ static const struct command constitution_commands[] = {
     {.verb = "found",
      .summary = "Set a team up from a list of members and offices",
      .usage = "LIST --links DIR [--wait] [--check] [--yes]",
-     .details = "LIST is as for `conclave invite`, with a column offices, such as leader, or "
-                "reviewer;expert:technical. Shows the plan, invites, and adopts the rules once all "
-                "voters have joined. Unless you are on the list, you then leave the group. Until "
-                "they have joined it fails, or waits with --wait. Repeat it to continue.",
+     .details =
+         "LIST is as for `conclave invite`, with ids and a column offices, such as leader, "
+         "or reviewer;expert:technical. Shows the plan, invites, and adopts the rules once all "
+         "voters have joined. Unless you are on the list, you then leave the group. Until "
+         "they have joined it fails, or waits with --wait. Repeat it to continue.",
      .examples = "conclave constitution found team.csv --links links --wait\n",
      .options = found_options,
      .words_min = 1,

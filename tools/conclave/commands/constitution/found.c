@@ -3,6 +3,7 @@
 
 #include <poll.h>
 
+#include "client/answer/fields.h"
 #include "client/constitution/planner.h"
 #include "client/words/words.h"
 #include "commands/constitution/adopt.h"
@@ -36,6 +37,23 @@ static int parse(struct cli *cli, struct rules_file *draft, const char *text)
     return status;
 }
 
+/* Collects who has each class and role. The first adoption makes them holders of that group. */
+static int read_labels(struct cli *cli, struct answer held)
+{
+    struct pager members = pager_open(cli_source(cli), "id", "member.list");
+    pager_foreach (member, &members) {
+        bool can_hold = answer_is(member, "status", "active") ||
+                        answer_is(member, "status", "suspended");
+        for (size_t i = 0; can_hold && i < 2; i++) {
+            answer_foreach (label, member, i == 0 ? "classes" : "roles") {
+                words_add(answer_field_array(held, answer_text(label, "")),
+                          answer_text(member, "id"));
+            }
+        }
+    }
+    return members.code == CONCLAVE_OK ? 0 : cli->status;
+}
+
 /* Reads --file or the template, and fills in the offices. */
 static int read_rules(struct cli *cli, struct founding *founding, struct answer cluster)
 {
@@ -47,8 +65,10 @@ static int read_rules(struct cli *cli, struct founding *founding, struct answer 
                         answer_text(cluster, "reads"), reads + strlen("\nreads: public"));
     TRY(args_given(&cli->args, "file") ? rules_file_read(cli, &founding->blank)
                                        : parse(cli, &founding->blank, text));
+    struct answer held = answer_own(&cli->scope, json_object());
+    TRY(read_labels(cli, held));
     struct problems problems = {.file = args_word(&cli->args, 0)};
-    text = offices_fill(&founding->blank, founding->inviting.rows, &problems);
+    text = offices_fill(&founding->blank, founding->inviting.rows, held, &problems);
     int status = problems_report(cli, &problems, "nothing was changed");
     problems_close(&problems);
     return status == 0 ? parse(cli, &founding->filled, text) : status;

@@ -6,25 +6,32 @@
 #include "client/answer/fields.h"
 #include "client/words/words.h"
 
-/* Adds the row's member to `holders`, which has a list of quoted ids for each group. */
+/* Adds the id to the group's list in `lists`, unless it is there. Returns the list's length. */
+static size_t add_once(struct answer lists, const char *group, const char *id)
+{
+    struct answer ids = answer_field_array(lists, group);
+    words_add(ids, answer_contains(ids, "", id) ? "" : id);
+    return answer_count(ids, "");
+}
+
+/* Adds the row's member to `holders`, which has the list's ids for each group, and to `held`. */
 static void seat(struct answer file, struct answer row, const char *office, struct answer holders,
-                 struct problems *problems)
+                 struct answer held, struct problems *problems)
 {
     unsigned line = (unsigned)answer_u64(row, "line");
-    const char *id = answer_format(row, "\"{id}\"");
+    const char *id = answer_text(row, "id");
     struct answer names = words_list(row.scope);
     answer_foreach_field (name, group, file, "groups") {
         words_add(names, name);
         if (strcasecmp(name, office) != 0) {
             continue;
         }
-        struct answer ids = answer_field_array(holders, name);
-        words_add(ids, answer_contains(ids, "", id) ? "" : id);
+        (void)add_once(holders, name, id);
+        size_t count = add_once(held, name, id);
         if (!answer_is(row, "status", "active")) {
             problems_add(problems, line, "\"%s\": only an active member can hold an office",
                          office);
-        } else if (answer_has(group, "seats") &&
-                   answer_count(ids, "") > answer_u64(group, "seats")) {
+        } else if (answer_has(group, "seats") && count > answer_u64(group, "seats")) {
             problems_add(problems, line, "\"%s\" has more holders than seats (%s): remove one",
                          office, answer_text(group, "seats"));
         }
@@ -33,6 +40,29 @@ static void seat(struct answer file, struct answer row, const char *office, stru
     if (strcasecmp(office, "member") != 0) {
         problems_add(problems, line, "\"%.100s\" is no office: write %s, or nothing", office,
                      words_list_join(names, ", "));
+    }
+}
+
+/* Checks `requires` and `excludes` for the row's member in a group that the list gives them. */
+static void check_seat(struct answer file, struct answer row, const char *name, struct answer held,
+                       struct problems *problems)
+{
+    unsigned line = (unsigned)answer_u64(row, "line");
+    const char *id = answer_text(row, "id");
+    struct answer group = answer_field(answer_at(file, "groups"), name);
+    answer_foreach_field (other, rules, file, "groups") {
+        bool holds = answer_contains(answer_field(held, other), "", id);
+        answer_foreach (first, rules, "initial") {
+            holds = holds || answer_is(first, json_is_object(first.json) ? "id" : "", id);
+        }
+        if (!holds && answer_contains(group, "requires", other)) {
+            problems_add(problems, line, "\"%s\" requires \"%s\": give %s both, or neither", name,
+                         other, id);
+        } else if (holds && (answer_contains(group, "excludes", other) ||
+                             answer_contains(rules, "excludes", name))) {
+            problems_add(problems, line, "\"%s\" excludes \"%s\": give %s only one of them", name,
+                         other, id);
+        }
     }
 }
 
@@ -56,15 +86,15 @@ static const char *insert(const struct rules_file *blank, const char *text, cons
         return NULL;
     }
     at += strlen(mark);
-    return scope_format(ids.scope, "%.*s%s%s%s%s", (int)(at - text), text,
-                        is_list ? "" : "initial: [", words_list_join(ids, ", "),
+    return scope_format(ids.scope, "%.*s%s\"%s\"%s%s", (int)(at - text), text,
+                        is_list ? "" : "initial: [", words_list_join(ids, "\", \""),
                         is_list      ? ""
                         : *at == '}' ? "]"
                                      : "], ",
                         at);
 }
 
-const char *offices_fill(const struct rules_file *blank, struct answer rows,
+const char *offices_fill(const struct rules_file *blank, struct answer rows, struct answer held,
                          struct problems *problems)
 {
     struct answer holders = answer_own(rows.scope, json_object());
@@ -73,10 +103,15 @@ const char *offices_fill(const struct rules_file *blank, struct answer rows,
         for (const char *rest = answer_text(row, "offices"); *rest != '\0';) {
             size_t size = strcspn(rest, ",;| \t\r\n");
             if (size > 0) {
-                seat(blank->file, row, scope_copy(rows.scope, slice_of(rest, size)), holders,
+                seat(blank->file, row, scope_copy(rows.scope, slice_of(rest, size)), holders, held,
                      problems);
             }
             rest += size + (rest[size] != '\0');
+        }
+        answer_foreach_field (name, ids, holders, "") {
+            if (answer_contains(ids, "", answer_text(row, "id"))) {
+                check_seat(blank->file, row, name, held, problems);
+            }
         }
     }
     answer_foreach_field (name, group, blank->file, "groups") {

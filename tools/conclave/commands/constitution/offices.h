@@ -5,8 +5,9 @@
 #include "shared/constitutions/rules_file.h"
 
 /* Returns the text of `blank` with the holders that the `rows` of invite_list_read name. Keeps its
- * comments and lines. Adds mistakes to `problems`, whose file is the list. */
-const char *offices_fill(const struct rules_file *blank, struct answer rows,
+ * comments and lines. Adds mistakes to `problems`, whose file is the list. `held` has the ids of
+ * the members with each class or role, to which the new holders are added. */
+const char *offices_fill(const struct rules_file *blank, struct answer rows, struct answer held,
                          struct problems *problems);
 
 #endif

@@ -103,6 +103,9 @@ static bool is_valid(struct reading *reading, unsigned line, const char *name, c
     const char *at = strrchr(address, '@');
     if (name[0] == '\0' && id[0] == '\0') {
         problems_add(problems, line, "the name is missing");
+    } else if (id[0] == '\0' && reading->rows.json != NULL) {
+        /* A founding is repeated until all have joined, and names can change meanwhile. */
+        problems_add(problems, line, "\"%.100s\" has no id: write one in a column `id`", name);
     } else if (strlen(name) > LIMIT_NAME_BYTES || strpbrk(name, "\t\r\n") != NULL) {
         problems_add(problems, line, "\"%.100s\": a name is one line of at most %u bytes", name,
                      LIMIT_NAME_BYTES);
