@@ -293,6 +293,8 @@ STORY(pace_managers_give_a_newcomers_tasks)
     register_applicant("ada", "fay");
     propose("fay", "p", TRACK("join"));
     add_task("bob", "fay");
+    REFUSED("task_of_application", act("fay", "task.update", "{'task':1,'status':'dropped'}"));
+    REFUSED("task_of_application", act("fay", "task.update", "{'task':1,'title':'Nothing'}"));
     finish_task("fay", 1);
     REFUSED("task_of_application", reopen_task("fay", 1));
     approve("cy eve ada", "p");

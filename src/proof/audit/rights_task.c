@@ -163,9 +163,11 @@ static enum conclave_code update(const struct audit_action *action, struct audit
                    ? CONCLAVE_OK
                    : audit_action_wrong(action, "the task was finished");
     }
-    if (task->finished && task->work != NULL && !has_any(standing) && task->proposal != NULL &&
+    bool replans = task->finished || value_is(status, "dropped") ||
+                   value_get(action->body, "title") != NULL;
+    if (replans && task->work != NULL && !has_any(standing) && task->proposal != NULL &&
         is_of_newcomer(action->rights, task->proposal)) {
-        return audit_action_wrong(action, "only a manager could open the task again");
+        return audit_action_wrong(action, "only a manager could drop, rename or reopen the task");
     }
     /* The named owner must be active or an applicant, even if the task already belongs to them. */
     if (owner != NULL && (to == NULL || !audit_contributes(to))) {

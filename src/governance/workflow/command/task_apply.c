@@ -254,9 +254,9 @@ static enum conclave_code find_proposals(struct machine_context *context, const 
                : CONCLAVE_CORRUPT;
 }
 
-/* Refuses to let its owner open a task of an application again. Finishing it once more would end a
- * later step before the managers have planned it. */
-static enum conclave_code check_reopening(struct machine_context *context, const struct task *task)
+/* Refuses to let its owner drop, rename or reopen a task of an application. A newcomer could
+ * otherwise end a step without the work that the managers ask for. */
+static enum conclave_code check_replanning(struct machine_context *context, const struct task *task)
 {
     struct task_proposals proposals;
     struct proposal proposal;
@@ -302,8 +302,10 @@ static enum conclave_code update(struct machine_context *context, const struct c
     }
     struct task task = was;
     TRY(change(context, command, body, task_rights_any(&rights), &task));
-    if (task_is_finished(was.status) && !was.unplanned && !task_rights_any(&rights)) {
-        TRY(check_reopening(context, &was));
+    bool replans = task_is_finished(was.status) || task.status == TASK_DROPPED ||
+                   body->title.data != NULL;
+    if (replans && !was.unplanned && !task_rights_any(&rights)) {
+        TRY(check_replanning(context, &was));
     }
     TRY(task_share_charge(context, command, &was, &task, only_finishes(context, body)));
     TRY(task_save(context, command->author, &was, &task));
