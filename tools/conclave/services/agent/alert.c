@@ -11,6 +11,7 @@
 #define COMMAND_MS 30000u
 #define REPEAT_MS  86400000u
 #define RETRY_MS   300000u
+#define YEAR_MS    (UINT64_C(365) * 86400000u)
 
 static void set_alert(struct answer alerts, struct answer item, uint64_t at_ms)
 {
@@ -57,9 +58,12 @@ struct answer alert_due(struct answer ledger, uint64_t time_ms, uint64_t *wake_m
     return items;
 }
 
-void alert_postpone(struct answer ledger, struct answer items, uint64_t until_ms)
+void alert_postpone(struct answer ledger, struct answer items, uint64_t now_ms, uint64_t pause_ms)
 {
     answer_foreach (item, items, "") {
+        /* Outside authors and readers of reports stay applicants for good. */
+        bool may_stay = answer_is(item, "kind", "applicant") && pause_ms == REPEAT_MS;
+        uint64_t until_ms = now_ms + (may_stay ? YEAR_MS : pause_ms);
         set_alert(answer_at(ledger, "alerts"), item, until_ms);
         if (answer_has(item, "straw")) {
             (void)json_object_set_new(ledger.json, "straw_alert",

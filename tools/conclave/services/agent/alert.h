@@ -17,7 +17,8 @@ bool alert_watch(struct answer ledger, struct answer list, uint64_t now_ms);
 /* Returns the items whose alert is due by `time_ms`. Lowers `wake_ms` to the next other alert. */
 struct answer alert_due(struct answer ledger, uint64_t time_ms, uint64_t *wake_ms);
 
-void alert_postpone(struct answer ledger, struct answer items, uint64_t until_ms);
+/* Sets the next alert of these items. `pause_ms` is the result of alert_send. */
+void alert_postpone(struct answer ledger, struct answer items, uint64_t now_ms, uint64_t pause_ms);
 
 /* Prints an alert, and passes it to the command of --alert. `items` is an array or missing. Returns
  * how long to wait before repeating it: a day, or minutes if the command has failed. */

@@ -154,8 +154,8 @@ static bool send_alerts(struct wake *wake, const char *cause, uint64_t until_ms,
         alert_due(ledger, until_ms > time.now_ms ? until_ms : time.now_ms, wake_ms);
     bool is_due = answer_count(items, "") > 0;
     if (is_due) {
-        alert_postpone(ledger, items,
-                       time.now_ms + alert_send(wake->cli, wake->settings->member, cause, items));
+        alert_postpone(ledger, items, time.now_ms,
+                       alert_send(wake->cli, wake->settings->member, cause, items));
     }
     scope_clear(&scope);
     return is_due;

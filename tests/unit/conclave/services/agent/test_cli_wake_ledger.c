@@ -360,7 +360,7 @@ static const char *alerts_at(uint64_t time_ms)
 {
     (void)alert_watch(ledger, list, START + time_ms);
     struct answer items = alert_due(ledger, START + time_ms, &(uint64_t){0});
-    alert_postpone(ledger, items, START + time_ms + DAY);
+    alert_postpone(ledger, items, START + time_ms, DAY);
     return answer_format(items, "{0.id}{1.id}");
 }
 
@@ -378,6 +378,16 @@ static void the_owner_is_told_at_half_time_or_after_an_hour(void **state)
     assert_string_equal(alerts_at(60 * MINUTE), "long");
     settle_all();
     assert_string_equal(alerts_at(2 * DAY), "");
+}
+
+static void an_idle_applicant_is_not_reported_daily(void **state)
+{
+    (void)state;
+    add_with("owner", "applicant", "otto", 0);
+    assert_string_equal(alerts_at(0), "otto");
+    add_with("owner", "join", "eve", 0);
+    assert_string_equal(alerts_at(DAY), "eve");
+    assert_string_equal(alerts_at(2 * DAY), "eve");
 }
 
 int main(void)
@@ -403,6 +413,7 @@ int main(void)
         TEST(lean_runs_are_for_work_only),
         TEST(items_beyond_a_lean_run_get_the_next),
         TEST(the_owner_is_told_at_half_time_or_after_an_hour),
+        TEST(an_idle_applicant_is_not_reported_daily),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
