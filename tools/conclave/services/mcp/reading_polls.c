@@ -114,6 +114,19 @@ static void add_rights(json_t *shown, struct answer rule, struct answer voter)
     (void)json_object_set_new(shown, "you_may", rights);
 }
 
+/* Tells an expert that approvals are missing, as when a reviewer has since left the experts. */
+static void add_missing_approvals(const struct view *view, json_t *shown, struct answer question)
+{
+    if (is_open(view->poll) && words_uncounted(question)[0] == '\0' && !option_question(question) &&
+        answer_contains(view->voter, "domains", answer_text(question, "rule.experts.domain")) &&
+        answer_u64(question, "verdict.approvals") <
+            answer_u64(question, "rule.experts.approvals")) {
+        reading_add_words(
+            shown, "experts",
+            "too few have approved. A yes is no approval: if you approve, also give `review`");
+    }
+}
+
 /* Adds the possible answers to a question, its voting rule, and the requirements for reasons. */
 static void add_rule(json_t *shown, struct answer question)
 {
@@ -247,6 +260,7 @@ static void add_question(const struct view *view, json_t *shown, struct answer q
         add_title(view, shown, question);
         add_rule(shown, question);
         add_rights(shown, answer_at(question, "rule"), view->voter);
+        add_missing_approvals(view, shown, question);
         add_proposal(view, shown, question);
         quote_words(shown, question, "replaces");
         if (!agent_effects_show(view->agent, shown, answer_at(question, "effects"),

@@ -587,6 +587,14 @@ static void the_report_names_the_authors(void **state)
     json_decref(report);
 }
 
+static bool misses_approvals(void)
+{
+    json_t *poll = answer_of("poll_get", "{'id': 'few'}");
+    bool misses = json_object_get(machine_at(poll, "questions.0"), "experts") != NULL;
+    json_decref(poll);
+    return misses;
+}
+
 static void an_agent_learns_what_it_may_do(void **state)
 {
     (void)state;
@@ -614,9 +622,13 @@ static void an_agent_learns_what_it_may_do(void **state)
         } else {
             machine_expect_at(poll, "you_may_vote", "false");
         }
+        assert_int_equal(misses_approvals(), cases[i].may != NULL);
         json_decref(poll);
     }
     (void)snprintf(cli.author, sizeof cli.author, "eve");
+    machine_ok(&fixture, "bob", "ballot.cast",
+               "{'poll': 'few', 'answers': [{'q': 'q', 'review': 'approve'}]}");
+    assert_false(misses_approvals());
 }
 
 /* --- Long lists --- */
