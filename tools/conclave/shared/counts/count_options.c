@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/words/hidden.h"
 #include "client/words/count.h"
 #include "client/words/words.h"
 #include "common/base/memory.h"
@@ -133,6 +134,8 @@ static void add_title(struct answer titles, struct answer tally, const char *id)
     const char *title = count_title(tally, id);
     if (title[0] != '\0') {
         (void)json_array_append_new(titles.json, json_sprintf("%s: %s", id, title));
+    } else if (words_uncounted(tally)[0] != '\0' && strcmp(id, RESULT_NONE) != 0) {
+        words_add(titles, id); /* no count names it */
     }
 }
 
