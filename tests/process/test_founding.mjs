@@ -10,8 +10,8 @@ const guide = fs.readFileSync(new URL('../../docs/guides/TEAM.md', import.meta.u
 const LIST = guide.match(/```csv\n(.*?)```/s)[1];
 const TEAM = ['ada', 'bob', 'cy', 'dee'];
 
-async function start(t) {
-  const cluster = await Cluster.start(t, 3);
+async function start(t, options) {
+  const cluster = await Cluster.start(t, 3, options);
   const file = (name, text) => {
     const where = path.join(cluster.directory, name);
     if (text !== undefined) fs.writeFileSync(where, text);
@@ -89,6 +89,8 @@ test('one command sets a team up', async (t) => {
     );
     assert.match((await cluster.conclave(['constitution', 'show'])).out, /^reads: members #/m);
     assert.match(await refusal(found(`${LIST}eve,,,,,\n`, '--yes')), /has a constitution already/);
+    const swapped = LIST.replace('ada,leader', 'ada,').replace('architects', 'leader');
+    assert.match(await refusal(found(swapped, '--yes')), /has a constitution already/);
   });
 
   await t.test('a leader is told how to invite', async () => {
@@ -179,7 +181,7 @@ test('one command sets a team up', async (t) => {
 });
 
 test('a straw poll takes the plainest policy of any file', async (t) => {
-  const { cluster, file } = await start(t);
+  const { cluster, file } = await start(t, { trustees: true });
   const rules = `title: Small
 groups:
   board: {seats: 2}
@@ -209,6 +211,12 @@ tracks:
     questions.map(({ policy }) => policy),
     ['most', 'choice'],
   );
+  await cluster.json(
+    'poll open s --title S --for 1h --sealed --question q,title=Q --option tea --option mate'.split(
+      ' ',
+    ),
+  );
+  assert.match((await cluster.conclave(['poll', 'show', 's'])).out, /options +tea\s+mate/);
 });
 
 test('checks go beyond the first trial, and beyond those who have joined', async (t) => {
@@ -230,7 +238,7 @@ groups:
   treasurer: {seats: 1}
   president: {seats: 1, requires: [board]}
   auditor: {seats: 1, excludes: [board, treasurer]}
-policies: {all: {method: yesno, pass: [1, 1, ">="]}}
+${lines(17, (i) => `  g${i}: {}`)}policies: {all: {method: yesno, pass: [1, 1, ">="]}}
 tracks:
   amend: {may: [rules], steps: [{name: vote, kind: vote, policy: all, open_for: 7d}]}
 `;
@@ -246,6 +254,7 @@ tracks:
       ['bob,president', /list.csv:3: "president" requires "board"/],
       ['bob,board auditor', /list.csv:3: "auditor" excludes "board"/],
       ['ada,auditor', /list.csv:3: "auditor" excludes "treasurer"/],
+      [`bob,"${lines(17, (i) => `g${i}`)}"`, /bob has more than 16 offices/],
       ['bob,treasurer', /list.csv:3: "treasurer" has more holders than seats/],
     ])
       assert.match(await refusal(check(row)), expected);

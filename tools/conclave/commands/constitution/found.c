@@ -66,9 +66,13 @@ static int read_rules(struct cli *cli, struct founding *founding, struct answer 
     TRY(args_given(&cli->args, "file") ? rules_file_read(cli, &founding->blank)
                                        : parse(cli, &founding->blank, text));
     struct answer held = answer_own(&cli->scope, json_object());
-    TRY(read_labels(cli, held));
+    bool is_adopted = founding->in_force.json != NULL; /* then offices may have changed hands */
+    TRY(is_adopted ? 0 : read_labels(cli, held));
     struct problems problems = {.file = args_word(&cli->args, 0)};
     text = offices_fill(&founding->blank, founding->inviting.rows, held, &problems);
+    if (!is_adopted) {
+        offices_check(founding->blank.file, founding->inviting.rows, held, &problems);
+    }
     int status = problems_report(cli, &problems, "nothing was changed");
     problems_close(&problems);
     return status == 0 ? parse(cli, &founding->filled, text) : status;
@@ -124,7 +128,7 @@ static int check(struct cli *cli, const struct founding *founding, struct answer
     if (founding->leaves) {
         TRY(cli_check_rules(cli, "a founder who is not on the list", STATE_VERSION_6));
     }
-    /* The cluster refuses holders who have not joined. offices_fill has checked them instead. */
+    /* The cluster refuses holders who have not joined. offices.c has checked them instead. */
     TRY(adopt(cli, &founding->blank, true));
     return invite_check(&founding->inviting);
 }

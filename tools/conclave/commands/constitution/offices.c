@@ -43,29 +43,6 @@ static void seat(struct answer file, struct answer row, const char *office, stru
     }
 }
 
-/* Checks `requires` and `excludes` for the row's member in a group that the list gives them. */
-static void check_seat(struct answer file, struct answer row, const char *name, struct answer held,
-                       struct problems *problems)
-{
-    unsigned line = (unsigned)answer_u64(row, "line");
-    const char *id = answer_text(row, "id");
-    struct answer group = answer_field(answer_at(file, "groups"), name);
-    answer_foreach_field (other, rules, file, "groups") {
-        bool holds = answer_contains(answer_field(held, other), "", id);
-        answer_foreach (first, rules, "initial") {
-            holds = holds || answer_is(first, json_is_object(first.json) ? "id" : "", id);
-        }
-        if (!holds && answer_contains(group, "requires", other)) {
-            problems_add(problems, line, "\"%s\" requires \"%s\": give %s both, or neither", name,
-                         other, id);
-        } else if (holds && (answer_contains(group, "excludes", other) ||
-                             answer_contains(rules, "excludes", name))) {
-            problems_add(problems, line, "\"%s\" excludes \"%s\": give %s only one of them", name,
-                         other, id);
-        }
-    }
-}
-
 /* Returns the text with the ids in the group's `initial: []` or `{}`, or NULL if it has neither. */
 static const char *insert(const struct rules_file *blank, const char *text, const char *group,
                           struct answer ids)
@@ -108,11 +85,6 @@ const char *offices_fill(const struct rules_file *blank, struct answer rows, str
             }
             rest += size + (rest[size] != '\0');
         }
-        answer_foreach_field (name, ids, holders, "") {
-            if (answer_contains(ids, "", answer_text(row, "id"))) {
-                check_seat(blank->file, row, name, held, problems);
-            }
-        }
     }
     answer_foreach_field (name, group, blank->file, "groups") {
         struct answer ids = answer_field(holders, name);
@@ -129,4 +101,58 @@ const char *offices_fill(const struct rules_file *blank, struct answer rows, str
         }
     }
     return text;
+}
+
+/* Returns the names of the groups in which a member will be after the adoption. */
+static struct answer groups_of(struct answer file, struct answer held, const char *id)
+{
+    struct answer names = words_list(held.scope);
+    answer_foreach_field (name, group, file, "groups") {
+        bool holds = answer_contains(answer_field(held, name), "", id);
+        answer_foreach (first, group, "initial") {
+            holds = holds || answer_is(first, json_is_object(first.json) ? "id" : "", id);
+        }
+        words_add(names, holds ? name : "");
+    }
+    return names;
+}
+
+static void check_row(struct answer file, struct answer row, struct answer held,
+                      struct problems *problems)
+{
+    unsigned line = (unsigned)answer_u64(row, "line");
+    const char *id = answer_text(row, "id");
+    struct answer own = groups_of(file, held, id);
+    size_t roles = 0;
+    answer_foreach (item, own, "") {
+        const char *name = answer_text(item, "");
+        struct answer group = answer_field(answer_at(file, "groups"), name);
+        roles += strncmp(name, "expert:", strlen("expert:")) == 0;
+        answer_foreach (other, group, "requires") {
+            if (!answer_contains(own, "", answer_text(other, ""))) {
+                problems_add(problems, line, "\"%s\" requires \"%s\": give %s both, or neither",
+                             name, answer_text(other, ""), id);
+            }
+        }
+        answer_foreach (other, group, "excludes") {
+            if (answer_contains(own, "", answer_text(other, ""))) {
+                problems_add(problems, line, "\"%s\" excludes \"%s\": give %s only one of them",
+                             name, answer_text(other, ""), id);
+            }
+        }
+    }
+    if (roles > LIMIT_ROLES || answer_count(own, "") - roles > LIMIT_CLASSES) {
+        problems_add(problems, line, "%s has more than %u offices: remove some", id,
+                     roles > LIMIT_ROLES ? LIMIT_ROLES : LIMIT_CLASSES);
+    }
+}
+
+void offices_check(struct answer file, struct answer rows, struct answer held,
+                   struct problems *problems)
+{
+    answer_foreach (row, rows, "") {
+        if (answer_has(row, "offices")) {
+            check_row(file, row, held, problems);
+        }
+    }
 }

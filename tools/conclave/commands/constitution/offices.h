@@ -10,4 +10,8 @@
 const char *offices_fill(const struct rules_file *blank, struct answer rows, struct answer held,
                          struct problems *problems);
 
+/* Adds a problem for each row whose offices the file forbids together. Call offices_fill first. */
+void offices_check(struct answer file, struct answer rows, struct answer held,
+                   struct problems *problems);
+
 #endif
