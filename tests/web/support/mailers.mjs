@@ -33,6 +33,10 @@ export class Assembly {
     await hosts.voters(ids);
     await hosts.json(['join'], { input: invitation });
     assembly.cluster = Buffer.from((await hosts.json(['cluster', 'show'])).cluster, 'hex');
+    for (const n of ids)
+      await hosts.until(`the gateway of host ${n}`, () =>
+        assembly.send(n, '').catch(({ code }) => assert.equal(code, 'ECONNREFUSED')),
+      );
     return assembly;
   }
 
