@@ -1,8 +1,8 @@
 // The latency of voters while harmful connections flood the nodes.
 //
 // Each voter casts a ballot a second: before, during and after the flood. Fails after an election,
-// or if a voter loses a connection or a ballot. It allows for stalls of the machine, because one of
-// 300 ms causes an election.
+// or if a voter loses a connection. It allows for stalls of the machine, because one of 300 ms
+// causes an election and delays every voter.
 // It installs the npm packages of tests/process/second-client.
 //
 //   --seconds N   duration of each measurement (default 20)
@@ -10,6 +10,7 @@
 //   --idle N      connections that stay idle (default 1000)
 //   --slow N      connections that send single bytes (default 200)
 //   --flood N     connections that send forgeries, reads and garbage at full speed (default 50)
+//   --bound-ms N  also fails if the voters' p99 is above this
 import { LATENCY_HEAD, latencyCells, startCluster, until } from '../lib/cluster.mjs';
 import { printHead, printRow, sum } from '../lib/figures.mjs';
 import { memoryMb, processorMs } from '../lib/machine.mjs';
@@ -20,7 +21,7 @@ const WARM_SECONDS = 2;
 const ELECTING_STALL_MS = 150; // a stall from this length on may cause an election
 
 export default async function (options) {
-  const { seconds, voters } = options;
+  const { seconds, voters, boundMs = Infinity } = options;
   const cluster = await startCluster();
   const pids = cluster.pids();
   const terms = async () =>
@@ -58,4 +59,5 @@ export default async function (options) {
   if (during.connections_lost > 0)
     throw new Error(`voters lost ${during.connections_lost} connections`);
   if (during.refused > 0) throw new Error(`${during.refused} ballots were refused`);
+  if (during.p99_us / 1000 > boundMs + stallMs) throw new Error(`the p99 is above ${boundMs} ms`);
 }

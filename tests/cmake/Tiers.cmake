@@ -61,6 +61,7 @@ set_property(TEST ${CORE_TESTS} APPEND PROPERTY LABELS core)
 set_property(TEST ${LONG_TESTS} APPEND PROPERTY LABELS long)
 set_property(TEST ${THREAD_TESTS} APPEND PROPERTY LABELS threads)
 set_property(TEST ${LONE_TESTS} APPEND PROPERTY LABELS alone)
+set_property(TEST process/test_flood APPEND PROPERTY LABELS quiet) # it bounds the latency, so nothing may be installed meanwhile
 set_tests_properties(${LONG_TESTS} PROPERTIES TIMEOUT 3600)
 set_tests_properties(${SLOW_BROWSER_TESTS} PROPERTIES PROCESSORS 2)
 set_tests_properties(${SLOW_TESTS} PROPERTIES COST 1000)
