@@ -4,6 +4,7 @@ import { fieldOf, press, waitFor } from './browser.mjs';
 // Taps these words in the rule with this title, lets `fill` use the dialog, and puts the value in the draft.
 export async function editRule(page, title, words, fill) {
   await page.bringToFront();
+  await waitFor(page, 'the end of an earlier dialog', () => !document.querySelector('dialog'));
   const button = await waitFor(page, `"${words}" in the rule "${title}"`, (rule, wanted) => [...document.querySelectorAll('.rules > li')]
     .filter((item) => item.querySelector('h3 bdi').textContent === rule).flatMap((item) => [...item.querySelectorAll('button.value')])
     .find((each) => each.querySelector('bdi')?.textContent === wanted), title, words);
