@@ -534,24 +534,6 @@ static void change_a_member(struct audit_events *events)
     *event = (struct audit_event){.type = AUDIT_EVENT_MEMBER, .part = event->part, .member = "dee"};
 }
 
-static void an_applicant_cannot_change_the_plan(void **state)
-{
-    static const char *const changes[][2] = {
-        {"doing", "'status':'dropped'"}, {"doing", "'title':'Less'"}, {"done", "'status':'open'"}};
-    (void)state;
-    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
-        machine_ok(&audited, "chair", "member.update", "{'id':'dee','status':'applicant'}");
-        audited_adopt("'tracks':{'join':{'from':['applicants'],'managers':['board'],"
-                      "'effects':[{'member.update':{'id':'$author','status':'active'}}],"
-                      "'steps':[" WORK_STEP(86400000) CONSTITUTION_VOTE "]}}");
-        machine_ok(&audited, "dee", "proposal.submit", SUBMIT("a", ",'track':'join'"));
-        machine_ok(&audited, "ann", "task.add", "{'on':'proposal/a','title':'T','owner':'dee'}");
-        machine_ok(&audited, "dee", "task.update", "{'task':1,'status':'%s'}", changes[i][0]);
-        FORGE("only a manager could",
-              machine_submit(&audited, "dee", "task.update", "{'task':1,%s}", changes[i][1]));
-    }
-}
-
 static void an_act_has_a_notice(void **state)
 {
     (void)state;
@@ -694,7 +676,6 @@ int main(void)
         AUDITED_TEST(a_roll_of_the_right_size_has_the_right_names),
         AUDITED_TEST(a_file_names_the_one_before),
         AUDITED_TEST(a_restore_needs_its_power),
-        AUDITED_TEST(an_applicant_cannot_change_the_plan),
         AUDITED_TEST(an_act_has_a_notice),
         AUDITED_TEST(an_ended_term_has_one_notice),
         AUDITED_TEST(effects_run_once),

@@ -550,6 +550,24 @@ static void a_second_owner_needs_the_offer_and_does_not_review(void **state)
     FORGE("is or was", SEND("ann", "proposal.review", "{'id':'p','verdict':'approve'}"));
 }
 
+static void an_applicant_cannot_change_the_plan(void **state)
+{
+    static const char *const changes[][2] = {
+        {"doing", "'status':'dropped'"}, {"doing", "'title':'Less'"}, {"done", "'status':'open'"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
+        machine_ok(&audited, "chair", "member.update", "{'id':'dee','status':'applicant'}");
+        audited_adopt("'tracks':{'join':{'from':['applicants'],'managers':['board'],"
+                      "'effects':[{'member.update':{'id':'$author','status':'active'}}],"
+                      "'steps':[{'name':'work','kind':'work','within':86400000}," CONSTITUTION_VOTE
+                      "]}}");
+        machine_ok(&audited, "dee", "proposal.submit", SUBMIT("a", ",'track':'join'"));
+        machine_ok(&audited, "ann", "task.add", "{'on':'proposal/a','title':'T','owner':'dee'}");
+        machine_ok(&audited, "dee", "task.update", "{'task':1,'status':'%s'}", changes[i][0]);
+        FORGE("only a manager could", SEND("dee", "task.update", "{'task':1,%s}", changes[i][1]));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -569,6 +587,7 @@ int main(void)
         AUDITED_TEST(a_vote_on_texts_outranks_officers),
         AUDITED_TEST(names_change_only_by_those_entitled),
         AUDITED_TEST(a_second_owner_needs_the_offer_and_does_not_review),
+        AUDITED_TEST(an_applicant_cannot_change_the_plan),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
