@@ -192,6 +192,12 @@ static void vote_on_text(struct matter *matter, const msgpack_object *question, 
             opponents & world_holders(&world.roster, group), "ballot.cast",
             "{'poll':'%s','answers':[{'q':'%s','a':'no','veto':true,'why':'" REASON "'}]}",
             matter->poll, matter->id);
+    } else if (matter->is_fierce && at(question, "rule.experts.domain") != NULL) {
+        const char *group = text_of("expert:%s", text_at(question, "rule.experts.domain"));
+        vetoing = cluster_send(
+            opponents & world_holders(&world.roster, group), "ballot.cast",
+            "{'poll':'%s','answers':[{'q':'%s','a':'no','review':'object','why':'" REASON "'}]}",
+            matter->poll, matter->id);
     }
     matter->cast.contra |= vetoing | cast(matter, opponents & ~vetoing, choice_of(question, false));
     matter->cast.pro |= cast(matter, voters & matter->opinion.pro, choice_of(question, true));
