@@ -1,6 +1,7 @@
 /* Proves the client's identity to a gateway with a bearer token: docs/reference/HTTP.md, "Reading
  * as a member". */
 #include <sodium.h>
+#include <string.h>
 
 #include "client/library/client.h"
 #include "client/library/gateway.h"
@@ -78,6 +79,13 @@ enum conclave_code gateway_prove(struct client_route route, uint64_t deadline_ms
     rv = gateway_exchange(route, "hello", client_no_params, true, deadline_ms, outcome);
     if (rv != CONCLAVE_OK) {
         gateway->token[0] = '\0';
+    }
+    /* A gateway notices a step of the cluster's clock some seconds late, so try again. */
+    if (rv == CONCLAVE_PROOF_NEEDED && (strcmp(outcome->message, STATEMENT_WEB_EXPIRED) == 0 ||
+                                        strcmp(outcome->message, STATEMENT_WEB_TOO_LONG) == 0)) {
+        outcome->answered = false;
+        return client_rpc_fail(outcome, CONCLAVE_UNREACHABLE,
+                               "the gateway and its nodes disagree about the time");
     }
     if (rv == CONCLAVE_PROOF_NEEDED) {
         outcome->code = CONCLAVE_BAD_SIGNATURE; /* as a node refuses a proof */

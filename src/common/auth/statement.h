@@ -36,6 +36,11 @@ void statement_whose(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_
 void statement_web(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                    uint64_t not_after_ms, struct slice member);
 
+/* A gateway's messages if it refuses `not_after_ms`. Clients compare them, so they cannot change.
+ */
+#define STATEMENT_WEB_EXPIRED  "the token has expired: sign another one"
+#define STATEMENT_WEB_TOO_LONG "a token is valid for 15 minutes at most"
+
 /* Parses the statement that lets a member read through the web gateways until `not_after_ms`. A
  * bearer token consists of this statement and its signature. `member` points into `text`. Returns
  * false if `text` is not such a statement. */

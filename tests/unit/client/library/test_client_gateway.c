@@ -390,6 +390,37 @@ static void tokens_follow_the_clusters_clock_and_are_renewed(void **state)
     assert_string_equal(script.tokens[6], "none"); /* a command is signed itself */
 }
 
+/* Returns the result of a query if the gateway refuses the first token with this packed error. */
+static enum conclave_code query_after_refusal(const char *error)
+{
+    const struct step refusal = {.head = "403 Forbidden" PACKED_HEAD, .body = error};
+    struct script script = {
+        .steps = {PROOF_STEP, HELLO_STEP, refusal, PROOF_STEP, HELLO_STEP, HELLO_STEP, OK_STEP}};
+    struct fake_http *server = fake_http_start(play, &script);
+    struct conclave_client *client = client_of_server(server);
+    struct conclave_key key = {.member = "ada"};
+    uint8_t public_key[crypto_sign_PUBLICKEYBYTES];
+    assert_int_equal(crypto_sign_keypair(public_key, key.secret_key), 0);
+    client->identify = conclave_identify_key;
+    client->identify_context = &key;
+    enum conclave_code code = query(client);
+    conclave_close(client);
+    fake_http_stop(server);
+    return code;
+}
+
+static void a_step_of_the_clock_is_no_wrong_signature(void **state)
+{
+    (void)state;
+    assert_int_equal(query_after_refusal("\x93\xacproof_needed\xd9\x27"
+                                         "a token is valid for 15 minutes at most\x80"),
+                     CONCLAVE_OK);
+    assert_int_equal(query_after_refusal("\x93\xacproof_needed\xd9\x27"
+                                         "the token has expired: sign another one\x80"),
+                     CONCLAVE_OK);
+    assert_int_equal(query_after_refusal("\x93\xacproof_needed\xa1x\x80"), CONCLAVE_BAD_SIGNATURE);
+}
+
 /* Returns the result of conclave_prove if the gateway gets no token. */
 static enum conclave_code prove_in_vain(uint64_t now_ms, const char *cluster_id)
 {
@@ -432,6 +463,7 @@ int main(void)
         cmocka_unit_test(retry_after_is_obeyed),
         cmocka_unit_test(an_interrupt_ends_the_wait_for_an_answer),
         cmocka_unit_test(tokens_follow_the_clusters_clock_and_are_renewed),
+        cmocka_unit_test(a_step_of_the_clock_is_no_wrong_signature),
         cmocka_unit_test(no_token_is_signed_for_the_far_future_or_another_cluster),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

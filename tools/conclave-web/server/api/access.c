@@ -424,8 +424,7 @@ static bool check_token(struct gateway *gateway, struct http_request *request,
     }
     if (token->not_after_ms <= now || token->not_after_ms - now > LIMIT_WEB_TOKEN_MS) {
         return refuse(request, CONCLAVE_PROOF_NEEDED,
-                      token->not_after_ms <= now ? "the token has expired: sign another one"
-                                                 : "a token is valid for 15 minutes at most");
+                      token->not_after_ms <= now ? STATEMENT_WEB_EXPIRED : STATEMENT_WEB_TOO_LONG);
     }
     const uint8_t *key = find_signer(access, token);
     const struct access_member *member = find_member(access, token->member);
