@@ -43,6 +43,7 @@ static void publish(struct node *node, uint64_t now_ms)
         monitoring_server_publish(node->probes->http, &view);
     }
     node->monitoring.published_ms = now_ms;
+    node->monitoring.answer_unpublished = false;
 }
 
 void monitoring_serve(struct node *node)
@@ -61,17 +62,22 @@ static void ask(struct node *node, uint64_t now_ms)
     monitoring->asked_ms = now_ms;
     /* The read fails without a leader or under high load. The time of the last answered read then
      * shows the problem. */
-    monitoring->asking = replica_read(node->replica, MONITORING_TOKEN, ASK_MAX_MS) == CONCLAVE_OK;
+    enum conclave_code code = replica_read(node->replica, MONITORING_TOKEN, ASK_MAX_MS);
+    monitoring->asking = code == CONCLAVE_OK;
+    monitoring->awaits_leader = code == CONCLAVE_NO_LEADER;
 }
 
 void monitoring_update(struct node *node)
 {
     struct monitoring *monitoring = &node->monitoring;
     uint64_t now_ms = clock_monotonic_ms(&clock_system);
-    if (!monitoring->asking && now_ms - monitoring->asked_ms >= ASK_MS) {
+    /* Ask a new leader at once, and publish its answer at once. Otherwise the answer from before
+     * an outage expires first, and a node that has just become ready reports "not ready" again. */
+    bool due = monitoring->awaits_leader || now_ms - monitoring->asked_ms >= ASK_MS;
+    if (!monitoring->asking && due) {
         ask(node, now_ms);
     }
-    if (now_ms - monitoring->published_ms >= PUBLISH_MS) {
+    if (monitoring->answer_unpublished || now_ms - monitoring->published_ms >= PUBLISH_MS) {
         publish(node, now_ms);
     }
 }
@@ -89,6 +95,7 @@ void monitoring_readable(struct node *node, enum conclave_code code)
     monitoring->asking = false;
     if (code == CONCLAVE_OK) {
         monitoring->read_known = true;
+        monitoring->answer_unpublished = true;
         monitoring->read_ok_ms = clock_monotonic_ms(&clock_system);
     }
 }

@@ -9,7 +9,9 @@
 struct node;
 
 struct monitoring {
-    bool asking; /* a read is in progress */
+    bool asking;             /* a read is in progress */
+    bool awaits_leader;      /* the last read was refused, because no leader was known */
+    bool answer_unpublished; /* a read was answered after the last view */
     /* monotonic times of the last read and the last view; 0: none yet */
     uint64_t asked_ms, published_ms;
     bool read_known;
