@@ -295,6 +295,7 @@ STORY(pace_managers_give_a_newcomers_tasks)
     add_task("bob", "fay");
     REFUSED("task_of_application", act("fay", "task.update", "{'task':1,'status':'dropped'}"));
     REFUSED("task_of_application", act("fay", "task.update", "{'task':1,'title':'Nothing'}"));
+    REFUSED("task_of_application", act("fay", "task.update", "{'task':1,'due':0}"));
     finish_task("fay", 1);
     REFUSED("task_of_application", reopen_task("fay", 1));
     approve("cy eve ada", "p");

@@ -32,7 +32,8 @@
                  "chairs and the proposal's author. The owner cannot give the task to another " \
                  "member. A task that is done or dropped can only be opened again, by the status " \
                  "`open` or `doing`. Under a constitution, managers and the power `moderate` " \
-                 "replace the chairs. Only they drop, rename or reopen an application's tasks.", \
+                 "replace the chairs. Only they drop, rename, reschedule or reopen an " \
+                 "application's tasks.", \
       .example = "{'task': 1, 'status': 'done', 'note': 'It was warm'}")
 
 #define TASK_GET(F) F(task, NUMBER, REQUIRED, 1, UINT32_MAX, "The task's number")

@@ -164,10 +164,11 @@ static enum conclave_code update(const struct audit_action *action, struct audit
                    : audit_action_wrong(action, "the task was finished");
     }
     bool replans = task->finished || value_is(status, "dropped") ||
-                   value_get(action->body, "title") != NULL;
+                   value_get(action->body, "title") != NULL ||
+                   value_get(action->body, "due") != NULL;
     if (replans && task->work != NULL && !has_any(standing) && task->proposal != NULL &&
         is_of_newcomer(action->rights, task->proposal)) {
-        return audit_action_wrong(action, "only a manager could drop, rename or reopen the task");
+        return audit_action_wrong(action, "only a manager could change the application's plan");
     }
     /* The named owner must be active or an applicant, even if the task already belongs to them. */
     if (owner != NULL && (to == NULL || !audit_contributes(to))) {

@@ -254,8 +254,8 @@ static enum conclave_code find_proposals(struct machine_context *context, const 
                : CONCLAVE_CORRUPT;
 }
 
-/* Refuses to let its owner drop, rename or reopen a task of an application. A newcomer could
- * otherwise end a step without the work that the managers ask for. */
+/* Refuses to let its owner drop, rename, reschedule or reopen a task of an application. A newcomer
+ * could otherwise end a step without the work that the managers ask for. */
 static enum conclave_code check_replanning(struct machine_context *context, const struct task *task)
 {
     struct task_proposals proposals;
@@ -303,7 +303,7 @@ static enum conclave_code update(struct machine_context *context, const struct c
     struct task task = was;
     TRY(change(context, command, body, task_rights_any(&rights), &task));
     bool replans = task_is_finished(was.status) || task.status == TASK_DROPPED ||
-                   body->title.data != NULL;
+                   body->title.data != NULL || body->due != SCHEMA_ABSENT;
     if (replans && !was.unplanned && !task_rights_any(&rights)) {
         TRY(check_replanning(context, &was));
     }

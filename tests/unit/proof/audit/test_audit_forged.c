@@ -552,8 +552,10 @@ static void a_second_owner_needs_the_offer_and_does_not_review(void **state)
 
 static void an_applicant_cannot_change_the_plan(void **state)
 {
-    static const char *const changes[][2] = {
-        {"doing", "'status':'dropped'"}, {"doing", "'title':'Less'"}, {"done", "'status':'open'"}};
+    static const char *const changes[][2] = {{"doing", "'status':'dropped'"},
+                                             {"doing", "'title':'Less'"},
+                                             {"doing", "'due':0"},
+                                             {"done", "'status':'open'"}};
     (void)state;
     for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
         machine_ok(&audited, "chair", "member.update", "{'id':'dee','status':'applicant'}");
