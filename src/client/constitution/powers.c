@@ -160,7 +160,8 @@ struct answer powers_rows(const struct planning *planning)
         add_power(planning, rows, *power, way_to_use(planning, *power));
     }
     answer_foreach_field (name, holders, file, "powers") {
-        if (strcmp(name, "depart") == 0) {
+        if (strcmp(name, "depart") == 0 || strcmp(name, "preside") == 0 ||
+            strncmp(name, "minutes", strlen("minutes")) == 0) {
             add_power(planning, rows, name, by_hand(planning, name));
         } else if (strchr(name, ':') != NULL && strncmp(name, "group:", strlen("group:")) != 0) {
             struct way way = way_to_use(planning, name);

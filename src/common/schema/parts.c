@@ -134,7 +134,7 @@ static const struct schema_part parts[] = {
            MAY("ready", FLAG, 0, 0), FILE_ROUTES),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "enact"),
            MAY("after", NUMBER, 0, LIMIT_STEP_MS)),
-    MAP_OF("file_step meeting", MAY("notice", NUMBER, 0, LIMIT_STEP_MS)),
+    MAP_OF("file_step meeting", MAY("notice", NUMBER, 0, LIMIT_STEP_MS), MAY("name", ID, 0, 0)),
     PAIRS_OF("routes", 0, 9,
              MUST_WORD("end", "done, objected, late, passed, failed, no_quorum, rejected_by_veto, "
                               "to_revision, experts_missing, tied, not_opened or unopposed"),

@@ -9,17 +9,42 @@
     F(id, ID, REQUIRED, 0, 0, "The meeting") \
     F(leave, FLAG, OPTIONAL, 0, 0, "You leave the meeting")
 
+#define MEETING_ITEM(F) \
+    F(id, ID, REQUIRED, 0, 0, "The meeting") \
+    F(proposal, ID, REQUIRED, 0, 0, "The item")
+
+#define MEETING_CLOSE(F) \
+    F(id, ID, REQUIRED, 0, 0, "The meeting") \
+    F(resume_at, TIME, OPTIONAL, 0, 0, "Adjourn: when the continuation begins")
+
 #define SITTING_COMMANDS(C) \
     C(meeting_attend, MEETING_ATTEND, "meeting.attend", STATE_VERSION_5, MEMBERS, \
       .summary = "Say that you are at a meeting, or that you leave it", \
       .details = "Only under a constitution, for the occurrence that is running or begins " \
                  "within 30 minutes. Until you leave, you count as `present` in its votes. A " \
                  "member can arrive 32 times in 24 hours. Saying the same again changes nothing.", \
-      .example = "{'id': 'weekly'}")
+      .example = "{'id': 'weekly'}") \
+    C(meeting_close, MEETING_CLOSE, "meeting.close", STATE_VERSION_6, MEMBERS, \
+      .summary = "Close or adjourn a running meeting", \
+      .details = "For a holder of `preside` who is present. Open votes run their time, and " \
+                 "unfinished items come first at the next meeting.", \
+      .example = "{'id': 'weekly'}") \
+    C(meeting_open_vote, MEETING_ITEM, "meeting.open-vote", STATE_VERSION_6, MEMBERS, \
+      .summary = "End the debate on the item that has the floor, and open its vote", \
+      .details = "For the member who presides over the item.", \
+      .example = "{'id': 'weekly', 'proposal': 'P-001'}") \
+    C(meeting_take_up, MEETING_ITEM, "meeting.take-up", STATE_VERSION_6, MEMBERS, \
+      .summary = "Give the floor to an item that waits for the meeting", \
+      .details = "For the member who presides over the item.", \
+      .example = "{'id': 'weekly', 'proposal': 'P-001'}")
 
 #define SITTING_NAMED(F) \
     F(id, ID, REQUIRED, 0, 0, "The meeting") \
     F(at, TIME, OPTIONAL, 0, 0, "When the occurrence begins (default: the current or last one)")
+
+#define MEETING_SITTING(F) \
+    SITTING_NAMED(F) \
+    F(member, ID, OPTIONAL, 0, 0, "Also say what this member may do in a presided meeting")
 
 #define MEETING_ATTENDANCE(F) \
     SITTING_NAMED(F) \
@@ -66,7 +91,7 @@
     Q(meeting_business, MEETING_BUSINESS, "meeting.business", .path = "meetings/{id}/business", \
       .summary = "List the discussions and votes that began in a meeting", \
       .items = fields_of_meeting_business_item, .example = "{'id': 'weekly'}") \
-    Q(meeting_sitting, SITTING_NAMED, "meeting.sitting", .path = "meetings/{id}/sitting", \
+    Q(meeting_sitting, MEETING_SITTING, "meeting.sitting", .path = "meetings/{id}/sitting", \
       .details = "One occurrence, with its attendance in numbers and the proposals that wait for " \
                  "it. An earlier one is known only if `meeting.sittings` lists it.", \
       .example = "{'id': 'weekly'}") \
@@ -87,9 +112,27 @@
     F(left, FLAG, REQUIRED, 0, 0, "Whether the member has left") \
     F(present, NUMBER, REQUIRED, 0, 0, "How many members are present now")
 
+#define MEETING_FLOOR_EVENT(F) \
+    F(meeting, ID, REQUIRED, 0, 0, "The meeting") \
+    F(at, TIME, REQUIRED, 0, 0, "When the occurrence began") \
+    F(proposal, ID, REQUIRED, 0, 0, "The item") \
+    F(state, TEXT, REQUIRED, 0, 0, "taken, voting or carried") \
+    F(author, ID, REQUIRED, 0, 0, "The presiding member; empty if nobody acted")
+
+#define MEETING_CLOSED_EVENT(F) \
+    F(meeting, ID, REQUIRED, 0, 0, "The meeting") \
+    F(title, TEXT, REQUIRED, 0, 0, "Its title") \
+    F(at, TIME, REQUIRED, 0, 0, "When the occurrence began") \
+    F(resume_at, TIME, REQUIRED, 0, 0, "When its continuation begins, or 0") \
+    F(author, ID, REQUIRED, 0, 0, "The presiding member")
+
 #define SITTING_EVENTS(E) \
     E(meeting_attendance, MEETING_ATTENDANCE_EVENT, "meeting.attendance", \
-      "a member arrived at a meeting, or left it")
+      "a member arrived at a meeting, or left it") \
+    E(meeting_closed, MEETING_CLOSED_EVENT, "meeting.closed", \
+      "the presiding member closed or adjourned a meeting") \
+    E(meeting_floor, MEETING_FLOOR_EVENT, "meeting.floor", \
+      "an item got the floor, was put to the vote, or was left to the next meeting")
 
 SITTING_COMMANDS(SCHEMA_BODY)
 SITTING_QUERIES(SCHEMA_PARAMS)

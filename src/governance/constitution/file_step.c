@@ -1,16 +1,20 @@
 /* See file_step.h. */
 #include "governance/constitution/file_step.h"
 
+#include "common/base/state_version.h"
 #include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_track.h"
 #include "governance/constitution/file_ways.h"
 #include "governance/group/group.h"
+#include "governance/state/query.h"
+#include "governance/workflow/workflow_meeting.h"
 
 /* The keys of a step. track_parse_step has already refused a key that does not fit its kind. */
 struct step_keys {
     const msgpack_object *routes, *conditions, *concerns, *takes, *meeting;
     const msgpack_object *late, *approvals, *objections;
     uint64_t attempts, quiet_ms, notice_ms;
+    struct slice meeting_name;
     bool self_review, ready;
 };
 
@@ -160,15 +164,40 @@ static enum conclave_code check_ready(struct reading *reading, uint32_t index)
 
 /* --- The step --- */
 
-static enum conclave_code read_meeting(struct reading *reading)
+/* Returns whether the file has the meeting that the step names, and the step's voters meet in it.
+ */
+static bool has_named_meeting(const struct reading *reading, uint32_t index)
 {
-    static const struct codec_field fields[] = {FIELD("notice", U64, notice_ms, 0, LIMIT_STEP_MS)};
-    file_place_step(reading->file, reading->step, "meeting");
-    enum conclave_code code = codec_decode_map(reading->keys.meeting, fields, COUNT_OF(fields),
-                                               true, &reading->keys, &reading->context->error);
-    reading->step->at_meeting = true;
-    reading->step->meeting_notice_ms = reading->keys.notice_ms;
-    return code;
+    const struct meeting_need need = workflow_meeting_need(reading->track, index);
+    const msgpack_object *meeting = file_find(reading->file->meetings, reading->step->meeting_name);
+    if (meeting == NULL || meeting->type != MSGPACK_OBJECT_MAP) {
+        return false;
+    }
+    const msgpack_object *written = query_map_value(meeting, "group");
+    const struct slice all = slice_of_text(GROUP_MEMBERS);
+    struct slice group = all;
+    return (written == NULL || codec_get_string(written, &group) == CONCLAVE_OK) &&
+           slice_equal(group, need.group.size > 0 ? need.group : all);
+}
+
+static enum conclave_code read_meeting(struct reading *reading, uint32_t index)
+{
+    static const struct codec_field fields[] = {
+        FIELD("notice", U64, notice_ms, 0, LIMIT_STEP_MS),
+        FIELD("name", STRING, meeting_name, 1, LIMIT_ID_BYTES)};
+    struct machine_context *context = reading->context;
+    struct track_step *step = reading->step;
+    size_t known = context->head.state_version >= STATE_VERSION_6 ? COUNT_OF(fields) : 1;
+    file_place_step(reading->file, step, "meeting");
+    TRY(codec_decode_map(reading->keys.meeting, fields, known, true, &reading->keys,
+                         &context->error));
+    step->at_meeting = true;
+    step->meeting_notice_ms = reading->keys.notice_ms;
+    step->meeting_name = reading->keys.meeting_name;
+    return step->meeting_name.size == 0 || has_named_meeting(reading, index)
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_FILE_STEP_MEETING, .step = step->name,
+                        .meeting = step->meeting_name);
 }
 
 enum conclave_code file_step_read(struct machine_context *context, struct file *file,
@@ -210,7 +239,7 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
         TRY(read_discussion(&reading));
     }
     if (reading.keys.meeting != NULL) {
-        TRY(read_meeting(&reading));
+        TRY(read_meeting(&reading, index));
     }
     for (uint32_t i = 0; i < file_count(reading.keys.routes); i++) {
         TRY(read_route(&reading, i));

@@ -117,7 +117,7 @@ static enum conclave_code check_may(struct machine_context *context, const struc
 {
     enum power power;
     struct slice group;
-    if (power_parse(name, &power, &group) && power != POWER_DEPART) {
+    if (power_parse(name, &power, &group) && power < POWER_DEPART) {
         return group.size == 0 || file_find(file->groups, group) != NULL
                    ? CONCLAVE_OK
                    : refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = group);

@@ -15,7 +15,7 @@ static const char *const NAMES[] = {
     [POWER_RULES] = "rules",       [POWER_MEMBERSHIP] = "membership", [POWER_REGISTER] = "register",
     [POWER_GROUP] = "group",       [POWER_POLLS] = "polls",           [POWER_MEETINGS] = "meetings",
     [POWER_MODERATE] = "moderate", [POWER_NODES] = "nodes",           [POWER_RECOVER] = "recover",
-    [POWER_DEPART] = "depart",
+    [POWER_DEPART] = "depart",     [POWER_PRESIDE] = "preside",       [POWER_MINUTES] = "minutes",
 };
 
 /* What the file says about one power. The slices point into the store. */
@@ -27,7 +27,7 @@ struct grant {
 /* Returns whether the power for all members includes the power for each group. */
 static bool includes_groups(enum power power)
 {
-    return power == POWER_POLLS || power == POWER_MEETINGS;
+    return power == POWER_POLLS || power == POWER_MEETINGS || power == POWER_MINUTES;
 }
 
 bool power_parse(struct slice name, enum power *power, struct slice *group)
@@ -124,7 +124,7 @@ static enum conclave_code adopt_power(struct machine_context *context, struct sl
     enum power power;
     struct slice group;
     if (!power_parse(name, &power, &group) ||
-        (power == POWER_DEPART && context->head.state_version < STATE_VERSION_6)) {
+        (power >= POWER_DEPART && context->head.state_version < STATE_VERSION_6)) {
         return refuse(context, REFUSAL_POWER_UNKNOWN, .power = name);
     }
     struct key key;

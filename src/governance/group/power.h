@@ -14,7 +14,10 @@ enum power {
     POWER_MODERATE,
     POWER_NODES,
     POWER_RECOVER,
-    POWER_DEPART /* from STATE_VERSION_6 on, and only by hand */
+    /* From STATE_VERSION_6 on, and only by hand: */
+    POWER_DEPART,
+    POWER_PRESIDE,
+    POWER_MINUTES
 };
 
 /* Reads a name such as `polls` or `group:council`. `group` is empty or a part of `name`. Returns

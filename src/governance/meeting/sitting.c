@@ -17,6 +17,21 @@
     FIELD(U32, items)
 RECORD_FUNCTIONS(sitting, SITTING_FIELDS)
 
+/* These follow only if one of them is set. */
+#define PRESIDED_FIELDS(FIELD) \
+    FIELD(U32, floor)          \
+    FIELD(U64, closed_ms)      \
+    FIELD(U64, resume_ms)      \
+    FIELD(SLICE, continuation)
+
+static void encode_presided(struct buffer *buffer, const struct sitting *record)
+{
+    PRESIDED_FIELDS(RECORD_ENCODE)
+}
+
+static void decode_presided(struct decoder *decoder,
+                            struct sitting *record){PRESIDED_FIELDS(RECORD_DECODE)}
+
 #define MEMBER_FIELDS(FIELD) \
     FIELD(U64, arrived_ms)   \
     FIELD(U64, left_ms)
@@ -28,9 +43,9 @@ RECORD_FUNCTIONS(sitting_member, MEMBER_FIELDS)
     FIELD(U32, step)       \
     FIELD(SLICE, poll)     \
     FIELD(U64, time_ms)
-RECORD_FUNCTIONS(sitting_item, ITEM_FIELDS)
+    RECORD_FUNCTIONS(sitting_item, ITEM_FIELDS)
 
-struct sitting_id sitting_id_of(struct slice meeting, uint64_t at_ms)
+        struct sitting_id sitting_id_of(struct slice meeting, uint64_t at_ms)
 {
     struct sitting_id id = {.meeting_size = meeting.size, .at_ms = at_ms};
     ASSERT(meeting.size > 0 && meeting.size <= sizeof id.meeting);
@@ -56,7 +71,14 @@ void sitting_key(struct key *key, enum sitting_part part, const struct sitting_i
 
 enum conclave_code sitting_read(struct slice value, struct sitting *sitting)
 {
-    return sitting_unpack(value, SITTING_VERSION, sitting);
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    *sitting = (struct sitting){0};
+    sitting_decode(&decoder, sitting);
+    if (decoder.offset < value.size) {
+        decode_presided(&decoder, sitting);
+    }
+    return decoder_done(&decoder) && version == SITTING_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code sitting_read_member(struct slice value, struct sitting_member *member)
@@ -88,6 +110,9 @@ enum conclave_code sitting_load_current(struct kv_transaction *transaction,
     struct group_size size = {0};
     *sitting = (struct sitting){0};
     enum conclave_code code = sitting_load(transaction, &id, sitting);
+    if (sitting->closed_ms != 0) {
+        return code;
+    }
     if (!store_failed(code)) {
         code = group_size(transaction, group, now_ms, &size);
     }
@@ -98,6 +123,15 @@ enum conclave_code sitting_load_current(struct kv_transaction *transaction,
     sitting->until_ms = meeting_until(&meeting->times, at_ms);
     sitting->invited = size.holders;
     return code;
+}
+
+enum conclave_code sitting_is_closed(struct kv_transaction *transaction,
+                                     const struct sitting_id *id, bool *closed)
+{
+    struct sitting sitting;
+    enum conclave_code code = sitting_load(transaction, id, &sitting);
+    *closed = code == CONCLAVE_OK && sitting.closed_ms != 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code sitting_load_member(struct kv_transaction *transaction,
@@ -115,17 +149,20 @@ enum conclave_code sitting_load_member(struct kv_transaction *transaction,
 /* --- Writing --- */
 
 /* The record is encoded before the write, so its slices may point into the store. */
-static enum conclave_code save(struct machine_context *context, const struct sitting_id *id,
-                               const struct sitting *sitting)
+enum conclave_code sitting_save(struct machine_context *context, const struct sitting_id *id,
+                                const struct sitting *sitting)
 {
     struct key key;
     sitting_encode(record_begin(context, SITTING_VERSION), sitting);
+    if (sitting->floor != 0 || sitting->closed_ms != 0) {
+        encode_presided(&context->record, sitting);
+    }
     sitting_key(&key, SITTING_HEAD, id);
     return store_put(context->transaction, &key, &context->record);
 }
 
-static enum conclave_code load_to_change(struct machine_context *context,
-                                         const struct sitting_id *id, struct sitting *sitting)
+enum conclave_code sitting_load_to_change(struct machine_context *context,
+                                          const struct sitting_id *id, struct sitting *sitting)
 {
     struct meeting meeting;
     enum conclave_code code = meeting_load(context->transaction, sitting_meeting(id), &meeting);
@@ -145,14 +182,14 @@ enum conclave_code sitting_note_member(struct machine_context *context, const st
     enum conclave_code code = sitting_load_member(context->transaction, id, number, &member);
     bool is_new = code == CONCLAVE_NOT_FOUND;
     if (!store_failed(code)) {
-        code = load_to_change(context, id, &sitting);
+        code = sitting_load_to_change(context, id, &sitting);
     }
     TRY(code);
     ASSERT(arrives == (is_new || member.left_ms != 0));
     sitting.attended += is_new ? 1u : 0u;
     sitting.present = arrives ? sitting.present + 1u : sitting.present - 1u;
     *present = sitting.present;
-    TRY(save(context, id, &sitting));
+    TRY(sitting_save(context, id, &sitting));
     member.left_ms = arrives ? 0 : context->head.time_ms;
     sitting_member_encode(record_begin(context, SITTING_VERSION), &member);
     sitting_key(&key, SITTING_MEMBER, id);
@@ -165,9 +202,9 @@ enum conclave_code sitting_add_item(struct machine_context *context, const struc
 {
     struct key key;
     struct sitting sitting = {0};
-    TRY(load_to_change(context, id, &sitting));
+    TRY(sitting_load_to_change(context, id, &sitting));
     sitting.items++;
-    enum conclave_code code = save(context, id, &sitting);
+    enum conclave_code code = sitting_save(context, id, &sitting);
     sitting_item_encode(record_begin(context, SITTING_VERSION), item);
     sitting_key(&key, SITTING_ITEM, id);
     key_u32(&key, sitting.items);
@@ -186,7 +223,7 @@ enum conclave_code sitting_follow(struct machine_context *context, const struct 
     }
     const struct sitting_id id = sitting_id_of(was->id, at_ms);
     enum conclave_code code = sitting_load(context->transaction, &id, &sitting);
-    if (code != CONCLAVE_OK) {
+    if (code != CONCLAVE_OK || sitting.closed_ms != 0) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     if (meeting->status == MEETING_CALLED && meeting_next(&meeting->times, now_ms, &next_ms) &&
@@ -195,5 +232,5 @@ enum conclave_code sitting_follow(struct machine_context *context, const struct 
     } else {
         sitting.until_ms = now_ms;
     }
-    return save(context, &id, &sitting);
+    return sitting_save(context, &id, &sitting);
 }

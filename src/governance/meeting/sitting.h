@@ -16,7 +16,9 @@ enum sitting_part {
     SITTING_MEMBER,   /* member u32: a struct sitting_member */
     SITTING_ITEM,     /* number u32, from 1: a struct sitting_item */
     SITTING_POLL,     /* poll u32: empty; the poll may still count attendance */
-    SITTING_SET       /* a u64: when this single occurrence was moved or restored */
+    SITTING_SET,      /* a u64: when this single occurrence was moved or restored */
+    SITTING_PRESIDER, /* member u32: empty; the member has presided */
+    SITTING_CARRIED   /* position u32, proposal u32: empty; it was left to the next meeting */
 };
 
 struct sitting_id {
@@ -36,6 +38,11 @@ struct sitting {
     uint32_t attended; /* members who have arrived */
     uint32_t present;  /* members who have arrived and not left */
     uint32_t items;
+    /* Only where somebody presides (workflow/floor.h). */
+    uint32_t floor;            /* the number of the last proposal that got the floor, or 0 */
+    uint64_t closed_ms;        /* when it was closed or adjourned, or 0 */
+    uint64_t resume_ms;        /* when its continuation begins, or 0 */
+    struct slice continuation; /* the id of that meeting */
 };
 
 struct sitting_member {
@@ -77,6 +84,18 @@ enum conclave_code sitting_load(struct kv_transaction *transaction, const struct
 enum conclave_code sitting_load_current(struct kv_transaction *transaction,
                                         const struct meeting *meeting, uint64_t at_ms,
                                         uint64_t now_ms, struct sitting *sitting) MUST_USE;
+
+/* Load the sitting of an occurrence that has not ended, and store it after a change. The slices may
+ * point into the store. */
+enum conclave_code sitting_load_to_change(struct machine_context *context,
+                                          const struct sitting_id *id, struct sitting *sitting)
+    MUST_USE;
+enum conclave_code sitting_save(struct machine_context *context, const struct sitting_id *id,
+                                const struct sitting *sitting) MUST_USE;
+
+/* Sets `closed` to whether the presiding member has closed or adjourned the occurrence. */
+enum conclave_code sitting_is_closed(struct kv_transaction *transaction,
+                                     const struct sitting_id *id, bool *closed) MUST_USE;
 
 /* Loads a member's attendance, or returns NOT_FOUND if the member has never arrived. */
 enum conclave_code sitting_load_member(struct kv_transaction *transaction,

@@ -7,6 +7,7 @@
 #ifndef GOVERNANCE_WORKFLOW_RUN_H
 #define GOVERNANCE_WORKFLOW_RUN_H
 
+#include "governance/meeting/sitting.h"
 #include "governance/proposal/proposal.h"
 #include "governance/track/track_store.h"
 
@@ -48,6 +49,18 @@ enum step_end {
     END_POSTPONED,
     END_CONVENED, /* only in events: a discussion has stopped waiting for its meeting */
     END_ROUTED    /* the step did not succeed, and its route for that case leads to a step */
+};
+
+/* Whether a proposal has the floor in a presided meeting (workflow/floor.h). */
+enum run_floor {
+    FLOOR_NONE,
+    FLOOR_HELD,
+    FLOOR_VOTING /* it has been put to the vote */
+};
+
+enum run_awaits {
+    AWAITS_MEETING = 1, /* the step is in the queue for meetings */
+    AWAITS_OPENING      /* the vote has the floor, and a member must open it */
 };
 
 /* The `least_ms` of a review whose time does not count, because it lacks reviewers. */
@@ -106,7 +119,7 @@ struct workflow_run {
     uint32_t recused;        /* number of the member who neither reviews nor votes; 0: nobody */
     uint32_t policy_version; /* see placement_policy_version */
     uint8_t waits;           /* 1: the vote waits in the queue of `pool` (workflow_vote.c) */
-    uint8_t awaits_meeting;  /* 1: the step begins at a meeting (workflow/workflow_meeting.h) */
+    uint8_t awaits_meeting;  /* 0, or enum run_awaits (workflow/workflow_meeting.h) */
     uint8_t pool;            /* enum poll_pool */
     uint8_t call;            /* 0, or from 2 on the number of a further call of an amendment */
     uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */
@@ -120,6 +133,12 @@ struct workflow_run {
     uint8_t came_by;            /* 1 + the enum route_end that led to the present step; 0: none */
     struct slice last_poll;     /* id of the latest poll whose outcome took a route; empty: none */
     struct slice passed;        /* id of the latest poll that this revision passed; empty: none */
+
+    /* Only where somebody presides (workflow/floor.h). */
+    uint8_t floor;             /* enum run_floor */
+    struct sitting_id sitting; /* where it has the floor */
+    uint64_t floor_ms;         /* since when it has the floor */
+    uint64_t carried_ms;       /* it comes first at meetings that begin from then on; 0: at none */
 
     /* Only for an attached proposal (workflow/attached/attached.h). */
     uint32_t main;          /* the number of its main proposal; 0: it is not attached */

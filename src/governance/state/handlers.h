@@ -53,6 +53,9 @@ struct query;
     H("link.close", link_apply_close)                         \
     H("link.open", link_apply_open)                           \
     H("meeting.attend", meeting_apply_attend)                 \
+    H("meeting.close", meeting_apply_close)                   \
+    H("meeting.open-vote", meeting_apply_open_vote)           \
+    H("meeting.take-up", meeting_apply_take_up)               \
     H("meeting.call", meeting_apply_call)                     \
     H("meeting.cancel", meeting_apply_cancel)                 \
     H("meeting.set-occurrence", meeting_apply_set_occurrence) \

@@ -116,6 +116,7 @@ struct track_step {
     uint32_t attempts;          /* how often the step can begin for one revision */
     bool at_meeting;            /* a discussion or vote begins only during a meeting */
     uint64_t meeting_notice_ms;
+    struct slice meeting_name; /* the only meeting that takes the step; empty: any */
     bool ready; /* members end a discussion or work by their word (workflow/ready.h) */
 
     /* The minimum duration of a discussion or review, or `after` of an `enact` step. */

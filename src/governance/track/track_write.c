@@ -154,6 +154,9 @@ static void write_file_pairs(struct buffer *buffer, const struct track *track,
         codec_write_text(buffer, "meeting");
         struct codec_map map = codec_map_begin(buffer);
         pair_u64(buffer, "notice", step->meeting_notice_ms);
+        if (step->meeting_name.size > 0) {
+            pair_string(buffer, "name", step->meeting_name);
+        }
         codec_map_end(map);
     }
 }
@@ -363,16 +366,18 @@ static uint32_t decode_conditions(struct decoder *decoder, struct slice *texts)
 }
 
 /* The flags of a constitution's step. */
-#define STEP_SPONSORS    1
-#define STEP_SELF_REVIEW 2
-#define STEP_AT_MEETING  4
-#define STEP_READY       8
+#define STEP_SPONSORS      1
+#define STEP_SELF_REVIEW   2
+#define STEP_AT_MEETING    4
+#define STEP_READY         8
+#define STEP_NAMES_MEETING 16
 
 static void encode_file_step(struct buffer *buffer, const struct track_step *step)
 {
     encode_u8(buffer,
               (step->sponsors ? STEP_SPONSORS : 0) | (step->self_review ? STEP_SELF_REVIEW : 0) |
-                  (step->at_meeting ? STEP_AT_MEETING : 0) | (step->ready ? STEP_READY : 0));
+                  (step->at_meeting ? STEP_AT_MEETING : 0) | (step->ready ? STEP_READY : 0) |
+                  (step->meeting_name.size > 0 ? STEP_NAMES_MEETING : 0));
     encode_u64(buffer, step->extend_ms);
     encode_u64(buffer, step->quiet_ms);
     encode_u64(buffer, step->meeting_notice_ms);
@@ -381,6 +386,9 @@ static void encode_file_step(struct buffer *buffer, const struct track_step *ste
     encode_conditions(buffer, step->conditions, step->condition_count);
     labels_encode(buffer, &step->concerns);
     labels_encode(buffer, &step->takes);
+    if (step->meeting_name.size > 0) {
+        encode_slice(buffer, step->meeting_name);
+    }
 }
 
 static void decode_file_step(struct decoder *decoder, uint32_t step_count, struct track_step *step)
@@ -403,6 +411,9 @@ static void decode_file_step(struct decoder *decoder, uint32_t step_count, struc
     step->condition_count = decode_conditions(decoder, step->conditions);
     labels_decode(decoder, &step->concerns);
     labels_decode(decoder, &step->takes);
+    if ((flags & STEP_NAMES_MEETING) != 0) {
+        step->meeting_name = decode_slice(decoder);
+    }
 }
 
 /* The record of a constitution's track goes on after its steps. */

@@ -119,7 +119,7 @@ const struct shape shapes_of_constitutions[] = {
         MAY("ready", FLAG, ""),
         MAY("quiet", NUMBER, ""),
         MAY("takes", LIST(ID), ""),
-        MAY("meeting", OBJECT(MAY("notice", NUMBER, "")), ""),
+        MAY("meeting", OBJECT(MAY("notice", NUMBER, ""), MAY("name", ID, "Needs version 6")), ""),
         MAY("after", NUMBER, ""),
         MAY("report_every", NUMBER, "")),
 

@@ -7,7 +7,8 @@
                            "Default `remind`; `reject` only in a constitution")
 #define ROUTES   MAY("routes", BY_KEY(ID), "Only in a constitution: the target for each end"), \
                  MAY("attempts", NUMBER, "Likewise: how often the step can begin; default 3")
-#define MEETING  MAY("meeting", OBJECT(F("notice", NUMBER, "")), "It begins only in a meeting")
+#define MEETING  MAY("meeting", OBJECT(F("notice", NUMBER, ""), MAY("name", ID, "")), \
+                     "It begins only in a meeting")
 
 const struct shape shapes_of_policies[] = {
     BODY("policy.put", F("policy", NAMED("policy_map"), "")),

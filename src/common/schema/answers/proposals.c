@@ -139,6 +139,7 @@ const struct shape shapes_of_proposals[] = {
         MAY("waits", FLAG, "The vote waits for a free poll, or for its turn"),
         MAY("waits_for", ID, "The amendment whose turn it is"),
         MAY("meeting", NAMED("awaited_meeting"), "Only while the step waits for a meeting"),
+        MAY("floor", ID, "The presided meeting in which the proposal has the floor"),
         MAY("call", NUMBER, "From 2 on in a further call of an amendment, otherwise 0"),
         MAY("lapses", TIME, "When the cluster withdraws the proposal, unless somebody moves it"),
         MAY("open_ballots", FLAG, "A hidden vote on this amendment failed, so the next is open"),

@@ -279,6 +279,8 @@ export interface Queries {
     id: string;
     /** When the occurrence begins (default: the current or last one) */
     at?: number | Integer;
+    /** Also say what this member may do in a presided meeting */
+    member?: string;
   };
   'meetings/{id}/sittings': {
     /** The meeting */
@@ -775,6 +777,9 @@ export interface Bodies {
   'meeting.set-occurrence': MeetingSetOccurrenceBody;
   'meeting.update': MeetingUpdateBody;
   'meeting.attend': MeetingAttendBody;
+  'meeting.close': MeetingCloseBody;
+  'meeting.open-vote': MeetingOpenVoteBody;
+  'meeting.take-up': MeetingTakeUpBody;
   'member.add-key': MemberAddKeyBody;
   'member.admit': MemberAdmitBody;
   'member.affiliate': MemberAffiliateBody;
@@ -875,6 +880,9 @@ export interface Results {
   'meeting.set-occurrence': EmptyResult;
   'meeting.update': EmptyResult;
   'meeting.attend': MeetingAttendResult;
+  'meeting.close': EmptyResult;
+  'meeting.open-vote': EmptyResult;
+  'meeting.take-up': EmptyResult;
   'member.add-key': EmptyResult;
   'member.admit': MemberAdmitResult;
   'member.affiliate': EmptyResult;
@@ -1495,6 +1503,28 @@ export type MeetingSittingAnswer = {
   /** Up to 100 proposals; none once it is over */
   waiting: Array<Awaiting>;
   more_waiting: boolean;
+  /** The holders of `preside` who are present, at most 16. Only if the file grants that power, and until the occurrence is over */
+  presiding?: Array<string>;
+  /** The item before the meeting */
+  floor?: Floor;
+  /** `member` may close or adjourn the meeting now */
+  may_close?: boolean;
+  /** The notice that a continuation needs */
+  resume_notice_ms?: Integer;
+  /** Up to 100 members who have called an item or a vote, or closed */
+  presided_by?: Array<string>;
+  /** When the meeting was closed or adjourned */
+  closed?: Time;
+  /** The continuation, as called */
+  resumes?: {
+    id: string;
+    at: Time;
+  };
+  /** The first 100 items that it has left to the next meeting */
+  carried_over?: Array<{
+    proposal: string;
+    title: string;
+  }>;
   /** The quorums of the group's votes that count only heads, tested with `present` */
   quorum: Array<Condition>;
   /** With the parameter `words` */
@@ -3792,6 +3822,8 @@ export type FileStepInput = {
   takes?: Array<string>;
   meeting?: {
     notice?: number;
+    /** Needs version 6 */
+    name?: string;
   };
   after?: number;
   report_every?: number;
@@ -3943,6 +3975,30 @@ export type MeetingAttendBody = {
   id: string;
   /** You leave the meeting */
   leave?: boolean;
+};
+
+/** Close or adjourn a running meeting */
+export type MeetingCloseBody = {
+  /** The meeting */
+  id: string;
+  /** Adjourn: when the continuation begins */
+  resume_at?: number;
+};
+
+/** End the debate on the item that has the floor, and open its vote */
+export type MeetingOpenVoteBody = {
+  /** The meeting */
+  id: string;
+  /** The item */
+  proposal: string;
+};
+
+/** Give the floor to an item that waits for the meeting */
+export type MeetingTakeUpBody = {
+  /** The meeting */
+  id: string;
+  /** The item */
+  proposal: string;
 };
 
 /** Add a key of your own: for another device, or a spare key */
@@ -4640,6 +4696,7 @@ export type DiscussionStepInput = {
   /** It begins only in a meeting */
   meeting?: {
     notice: number;
+    name?: string;
   };
 };
 
@@ -4669,6 +4726,7 @@ export type VoteStepInput = {
   /** It begins only in a meeting */
   meeting?: {
     notice: number;
+    name?: string;
   };
   /** This and the following: version 5 */
   hidden?: 'sealed' | 'secret';
@@ -5456,6 +5514,8 @@ export type FileStep = {
   takes?: Array<string>;
   meeting?: {
     notice?: Integer;
+    /** Needs version 6 */
+    name?: string;
   };
   after?: Integer;
   report_every?: Integer;
@@ -5971,6 +6031,48 @@ export type MeetingAttendanceEvent = {
   left: boolean;
   /** How many members are present now */
   present: Integer;
+};
+
+/** the presiding member closed or adjourned a meeting */
+export type MeetingClosedEvent = {
+  type: 'meeting.closed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The meeting */
+  meeting: string;
+  /** Its title */
+  title: string;
+  /** When the occurrence began */
+  at: Time;
+  /** When its continuation begins, or 0 */
+  resume_at: Time;
+  /** The presiding member */
+  author: string;
+};
+
+/** an item got the floor, was put to the vote, or was left to the next meeting */
+export type MeetingFloorEvent = {
+  type: 'meeting.floor';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The meeting */
+  meeting: string;
+  /** When the occurrence began */
+  at: Time;
+  /** The item */
+  proposal: string;
+  /** taken, voting or carried */
+  state: string;
+  /** The presiding member; empty if nobody acted */
+  author: string;
 };
 
 /** a member has changed their profile */
@@ -6860,6 +6962,8 @@ export type Event =
   | MeetingCancelledEvent
   | MeetingOccurrenceEvent
   | MeetingAttendanceEvent
+  | MeetingClosedEvent
+  | MeetingFloorEvent
   | MemberDescribedEvent
   | MemberAffiliatedEvent
   | MemberRenamedEvent
@@ -7064,8 +7168,30 @@ export type Awaiting = {
   kind: 'discussion' | 'vote';
   /** The notice that the step needs */
   notice_ms: Integer;
-  /** The occurrence has that notice, so the step begins in it */
+  /** The occurrence has that notice, so the step can begin in it */
   has_notice: boolean;
+  /** An earlier meeting has left it, so it comes first without a call */
+  carried?: boolean;
+  /** `member` may call it now */
+  may_take_up?: boolean;
+};
+
+/** The item that has the floor in a presided meeting. */
+export type Floor = {
+  proposal: string;
+  title: string;
+  /** `motion`: a seconded motion about it is pending. `ready`: only its vote remains */
+  state: 'debate' | 'motion' | 'ready' | 'voting';
+  /** Its open vote */
+  poll: string | null;
+  /** From when its vote can be opened */
+  vote_from: Time;
+  /** From when anybody present may open it */
+  anybody_from: Time;
+  /** Those of `presiding` whom it does not name */
+  presiding: Array<string>;
+  /** `member` presides over it. `state` and `vote_from` say when */
+  may_open_vote?: boolean;
 };
 
 export type SittingWords = {
@@ -8469,6 +8595,12 @@ export type AwaitedMeeting = {
   group: string | null;
   /** How long before the meeting its time must have been set */
   notice_ms: Integer;
+  /** Only this meeting takes it */
+  name?: string;
+  /** A meeting has left it to the next one */
+  carried?: boolean;
+  /** `next` is running, and somebody must call the item or open its vote */
+  call?: boolean;
   /** The first such occurrence; nil: none has been called. Not in lists */
   next?: {
     id: string;
@@ -8540,6 +8672,8 @@ export type Step = {
   waits_for?: string;
   /** Only while the step waits for a meeting */
   meeting?: AwaitedMeeting;
+  /** The presided meeting in which the proposal has the floor */
+  floor?: string;
   /** From 2 on in a further call of an amendment, otherwise 0 */
   call?: Integer;
   /** When the cluster withdraws the proposal, unless somebody moves it */
@@ -8935,6 +9069,7 @@ export type DiscussionStep = {
   /** It begins only in a meeting */
   meeting?: {
     notice: Integer;
+    name?: string;
   };
 };
 
@@ -8964,6 +9099,7 @@ export type VoteStep = {
   /** It begins only in a meeting */
   meeting?: {
     notice: Integer;
+    name?: string;
   };
   /** This and the following: version 5 */
   hidden?: 'sealed' | 'secret';
@@ -9236,6 +9372,28 @@ export type Sitting = {
   /** Up to 100 proposals; none once it is over */
   waiting: Array<Awaiting>;
   more_waiting: boolean;
+  /** The holders of `preside` who are present, at most 16. Only if the file grants that power, and until the occurrence is over */
+  presiding?: Array<string>;
+  /** The item before the meeting */
+  floor?: Floor;
+  /** `member` may close or adjourn the meeting now */
+  may_close?: boolean;
+  /** The notice that a continuation needs */
+  resume_notice_ms?: Integer;
+  /** Up to 100 members who have called an item or a vote, or closed */
+  presided_by?: Array<string>;
+  /** When the meeting was closed or adjourned */
+  closed?: Time;
+  /** The continuation, as called */
+  resumes?: {
+    id: string;
+    at: Time;
+  };
+  /** The first 100 items that it has left to the next meeting */
+  carried_over?: Array<{
+    proposal: string;
+    title: string;
+  }>;
   /** The quorums of the group's votes that count only heads, tested with `present` */
   quorum: Array<Condition>;
   /** With the parameter `words` */

@@ -307,6 +307,19 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
     const values = { name: person(member), title: <Subject on={`meeting/${id}`} /> };
     return left ? tx('{name} left {title}.', values) : tx('{name} arrived at {title}.', values);
   },
+  'meeting.closed': (event) => {
+    const values = { name: person(event.author), title: meeting(event) };
+    return Number(event.resume_at) > 0
+      ? tx('{name} adjourned {title}.', values)
+      : tx('{name} closed the meeting {title}.', values);
+  },
+  'meeting.floor': ({ proposal: id, state }) => {
+    const values = { title: <Subject on={`proposal/${id}`} /> };
+    if (state === 'carried') return tx('{title} comes first at the next meeting.', values);
+    return state === 'taken'
+      ? tx('The meeting took up {title}.', values)
+      : tx('{title} was put to the vote.', values);
+  },
   'meeting.occurrence': occurrenceChanged,
   'member.changed': (event) => <MemberChanged event={event} />,
   'member.key-added': ({ member }) => tx('{name} added a device.', { name: person(member) }),

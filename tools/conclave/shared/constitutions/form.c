@@ -46,7 +46,7 @@ static const struct form step = MAP("",
     NESTED("routes", NAMED, &text), KEY("attempts", NUMBER), TEXTS("conditions"),
     KEY("self_review", FLAG), TEXTS("concerns"), KEY("quiet", DURATION), TEXTS("takes"),
     KEY("ready", FLAG),
-    MAP("meeting", KEY("notice", DURATION)));
+    MAP("meeting", KEY("notice", DURATION), KEY("name", TEXT)));
 
 static const struct form track = MAP("",
     KEY("title", TEXT), KEY("for", TEXT), TEXTS("categories"), TEXTS("from"), TEXTS("managers"),

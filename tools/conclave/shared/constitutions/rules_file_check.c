@@ -186,13 +186,9 @@ static const char *message_of(struct answer refusal, const char *key, const char
  * added, and the cluster runs an earlier one. Returns 0, or the exit status. */
 static int check_version(struct cli *cli, const char *key, const char *typed)
 {
-    static const char *const added[] = {"depart",
-                                        "requires",
-                                        "excludes",
-                                        "max_terms",
-                                        "member_for",
-                                        "vacancy",
-                                        "group.call-election",
+    static const char *const added[] = {"depart",     "preside",  "minutes",
+                                        "requires",   "excludes", "max_terms",
+                                        "member_for", "vacancy",  "group.call-election",
                                         "skippable"};
     for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
         if (strcmp(key, added[i]) == 0 || strcmp(typed, added[i]) == 0) {

@@ -281,7 +281,8 @@ FileTrack_Elects = TypedDict("FileTrack_Elects", {"group": str, "before": NotReq
     "vacancy": NotRequired[Literal["rest", "whole"]]})
 FileStep_Delegation = TypedDict("FileStep_Delegation", {"steps": NotRequired[Integer],
     "quorum": NotRequired[bool]})
-FileStep_Meeting = TypedDict("FileStep_Meeting", {"notice": NotRequired[Integer]})
+FileStep_Meeting = TypedDict("FileStep_Meeting", {"notice": NotRequired[Integer],
+    "name": NotRequired[str]})
 FileStep = TypedDict("FileStep", {"name": str, "kind": Literal["review", "discussion", "vote",
     "enact", "work"], "by": NotRequired[Union[list[str], str]], "approvals": NotRequired[Integer],
     "objections": NotRequired[Union[Integer, Literal["ignore"]]], "keep_reviews": NotRequired[bool],
@@ -406,6 +407,12 @@ MeetingOccurrenceEvent = TypedDict("MeetingOccurrenceEvent", {"type": Literal["m
 MeetingAttendanceEvent = TypedDict("MeetingAttendanceEvent", {"type": Literal["meeting.attendance"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "at": Time,
     "member": str, "left": bool, "present": Integer})
+MeetingClosedEvent = TypedDict("MeetingClosedEvent", {"type": Literal["meeting.closed"],
+    "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "title": str,
+    "at": Time, "resume_at": Time, "author": str})
+MeetingFloorEvent = TypedDict("MeetingFloorEvent", {"type": Literal["meeting.floor"],
+    "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "at": Time,
+    "proposal": str, "state": str, "author": str})
 MemberDescribedEvent = TypedDict("MemberDescribedEvent", {"type": Literal["member.described"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "member": str})
 MemberAffiliatedEvent = TypedDict("MemberAffiliatedEvent", {"type": Literal["member.affiliated"],
@@ -561,18 +568,19 @@ Event = Union[BallotInEvent, ArchiveAllowedEvent, ChecksChangedEvent, ClusterCha
     ClusterDescribedEvent, ClusterRepairedEvent, ClusterUpgradedEvent, TimeSetEvent,
     CommentAddedEvent, CommentChangedEvent, ConstitutionAdoptedEvent, DelegationChangedEvent,
     DepartureChangedEvent, GroupChangedEvent, MeetingCalledEvent, MeetingChangedEvent,
-    MeetingCancelledEvent, MeetingOccurrenceEvent, MeetingAttendanceEvent, MemberDescribedEvent,
-    MemberAffiliatedEvent, MemberRenamedEvent, MemberChangedEvent, MemberKeyAddedEvent,
-    MemberKeyRemovedEvent, JoiningChangedEvent, MemberDisputedEvent, MemberInvitedEvent,
-    MemberJoinedEvent, MemberSignedInEvent, MemberSpareAddedEvent, MemberSpareRemovedEvent,
-    LeaderChangedEvent, NodeChangedEvent, SeatTakenEvent, TokenChangedEvent, NoticeAddedEvent,
-    AskChangedEvent, LinkChangedEvent, PolicyChangedEvent, DecisionStatedEvent,
-    OptionWithdrawnEvent, PollExtendedEvent, PollClosedEvent, PollOpenedEvent, PollOpeningEvent,
-    PollReadyEvent, PollRevealedEvent, TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent,
-    ProposalReplacedEvent, ProposalSharedEvent, ProposalTransferredEvent, RecoveryChangedEvent,
-    TaskAddedEvent, TaskChangedEvent, TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent,
-    TextWithheldEvent, ProposalLateEvent, ProposalReadyEvent, ProposalReportDueEvent,
-    ProposalReviewedEvent, ProposalStepEvent, ProposalStuckEvent, TrackChangedEvent]
+    MeetingCancelledEvent, MeetingOccurrenceEvent, MeetingAttendanceEvent, MeetingClosedEvent,
+    MeetingFloorEvent, MemberDescribedEvent, MemberAffiliatedEvent, MemberRenamedEvent,
+    MemberChangedEvent, MemberKeyAddedEvent, MemberKeyRemovedEvent, JoiningChangedEvent,
+    MemberDisputedEvent, MemberInvitedEvent, MemberJoinedEvent, MemberSignedInEvent,
+    MemberSpareAddedEvent, MemberSpareRemovedEvent, LeaderChangedEvent, NodeChangedEvent,
+    SeatTakenEvent, TokenChangedEvent, NoticeAddedEvent, AskChangedEvent, LinkChangedEvent,
+    PolicyChangedEvent, DecisionStatedEvent, OptionWithdrawnEvent, PollExtendedEvent,
+    PollClosedEvent, PollOpenedEvent, PollOpeningEvent, PollReadyEvent, PollRevealedEvent,
+    TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent, ProposalReplacedEvent,
+    ProposalSharedEvent, ProposalTransferredEvent, RecoveryChangedEvent, TaskAddedEvent,
+    TaskChangedEvent, TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent, TextWithheldEvent,
+    ProposalLateEvent, ProposalReadyEvent, ProposalReportDueEvent, ProposalReviewedEvent,
+    ProposalStepEvent, ProposalStuckEvent, TrackChangedEvent]
 EventListAnswer = TypedDict("EventListAnswer", {"index": Integer, "items": list[Event],
     "more": bool, "next": tuple[Integer, Integer], "stored_since": Time,
     "repairs_since": Optional[Time]})
@@ -637,13 +645,24 @@ Business = TypedDict("Business", {"id": str, "time": Time, "proposal": str, "rev
 MeetingBusinessAnswer = TypedDict("MeetingBusinessAnswer", {"items": list[Business],
     "index": Integer, "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Awaiting = TypedDict("Awaiting", {"proposal": str, "title": str, "author": str, "step": str,
-    "kind": Literal["discussion", "vote"], "notice_ms": Integer, "has_notice": bool})
+    "kind": Literal["discussion", "vote"], "notice_ms": Integer, "has_notice": bool,
+    "carried": NotRequired[bool], "may_take_up": NotRequired[bool]})
+Floor = TypedDict("Floor", {"proposal": str, "title": str, "state": Literal["debate", "motion",
+    "ready", "voting"], "poll": Optional[str], "vote_from": Time, "anybody_from": Time,
+    "presiding": list[str], "may_open_vote": NotRequired[bool]})
+MeetingSittingAnswer_Resumes = TypedDict("MeetingSittingAnswer_Resumes", {"id": str, "at": Time})
+MeetingSittingAnswer_CarriedOver = TypedDict("MeetingSittingAnswer_CarriedOver", {"proposal": str,
+    "title": str})
 SittingWords = TypedDict("SittingWords", {"present": str, "quorum": list[str]})
 MeetingSittingAnswer = TypedDict("MeetingSittingAnswer", {"index": Integer, "meeting": str,
     "title": str, "at": Time, "until": Time, "state": Literal["coming", "running", "over"],
     "arrival": Optional[Time], "place": Optional[str], "group": Optional[str], "agenda": list[str],
     "invited": Integer, "attended": Integer, "present": Integer, "business": Integer,
-    "waiting": list[Awaiting], "more_waiting": bool, "quorum": list[Condition],
+    "waiting": list[Awaiting], "more_waiting": bool, "presiding": NotRequired[list[str]],
+    "floor": NotRequired[Floor], "may_close": NotRequired[bool],
+    "resume_notice_ms": NotRequired[Integer], "presided_by": NotRequired[list[str]],
+    "closed": NotRequired[Time], "resumes": NotRequired[MeetingSittingAnswer_Resumes],
+    "carried_over": NotRequired[list[MeetingSittingAnswer_CarriedOver]], "quorum": list[Condition],
     "words": NotRequired[SittingWords]})
 SittingSummary = TypedDict("SittingSummary", {"id": str, "at": Time, "attended": Integer,
     "business": Integer})
@@ -1066,6 +1085,7 @@ Casting = TypedDict("Casting", {"won": list[SlateOption], "tied": list[SlateOpti
 Step_Ready = TypedDict("Step_Ready", {"said": Integer, "of": Integer})
 AwaitedMeeting_Next = TypedDict("AwaitedMeeting_Next", {"id": str, "title": str, "at": Time})
 AwaitedMeeting = TypedDict("AwaitedMeeting", {"group": Optional[str], "notice_ms": Integer,
+    "name": NotRequired[str], "carried": NotRequired[bool], "call": NotRequired[bool],
     "next": NotRequired[Optional[AwaitedMeeting_Next]]})
 Step = TypedDict("Step", {"version": Integer, "name": str, "kind": Literal["review", "discussion",
     "vote", "work", "enact"], "number": Integer, "of": Integer, "state": Literal["active",
@@ -1079,7 +1099,7 @@ Step = TypedDict("Step", {"version": Integer, "name": str, "kind": Literal["revi
     "casting": NotRequired[Casting], "conditions": NotRequired[list[Condition]],
     "ready": NotRequired[Step_Ready], "self_review": NotRequired[bool],
     "earliest": NotRequired[Time], "waits": NotRequired[bool], "waits_for": NotRequired[str],
-    "meeting": NotRequired[AwaitedMeeting], "call": NotRequired[Integer],
+    "meeting": NotRequired[AwaitedMeeting], "floor": NotRequired[str], "call": NotRequired[Integer],
     "lapses": NotRequired[Time], "open_ballots": NotRequired[bool], "repeats": NotRequired[Integer],
     "why": NotRequired[Optional[str]], "reason": NotRequired[str], "details": NotRequired[dict[str,
     Union[str, Integer]]]})
@@ -1184,7 +1204,8 @@ ReviewStep = TypedDict("ReviewStep", {"name": str, "kind": Literal["review"], "b
     "escalate", "return", "next", "reject"], "routes": NotRequired[dict[str, str]],
     "attempts": NotRequired[Integer], "conditions": NotRequired[list[str]],
     "self_review": NotRequired[bool], "at_least": NotRequired[Integer]})
-DiscussionStep_Meeting = TypedDict("DiscussionStep_Meeting", {"notice": Integer})
+DiscussionStep_Meeting = TypedDict("DiscussionStep_Meeting", {"notice": Integer,
+    "name": NotRequired[str]})
 DiscussionStep = TypedDict("DiscussionStep", {"name": str, "kind": Literal["discussion"],
     "at_least": Integer, "at_most": Integer, "late": Literal["remind", "escalate", "return", "next",
     "reject"], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[Integer],
@@ -1548,7 +1569,8 @@ FileTrackInput_Elects = TypedDict("FileTrackInput_Elects", {"group": str,
     "before": NotRequired[int], "vacancy": NotRequired[Literal["rest", "whole"]]})
 FileStepInput_Delegation = TypedDict("FileStepInput_Delegation", {"steps": NotRequired[int],
     "quorum": NotRequired[bool]})
-FileStepInput_Meeting = TypedDict("FileStepInput_Meeting", {"notice": NotRequired[int]})
+FileStepInput_Meeting = TypedDict("FileStepInput_Meeting", {"notice": NotRequired[int],
+    "name": NotRequired[str]})
 FileStepInput = TypedDict("FileStepInput", {"name": str, "kind": Literal["review", "discussion",
     "vote", "enact", "work"], "by": NotRequired[Union[list[str], str]],
     "approvals": NotRequired[int], "objections": NotRequired[Union[int, Literal["ignore"]]],
@@ -1596,6 +1618,9 @@ GroupPauseBody = TypedDict("GroupPauseBody", {"group": str})
 GroupReturnBody = TypedDict("GroupReturnBody", {"group": str})
 MeetingAttendBody = TypedDict("MeetingAttendBody", {"id": str, "leave": NotRequired[bool]})
 MeetingAttendResult = TypedDict("MeetingAttendResult", {"at": Time})
+MeetingCloseBody = TypedDict("MeetingCloseBody", {"id": str, "resume_at": NotRequired[int]})
+MeetingOpenVoteBody = TypedDict("MeetingOpenVoteBody", {"id": str, "proposal": str})
+MeetingTakeUpBody = TypedDict("MeetingTakeUpBody", {"id": str, "proposal": str})
 MemberAddKeyBody = TypedDict("MemberAddKeyBody", {"key": bytes, "proof": bytes,
     "name": NotRequired[str], "spare": NotRequired[Literal["passkey", "code", "link"]],
     "hands_over": NotRequired[bool]})
@@ -1737,7 +1762,8 @@ ReviewStepInput = TypedDict("ReviewStepInput", {"name": str, "kind": Literal["re
     "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
     "conditions": NotRequired[list[str]], "self_review": NotRequired[bool],
     "at_least": NotRequired[int]})
-DiscussionStepInput_Meeting = TypedDict("DiscussionStepInput_Meeting", {"notice": int})
+DiscussionStepInput_Meeting = TypedDict("DiscussionStepInput_Meeting", {"notice": int,
+    "name": NotRequired[str]})
 DiscussionStepInput = TypedDict("DiscussionStepInput", {"name": str, "kind": Literal["discussion"],
     "at_least": int, "at_most": int, "late": NotRequired[Literal["remind", "escalate", "return",
     "next", "reject"]], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
@@ -2094,6 +2120,12 @@ class Sign(Protocol):
     @overload
     def __call__(self, kind: Literal["meeting.attend"], body: MeetingAttendBody) -> bytes: ...
     @overload
+    def __call__(self, kind: Literal["meeting.close"], body: MeetingCloseBody) -> bytes: ...
+    @overload
+    def __call__(self, kind: Literal["meeting.open-vote"], body: MeetingOpenVoteBody) -> bytes: ...
+    @overload
+    def __call__(self, kind: Literal["meeting.take-up"], body: MeetingTakeUpBody) -> bytes: ...
+    @overload
     def __call__(self, kind: Literal["member.add-key"], body: MemberAddKeyBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["member.admit"], body: MemberAdmitBody) -> bytes: ...
@@ -2287,6 +2319,12 @@ class Submit(Protocol):
     def __call__(self, kind: Literal["meeting.update"], body: MeetingUpdateBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["meeting.attend"], body: MeetingAttendBody) -> Reply[MeetingAttendResult]: ...
+    @overload
+    def __call__(self, kind: Literal["meeting.close"], body: MeetingCloseBody) -> Reply[EmptyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["meeting.open-vote"], body: MeetingOpenVoteBody) -> Reply[EmptyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["meeting.take-up"], body: MeetingTakeUpBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["member.add-key"], body: MemberAddKeyBody) -> Reply[EmptyResult]: ...
     @overload

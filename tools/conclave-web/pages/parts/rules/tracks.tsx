@@ -230,7 +230,7 @@ function Allowed({ track: { may = [] }, path }: { track: Track; path: Path }) {
           <Several
             label={question}
             choices={[...new Set([...powersOf(rules), ...may])]
-              .filter((each) => each !== 'depart')
+              .filter((each) => !/^(depart|preside|minutes)/.test(each))
               .map(named)}
             chosen={chosen}
             set={set}

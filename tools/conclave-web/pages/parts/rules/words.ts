@@ -49,6 +49,8 @@ const generalPowers = (): [string, string][] => [
   ['depart', t('record who has left')],
   ['polls', t('hold straw polls')],
   ['meetings', t('call meetings')],
+  ['preside', t('preside over meetings')],
+  ['minutes', t('write the minutes')],
   ['moderate', t('hide and take down texts')],
   ['nodes', t('look after the servers and our name')],
   ['rules', t('change these rules')],
@@ -57,6 +59,7 @@ const generalPowers = (): [string, string][] => [
 export function powerWords(rules: Rules, power: string) {
   const [, kind, name = ''] = /^(\w+):(.*)$/.exec(power) ?? [];
   const group = groupWords(rules, name);
+  if (kind === 'minutes') return t('write the minutes of {group}', { group });
   if (kind === 'group') return t('choose who is in {group}', { group });
   if (kind === 'polls') return t('hold straw polls within {group}', { group });
   if (kind === 'meetings') return t('call meetings of {group}', { group });

@@ -27,6 +27,8 @@ powers:
   depart: [president, secretary] # together, record that a member has left, unless anybody objects
   nodes: [president, secretary] # run the servers
   meetings: [president] # call meetings besides those at the end of this file
+  preside: [president, secretary] # call each item, open its vote, and close the meeting
+  minutes: [secretary] # write and correct the minutes
   moderate: [president] # hide comments
   group:committee: [president] # appoint and dismiss its members
 
@@ -56,14 +58,15 @@ policies:
 tracks:
   # A motion is seconded, debated at a meeting, and put to the vote. During the debate, members can
   # make the four kinds of subsidiary motions that `takes` lists. These are voted on first, one at a
-  # time. The debate ends after two hours at the latest.
+  # time. The presiding member opens the vote. After an hour of debate, anybody present can.
   motion:
+    title: Motion
     categories: [motion, suspend-rules] # suspending the rules needs two thirds
     repeal: [rescind] # only that track can undo an adopted motion
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject, keep_reviews: true} # an amended motion need not be seconded again
-      - {name: debate, kind: discussion, at_least: 20m, at_most: 2h, late: next,
+      - {name: debate, kind: discussion, at_least: 2m, at_most: 1h, late: next,
          meeting: {notice: 10d}, takes: [amend-motion, postpone, refer, close-debate]}
       - {name: vote, kind: vote, by: [members], open_for: 5m, policy: majority,
          policies: {suspend-rules: two-thirds}, meeting: {notice: 10d}, routes: {passed: enact},
@@ -113,7 +116,18 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 5m,
          meeting: {notice: 10d}, delegation: {}}
 
+  accounts: # waits for the meeting `annual`
+    title: Approve the annual accounts
+    categories: [accounts]
+    from: [president, secretary]
+    steps:
+      - {name: debate, kind: discussion, at_least: 2m, at_most: 1h, late: next,
+         meeting: {notice: 10d, name: annual}, takes: [close-debate]}
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
+         meeting: {notice: 10d, name: annual}, delegation: {}}
+
   rescind: # undoes an adopted motion, which its author names with `--replaces`
+    title: Rescind a motion
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject}
@@ -121,6 +135,7 @@ tracks:
          meeting: {notice: 10d}, delegation: {}}
 
   appeal: # overrules the president. `may` lets the proposal use these two powers
+    title: Appeal against the president
     may: [moderate, "group:committee"]
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
@@ -131,6 +146,7 @@ tracks:
   # A petition for a meeting. When ten members approve, the meeting is called without a vote. The
   # author can be one of the ten. No officer can move or cancel such a meeting.
   special-meeting:
+    title: Ask for a special meeting
     may: [meeting.call]
     steps:
       - {name: petition, kind: review, by: [members], approvals: 10, # EDIT

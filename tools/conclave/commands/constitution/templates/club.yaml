@@ -21,6 +21,8 @@ powers:
   depart: [board] # two board members record that a member has left, unless anybody objects
   polls: [board]
   meetings: [board]
+  preside: [board] # call each item of a meeting, open its vote, and close the meeting
+  minutes: [board]
   moderate: [board]
   nodes: [board]
 
@@ -34,6 +36,12 @@ policies:
   # This asks for no second yes, so that a founder who is still alone can admit others.
   admission: {title: Admission, method: yesno, pass: [2, 3, ">="],
               conditions: ["present > 1/4 of roll else no_quorum", "yes > no", "yes > abstain"]}
+  # At a meeting, a member is `present` after voting or pressing "I am here".
+  meeting-majority: {title: Majority at a meeting, method: yesno,
+                     conditions: ["present >= 1/4 of roll else no_quorum", "yes > no"]}
+  meeting-two-thirds: {title: Two thirds at a meeting, method: yesno,
+                       conditions: ["present >= 1/4 of roll else no_quorum",
+                                    "yes >= 2/3 of yes + no"]}
   # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
   election: {title: Election, method: approval, pass: [1, 2, ">"], quorum: [1, 4, heads]}
   second-vote: {title: Second vote, method: approval, pass: [1, 2, ">"]}
@@ -48,6 +56,57 @@ tracks:
     steps:
       - {name: discussion, kind: discussion, at_least: 3d, at_most: 7d, late: next}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}
+
+  # A resolution is seconded, and then debated at a meeting that was announced 10 days ahead. The
+  # presiding member calls it and opens its vote. During the debate, members can make the three
+  # motions that follow, which need no call.
+  resolution:
+    title: Resolution at a meeting
+    categories: [resolution]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
+         late: reject, keep_reviews: true}
+      - {name: debate, kind: discussion, at_least: 2m, at_most: 1h, late: next,
+         meeting: {notice: 10d}, takes: [amend-motion, postpone, close-debate]}
+      - {name: vote, kind: vote, by: [members], policy: meeting-majority, open_for: 5m,
+         meeting: {notice: 10d}}
+
+  amend-motion:
+    title: Amend the motion
+    effects: [{proposal.amend: {}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: meeting-majority, open_for: 5m,
+         meeting: {notice: 10d}}
+
+  postpone: # until its author starts it again
+    title: Postpone the motion
+    effects: [{proposal.move: {to: postpone}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: meeting-majority, open_for: 5m,
+         meeting: {notice: 10d}}
+
+  close-debate:
+    title: Close the debate
+    effects: [{proposal.move: {to: vote}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: meeting-two-thirds, open_for: 5m,
+         meeting: {notice: 10d}}
+
+  accounts: # waits for the meeting `annual`
+    title: Approve the annual accounts
+    categories: [accounts]
+    from: [board]
+    steps:
+      - {name: debate, kind: discussion, at_least: 2m, at_most: 1h, late: next,
+         meeting: {notice: 10d, name: annual}, takes: [close-debate]}
+      - {name: vote, kind: vote, by: [members], policy: meeting-majority, open_for: 5m,
+         meeting: {notice: 10d, name: annual}}
 
   admit:
     title: Admit an applicant
@@ -99,3 +158,8 @@ tracks:
     steps:
       - {name: discussion, kind: discussion, at_least: 14d, at_most: 14d, late: next}
       - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}
+
+# EDIT: only a change of the rules can move or cancel this meeting. Z means UTC. For a local time,
+# write `at: 2027-03-20 14:00, zone: Europe/Berlin`.
+meetings:
+  annual: {title: Annual meeting, at: 2027-03-20 14:00Z, for: 4h, repeat: yearly}
