@@ -9,7 +9,7 @@
 #include "governance/group/seats.h"
 #include "governance/hidden/box.h"
 #include "governance/machine.h"
-#include "governance/meeting/sitting.h"
+#include "governance/meeting/meeting_queue.h"
 #include "governance/member/affiliation.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
@@ -245,8 +245,9 @@ static enum conclave_code load_sitting(const struct record *record)
     uint8_t part = record->rest.data[0];
     return part == SITTING_HEAD     ? sitting_read(record->value, &sitting)
            : part == SITTING_MEMBER ? sitting_read_member(record->value, &member)
-           : part == SITTING_ITEM   ? sitting_read_item(record->value, &item)
-                                    : expect(part == SITTING_SET && record->value.size == 8);
+           : part == SITTING_ITEM
+               ? sitting_read_item(record->value, &item)
+               : expect((part == SITTING_SET || part == SITTING_CLOSED) && record->value.size == 8);
 }
 
 /* The value is the proposal's other key in the queue. */
@@ -254,6 +255,9 @@ static enum conclave_code load_meeting_queue(const struct record *record)
 {
     struct slice value;
     struct workflow_run run;
+    if (record->rest.data[0] == QUEUE_SITTING) {
+        return expect(record->value.size == 8);
+    }
     enum conclave_code code = kv_get(record->transaction, record->value, &value);
     if (code == CONCLAVE_OK) {
         code = workflow_run_load(record->transaction, load_be32(record->rest.data + 1), NULL, &run);

@@ -2,9 +2,11 @@
 #include "governance/meeting/attendance.h"
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "common/schema/sitting.h"
 #include "governance/group/group.h"
 #include "governance/meeting/meeting_change.h"
+#include "governance/meeting/meeting_queue.h"
 #include "governance/poll/poll_meter.h"
 #include "governance/state/body.h"
 #include "governance/state/daily.h"
@@ -91,6 +93,11 @@ static enum conclave_code find_sitting(struct machine_context *context,
     uint64_t at_ms = 0;
     (void)meeting_next(&meeting->times, now_ms, &at_ms);
     *id = sitting_id_of(meeting->id, at_ms);
+    bool closed = false;
+    TRY(sitting_is_closed(context->transaction, id, &closed));
+    if (closed) {
+        return refuse(context, REFUSAL_MEETING_CLOSED, .meeting = meeting->id);
+    }
     return at_ms > now_ms + LIMIT_ARRIVAL_EARLY_MS
                ? refuse(context, REFUSAL_ATTEND_EARLY, .meeting = meeting->id,
                         .time = at_ms - LIMIT_ARRIVAL_EARLY_MS)
@@ -127,6 +134,10 @@ static enum conclave_code change(struct machine_context *context, const struct c
     }
     TRY(sitting_note_member(context, id, command->author, arrives, &present));
     TRY(count_in_polls(context, id, command->author, arrives));
+    if (arrives && present == 1 && context->head.state_version >= STATE_VERSION_6) {
+        /* An item that was carried over gets the floor once somebody is there. */
+        TRY(meeting_queue_look_at(context, context->head.time_ms));
+    }
     const struct meeting_attendance_event event = {.meeting = meeting->id,
                                                    .at = id->at_ms,
                                                    .member = command->envelope->author,

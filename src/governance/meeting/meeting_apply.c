@@ -251,6 +251,35 @@ enum conclave_code meeting_apply_call(struct machine_context *context,
     return code;
 }
 
+enum conclave_code meeting_call_continuation(struct machine_context *context,
+                                             const struct command *command,
+                                             const struct meeting *adjourned, struct slice id,
+                                             uint64_t at_ms)
+{
+    struct meeting meeting;
+    enum conclave_code code = meeting_load(context->transaction, id, &meeting);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code == CONCLAVE_OK ? refuse(context, REFUSAL_MEETING_EXISTS, .meeting = id) : code;
+    }
+    meeting = (struct meeting){.id = id,
+                               .title = adjourned->title,
+                               .times = {.for_ms = adjourned->times.for_ms,
+                                         .repeat = MEETING_ONCE,
+                                         .zone = adjourned->times.zone},
+                               .place = adjourned->place,
+                               .agenda = adjourned->agenda,
+                               .author = command->envelope->author,
+                               .status = MEETING_CALLED,
+                               .index = context->index,
+                               .time_ms = context->head.time_ms,
+                               .changed_ms = context->head.time_ms,
+                               .group = adjourned->group};
+    TRY(check_count(context, command));
+    TRY(meeting_check_beginning(context, at_ms));
+    TRY(set_first(context, at_ms, SCHEMA_ABSENT, &meeting.times));
+    return meeting_call(context, NULL, &meeting);
+}
+
 /* --- meeting.update --- */
 
 enum conclave_code meeting_load_coming(struct machine_context *context, struct slice id,

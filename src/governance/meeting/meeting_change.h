@@ -1,5 +1,4 @@
-/* Code shared by the commands that change a meeting. Only files in this folder include this
- * header. */
+/* Code shared by the commands that change a meeting. */
 #ifndef GOVERNANCE_MEETING_CHANGE_H
 #define GOVERNANCE_MEETING_CHANGE_H
 
@@ -25,6 +24,13 @@ enum conclave_code meeting_from_call(struct machine_context *context,
  * replaces, or NULL. */
 enum conclave_code meeting_call(struct machine_context *context, const struct meeting *was,
                                 struct meeting *meeting) MUST_USE;
+
+/* Calls a single meeting with this id at `at_ms`, which continues the meeting `adjourned`. A
+ * refusal writes nothing. No slice may point into the store. */
+enum conclave_code meeting_call_continuation(struct machine_context *context,
+                                             const struct command *command,
+                                             const struct meeting *adjourned, struct slice id,
+                                             uint64_t at_ms) MUST_USE;
 
 /* Cancels a meeting, and sends its event. No slice may point into the store. */
 enum conclave_code meeting_cancel(struct machine_context *context, const struct meeting *was,

@@ -57,7 +57,9 @@ enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
     if (code == CONCLAVE_OK && load_be64(value.data) > set_ms) {
         set_ms = load_be64(value.data);
     }
-    if (set_ms > at_ms || meeting->times.for_ms == MEETING_ENDLESS_MS) {
+    bool closed = false;
+    TRY(sitting_is_closed(transaction, &id, &closed));
+    if (closed || set_ms > at_ms || meeting->times.for_ms == MEETING_ENDLESS_MS) {
         return CONCLAVE_NOT_FOUND;
     }
     *notice_ms = at_ms - set_ms;
@@ -110,6 +112,7 @@ enum conclave_code meeting_running_next(struct meeting_running *running)
         if (code != CONCLAVE_NOT_FOUND) {
             running->id = sitting_id_of(meeting.id, at_ms);
             running->given.group = meeting.group;
+            running->given.name = meeting.id;
             break;
         }
     }
@@ -153,7 +156,8 @@ enum conclave_code meeting_find_noticed(struct meeting_running *running,
     enum conclave_code code;
     *id = (struct sitting_id){0};
     while ((code = load_next(running, only_running, &meeting, &at_ms)) == CONCLAVE_OK) {
-        if (!slice_equal(meeting.group, need->group) || !is_before(meeting.id, at_ms, id)) {
+        if (!slice_equal(meeting.group, need->group) || !is_before(meeting.id, at_ms, id) ||
+            (need->name.size > 0 && !slice_equal(need->name, meeting.id))) {
             continue;
         }
         code = find_occurrence(running->scan.transaction, &meeting, need->notice_ms,

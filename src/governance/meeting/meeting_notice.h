@@ -9,11 +9,20 @@
 
 #include "governance/meeting/sitting.h"
 
-/* The group and the notice that a step requires of a meeting. */
+/* What a step requires of a meeting. */
 struct meeting_need {
     struct slice group; /* empty: all members */
     uint64_t notice_ms;
+    struct slice name; /* the meeting's id; empty: any */
 };
+
+/* Returns whether an occurrence that is described by `given` meets the need. */
+static inline bool meeting_need_is_met(const struct meeting_need *need,
+                                       const struct meeting_need *given)
+{
+    return slice_equal(need->group, given->group) && need->notice_ms <= given->notice_ms &&
+           (need->name.size == 0 || slice_equal(need->name, given->name));
+}
 
 /* Returns `set_ms` for a meeting that is called or changed now. `was` is NULL for a new one. */
 uint64_t meeting_notice_set_at(const struct meeting *was, const struct meeting *meeting);
@@ -23,7 +32,7 @@ enum conclave_code meeting_notice_reset(struct machine_context *context, struct 
                                         uint64_t at_ms) MUST_USE;
 
 /* Sets `notice_ms` to the notice of the occurrence that begins at `at_ms`. Returns NOT_FOUND if its
- * time was set after its beginning, or if it has no end. */
+ * time was set after its beginning, if it has no end, or if it has been closed. */
 enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
                                      const struct meeting *meeting, uint64_t at_ms,
                                      uint64_t *notice_ms) MUST_USE;
@@ -33,7 +42,7 @@ struct meeting_running {
     struct meeting_scan scan;
     uint32_t read;      /* number of meetings that the scan has read */
     uint64_t change_ms; /* the next time that one of them begins or ends; UINT64_MAX: never */
-    /* The current occurrence, with its group and its notice. The group points into the store. */
+    /* The current occurrence, with its group and its notice. The slices point into the store. */
     struct sitting_id id;
     struct meeting_need given;
 };

@@ -108,7 +108,9 @@ enum conclave_code query_meeting_sitting(const struct query *query)
 {
     struct meeting_sitting_params params;
     struct named named = {0};
-    struct meeting_steps_asked asked = {0};
+    struct room room;
+    struct member member;
+    struct meeting_steps_asked asked = {.room = &room};
     bool is_bound = false;
     TRY(query_decode(query, &params));
     TRY(load_named(query, params.id, params.at, &named));
@@ -119,10 +121,19 @@ enum conclave_code query_meeting_sitting(const struct query *query)
         return code;
     }
     asked.has_notice = code == CONCLAVE_OK;
+    TRY(room_load(query->transaction, &named.id, named.now_ms, &room));
+    TRY(room_find_presiders(&room));
+    if (params.member.size > 0) {
+        TRY(query_member_number(query, params.member, &member.number));
+        TRY(member_load(query->transaction, member.number, &member));
+        asked.member = member.status == MEMBER_ACTIVE ? &member : NULL;
+    }
+    named.is_current = named.is_current && named.sitting.closed_ms == 0;
     asked.sitting = named.is_current && is_bound ? &named.sitting : NULL;
     asked.now_ms = named.now_ms;
     query_begin(query);
     write_sitting(query->answer, &named, is_bound);
+    TRY(meeting_floor_write(query, &asked));
     return meeting_steps_write(query, &asked);
 }
 

@@ -2,6 +2,7 @@
 #include "governance/run/workflow_run.h"
 
 #include "common/base/state_version.h"
+#include "governance/meeting/meeting_queue.h"
 #include "governance/run/attached_index.h"
 #include "governance/run/election_record.h"
 #include "governance/run/lapse.h"
@@ -69,6 +70,13 @@ RECORD_FUNCTIONS(workflow_run, RUN_FIELDS)
     FIELD(U64, least_ms)       \
     FIELD(U32, restores)
 
+/* These follow only if a presided meeting has taken up the proposal, or has carried it over. */
+#define FLOOR_FIELDS(FIELD)   \
+    FIELD(U8, floor)          \
+    FIELD(U64, sitting.at_ms) \
+    FIELD(U64, floor_ms)      \
+    FIELD(U64, carried_ms)
+
 static void encode_5(struct buffer *buffer, const struct workflow_run *record)
 {
     bool has_why = record->why.reason != REFUSAL_NONE;
@@ -78,8 +86,13 @@ static void encode_5(struct buffer *buffer, const struct workflow_run *record)
     }
     encode_slice(buffer, slice_of_text(has_why ? refusal_name(record->why.reason) : ""));
     encode_slice(buffer, slice_of(record->why.details, has_why ? record->why.size : 0));
-    if (record->open_ballots != 0) {
+    bool is_presided = record->floor != FLOOR_NONE || record->carried_ms != 0;
+    if (record->open_ballots != 0 || is_presided) {
         encode_u8(buffer, record->open_ballots);
+    }
+    if (is_presided) {
+        encode_slice(buffer, sitting_meeting(&record->sitting));
+        FLOOR_FIELDS(RECORD_ENCODE)
     }
 }
 
@@ -92,6 +105,13 @@ static void decode_5(struct decoder *decoder, struct workflow_run *record)
     struct slice reason = decode_slice(decoder);
     struct slice details = decode_slice(decoder);
     record->open_ballots = decoder->offset < decoder->bytes.size ? decode_u8(decoder) : 0;
+    if (decoder->offset < decoder->bytes.size) {
+        struct slice meeting = decode_slice(decoder);
+        if (envelope_id_valid(meeting)) {
+            record->sitting = sitting_id_of(meeting, 0);
+        }
+        FLOOR_FIELDS(RECORD_DECODE)
+    }
     decoder->failed = decoder->failed || details.size > sizeof record->why.details;
     if (reason.size > 0 && !decoder->failed) {
         record->why.reason = refusal_from_name(reason);
@@ -260,6 +280,10 @@ static enum conclave_code update_lists(struct machine_context *context, struct w
 enum conclave_code workflow_run_save(struct machine_context *context, struct workflow_run *run)
 {
     bool is_5 = context->head.state_version >= STATE_VERSION_5;
+    if (run->floor != FLOOR_NONE && (run->state != RUN_ACTIVE || run->stuck != STUCK_NOT)) {
+        run->floor = FLOOR_NONE;
+        TRY(meeting_queue_look_at(context, context->head.time_ms));
+    }
     TRY(update_lists(context, run, lists_of(run, is_5)));
     if (run->main != 0) {
         TRY(attached_index(context, run));

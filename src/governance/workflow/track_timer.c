@@ -7,6 +7,7 @@
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/attached/attached.h"
+#include "governance/workflow/floor.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/workflow_step.h"
 
@@ -38,6 +39,10 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
         .kind = slice_of_text(step_kind_name(step->kind)),
         .due = run->due_ms,
         .late = slice_of_text(step_late_name(late_word(workflow)))};
+    TRY(floor_expire(workflow, moved));
+    if (*moved) {
+        return CONCLAVE_OK;
+    }
     run->late = 1;
     TRY(event_emit(workflow->context, "proposal.late", &event));
     if (workflow_target(workflow, ROUTE_LATE) == ROUTE_DEFAULT ||

@@ -185,10 +185,27 @@ static enum conclave_code take_route(struct machine_context *context, uint32_t p
     return code;
 }
 
+/* Returns whether a presided meeting has failed to decide its item, because too few were there or
+ * nobody voted. */
+static bool stays_on_agenda(const struct workflow *workflow, enum tally_outcome outcome)
+{
+    return workflow->run.floor != FLOOR_NONE &&
+           (outcome == TALLY_NO_QUORUM
+                ? !has_route(workflow, outcome)
+                : outcome == TALLY_FAILED && workflow->context->poll->cast_heads == 0);
+}
+
+static enum conclave_code vote_again(struct workflow *workflow)
+{
+    workflow->poll_closes = true;
+    return workflow_repeat(workflow, &(struct departure){.end = END_REPEATED});
+}
+
 /* What the end of a poll means for its proposal. */
 enum workflow_verdict {
     VERDICT_BY_OUTCOME, /* the outcome gives the stage */
     VERDICT_BY_ROUTE,   /* the route that the vote step has for the outcome gives the stage */
+    VERDICT_AGAIN,      /* the vote waits for a meeting again */
     VERDICT_TO_CALL     /* the amendment is not rejected: its author can ask for a further call */
 };
 
@@ -204,6 +221,8 @@ static enum conclave_code find_verdict(struct machine_context *context, uint32_t
     enum conclave_code code = workflow_open(&workflow, context, proposal);
     if (code == CONCLAVE_OK && earns_call(&workflow, outcome)) {
         *verdict = VERDICT_TO_CALL; /* a further call comes before any route */
+    } else if (code == CONCLAVE_OK && stays_on_agenda(&workflow, outcome)) {
+        *verdict = VERDICT_AGAIN;
     } else if (code == CONCLAVE_OK && has_route(&workflow, outcome)) {
         *verdict = VERDICT_BY_ROUTE;
     }
@@ -226,6 +245,9 @@ static enum conclave_code follow_verdict(struct machine_context *context, uint32
 {
     if (verdict == VERDICT_BY_ROUTE) {
         return take_route(context, proposal, outcome);
+    }
+    if (verdict == VERDICT_AGAIN) {
+        return workflow_with_run(context, proposal, vote_again);
     }
     if (verdict == VERDICT_TO_CALL) {
         return workflow_with_run(context, proposal,
@@ -278,9 +300,10 @@ enum conclave_code workflow_poll_decided(struct machine_context *context, struct
     }
     if (code == CONCLAVE_OK && verdict != VERDICT_BY_ROUTE) {
         enum proposal_stage before = proposal.stage_before;
-        code = proposal_save_stage(
-            context, &proposal,
-            verdict == VERDICT_TO_CALL ? before : stage_voted(context, before, outcome, corrects));
+        code = proposal_save_stage(context, &proposal,
+                                   verdict != VERDICT_BY_OUTCOME
+                                       ? before
+                                       : stage_voted(context, before, outcome, corrects));
     }
     if (code == CONCLAVE_OK) {
         code = follow_verdict(context, proposal.number, outcome, verdict);

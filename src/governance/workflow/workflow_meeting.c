@@ -4,7 +4,7 @@
 #include "common/base/mutant.h"
 #include "governance/meeting/meeting_queue.h"
 #include "governance/state/timer.h"
-#include "governance/workflow/workflow_step.h"
+#include "governance/workflow/floor.h"
 
 /* The work of a timer, in the units of TIMER_LOAD_MAX. */
 #define MEETINGS_A_LOAD 4u
@@ -12,7 +12,8 @@
 
 struct meeting_need workflow_meeting_need(const struct track *track, uint32_t step)
 {
-    struct meeting_need need = {.notice_ms = track->steps[step].meeting_notice_ms};
+    struct meeting_need need = {.notice_ms = track->steps[step].meeting_notice_ms,
+                                .name = track->steps[step].meeting_name};
     for (uint32_t i = 0; i < track->step_count; i++) {
         const struct labels *voters = &track->steps[i].classes;
         if (track->steps[i].kind != STEP_VOTE) {
@@ -26,13 +27,27 @@ struct meeting_need workflow_meeting_need(const struct track *track, uint32_t st
     return need;
 }
 
+struct meeting_need workflow_meeting_awaited(const struct workflow_run *run,
+                                             const struct track *track, uint32_t step)
+{
+    struct meeting_need need = workflow_meeting_need(track, step);
+    need.name = run->carried_ms != 0 ? slice_of("", 0) : need.name;
+    return need;
+}
+
 enum conclave_code workflow_meeting_find(struct workflow *workflow, const struct track_step *step,
                                          struct sitting_id *id)
 {
     struct machine_context *context = workflow->context;
     const struct track *track = &workflow->version.track;
-    struct meeting_need need = workflow_meeting_need(track, (uint32_t)(step - track->steps));
+    uint32_t index = (uint32_t)(step - track->steps);
+    struct meeting_need need = workflow_meeting_awaited(&workflow->run, track, index);
     struct meeting_running running;
+    bool is_presided = false;
+    TRY(presiding_in_force(context->transaction, &is_presided));
+    if (is_presided || workflow->run.floor != FLOOR_NONE) {
+        return floor_find(workflow, index, id);
+    }
     need.notice_ms = MUTANT(sudden_meeting_counts) ? 0 : need.notice_ms;
     meeting_running_begin(&running, context->transaction, context->head.time_ms);
     enum conclave_code code = meeting_find_noticed(&running, &need, true, id);
@@ -49,9 +64,11 @@ static enum conclave_code wait_for_meeting(struct workflow *workflow, uint64_t c
 {
     struct workflow_run *run = &workflow->run;
     const struct meeting_need need = workflow_meeting_need(&workflow->version.track, run->step);
-    run->awaits_meeting = 1;
+    run->awaits_meeting = run->floor != FLOOR_NONE ? AWAITS_OPENING : AWAITS_MEETING;
     run->due_ms = 0;
-    TRY(meeting_queue_enter(workflow->context, run->number, &need));
+    if (run->awaits_meeting == AWAITS_MEETING) {
+        TRY(meeting_queue_enter(workflow->context, run->number, &need, run->carried_ms));
+    }
     return meeting_queue_look_at(workflow->context, chance_ms);
 }
 
@@ -84,11 +101,9 @@ enum conclave_code workflow_meeting_discuss(struct workflow *workflow)
 
 enum conclave_code workflow_meeting_unqueue(struct workflow *workflow)
 {
-    if (workflow->run.awaits_meeting == 0) {
-        return CONCLAVE_OK;
-    }
+    bool is_queued = workflow->run.awaits_meeting == AWAITS_MEETING;
     workflow->run.awaits_meeting = 0;
-    return meeting_queue_leave(workflow->context, workflow->run.number);
+    return is_queued ? meeting_queue_leave(workflow->context, workflow->run.number) : CONCLAVE_OK;
 }
 
 /* --- The timer --- */
@@ -105,19 +120,27 @@ static enum conclave_code convene(struct workflow *workflow)
                                            : workflow_discussion_convene(workflow);
 }
 
-/* Finds a waiting proposal whose step can begin in a running meeting. If there is none, returns
- * NOT_FOUND after `running` has read all meetings. */
-static enum conclave_code find_ready(struct meeting_running *running, uint32_t *proposal)
+/* Lets one waiting step begin in the running occurrence, or returns NOT_FOUND. */
+static enum conclave_code convene_first(struct machine_context *context,
+                                        const struct meeting_running *running)
 {
-    enum conclave_code code;
-    while ((code = meeting_running_next(running)) == CONCLAVE_OK) {
-        struct scan scan;
-        uint64_t needed_ms = 0;
-        meeting_queue_scan(&scan, running->given.group);
-        code = meeting_queue_next(running->scan.transaction, &scan, proposal, &needed_ms);
-        if (store_failed(code) || (code == CONCLAVE_OK && needed_ms <= running->given.notice_ms)) {
-            break;
-        }
+    struct meeting_queue_scan scan;
+    meeting_queue_scan(&scan, &running->given, QUEUE_CARRIED);
+    TRY(meeting_queue_next(context->transaction, &scan));
+    return workflow_with_run(context, scan.proposal, convene);
+}
+
+/* Does one piece of the timer's work. If there is none, returns NOT_FOUND after `running` has read
+ * all meetings. */
+static enum conclave_code tend(struct machine_context *context, struct meeting_running *running)
+{
+    bool is_presided = false;
+    TRY(presiding_in_force(context->transaction, &is_presided));
+    enum conclave_code code = floor_tend_ended(context);
+    while (code == CONCLAVE_NOT_FOUND) {
+        TRY(meeting_running_next(running));
+        code = is_presided ? floor_tend_running(context, &running->id)
+                           : convene_first(context, running);
     }
     return code;
 }
@@ -125,17 +148,15 @@ static enum conclave_code find_ready(struct meeting_running *running, uint32_t *
 enum conclave_code track_timer_meetings(struct machine_context *context, uint32_t number)
 {
     struct meeting_running running;
-    uint32_t proposal = 0;
     (void)number;
     while (context->timer_load < TIMER_LOAD_MAX && !context->timer_built_roll) {
         meeting_running_begin(&running, context->transaction, context->head.time_ms);
-        enum conclave_code code = find_ready(&running, &proposal);
+        enum conclave_code code = tend(context, &running);
         timer_add_load(context, CONVENING_LOAD + running.read / MEETINGS_A_LOAD);
         if (code == CONCLAVE_NOT_FOUND) {
             return meeting_queue_look_at(context, running.change_ms);
         }
         TRY(code);
-        TRY(workflow_with_run(context, proposal, convene));
     }
     return meeting_queue_look_at(context, context->head.time_ms);
 }

@@ -2,7 +2,7 @@
  *
  * A proposal that comes to such a step at another time is in the step, but waits without a deadline
  * (`awaits_meeting`). When the meeting begins, a timer starts the time of a discussion, and puts a
- * vote into the queue for polls. */
+ * vote into the queue for polls. If somebody presides, floor.h decides instead. */
 #ifndef GOVERNANCE_WORKFLOW_MEETING_H
 #define GOVERNANCE_WORKFLOW_MEETING_H
 
@@ -10,11 +10,16 @@
 #include "governance/track/track.h"
 
 struct workflow;
+struct workflow_run;
 
 /* Returns the meeting that the step with this index needs. It is a meeting of a group if that group
  * alone votes, and otherwise one of all members. A discussion has the voters of the next vote, or
  * of the last one if none follows. The group points into the track. */
 struct meeting_need workflow_meeting_need(const struct track *track, uint32_t step);
+
+/* Likewise for a step of this proposal, which needs no named meeting once it is carried over. */
+struct meeting_need workflow_meeting_awaited(const struct workflow_run *run,
+                                             const struct track *track, uint32_t step);
 
 /* Finds the running sitting in which a step can begin. If there is none, `id` names no meeting, and
  * `id->at_ms` is the time at which to look again. Writes nothing. */

@@ -12,6 +12,7 @@
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/attached/slate_vote.h"
 #include "governance/workflow/election/election.h"
+#include "governance/workflow/floor.h"
 #include "governance/workflow/ready.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
@@ -400,6 +401,7 @@ enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
         run->has_turn = 0;
     }
     workflow->vote = (struct workflow_vote){.id_size = 0};
+    TRY(floor_follow(workflow, to, departure));
     if (track->steps[to].kind == STEP_VOTE) {
         code = workflow_vote_open(workflow, &track->steps[to], by_hand);
     }
@@ -433,7 +435,7 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
     struct step_counts counts;
     struct proposal proposal;
     *moved = false;
-    if (run->state != RUN_ACTIVE || run->awaits_meeting != 0) {
+    if (run->state != RUN_ACTIVE || run->awaits_meeting != 0 || run->floor != FLOOR_NONE) {
         return CONCLAVE_OK;
     }
     TRY(workflow_proposal(workflow, &proposal));

@@ -7,6 +7,7 @@
  * waits until the sweep is over. */
 #include "common/base/state_version.h"
 #include "governance/effect/effect_store.h"
+#include "governance/meeting/meeting_queue.h"
 #include "governance/run/lapse.h"
 #include "governance/run/review_sweep.h"
 #include "governance/run/slate.h"
@@ -120,6 +121,9 @@ enum conclave_code workflow_sweep_again(struct machine_context *context)
 enum conclave_code workflow_constitution_changed(struct machine_context *context)
 {
     TRY(workflow_sweep_again(context));
+    if (context->head.state_version >= STATE_VERSION_6) { /* `preside` may have come or gone */
+        TRY(meeting_queue_look_at(context, context->head.time_ms));
+    }
     return reviews_changed(context);
 }
 

@@ -316,6 +316,10 @@ enum conclave_code workflow_vote_begin(struct workflow *workflow)
     if (vote->takes_turns && vote->id_size > 0) {
         TRY(turn_grant(workflow));
     }
+    if (vote->waits_turn) {
+        run->has_turn = 0;
+        return CONCLAVE_OK;
+    }
     if (vote->lacks_meeting || (vote->id_size > 0 && vote->sitting.meeting_size > 0)) {
         return workflow_meeting_begin(workflow, &vote->sitting);
     }

@@ -80,6 +80,7 @@ enum conclave_code audit_sitting_change(struct audit_sitting *sitting, struct pa
                                         .next = sitting->latest};
     sitting->latest = presence;
     sitting->changes++;
+    sitting->present = presence->arrives ? sitting->present + 1 : sitting->present - 1;
     for (struct audit_poll **link = &sitting->first_poll; *link != NULL;) {
         struct audit_poll *poll = *link;
         if (audit_poll_has_closed(poll) || now_ms > poll->closes_ms) {

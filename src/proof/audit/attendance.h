@@ -6,6 +6,7 @@
 
 #include "proof/audit/index.h"
 
+struct audit_authorship;
 struct audit_poll;
 struct audit_meeting;
 
@@ -15,11 +16,14 @@ struct audit_sitting {
         const struct audit_meeting *meeting;
         int64_t at_ms;
     } key;
-    int64_t moved_ms;              /* when this occurrence was last moved or restored, or 0 */
-    uint64_t changes;              /* arrivals and departures so far */
-    struct audit_index members;    /* the latest change of each member */
-    struct audit_presence *latest; /* owned: all changes, the latest first */
-    struct audit_poll *first_poll; /* the polls of the sitting that may still be open */
+    int64_t moved_ms;                   /* when this occurrence was last moved or restored, or 0 */
+    uint64_t changes;                   /* arrivals and departures so far */
+    struct audit_index members;         /* the latest change of each member */
+    struct audit_presence *latest;      /* owned: all changes, the latest first */
+    struct audit_poll *first_poll;      /* the polls of the sitting that may still be open */
+    struct audit_authorship *last_item; /* the last proposal that got the floor, or NULL */
+    bool closed;
+    uint32_t present;
     struct audit_sitting *next;
 };
 

@@ -18,6 +18,7 @@ static const struct form {
     [AUDIT_EVENT_STEP] = {"proposal.step", "proposal", "", "end", "step", ""},
     [AUDIT_EVENT_LATE] = {"proposal.late", "proposal", "", "late", "step", ""},
     [AUDIT_EVENT_STUCK] = {"proposal.stuck", "proposal", "", "why", "step", ""},
+    [AUDIT_EVENT_FLOOR] = {"meeting.floor", "proposal", "", "state", "meeting", "at"},
     [AUDIT_EVENT_ENACTED] = {"proposal.enacted", "proposal", "", "", "", "revision"},
     [AUDIT_EVENT_REPLACED] = {"proposal.replaced", "proposal", "", "", "by", ""},
     [AUDIT_EVENT_DEPART] = {"departure.changed", "", "member", "change", "", ""},

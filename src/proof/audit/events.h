@@ -23,6 +23,7 @@ enum audit_event_type {
     AUDIT_EVENT_STEP,     /* proposal.step */
     AUDIT_EVENT_LATE,     /* proposal.late */
     AUDIT_EVENT_STUCK,    /* proposal.stuck */
+    AUDIT_EVENT_FLOOR,    /* meeting.floor */
     AUDIT_EVENT_ENACTED,  /* proposal.enacted */
     AUDIT_EVENT_REPLACED, /* proposal.replaced */
     AUDIT_EVENT_DEPART,   /* departure.changed, if a timer has sent it */

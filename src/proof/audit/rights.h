@@ -64,6 +64,17 @@ enum audit_lack {
     AUDIT_LACK_RESULT  /* anything else */
 };
 
+/* A proposal as an item of presided meetings (constitution/floor.h). */
+struct audit_item {
+    struct audit_sitting *floor; /* where it has the floor, unless it has stopped; or NULL */
+    uint64_t floor_ms;
+    uint64_t carried_ms; /* it comes first at meetings that begin from then on; 0: at none */
+    struct slice name;   /* the meeting that its step names; points into the file */
+    bool is_put;         /* its vote may open */
+    bool is_queued;      /* it was carried over in its present step, and still waits */
+    bool is_put_off;     /* a meeting at which it came first has been closed */
+};
+
 /* The progress of a proposal along its track (run.h). */
 struct audit_workflow_run {
     enum audit_workflow_run_state state;
@@ -106,6 +117,7 @@ struct audit_workflow_run {
     bool everybody; /* all members vote, because nobody voted in a further call */
     /* The amendment's ballots may be public, because a hidden vote could not decide it. */
     bool open_ballots;
+    struct audit_item item;
 };
 
 enum audit_attaches {
@@ -371,5 +383,10 @@ enum conclave_code audit_task_check_planner(const struct audit_action *action,
  * over. `meetings` is the file's map, or NULL. */
 enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
                                         const msgpack_object *meetings) MUST_USE;
+
+/* Adds the meeting that an accepted meeting.close with `resume_at` has called. */
+enum conclave_code audit_meeting_continue(const struct audit_action *action,
+                                          const struct audit_meeting *adjourned, struct slice id)
+    MUST_USE;
 
 #endif

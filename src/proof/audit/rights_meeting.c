@@ -1,5 +1,6 @@
 /* Checks commands about meetings. meeting_series.h calculates their times. */
 #include "proof/audit/constitution/convening.h"
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/rights.h"
 
 /* Later times are clamped to this value, so that no calculation overflows. */
@@ -223,6 +224,24 @@ static enum conclave_code call(const struct audit_action *action, struct slice i
     return CONCLAVE_OK;
 }
 
+enum conclave_code audit_meeting_continue(const struct audit_action *action,
+                                          const struct audit_meeting *adjourned, struct slice id)
+{
+    int64_t at_ms = time_in(action, "resume_at");
+    struct audit_meeting draft = {
+        .series = {.at_ms = at_ms,
+                   .local_ms = audit_zone_local(&adjourned->series.zone, at_ms),
+                   .zone = adjourned->series.zone,
+                   .for_ms = adjourned->series.for_ms,
+                   .repeat = AUDIT_MEETING_ONCE}};
+    memcpy(draft.group, adjourned->group, sizeof draft.group);
+    audit_convening_change(action, NULL, &draft);
+    return value_copy_id(draft.id, id) && audit_meeting_find(action->rights, id) == NULL &&
+                   can_begin(action, at_ms)
+               ? add(action->rights, &draft)
+               : audit_action_wrong(action, "its continuation could not be called");
+}
+
 enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
                                         const msgpack_object *meetings)
 {
@@ -325,6 +344,10 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     }
     if (audit_action_is(action, "meeting.attend")) {
         return audit_convening_attend(action, meeting);
+    }
+    if (audit_floor_is_command(action->kind)) { /* audit_floor_apply checks the rest */
+        return action->rights->constitution != NULL ? CONCLAVE_OK
+                                                    : audit_action_wrong(action, "nobody presided");
     }
     bool only_agenda = audit_action_is(action, "meeting.update") &&
                        value_pairs(action->body) == 2 && value_get(action->body, "agenda") != NULL;

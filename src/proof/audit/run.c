@@ -4,7 +4,7 @@
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/review_roll.h"
-#include "proof/audit/constitution/convening.h"
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/core.h"
 #include "proof/audit/kinds.h"
 #include "proof/audit/route.h"
@@ -49,7 +49,7 @@ struct audit_authorship *audit_run_find_forgotten(struct audit *audit)
         struct audit_authorship *proposal = first->owner;
         const struct audit_workflow_run *run = &proposal->run;
         /* No event tells of a timer that finds an open concern, and reports are not followed. */
-        bool had_to_end = proposal->debate.newest == NULL &&
+        bool had_to_end = proposal->debate.newest == NULL && audit_floor_of(proposal) == NULL &&
                           run->step.kind == AUDIT_STEP_DISCUSSION &&
                           !audit_discussion_is_blocked(&audit->rights, proposal) &&
                           !audit->times.was_set;
@@ -139,6 +139,8 @@ enum conclave_code audit_run_find_obstacle(struct audit *audit, struct audit_aut
     switch (run->step.kind) {
     case AUDIT_STEP_DISCUSSION:
         *obstacle = run->awaits_meeting ? "ended before its meeting"
+                    : audit_floor_of(proposal) != NULL
+                        ? "ended, although nobody had opened its vote"
                     : audit->times.now_ms < audit_step_least_ms(run)
                         ? "ended before its least time was over"
                     : audit_discussion_is_blocked(&audit->rights, proposal)

@@ -15,9 +15,12 @@
 
 /* --- The proposals that wait for a meeting --- */
 
-static enum conclave_code write_one_waiting(const struct query *query, uint32_t number,
-                                            uint64_t needed_ms, bool is_ready)
+static enum conclave_code write_one_waiting(const struct query *query,
+                                            const struct meeting_steps_asked *asked,
+                                            uint32_t number, uint64_t needed_ms)
 {
+    const struct room *room = asked->room;
+    bool is_ready = asked->has_notice && needed_ms <= asked->notice_ms;
     struct workflow_run run;
     struct proposal proposal;
     struct buffer *buffer = query->answer;
@@ -36,6 +39,16 @@ static enum conclave_code write_one_waiting(const struct query *query, uint32_t 
     pair_text(buffer, "kind", step_kind_name(run.kind));
     pair_u64(buffer, "notice_ms", needed_ms);
     pair_bool(buffer, "has_notice", is_ready);
+    if (run.carried_ms != 0 && run.carried_ms <= room->id.at_ms) {
+        pair_bool(buffer, "carried", true);
+    }
+    if (asked->member != NULL && room->takes_items) {
+        enum refusal_reason obstacle = REFUSAL_FLOOR_TAKEN;
+        if (is_ready && room->floor.number == 0 && room->due == 0) {
+            TRY(presiding_check_item(room, asked->member, number, &obstacle));
+        }
+        pair_bool(buffer, "may_take_up", obstacle == REFUSAL_NONE);
+    }
     codec_map_end(map);
     return CONCLAVE_OK;
 }
@@ -46,14 +59,16 @@ static enum conclave_code write_waiting(const struct query *query,
     uint32_t proposals[WAITING_SHOWN + 1];
     uint64_t needed_ms[WAITING_SHOWN + 1];
     uint32_t count = 0;
-    struct scan scan;
+    struct meeting_queue_scan scan;
+    struct meeting_need any_notice = asked->room->given;
+    any_notice.notice_ms = UINT64_MAX;
     enum conclave_code code = CONCLAVE_NOT_FOUND;
     if (asked->sitting != NULL) {
-        meeting_queue_scan(&scan, asked->sitting->group);
+        meeting_queue_scan(&scan, &any_notice, QUEUE_CARRIED);
         while (count <= WAITING_SHOWN &&
-               (code = meeting_queue_next(query->transaction, &scan, &proposals[count],
-                                          &needed_ms[count])) == CONCLAVE_OK) {
-            count++;
+               (code = meeting_queue_next(query->transaction, &scan)) == CONCLAVE_OK) {
+            proposals[count] = scan.proposal;
+            needed_ms[count++] = scan.notice_ms;
         }
     }
     pair_bool(query->answer, "more_waiting", count > WAITING_SHOWN);
@@ -61,8 +76,7 @@ static enum conclave_code write_waiting(const struct query *query,
     codec_write_text(query->answer, "waiting");
     codec_write_array(query->answer, count);
     for (uint32_t i = 0; i < count && !store_failed(code); i++) {
-        code = write_one_waiting(query, proposals[i], needed_ms[i],
-                                 asked->has_notice && needed_ms[i] <= asked->notice_ms);
+        code = write_one_waiting(query, asked, proposals[i], needed_ms[i]);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -203,18 +217,29 @@ static enum conclave_code write_next(const struct query *query, const struct mee
     pair_string(buffer, "title", meeting.title);
     pair_u64(buffer, "at", id.at_ms);
     codec_map_end(map);
+    bool is_presided = false;
+    TRY(presiding_in_force(query->transaction, &is_presided));
+    if (is_presided && id.at_ms <= now_ms) {
+        pair_bool(buffer, "call", true);
+    }
     return CONCLAVE_OK;
 }
 
 enum conclave_code meeting_steps_write_awaited(const struct query *query, const struct track *track,
-                                               uint32_t step, bool finds_time,
+                                               const struct workflow_run *run, bool finds_time,
                                                struct buffer *buffer)
 {
-    const struct meeting_need need = workflow_meeting_need(track, step);
+    const struct meeting_need need = workflow_meeting_awaited(run, track, run->step);
     codec_write_text(buffer, "meeting");
     struct codec_map map = codec_map_begin(buffer);
     pair_string_or_nil(buffer, "group", need.group);
     pair_u64(buffer, "notice_ms", need.notice_ms);
+    if (need.name.size > 0) {
+        pair_string(buffer, "name", need.name);
+    }
+    if (run->carried_ms != 0) {
+        pair_bool(buffer, "carried", true);
+    }
     if (finds_time) {
         TRY(write_next(query, &need, buffer));
     }

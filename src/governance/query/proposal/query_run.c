@@ -270,8 +270,11 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
     } else if (is_older) {
         TRY(write_new_managers(transaction, buffer, &run));
     }
+    if (run.floor != FLOOR_NONE) {
+        pair_string(buffer, "floor", sitting_meeting(&run.sitting));
+    }
     if (run.awaits_meeting != 0) {
-        TRY(meeting_steps_write_awaited(query, &version.track, run.step, known == NULL, buffer));
+        TRY(meeting_steps_write_awaited(query, &version.track, &run, known == NULL, buffer));
     }
     if (has_why(&run)) {
         TRY(write_why(buffer, &run.why));

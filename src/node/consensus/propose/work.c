@@ -59,6 +59,8 @@ enum work_kind work_kind(struct slice kind)
         {"group.pause", WORK_GROUP},         {"group.return", WORK_GROUP},
         {"member.affiliate", WORK_CALLS},    {"member.leave", WORK_MEMBER},
         {"proposal.join", WORK_MOVES},       {"member.describe", WORK_CALLS},
+        {"meeting.take-up", WORK_MOVES},     {"meeting.open-vote", WORK_MOVES},
+        {"meeting.close", WORK_MOVES},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {

@@ -272,7 +272,8 @@ bool audit_attached_hold_late(struct audit *audit, struct audit_authorship *prop
 
 bool audit_attached_is_released(const struct audit_authorship *proposal)
 {
-    return proposal->debate.spared != NULL && !is_under_vote(&proposal->debate);
+    return proposal->debate.spared != NULL && proposal->run.late &&
+           !is_under_vote(&proposal->debate);
 }
 
 /* --- Votes --- */

@@ -2,6 +2,7 @@
  * constitution.h. */
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/slate.h"
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/core.h"
 #include "proof/audit/replaced.h"
 #include "proof/audit/roll.h"
@@ -130,6 +131,9 @@ static enum conclave_code record(struct audit_case *command)
     }
     if (audit_kind_begins(kind, "group.") || audit_changes_member(kind)) {
         return audit_holders_apply(command);
+    }
+    if (audit_floor_is_command(kind)) {
+        return audit_floor_apply(command);
     }
     if (is(command, "member.affiliate")) {
         return audit_caps_affiliate(command);

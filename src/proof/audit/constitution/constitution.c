@@ -2,6 +2,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/core.h"
 #include "proof/audit/joining.h"
 #include "proof/audit/recovery.h"
@@ -138,6 +139,8 @@ static enum conclave_code follow(struct audit *audit, const struct audit_event *
     case AUDIT_EVENT_LATE:
     case AUDIT_EVENT_STUCK:
         return audit_steps_follow(audit, event);
+    case AUDIT_EVENT_FLOOR:
+        return audit_floor_follow(audit, event);
     case AUDIT_EVENT_REPLACED:
         return follow_replacing(audit, event);
     case AUDIT_EVENT_DEPART:

@@ -341,6 +341,11 @@ enum conclave_code audit_steps_finish(struct audit *audit) MUST_USE;
 
 /* --- managers.c --- */
 
+/* Returns true if an effect names the person, or a group other than `except` that the person holds,
+ * also as an inactive holder. Free text, such as a reason, names nobody. */
+bool audit_effect_names(const struct audit_groups *groups, const msgpack_object *effect,
+                        const struct audit_person *person, const char *except, uint64_t now_ms);
+
 bool audit_manages(const struct audit_constitution *constitution, const struct audit_person *person,
                    const struct audit_authorship *proposal, uint64_t now_ms);
 

@@ -1,6 +1,7 @@
 /* See convening.h. */
 #include "proof/audit/constitution/convening.h"
 
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/core.h"
 #include "proof/audit/run.h"
 
@@ -83,7 +84,7 @@ static bool has_notice(const struct audit_rights *rights, const struct audit_mee
 {
     const struct audit_sitting *sitting = audit_sittings_find(&rights->sittings, meeting, at_ms);
     return meeting->series.for_ms != UINT64_MAX && meeting->set_ms <= at_ms - notice_ms &&
-           (sitting == NULL || sitting->moved_ms <= at_ms - notice_ms);
+           (sitting == NULL || (!sitting->closed && sitting->moved_ms <= at_ms - notice_ms));
 }
 
 /* --- Attendance --- */
@@ -99,6 +100,9 @@ enum conclave_code audit_convening_attend(const struct audit_action *action,
     }
     struct audit_sitting *sitting =
         audit_sittings_take(&rights->sittings, rights->heap, meeting, at_ms);
+    if (sitting != NULL && sitting->closed) {
+        return audit_action_wrong(action, "the meeting had been closed");
+    }
     if (sitting == NULL || audit_sitting_has(sitting, action->author->number) != leaves) {
         return sitting == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
     }
@@ -106,6 +110,9 @@ enum conclave_code audit_convening_attend(const struct audit_action *action,
         !audit_groups_include(&rights->constitution->groups, slice_of_text(meeting->group),
                               action->author, action->time_ms)) {
         return audit_action_wrong(action, "the author was not in the group that met");
+    }
+    if (sitting->present == 0) {
+        rights->sittings.check_ms = 0;
     }
     return audit_sitting_change(sitting, rights->heap, action->author->number, action->time_ms);
 }
@@ -128,6 +135,33 @@ static struct slice group_of(const struct audit_authorship *proposal)
                                                                         : slice_of("", 0);
 }
 
+static bool has_name(const struct audit_meeting *meeting, const struct audit_item *item)
+{
+    return item->name.size == 0 || item->carried_ms != 0 || slice_is_text(item->name, meeting->id);
+}
+
+struct audit_sitting *audit_convening_running(const struct audit *audit,
+                                              const struct audit_meeting *meeting)
+{
+    int64_t now_ms = (int64_t)audit->times.now_ms;
+    int64_t at_ms = current_of(meeting, now_ms);
+    struct audit_sitting *sitting = audit_sittings_find(&audit->rights.sittings, meeting, at_ms);
+    return at_ms <= now_ms && sitting != NULL && !sitting->closed ? sitting : NULL;
+}
+
+bool audit_convening_suits(const struct audit *audit, const struct audit_sitting *sitting,
+                           const struct audit_authorship *proposal)
+{
+    const struct audit_meeting *meeting = sitting->key.meeting;
+    const msgpack_object *need = proposal == NULL ? NULL
+                                                  : value_get(proposal->run.step.map, "meeting");
+    return audit_convening_running(audit, meeting) == sitting &&
+           has_notice(&audit->rights, meeting, sitting->key.at_ms,
+                      (int64_t)value_u64(value_get(need, "notice"), 0)) &&
+           (proposal == NULL || (need != NULL && has_name(meeting, &proposal->run.item) &&
+                                 slice_is_text(group_of(proposal), meeting->group)));
+}
+
 /* Returns the running meeting that the present step can use, or NULL. */
 static const struct audit_meeting *find(const struct audit *audit,
                                         const struct audit_authorship *proposal, int64_t *at_ms)
@@ -137,12 +171,18 @@ static const struct audit_meeting *find(const struct audit *audit,
     int64_t now_ms = (int64_t)audit->times.now_ms;
     struct slice group = group_of(proposal);
     const struct audit_meeting *found = NULL;
+    if (audit_floor_in_force(audit)) {
+        const struct audit_sitting *sitting = audit_floor_find(audit, proposal);
+        *at_ms = sitting == NULL ? 0 : sitting->key.at_ms;
+        return sitting == NULL ? NULL : sitting->key.meeting;
+    }
     for (const struct audit_meeting *meeting = audit->rights.first_meeting; meeting != NULL;
          meeting = meeting->next) {
         paged_enforce_limit(audit->rights.heap);
         int64_t begin_ms = slice_is_text(group, meeting->group) ? current_of(meeting, now_ms)
                                                                 : INT64_MAX;
-        if (begin_ms <= now_ms && has_notice(&audit->rights, meeting, begin_ms, notice_ms) &&
+        if (begin_ms <= now_ms && has_name(meeting, &proposal->run.item) &&
+            has_notice(&audit->rights, meeting, begin_ms, notice_ms) &&
             (found == NULL || begin_ms < *at_ms ||
              (begin_ms == *at_ms && strcmp(meeting->id, found->id) < 0))) {
             found = meeting;
@@ -163,6 +203,7 @@ static bool lacks_meeting(const struct audit *audit, const struct audit_authorsh
 void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_workflow_run *run = &proposal->run;
+    audit_floor_begin(audit, proposal);
     run->awaits_meeting = run->step.kind == AUDIT_STEP_DISCUSSION && lacks_meeting(audit, proposal);
     if (value_get(run->step.map, "meeting") != NULL) {
         audit->rights.sittings.are_needed = true;
@@ -191,7 +232,7 @@ enum conclave_code audit_convening_follow(struct audit *audit, struct audit_auth
             "proposal \"%s\" went on, although an amendment had changed its track or policy",
             proposal->id);
     }
-    run->awaits_meeting = false;
+    run->awaits_meeting = run->item.is_queued = false;
     run->since_ms = audit->times.now_ms;
     run->quiet_ms = 0;
     audit_run_set_timer(audit, proposal);
@@ -206,6 +247,7 @@ enum conclave_code audit_convening_vote(struct audit *audit, struct audit_author
         return CONCLAVE_OK;
     }
     const struct audit_meeting *meeting = find(audit, proposal, &at_ms);
+    proposal->run.item.is_queued = false;
     if (meeting == NULL) {
         return audit_break(audit, AUDIT_INVARIANT_STEPS,
                            "poll \"%s\" opened without a meeting that had notice",
@@ -258,10 +300,12 @@ enum conclave_code audit_convening_compare(struct audit *audit,
                                            const struct audit_authorship *proposal, bool waits)
 {
     const struct audit_workflow_run *run = &proposal->run;
+    TRY(audit_floor_check_progress(audit, proposal));
     if (!waits && !run->awaits_meeting) {
         return CONCLAVE_OK;
     }
-    if (!lacks_meeting(audit, proposal) && audit_is_at_rest(audit)) {
+    bool needs_call = audit_floor_in_force(audit) && audit_floor_of(proposal) == NULL;
+    if (!needs_call && !lacks_meeting(audit, proposal) && audit_is_at_rest(audit)) {
         return audit_break(audit, AUDIT_INVARIANT_PROGRESS,
                            "step \"%s\" of proposal \"%s\" did not begin at its meeting",
                            run->step.name, proposal->id);

@@ -23,6 +23,15 @@ enum conclave_code audit_convening_move(const struct audit_action *action,
 enum conclave_code audit_convening_attend(const struct audit_action *action,
                                           const struct audit_meeting *meeting) MUST_USE;
 
+/* Returns the record of the meeting's running occurrence, or NULL if it has none or is closed. */
+struct audit_sitting *audit_convening_running(const struct audit *audit,
+                                              const struct audit_meeting *meeting);
+
+/* Returns true if the sitting is running, and is one in which the present step could begin. Without
+ * a proposal, any notice is enough. */
+bool audit_convening_suits(const struct audit *audit, const struct audit_sitting *sitting,
+                           const struct audit_authorship *proposal);
+
 /* Handles the beginning of a step. A discussion waits if no suitable meeting is running. */
 void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal);
 

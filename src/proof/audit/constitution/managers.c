@@ -15,10 +15,8 @@ static bool is_named(const struct audit_constitution *constitution, const msgpac
            audit_groups_include_any(&constitution->groups, managers, person, now_ms);
 }
 
-/* Returns true if an effect names the person, or a group that the person holds, also as an
- * inactive holder. Free text, such as a reason, names nobody. */
-static bool is_concerned(const struct audit_groups *groups, const msgpack_object *effect,
-                         const struct audit_person *person, uint64_t now_ms)
+bool audit_effect_names(const struct audit_groups *groups, const msgpack_object *effect,
+                        const struct audit_person *person, const char *except, uint64_t now_ms)
 {
     static const char *const fields[] = {"group", "classes",   "add_classes", "remove_classes",
                                          "roles", "add_roles", "remove_roles"};
@@ -32,7 +30,7 @@ static bool is_concerned(const struct audit_groups *groups, const msgpack_object
         const msgpack_object *names = value_get(body, fields[i]);
         for (uint32_t j = 0; !named && j < value_names(names); j++) {
             const struct audit_group *group = audit_groups_find(groups, value_name(names, j));
-            named = group != NULL &&
+            named = group != NULL && strcmp(group->name, except) != 0 &&
                     (audit_group_has(group, person)
                          ? audit_groups_include(groups, value_name(names, j), person, now_ms)
                          : audit_group_has_place(group, person));
@@ -57,7 +55,8 @@ bool audit_manages(const struct audit_constitution *constitution, const struct a
     const struct audit_authorship *rival = audit_slate_rival(proposal);
     const msgpack_object *effects = rival != NULL ? rival->effects : proposal->effects;
     for (uint32_t i = 0; manages && i < value_count(effects); i++) {
-        manages = !is_concerned(&constitution->groups, value_item(effects, i), person, now_ms);
+        manages =
+            !audit_effect_names(&constitution->groups, value_item(effects, i), person, "", now_ms);
     }
     return manages;
 }

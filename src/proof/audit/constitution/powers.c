@@ -1,5 +1,6 @@
 /* Checks who may do what by hand, and what a track lets its effects do
  * (docs/reference/CONSTITUTION.md, "Powers"). See constitution.h. */
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/core.h"
 #include "proof/audit/joining.h"
 #include "proof/audit/kinds.h"
@@ -358,7 +359,8 @@ static void check(struct use *use)
         check_statement(use);
     } else if (is_about(use, "poll.")) {
         check_ending(use);
-    } else if (is_about(use, "meeting.") && !is(use, "meeting.attend")) {
+    } else if (is_about(use, "meeting.") && !is(use, "meeting.attend") &&
+               !audit_floor_is_command(use->command->envelope->kind)) {
         check_meeting(use);
     } else if (is_about(use, "text.")) {
         need(use, "moderate", NO_GROUP);

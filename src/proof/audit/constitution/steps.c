@@ -3,7 +3,7 @@
  * condition or a deadline of the step, or an amendment. See constitution.h. */
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/discussion.h"
-#include "proof/audit/constitution/convening.h"
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
@@ -364,8 +364,7 @@ static enum conclave_code take_turn(struct change *change)
         run->call += run->lack == AUDIT_LACK_VOTERS;
         if (run->call > 1) {
             const struct audit_notice notice = {.kind = "call", .proposal = change->proposal->id};
-            enum conclave_code code = audit_expect_notice(change->audit, notice);
-            return code == CONCLAVE_OK ? go_to(change, run->place) : code;
+            TRY(audit_expect_notice(change->audit, notice));
         }
         return go_to(change, run->place);
     case AUDIT_TURN_REPEAT:
@@ -639,6 +638,7 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
     enum conclave_code code = read_track(audit, proposal, &change.track);
     const struct audit_step left = run->step;
     audit_turns_leave(audit, proposal);
+    audit_floor_leave(audit, proposal, event->word);
     code = code == CONCLAVE_OK ? follow_step(&change) : code;
     run->idle_ms = audit->times.now_ms;
     audit_attached_note_step(audit, proposal, left.name, event);

@@ -1,6 +1,6 @@
 /* Polls under a constitution: their rolls, and what their results do. See constitution.h. */
 #include "proof/audit/constitution/attached.h"
-#include "proof/audit/constitution/convening.h"
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/poll_change.h"
@@ -279,6 +279,9 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
         /* Voters who stay away must not be able to prevent every amendment either. */
         run->open_ballots = run->open_ballots || (poll->hidden != NULL && poll->cast_count > 0 &&
                                                   poll->cast_count < poll->hidden->settings.least);
+        matter->in_force = false;
+    } else if (audit_floor_votes_again(proposal, poll)) {
+        audit_steps_turn(audit, proposal, AUDIT_TURN_REPEAT);
         matter->in_force = false;
     } else {
         bool is_absent = strcmp(outcome, "no_quorum") == 0 || strcmp(outcome, "not_opened") == 0;

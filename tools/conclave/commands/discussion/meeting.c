@@ -8,6 +8,7 @@
 #include "commands/discussion/meeting_agenda.h"
 #include "shared/discussion/meeting_clock.h"
 #include "commands/discussion/meeting_occurrence.h"
+#include "commands/discussion/meeting_preside.h"
 #include "commands/discussion/meeting_sitting.h"
 #include "commands/discussion/meeting_topics.h"
 #include "commands/discussion/thread.h"
@@ -486,6 +487,9 @@ static const struct args_option skip_options[] = {REASON_OPTION, ARGS_END};
 static const struct args_option move_options[] = {
     AT_OPTION, ZONE_OPTION("The time zone of --at (default: yours)"), REASON_OPTION, ARGS_END};
 
+static const struct args_option adjourn_options[] = {
+    AT_OPTION, ZONE_OPTION("The time zone of --at (default: yours)"), ARGS_END};
+
 #define DAY_DETAILS                                                                             \
     "DAY is the regular day of the occurrence in the meeting's time zone, such as 2027-01-14, " \
     "14.1.2027 or thursday. `conclave meeting occurrences` lists these days."
@@ -578,6 +582,38 @@ static const struct command meeting_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = meeting_leave_run},
+    {.verb = "next",
+     .summary = "Call the next item of a meeting (power preside)",
+     .usage = "ID [PROPOSAL]",
+     .details =
+         "If nobody is present who may preside over the item, any member who is may call it.",
+     .examples = "conclave meeting next annual\n",
+     .words_min = 1,
+     .words_max = 2,
+     .run = meeting_next_run},
+    {.verb = "vote",
+     .summary = "Open the vote on the current item (power preside)",
+     .usage = "ID [PROPOSAL]",
+     .examples = "conclave meeting vote annual\n",
+     .words_min = 1,
+     .words_max = 2,
+     .run = meeting_vote_run},
+    {.verb = "close",
+     .summary = "Close a running meeting (power preside)",
+     .usage = "ID",
+     .details = "Open votes run their time. Unfinished items come first at the next meeting.",
+     .examples = "conclave meeting close annual\n",
+     .words_min = 1,
+     .words_max = 1,
+     .run = meeting_close_run},
+    {.verb = "adjourn",
+     .summary = "Close a meeting, and call its continuation (power preside)",
+     .usage = "ID --at TIME [--zone NAME]",
+     .examples = "conclave meeting adjourn annual --at '2027-04-06 19:00'\n",
+     .options = adjourn_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = meeting_adjourn_run},
     {.verb = "minutes",
      .summary = "Write the minutes of a meeting from the record",
      .usage = "ID [DAY] [--format FORM] [--out FILE]",

@@ -10,6 +10,7 @@
 #include "client/words/meeting.h"
 #include "client/words/name.h"
 #include "client/words/time.h"
+#include "commands/discussion/meeting_preside.h"
 #include "shell/files/out_file.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"
@@ -51,13 +52,14 @@ void meeting_sitting_print(struct cli *cli, const char *id)
     const struct output *output = &cli->output;
     struct answer sitting =
         cli_ask(cli, "meeting.sitting", PARAMS(param_text("id", id)), .is_quiet = true);
+    meeting_preside_print(cli, sitting);
     if (answer_count(sitting, "waiting") > 0) {
         output_print(output, OUTPUT_BOLD, "\nProposals that wait for a meeting\n");
     }
     answer_foreach (waiting, sitting, "waiting") {
         const char *obstacle =
             answer_has(waiting, "has_notice")
-                ? ""
+                ? (answer_has(waiting, "carried") ? "carried over" : "")
                 : words_say(&cli->scope, "meeting.too_soon", "length",
                             words_length(&cli->scope, answer_u64(waiting, "notice_ms")));
         print_line(output,

@@ -1,0 +1,271 @@
+/* See presiding.h. */
+#include "governance/workflow/presiding.h"
+
+#include "governance/effect/effect.h"
+#include "governance/group/group.h"
+#include "governance/group/power.h"
+#include "governance/run/attached_index.h"
+
+/* How long the presiding member can hold back a vote that has no debate left. */
+#define PATIENCE_MS (15u * 60u * 1000u)
+
+/* --- The room --- */
+
+enum conclave_code presiding_in_force(struct kv_transaction *transaction, bool *is_presided)
+{
+    struct labels groups;
+    TRY(power_groups(transaction, POWER_PRESIDE, slice_of("", 0), &groups));
+    *is_presided = groups.count > 0;
+    return CONCLAVE_OK;
+}
+
+/* The sitting's last item may have left the floor since, or have it in another sitting. */
+static enum conclave_code load_floor(struct room *room)
+{
+    struct workflow_run *run = &room->floor;
+    if (room->sitting.floor != 0) {
+        TRY(workflow_run_load(room->transaction, room->sitting.floor, NULL, run));
+    }
+    if (run->floor == FLOOR_NONE || run->sitting.at_ms != room->id.at_ms ||
+        !slice_equal(sitting_meeting(&run->sitting), sitting_meeting(&room->id))) {
+        run->number = 0;
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code load_put_off(struct room *room)
+{
+    struct key key;
+    struct slice value;
+    sitting_prefix(&key, SITTING_CLOSED, room->given.group);
+    enum conclave_code code = store_get(room->transaction, &key, &value);
+    room->put_off_ms = code == CONCLAVE_OK && value.size == 8 ? load_be64(value.data) : 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code room_load(struct kv_transaction *transaction, const struct sitting_id *id,
+                             uint64_t now_ms, struct room *room)
+{
+    struct meeting meeting;
+    uint64_t at_ms = 0;
+    *room = (struct room){.transaction = transaction, .now_ms = now_ms, .id = *id};
+    TRY(presiding_in_force(transaction, &room->is_presided));
+    TRY(meeting_load(transaction, sitting_meeting(id), &meeting));
+    room->sitting.group = meeting.group;
+    enum conclave_code code = sitting_load(transaction, id, &room->sitting);
+    if (!store_failed(code)) {
+        code = meeting_notice_of(transaction, &meeting, id->at_ms, &room->given.notice_ms);
+    }
+    if (store_failed(code)) {
+        return code;
+    }
+    room->given.group = room->sitting.group;
+    room->given.name = meeting.id;
+    room->by_members = meeting.origin == MEETING_BY_EFFECT;
+    room->takes_items = room->is_presided && code == CONCLAVE_OK &&
+                        meeting.status == MEETING_CALLED &&
+                        meeting_next(&meeting.times, now_ms, &at_ms) && at_ms == id->at_ms &&
+                        at_ms <= now_ms;
+    if (room->takes_items) {
+        TRY(meeting_queue_backlog(transaction, &room->given, &room->backlog));
+        room->due = room->backlog.carried_ms <= at_ms ? room->backlog.carried : 0;
+    }
+    TRY(load_put_off(room));
+    return load_floor(room);
+}
+
+enum conclave_code room_needed_notice(const struct room *room, uint64_t *notice_ms)
+{
+    struct workflow_view view;
+    *notice_ms = room->backlog.notice_ms;
+    if (room_is_debating(room)) {
+        TRY(workflow_view_load(room->transaction, room->floor.number, &view));
+        uint64_t own_ms = view.version.track.steps[view.run.step].meeting_notice_ms;
+        *notice_ms = own_ms > *notice_ms ? own_ms : *notice_ms;
+    }
+    return CONCLAVE_OK;
+}
+
+/* Sets `obstacle` to REFUSAL_NONE if the member is present and holds `preside`. */
+static enum conclave_code check_holder(const struct room *room, uint32_t number,
+                                       enum refusal_reason *obstacle)
+{
+    struct sitting_member attendance;
+    struct member member;
+    bool holds = false;
+    enum conclave_code code =
+        sitting_load_member(room->transaction, &room->id, number, &attendance);
+    *obstacle = REFUSAL_PRESIDE_ABSENT;
+    if (code != CONCLAVE_OK || attendance.left_ms != 0) {
+        return store_failed(code) ? code : CONCLAVE_OK;
+    }
+    TRY(member_load(room->transaction, number, &member));
+    TRY(power_holds(room->transaction, &member, POWER_PRESIDE, slice_of("", 0), room->now_ms,
+                    &holds));
+    *obstacle = holds ? REFUSAL_NONE : REFUSAL_PRESIDE_OTHER;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code add_presiders(struct room *room, struct slice group)
+{
+    struct presiders *found = &room->presiders;
+    uint32_t number = 0;
+    enum conclave_code code = CONCLAVE_OK;
+    while (found->count < PRESIDERS_MAX &&
+           (code = group_next_place(room->transaction, group, &number)) == CONCLAVE_OK) {
+        enum refusal_reason obstacle;
+        TRY(check_holder(room, number, &obstacle));
+        bool is_new = obstacle == REFUSAL_NONE;
+        for (uint32_t i = 0; i < found->count; i++) {
+            is_new = is_new && found->members[i] != number;
+        }
+        if (is_new) {
+            found->members[found->count++] = number;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code room_find_presiders(struct room *room)
+{
+    struct labels groups;
+    TRY(power_groups(room->transaction, POWER_PRESIDE, slice_of("", 0), &groups));
+    for (uint32_t i = 0; i < groups.count; i++) {
+        TRY(add_presiders(room, groups.items[i]));
+    }
+    return CONCLAVE_OK;
+}
+
+/* --- Whom an item names --- */
+
+/* Removes the groups to which the whole room belongs. If they named their holders, nobody could
+ * preside. */
+static void keep_offices(const struct room *room, struct labels *groups)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < groups->count; i++) {
+        if (!slice_equal(groups->items[i], room->given.group) &&
+            !slice_is_text(groups->items[i], GROUP_MEMBERS)) {
+            groups->items[kept++] = groups->items[i];
+        }
+    }
+    groups->count = kept;
+}
+
+/* Sets `named` if the track lets a vote use a power of the member's office, as an appeal does. */
+static enum conclave_code overrules(const struct room *room, const struct track *track,
+                                    const struct member *member, bool *named)
+{
+    for (uint32_t i = 0; !*named && i < track->may.count; i++) {
+        enum power power;
+        struct slice group;
+        struct labels offices;
+        if (power_parse(track->may.items[i], &power, &group)) {
+            TRY(power_groups(room->transaction, power, group, &offices));
+            keep_offices(room, &offices);
+            TRY(groups_include(room->transaction, &offices, member, room->now_ms, named));
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code names(const struct room *room, uint32_t item, struct member member,
+                                bool *named)
+{
+    struct kv_transaction *transaction = room->transaction;
+    struct workflow_view view;
+    struct workflow_run option;
+    struct slice effects;
+    struct scan scan;
+    *named = false;
+    TRY(workflow_view_load(transaction, item, &view));
+    TRY(effects_load(transaction, view.proposal.id, view.proposal.revision, &effects));
+    if (effects.size > 0) {
+        keep_offices(room, &member.classes);
+        keep_offices(room, &member.roles);
+        TRY(effects_name(transaction, effects, &member, room->now_ms, named));
+        TRY(overrules(room, &view.version.track, &member, named));
+    }
+    enum conclave_code code = CONCLAVE_OK;
+    attached_scan(&scan, item, ATTACHED_OPTIONS);
+    while (!*named && (code = workflow_run_next(transaction, &scan, &option)) == CONCLAVE_OK) {
+        *named = option.nominee == member.number;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code presiding_over(const struct room *room, uint32_t item, struct presiders *unnamed)
+{
+    unnamed->count = 0;
+    for (uint32_t i = 0; i < room->presiders.count; i++) {
+        struct member member;
+        bool named;
+        TRY(member_load(room->transaction, room->presiders.members[i], &member));
+        TRY(names(room, item, member, &named));
+        if (!named) {
+            unnamed->members[unnamed->count++] = member.number;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* --- Who may act --- */
+
+uint64_t presiding_anybody_ms(const struct workflow_run *run)
+{
+    return run->kind == STEP_DISCUSSION ? run->due_ms : run->floor_ms + PATIENCE_MS;
+}
+
+enum conclave_code presiding_check_item(const struct room *room, const struct member *member,
+                                        uint32_t item, enum refusal_reason *obstacle)
+{
+    struct presiders unnamed;
+    bool named;
+    TRY(check_holder(room, member->number, obstacle));
+    TRY(names(room, item, *member, &named));
+    *obstacle = named ? REFUSAL_PRESIDE_NAMED : *obstacle;
+    if (*obstacle != REFUSAL_PRESIDE_OTHER) {
+        return CONCLAVE_OK;
+    }
+    /* Anybody may call an item that names a presider, so that a colleague cannot hold it back. */
+    TRY(presiding_over(room, item, &unnamed));
+    bool is_free = item == room->floor.number ? room->now_ms >= presiding_anybody_ms(&room->floor)
+                                              : unnamed.count < room->presiders.count;
+    *obstacle = unnamed.count == 0 || is_free ? REFUSAL_NONE : *obstacle;
+    return CONCLAVE_OK;
+}
+
+/* Returns 0, or an unfinished item that the members' own meeting has to decide, or that came first
+ * at an earlier meeting which was closed. Otherwise closing would be a veto. */
+static uint32_t find_overdue(const struct room *room)
+{
+    uint64_t closed_ms = room->put_off_ms;
+    uint64_t carried_ms = room->floor.carried_ms;
+    if (room_is_debating(room) &&
+        (room->by_members || (carried_ms != 0 && carried_ms <= closed_ms))) {
+        return room->floor.number;
+    }
+    if (room->due != 0 && (room->by_members || room->backlog.carried_ms <= closed_ms)) {
+        return room->due;
+    }
+    return room->by_members ? room->backlog.fresh : 0;
+}
+
+enum conclave_code presiding_check_close(const struct room *room, const struct member *member,
+                                         uint32_t *item, enum refusal_reason *obstacle)
+{
+    bool named = false;
+    *item = room_is_debating(room) ? room->floor.number : room->due;
+    TRY(check_holder(room, member->number, obstacle));
+    if (*obstacle != REFUSAL_NONE) {
+        return CONCLAVE_OK;
+    }
+    if (*item != 0) {
+        TRY(names(room, *item, *member, &named));
+    }
+    if (!named) {
+        *item = find_overdue(room);
+    }
+    *obstacle = named ? REFUSAL_PRESIDE_NAMED : *item != 0 ? REFUSAL_CLOSE_OVERDUE : REFUSAL_NONE;
+    return CONCLAVE_OK;
+}
