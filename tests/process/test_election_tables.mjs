@@ -62,6 +62,9 @@ async function expectRefusal(text, options, says) {
 
 // [what, table, options]
 const read = [
+  ['a row of units', table(`${CHOICES}\n(name),(name),(name)`, (order) => order)],
+  ['a row of units above numbers', table(`Voter,${NAMES}\n[id],,,`, (order, i) => [`v${i}`, ranks(order)])],
+  ['points from 0', table(NAMES, (order) => ranks(order, [2, 1, 0])), ['--best', 'highest']],
   ['ranks in different words', table('Who is your 1st choice?,Second preference (optional),Rank 3', (order) => order)],
   ['ranks in reverse, with a question between them', table('3rd choice,Why is this your 1st choice?,2nd choice,1st choice', ([a, b, c]) => [c, 'a fine person', b, a])],
   ['blank ranks in words', table(CHOICES, ([a, b], i) => [a, b, ['No preference', 'N/A', 'Abstain'][i % 3]])],
@@ -93,6 +96,8 @@ for (const [what, text, options] of read) test(`reads ${what}`, () => expectPell
 
 // [what, table, the refusal, the options that settle it, options of both runs]
 const settled = [
+  ['reversed ranks', table(`${NAMES},Ada,Bo`, (order) => [ranks(order, [5, 4, 1]), 1, 1]), /may be reversed: give --best highest.*--best lowest/, ['--best', 'highest', '--without', 'Ada', '--without', 'Bo']],
+  ['a column of weights that is empty', table(`${CHOICES},Weight`, (order) => [order, '']), /"Weight" is empty/, ['--without', 'Weight']],
   ['two offices', table(`${grid('President')},${grid('Vice President', ['Ada', 'Bo'])}`, (order) => [ranks(order), 1, 2]), /several contests.*--contest.*"Vice President"/, ['--contest', 'president']],
   ['an office with one choice', table(`Timestamp,${grid('Chair')},Treasurer`, (order, i) => [time(i), ranks(order), 'Ada']), /several contests/, ['--contest', 'Chair']],
   ['two offices without their names', microsoft(`${NAMES},Ada,Bo`, (order, i) => [...ranks(order), 1 + (i % 2), 2 - (i % 2)]), /--candidates/, ['--candidates', '7-9']],
@@ -136,6 +141,10 @@ for (const [what, text, says, options, both = []] of settled) {
 
 // [what, table, options, the refusal]
 const refused = [
+  ['a second line of the header', table(`${CHOICES}\nErstwunsch,Zweitwunsch,Drittwunsch`, (order) => order), [], /:2: this row may be a note/],
+  ['one empty weight', table(`${CHOICES},Weight`, (order, i) => [order, i ? 2 : '']), [], /:2: .*whole number/],
+  ['--best for names', plain, ['--best', 'highest'], /needs a column of numbers/],
+  ['an unknown --best', plain, ['--best', '5'], /write lowest or highest/],
   ['a note below the ballots', `${plain}\nCounted by Ida on 3 February\n`, [], /:12: this row may be a note/],
   ['a name with a period', `${plain}Pell.,,\n`, [], /"Pell" and "Pell\." differ only/],
   ['a name in two Unicode forms', lines(CHOICES, 'Zo\u00eb,Pell', 'Pell,Zoe\u0308'), [], /differ only/],
@@ -237,4 +246,13 @@ test('the report escapes what would control a terminal', async () => {
   const { out } = await check(table(`Note\u009b2J,${CHOICES}`, (order) => ['\u202eabc', order]));
   assert.match(out, /Pell won/);
   assert.doesNotMatch(out, /[\u009b\u202e]/);
+});
+
+test('--best settles reversed ranks either way, and naming the columns does not', async () => {
+  const text = lines('Ann,Bo,Cem,Dee', Array(3).fill(['4,3,1,1', '4,1,3,1', '3,4,1,1']).flat());
+  await expectRefusal(text, ['--candidates', '1-4'], /9 of 9 ballots give 1 to several/);
+  for (const [best, winner] of [['highest', 'Ann'], ['lowest', 'Dee']]) {
+    const { questions: [{ result }] } = await count(text, ['--method', 'ranked', '--unranked', 'last', '--best', best]);
+    assert.deepEqual(result.winners, [winner]);
+  }
 });

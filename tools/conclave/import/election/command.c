@@ -126,9 +126,9 @@ static void add_source(struct election_import *import, const char *separator, co
 
 static void add_options(struct election_import *import)
 {
-    static const char *const names[] = {"overvotes", "gaps",   "repeats", "contest",
-                                        "without",   "format", "ranks",   "candidates",
-                                        "ranking",   "count",  "header",  "map"};
+    static const char *const names[] = {"overvotes", "gaps",  "repeats",    "contest", "without",
+                                        "format",    "ranks", "candidates", "ranking", "count",
+                                        "header",    "map",   "best"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         for (size_t j = 0; j < args_count(&import->cli->args, names[i]); j++) {
             add_source(import, " --", names[i]);
@@ -330,6 +330,9 @@ const struct args_option election_import_options[] = {
      .argument = "LINE|none",
      .help =
          "The line of a table that has the names of the columns. With none, every row is a ballot"},
+    {.name = "best",
+     .argument = "lowest|highest",
+     .help = "Which number in the columns of candidates is the best (default lowest)"},
     {.name = "map",
      .argument = "ANSWER=MEANING",
      .help =

@@ -1,6 +1,6 @@
 /* Looks for signs that a table was misread: ballots that do not look like rankings of one contest,
  * and columns that were left out although they could hold votes. See csv_table.h. A user who names
- * the columns turns off these checks, except those about weights. */
+ * the columns turns off these checks, except those about weights and reversed ranks. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -40,6 +40,8 @@ static void look_for_need(struct csv_table *table, const struct election_marks *
     for (uint32_t i = 0; i < marks->count; i++) {
         counts[marks->items[i].rank]++;
     }
+    table->top_heavy += counts[1] > counts[last];
+    table->bottom_heavy += counts[last] > 1 && counts[last] > counts[1];
     for (size_t i = 0; i < table->count; i++) {
         if (ranks[i] > 0 && ranks[i] < last) {
             table->columns[i].shared += counts[ranks[i]] > 1;
@@ -183,15 +185,17 @@ static void doubt_ballots(struct csv_table *table)
                                "the table has ranks or grades, and no approvals: choose another "
                                "--method, or say what each number means, as in --map 2=no. If "
                                "every number approves, name the columns with --candidates");
-    } else if (has_ranks && !has_withdrawn && table->without_first > 1 &&
+    } else if (has_ranks && !has_withdrawn && !table->options->has_direction &&
+               table->without_first > 1 &&
                (is_graded ? 5 : 2) * table->without_first > table->marked) {
-        (void)csv_table_refuse(table,
-                               "%" PRIu64 " of %" PRIu64
-                               " ballots have no 1, so the numbers may be "
-                               "scores: give each its rank, as in --map 5=1. If 1 is the best, "
-                               "name the columns with --candidates",
-                               table->without_first, table->marked);
-    } else if (has_ranks && !contest->is_sure) {
+        (void)csv_table_refuse(
+            table,
+            "%" PRIu64 " of %" PRIu64 " ballots have no 1, so the numbers may be "
+            "scores: give --best highest, or each its rank, as in --map 5=1. If 1 "
+            "is the best, give --best lowest",
+            table->without_first, table->marked);
+    } else if (has_ranks && !contest->is_sure &&
+               !(table->options->has_direction && table->top_heavy > 1)) {
         doubt_candidates(table);
     } else if (contest->role == CSV_RANK && !contest->is_sure && contest->count > 1 &&
                (3 * table->repeating > table->marked ||
@@ -201,6 +205,24 @@ static void doubt_ballots(struct csv_table *table)
                                "name the ranks in their order with --ranks, or the candidates with "
                                "--candidates",
                                contest->first->shown);
+    }
+}
+
+/* Voters tie the candidates whom they leave out, and rarely their favourites. So many ties at 1
+ * suggest that it is the worst number, as in the proportional mode of CIVS. */
+static void doubt_direction(struct csv_table *table)
+{
+    bool are_most = table->top_heavy > 1 && 2 * table->top_heavy > table->marked;
+    bool are_many = table->top_heavy >= 5 && 5 * table->top_heavy >= table->marked &&
+                    table->top_heavy > 4 * table->bottom_heavy;
+    if ((are_most || are_many) && table->chosen->first->cells[CSV_ORDINAL] == 0 &&
+        !table->options->has_direction && !table->options->has_best &&
+        table->election->method != TALLY_APPROVAL) {
+        (void)csv_table_refuse(table,
+                               "%" PRIu64 " of %" PRIu64 " ballots give 1 to several candidates, "
+                               "so the ranks may be reversed: give --best highest if the highest "
+                               "number is the best, or --best lowest if 1 is",
+                               table->top_heavy, table->marked);
     }
 }
 
@@ -380,6 +402,7 @@ void csv_doubts_report(struct csv_table *table)
     if (!csv_readings_check_header(table)) {
         return;
     }
+    doubt_direction(table);
     if (table->options->named == CSV_LEFT_OUT) {
         doubt_ballots(table);
         if (contest->role == CSV_RANK || contest->role == CSV_LIST) {
@@ -399,7 +422,12 @@ void csv_doubts_report(struct csv_table *table)
         if (column->role != CSV_LEFT_OUT || (!column->is_named && column->filled == 0)) {
             continue;
         }
-        if (why == NULL && !election_has_enough_problems(table->election)) {
+        if (column->filled == 0 && !column->is_without && (column->hints & CSV_HINT_COUNT) != 0) {
+            (void)csv_table_refuse(table,
+                                   "column \"%s\" is empty: fill it in, or count each row once "
+                                   "with --without \"%s\"",
+                                   column->shown, column->handle);
+        } else if (why == NULL && !election_has_enough_problems(table->election)) {
             doubt_column(table, column);
         }
         list_column(table, i,

@@ -84,12 +84,22 @@ int csv_options_parse(struct csv_options *options, struct cli *cli,
     for (size_t i = 0; i < args_count(&cli->args, "map"); i++) {
         TRY(parse_map_option(options, cli, args_nth(&cli->args, "map", i)));
     }
+    const char *best = args_text(&cli->args, "best");
+    options->has_direction = best != NULL;
+    options->is_reversed = best != NULL && strcmp(best, "highest") == 0;
+    if (best != NULL && !options->is_reversed && strcmp(best, "lowest") != 0) {
+        return cli_usage(cli, "--best %s: write lowest or highest", best);
+    }
+    if (best != NULL && options->has_best) {
+        return cli_usage(cli, "--best and --map both say which number is the best: give only one");
+    }
     return parse_column_options(options, cli);
 }
 
 int csv_options_check(const struct csv_options *options, struct cli *cli)
 {
-    static const char *const names[] = {"ranks", "candidates", "ranking", "count", "header"};
+    static const char *const names[] = {"ranks", "candidates", "ranking",
+                                        "count", "header",     "best"};
     ASSERT(options != NULL && cli != NULL);
     for (size_t i = 0; !options->is_used && i < sizeof names / sizeof names[0]; i++) {
         if (args_given(&cli->args, names[i])) {

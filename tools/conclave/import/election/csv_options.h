@@ -34,11 +34,13 @@ struct csv_options {
     uint32_t header_line;    /* line number from --header, or CSV_NO_HEADER; 0: detect the header */
     struct csv_answer answers[CSV_ANSWERS_MAX];
     size_t answer_count;
-    bool has_best;    /* --map gives the first rank to a number other than 1 */
-    uint32_t best;    /* that number, which is the best score */
-    const char *none; /* value of --none: a candidate, even if it is a word such as "Abstain" */
-    bool needs_ranks; /* the method is stv, and no option says how to count overvotes */
-    bool is_used;     /* at least one file was read as CSV */
+    bool has_best;      /* --map gives the first rank to a number other than 1 */
+    uint32_t best;      /* that number, which is the best score */
+    bool has_direction; /* --best is given */
+    bool is_reversed;   /* it says that the highest number is the best */
+    const char *none;   /* value of --none: a candidate, even if it is a word such as "Abstain" */
+    bool needs_ranks;   /* the method is stv, and no option says how to count overvotes */
+    bool is_used;       /* at least one file was read as CSV */
 };
 
 /* Returns the option that names columns of a role: "ranks", "candidates" or "ranking". */

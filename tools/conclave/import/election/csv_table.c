@@ -3,6 +3,8 @@
 
 #include <stdarg.h>
 
+#include "import/minutes_value.h"
+
 #define HEADER_BYTES 4096u
 #define SHOWN_BYTES  128u
 /* A column that begins with this many texts is taken to hold only texts. */
@@ -276,9 +278,26 @@ static bool is_sum(struct csv_table *table, const struct csv_row *row)
     return is_labelled;
 }
 
+/* Returns whether the row follows the header, and only says what the columns hold: "(name)". */
+static bool is_units(const struct csv_table *table, const struct csv_row *row)
+{
+    bool is = table->header_line > 0 && row->line == table->header_line + 1 && row->filled > 0;
+    for (size_t i = 0; is && i < row->count && i < table->count; i++) {
+        char text[CSV_SAMPLE_BYTES];
+        election_copy_text(text, sizeof text, csv_field(row, i));
+        char *word = text + strspn(text, "([<");
+        word[strcspn(word, ")]>")] = '\0';
+        is = text[0] == '\0' ||
+             minutes_key_is(word, "name|names|candidate|text|string|rank|number|integer|"
+                                  "id|datetime|count|votes|unit|units|response");
+    }
+    return is;
+}
+
 const char *csv_table_other_row(struct csv_table *table, const struct csv_row *row)
 {
     return is_header_again(table, row) ? "the header again"
+           : is_units(table, row)      ? "a row of units"
            : is_sum(table, row)        ? "a row of sums"
                                        : NULL;
 }

@@ -107,7 +107,9 @@ struct csv_table {
     /* Numbers of ballots, in the order of the fields: with any mark; with two marks at one rank;
      * with two marks at the first rank; without a first rank; with a candidate marked twice. */
     uint64_t marked, tied, tied_first, without_first, repeating;
-    uint32_t note_line; /* line of a last row that may be a note instead of a ballot; 0: none */
+    /* Ballots that tie more candidates at 1 than at their last rank, and the other way round. */
+    uint64_t top_heavy, bottom_heavy;
+    uint32_t note_line; /* line of a row that may be a note instead of a ballot; 0: none */
 
     /* A cache of csv_table_cell, because most cells are one of a few names. */
     struct csv_known {

@@ -6,6 +6,7 @@
 #include "common/base/memory.h"
 #include "import/election/csv_table.h"
 
+#define LONE_ROWS_MIN  5u  /* among fewer rows, a ballot unlike all others is no surprise */
 #define OTHER_ROWS_MAX 10u /* most rows without a ballot that the report lists */
 
 struct reader {
@@ -15,8 +16,11 @@ struct reader {
     struct election_marks marks;
     /* For the current row: the rank in each CSV_CANDIDATE column. */
     uint32_t ranks[CSV_COLUMNS_MAX];
-    json_t *names;   /* set of all cells in the CSV_RANK columns, as csv_key */
-    json_t *unknown; /* set of the unknown answers that were already reported, as csv_key */
+    json_t *names;    /* set of all cells in the CSV_RANK columns, as csv_key */
+    json_t *unknown;  /* set of the unknown answers that were already reported, as csv_key */
+    uint32_t highest; /* number in any CSV_CANDIDATE column */
+    /* The first ballot, while it has several marks whose candidates no other ballot names. */
+    uint32_t lone_line, lone_candidates;
     size_t other_rows;
     bool is_full;           /* there is no space for another candidate */
     uint64_t weight_before; /* number of ballots read from earlier files */
@@ -203,6 +207,9 @@ static bool mark_rank(struct reader *reader, size_t i, struct slice text)
     const struct csv_options *options = reader->table.options;
     bool is_score = cell.kind == CSV_NUMBER && options->has_best &&
                     2 * cell.number != options->best + 1;
+    if (options->is_reversed && cell.kind == CSV_NUMBER) {
+        cell.number = reader->highest + 1 - cell.number;
+    }
     if (cell.number < 1 || cell.number > ELECTION_RANKS_MAX || is_score) {
         return refuse_answer(reader, column, text);
     }
@@ -282,6 +289,20 @@ static void leave_out_row(struct reader *reader, const char *what)
     }
 }
 
+/* Watches for a second line of the header, whose words would become candidates. */
+static void watch_first_ballot(struct reader *reader, uint32_t candidates_before)
+{
+    for (uint32_t i = 0; reader->lone_line > 0 && i < reader->marks.count; i++) {
+        if (reader->marks.items[i].candidate < reader->lone_candidates) {
+            reader->lone_line = 0;
+        }
+    }
+    if (candidates_before == 0 && reader->marks.count > 1 && reader->table.rows >= LONE_ROWS_MIN) {
+        reader->lone_line = reader->row->line;
+        reader->lone_candidates = reader->table.election->candidate_count;
+    }
+}
+
 static bool read_row(const struct csv_row *row, void *context)
 {
     struct reader *reader = context;
@@ -320,6 +341,7 @@ static bool read_row(const struct csv_row *row, void *context)
         bool is_new = election->candidate_count > candidates && table->marked > 1 &&
                       reader->marks.count == 1 && row->filled == 1 && is_sentence(row->source);
         table->note_line = !is_new ? 0 : table->note_line > 0 ? table->note_line : row->line;
+        watch_first_ballot(reader, candidates);
         csv_doubts_collect(table, &reader->marks, reader->ranks);
         if (reader->marks.count > 0 && weight > 0) {
             csv_void_collect(table, row);
@@ -335,6 +357,9 @@ static const char *format_of(const struct csv_table *table)
     case CSV_RANK:
         return "CSV with a column for each rank";
     case CSV_CANDIDATE:
+        if (table->options->is_reversed) {
+            return "CSV with a column for each candidate, with ranks (the highest is the best)";
+        }
         return table->chosen->has_ranks
                    ? "CSV with a column for each candidate, with ranks (1 is the best)"
                    : "CSV with a column for each candidate, with approvals";
@@ -362,6 +387,17 @@ static void read_ballots(struct reader *reader)
     if (name[0] != '\0' && (election->contest != NULL || table->chosen->role != CSV_RANK)) {
         election_remark(table->election, "the contest is \"%s\"", name);
     }
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        if (column->role == CSV_CANDIDATE && column->cells[CSV_NUMBER] > 0 &&
+            column->highest > reader->highest) {
+            reader->highest = column->highest;
+        }
+    }
+    if (table->options->is_reversed && reader->highest < 2) {
+        (void)csv_table_refuse(table,
+                               "--best highest needs a column of numbers for each candidate");
+    }
     collect_names(reader);
     if (reader->names == NULL || reader->unknown == NULL ||
         csv_read_rows(table->text, table->separator, read_row, reader, &line) != CONCLAVE_OK) {
@@ -372,6 +408,7 @@ static void read_ballots(struct reader *reader)
                         reader->other_rows - OTHER_ROWS_MAX);
     }
     if (problems_count(&election->problems) == problems) {
+        table->note_line = reader->lone_line > 0 ? reader->lone_line : table->note_line;
         csv_doubts_report(table);
         csv_void_report(table);
     }
