@@ -239,7 +239,8 @@ static void append_text(struct draft *draft, const struct schema_field *field, s
         fitting_append(text, "c%" PRIu32, draft->position);
     } else if (same(name, "category") || same(name, "search")) {
         fitting_append(text, "%s", PICK(categories));
-    } else if (same(draft->name, "text.search") || same(name, "named")) {
+    } else if (same(draft->name, "text.search") || same(draft->name, "text.find") ||
+               same(name, "named")) {
         fitting_append(text, "%s", chance(&draft->random, 50) ? "because SO" : "te");
     } else if (same(name, "by")) {
         fitting_append(text, "%s", PICK(reviewers));

@@ -4,7 +4,7 @@
 #ifndef SCHEMA_SESSION_H
 #define SCHEMA_SESSION_H
 
-#include "common/schema/schema.h"
+#include "common/schema/search.h"
 
 #define HELLO(F) \
     F(cluster, BYTES, OPTIONAL, 16, 16, "The id of the expected cluster") \
@@ -71,6 +71,9 @@
           "As `log.read`, with the bytes of commands that have withheld texts. Public reads " \
           "do not include it.", \
       .example = "{'from': 1}") \
+    M(text_original, TEXT_FIND, "text.original", REPLAYERS, \
+      .details = "As `text.find`, with withheld texts. Public reads do not include it.", \
+      .example = "{'q': 'lunch'}") \
     M(node_credentials, NODE_CREDENTIALS, "node.credentials", NODES, \
       .details = "Gives a pinned node the key of the CA. `not_found` if the answering node has " \
                  "no `ca_key`. Ignores `stale`.", \

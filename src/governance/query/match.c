@@ -4,12 +4,14 @@
 #include <string.h>
 #include <utf8proc.h>
 
+#include "common/base/sha256.h"
 #include "common/codec/utf8.h"
 #include "governance/text/withheld.h"
 
-#define PARTS_MAX      18u /* the longest decomposition, of U+FDFA */
-#define FOLDED_GROWTH  12u /* its 3 bytes become 33 */
-#define OBJECT_WORK    64u /* loading a record costs as much as searching this many bytes */
+#define PARTS_MAX      18u   /* the longest decomposition, of U+FDFA */
+#define FOLDED_GROWTH  12u   /* its 3 bytes become 33 */
+#define OBJECT_WORK    64u   /* loading a record costs as much as searching this many bytes */
+#define HITS_MAX       4096u /* of one object, so that they fit into a page */
 #define EXCERPT_BEFORE 60u
 #define EXCERPT_BYTES  240u
 #define ELLIPSIS       "\xe2\x80\xa6"
@@ -59,47 +61,72 @@ static void fold(struct slice text, struct buffer *folded)
     }
 }
 
-enum conclave_code match_open(struct match *match, const struct query *query, const char *field,
-                              struct slice words)
+/* Folds and splits the words. Returns false if there are too many. */
+static bool open_words(struct match *match, const struct query *query, struct slice words)
 {
     *match = (struct match){.query = query};
-    buffer_init(&match->words, FOLDED_GROWTH * LIMIT_TITLE_BYTES);
+    buffer_init(&match->words, FOLDED_GROWTH * LIMIT_RATIONALE_BYTES);
     buffer_init(&match->folded, FOLDED_GROWTH * LIMIT_COMMAND_BYTES);
-    if (words.size > LIMIT_TITLE_BYTES) {
-        return query_refuse(query, CONCLAVE_BAD_REQUEST, "%s has more than %u bytes", field,
-                            LIMIT_TITLE_BYTES);
-    }
+    buffer_init(&match->hits, LIMIT_PAGE_BYTES);
     fold(words, &match->words);
-    if (match->words.status != CONCLAVE_OK) {
-        return match->words.status;
-    }
     for (size_t start = 0, end = 0; start < match->words.size; start = ++end) {
         while (end < match->words.size && match->words.data[end] != ' ') {
             end++;
         }
         if (end > start && match->word_count == MATCH_WORDS_MAX) {
-            return query_refuse(query, CONCLAVE_BAD_REQUEST, "search for at most %u words",
-                                MATCH_WORDS_MAX);
+            return false;
         }
         if (end > start) {
             match->word[match->word_count++] = slice_of(match->words.data + start, end - start);
         }
+    }
+    return true;
+}
+
+enum conclave_code match_open(struct match *match, const struct query *query, const char *field,
+                              struct slice words)
+{
+    bool are_few = open_words(match, query, words);
+    if (words.size > LIMIT_TITLE_BYTES) {
+        return query_refuse(query, CONCLAVE_BAD_REQUEST, "%s has more than %u bytes", field,
+                            LIMIT_TITLE_BYTES);
+    }
+    TRY(match->words.status);
+    if (!are_few) {
+        return query_refuse(query, CONCLAVE_BAD_REQUEST, "search for at most %u words",
+                            MATCH_WORDS_MAX);
     }
     return match->word_count > 0
                ? CONCLAVE_OK
                : query_refuse(query, CONCLAVE_BAD_REQUEST, "%s has nothing to search for", field);
 }
 
+enum conclave_code match_open_hits(struct match *match, const struct query *query,
+                                   struct slice words, bool is_phrase)
+{
+    bool are_few = open_words(match, query, words);
+    match->lists_hits = true;
+    match->is_literal = match->word_count == 0;
+    if (words.size > 0 && (is_phrase || !are_few || match->is_literal)) {
+        match->word[0] = match->is_literal ? words : buffer_slice(&match->words);
+        match->word_count = 1;
+    }
+    return match->words.status;
+}
+
 void match_close(struct match *match)
 {
     buffer_close(&match->words);
     buffer_close(&match->folded);
+    buffer_close(&match->hits);
 }
 
 void match_begin(struct match *match)
 {
     match->missing = (1u << match->word_count) - 1;
     match->work += OBJECT_WORK;
+    match->hits_have_all = false;
+    match->hits.size = match->hit_count = 0;
 }
 
 /* Searches a folded text. Returns the offset of the first word, or MATCH_NOWHERE. */
@@ -122,7 +149,11 @@ static size_t find_folded(struct match *match, const struct buffer *folded)
 static size_t find(struct match *match, struct slice text)
 {
     match->folded.size = 0; /* keeps an earlier failure for match_status */
-    fold(text, &match->folded);
+    if (match->is_literal) {
+        buffer_append(&match->folded, text.data, text.size);
+    } else {
+        fold(text, &match->folded);
+    }
     match->work += text.size > match->folded.size ? text.size : match->folded.size;
     return find_folded(match, &match->folded);
 }
@@ -158,7 +189,59 @@ bool match_add(struct match *match, struct slice text, struct slice of)
         match->work += text.size;
         return false;
     }
-    return find(match, text) != MATCH_NOWHERE;
+    return match_add_shown(match, text, "", false);
+}
+
+static void list_hit(struct match *match, struct slice text, const char *field, bool is_binary)
+{
+    uint8_t digest[SHA256_BYTES];
+    struct buffer excerpt;
+    buffer_init(&excerpt, 2 * EXCERPT_BYTES);
+    if (!is_binary) {
+        match_excerpt(match, text, &excerpt);
+    }
+    sha256(text, digest);
+    struct codec_map map = codec_map_begin(&match->hits);
+    pair_text(&match->hits, "field", field);
+    pair_bytes(&match->hits, "digest", slice_of(digest, sizeof digest));
+    pair_string(&match->hits, "excerpt", buffer_slice(&excerpt));
+    codec_map_end(map);
+    match->hit_count++;
+    if (match->failure == CONCLAVE_OK) {
+        match->failure = excerpt.status == CONCLAVE_OK ? match->hits.status : excerpt.status;
+    }
+    buffer_close(&excerpt);
+}
+
+bool match_add_shown(struct match *match, struct slice text, const char *field, bool is_binary)
+{
+    uint32_t missing_before = match->missing;
+    match->missing = (1u << match->word_count) - 1;
+    bool has_any = find(match, text) != MATCH_NOWHERE;
+    bool has_all = match_is_complete(match);
+    match->missing &= missing_before;
+    if (has_all && !match->hits_have_all) {
+        match->hits_have_all = true;
+        match->hits.size = match->hit_count = 0;
+    }
+    if (match->lists_hits && match->hit_count < HITS_MAX &&
+        (match->hits_have_all ? has_all : has_any)) {
+        list_hit(match, text, field, is_binary);
+    }
+    return has_any;
+}
+
+void match_write_hits(const struct match *match, uint64_t entry, struct slice author,
+                      struct slice kind, struct buffer *item)
+{
+    if (match->hit_count > 0 && match->failure == CONCLAVE_OK) {
+        pair_u64(item, "entry", entry);
+        pair_string(item, "author", author);
+        pair_string(item, "kind", kind);
+        codec_write_text(item, "texts");
+        codec_write_array(item, match->hit_count);
+        codec_write_raw(item, buffer_slice(&match->hits));
+    }
 }
 
 void match_add_id(struct match *match, struct slice id)

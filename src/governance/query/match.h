@@ -22,6 +22,13 @@ struct match {
     uint32_t missing;     /* bit i: word[i] was in no text since match_begin */
     struct buffer folded; /* the latest text */
     size_t work;          /* bytes read so far, and what the caller has added */
+    bool is_literal;      /* nothing is folded, because nothing would be left of the words */
+
+    /* For text.find: the object's texts that have all words or, if none has, any of them. */
+    bool lists_hits;
+    bool hits_have_all;
+    uint32_t hit_count;
+    struct buffer hits; /* packed */
 };
 
 /* Prepares the search for the words of the parameter `field`. Refuses too long a text, too many
@@ -29,6 +36,15 @@ struct match {
 enum conclave_code match_open(struct match *match, const struct query *query, const char *field,
                               struct slice words) MUST_USE;
 void match_close(struct match *match);
+
+/* Like match_open, for a search that lists its hits. It refuses no words: too many are searched as
+ * one phrase, and none are in every text. */
+enum conclave_code match_open_hits(struct match *match, const struct query *query,
+                                   struct slice words, bool is_phrase) MUST_USE;
+
+/* Writes the pairs of an item of text.find, unless the object has no hits. */
+void match_write_hits(const struct match *match, uint64_t entry, struct slice author,
+                      struct slice kind, struct buffer *item);
 
 /* Begins an object, whose texts together must have all words. */
 void match_begin(struct match *match);
@@ -39,6 +55,9 @@ bool match_may_show(struct match *match, struct slice text, struct slice of);
 /* Searches one text of the object, unless it is withheld. Returns whether it has any of the words.
  * `of` is the id of the member who wrote or bears it, or empty. */
 bool match_add(struct match *match, struct slice text, struct slice of);
+
+/* Like match_add, for a text that may be shown. A hit in binary data has no excerpt. */
+bool match_add_shown(struct match *match, struct slice text, const char *field, bool is_binary);
 
 /* Returns whether the text that `other` has searched last consists of the words of `match`, in any
  * order and with or without commas. With MATCH_WORDS_MAX words, the text can have more. */

@@ -4,6 +4,8 @@
  * to one Unicode version. The query reads one kind of object after the other, until its page is
  * full or it has done LIMIT_SEARCH_BYTES of work. `next` is the letter of a kind and the place in
  * it, at which the next call goes on. */
+#include "governance/query/query_search.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -93,6 +95,10 @@ static void finish(struct search *search, const char *kind, struct slice id, str
 {
     struct buffer *item = &search->page.item;
     if (!match_is_complete(&search->match)) {
+        return;
+    }
+    if (search->match.lists_hits) {
+        match_write_hits(&search->match, 0, search->of, slice_of_text(kind), item);
         return;
     }
     pair_text(item, "kind", kind);
@@ -399,26 +405,34 @@ static enum conclave_code answer(struct search *search, struct slice after)
     }
     enum conclave_code code = page_finish(&search->page, query);
     search->page.next = slice_of("", 0);
-    pair_bool(query->answer, "archived", search->archived);
+    if (!search->match.lists_hits) {
+        pair_bool(query->answer, "archived", search->archived);
+    }
+    return code;
+}
+
+enum conclave_code search_objects(struct match *match, struct slice after, uint64_t limit)
+{
+    struct search search = {.query = match->query, .match = *match, .poll = poll_new()};
+    buffer_init(&search.command, LIMIT_FRAME_BYTES);
+    buffer_init(&search.excerpt, LIMIT_PAGE_BYTES);
+    page_open(&search.page, limit);
+    enum conclave_code code = search.poll == NULL ? CONCLAVE_NO_MEMORY : answer(&search, after);
+    *match = search.match; /* its buffers have grown */
+    page_close(&search.page);
+    buffer_close(&search.excerpt);
+    buffer_close(&search.command);
+    poll_free(search.poll);
     return code;
 }
 
 enum conclave_code query_text_search(const struct query *query)
 {
     struct text_search_params params;
+    struct match match;
     TRY(query_decode(query, &params));
-    struct search search = {.query = query, .poll = poll_new()};
-    buffer_init(&search.command, LIMIT_FRAME_BYTES);
-    buffer_init(&search.excerpt, LIMIT_PAGE_BYTES);
-    page_open(&search.page, params.limit);
-    enum conclave_code code = match_open(&search.match, query, "q", params.q);
-    if (code == CONCLAVE_OK) {
-        code = search.poll == NULL ? CONCLAVE_NO_MEMORY : answer(&search, params.after);
-    }
-    match_close(&search.match);
-    page_close(&search.page);
-    buffer_close(&search.excerpt);
-    buffer_close(&search.command);
-    poll_free(search.poll);
+    enum conclave_code code = match_open(&match, query, "q", params.q);
+    code = code == CONCLAVE_OK ? search_objects(&match, params.after, params.limit) : code;
+    match_close(&match);
     return code;
 }

@@ -180,6 +180,8 @@ struct query;
     H("task.get", query_task_get)                       \
     H("task.history", query_task_history)               \
     H("task.list", query_task_list)                     \
+    H("text.find", query_text_find)                     \
+    H("text.original", query_text_original)             \
     H("text.search", query_text_search)                 \
     H("text.withholdings", query_text_withholdings)     \
     H("todo", query_todo)                               \

@@ -108,6 +108,15 @@ enum conclave_code query_withheld(const struct query *query, struct slice text, 
     return code;
 }
 
+enum conclave_code withheld_at(struct kv_transaction *transaction, struct slice text,
+                               struct slice author, const struct texts_place *place, bool *withheld)
+{
+    struct search search = {.transaction = transaction};
+    enum conclave_code code = find(&search, text, author, place);
+    *withheld = search.number != 0;
+    return code;
+}
+
 /* Puts the mark of a withholding in the place of a str, and empties a bin. */
 static enum conclave_code replace(struct filter *filter, msgpack_object *text, uint32_t number)
 {
@@ -205,15 +214,14 @@ static enum conclave_code filter_refused(struct filter *filter, const struct env
     return search_refused(filter, envelope->body, NULL);
 }
 
-/* Searches the texts in a sealed ballot, and empties the ciphertext if one is withheld. Anybody can
- * open it with the poll's secret key, also if it was replaced, refused or void. */
-static enum conclave_code filter_sealed(struct filter *filter, const struct envelope *envelope,
-                                        msgpack_object *box)
+enum conclave_code withheld_visit_sealed(struct kv_transaction *transaction,
+                                         const struct envelope *envelope, texts_visitor *visit,
+                                         void *context)
 {
     struct poll_hidden hidden;
     struct sealed_ballot ballot = {0};
-    enum conclave_code code = poll_hidden_load(
-        filter->transaction, texts_bytes(texts_field(envelope->body, "poll")), &hidden);
+    enum conclave_code code =
+        poll_hidden_load(transaction, texts_bytes(texts_field(envelope->body, "poll")), &hidden);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
@@ -232,17 +240,13 @@ static enum conclave_code filter_sealed(struct filter *filter, const struct enve
             pairs[1].val = *ballot.by;
         }
         const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};
-        code = texts_of_command(envelope->kind, &body, filter_text, filter);
+        code = texts_of_command(envelope->kind, &body, visit, context);
     }
     sealed_ballot_close(&ballot);
-    if (filter->number != 0) {
-        box->via.bin.size = 0;
-    }
     return code == CONCLAVE_BAD_VALUE ? CONCLAVE_OK : code;
 }
 
-/* Returns the ciphertext of a hidden ballot, or NULL for any other command. */
-static msgpack_object *find_box(const struct envelope *envelope)
+msgpack_object *withheld_find_box(const struct envelope *envelope)
 {
     const msgpack_object_map *body = &envelope->body->via.map;
     for (uint32_t i = 0; slice_is_text(envelope->kind, "ballot.cast") && i < body->size; i++) {
@@ -302,9 +306,10 @@ enum conclave_code withheld_from_command(struct kv_transaction *transaction, str
     } else if (!genesis_founds(&envelope)) { /* every proof begins with the founding command */
         code = texts_of_command(envelope.kind, envelope.body, filter_text, &filter);
     }
-    msgpack_object *box = find_box(&envelope);
+    msgpack_object *box = withheld_find_box(&envelope);
     if (code == CONCLAVE_OK && box != NULL) {
-        code = filter_sealed(&filter, &envelope, box);
+        code = withheld_visit_sealed(transaction, &envelope, filter_text, &filter);
+        box->via.bin.size = filter.number == 0 ? box->via.bin.size : 0;
     }
     *number = filter.number;
     if (code == CONCLAVE_OK && accepted && filter.number != 0 && masked != NULL) {
@@ -358,8 +363,9 @@ enum conclave_code withheld_from_answer(const struct query *query, size_t start)
     struct buffer *answer = query->answer;
     const char *method = query->schema->rule.name;
     struct codec_tree tree;
-    if (MUTANT(withheld_text_shown) || schema_is_trial(method)) {
-        return CONCLAVE_OK; /* see command_check.c */
+    if (MUTANT(withheld_text_shown) || schema_is_trial(method) ||
+        strcmp(method, "text.original") == 0) {
+        return CONCLAVE_OK; /* see command_check.c and query_find.c */
     }
     enum conclave_code code =
         codec_parse(&tree, slice_of(answer->data + start, answer->size - start));

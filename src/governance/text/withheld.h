@@ -11,6 +11,8 @@
 #ifndef GOVERNANCE_WITHHELD_H
 #define GOVERNANCE_WITHHELD_H
 
+#include "common/codec/envelope.h"
+#include "common/schema/texts.h"
 #include "governance/state/machine_types.h"
 
 struct query;
@@ -22,6 +24,20 @@ enum conclave_code withheld_any(struct kv_transaction *transaction, bool *any) M
  * empty. */
 enum conclave_code query_withheld(const struct query *query, struct slice text, struct slice member,
                                   bool *withheld) MUST_USE;
+
+/* Likewise, for a text at its place in a command by `author`. */
+enum conclave_code withheld_at(struct kv_transaction *transaction, struct slice text,
+                               struct slice author, const struct texts_place *place, bool *withheld)
+    MUST_USE;
+
+/* Returns the ciphertext of a hidden ballot, or NULL for any other command. */
+msgpack_object *withheld_find_box(const struct envelope *envelope);
+
+/* Visits the texts in that ciphertext, once the secret key of its round is public. Anybody can then
+ * open it, also if it was replaced, refused or void. */
+enum conclave_code withheld_visit_sealed(struct kv_transaction *transaction,
+                                         const struct envelope *envelope, texts_visitor *visit,
+                                         void *context) MUST_USE;
 
 /* Filters the answer that begins at `start` in query->answer. */
 enum conclave_code withheld_from_answer(const struct query *query, size_t start) MUST_USE;

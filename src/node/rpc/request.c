@@ -31,6 +31,7 @@ static const struct rpc_method methods[] = {
     {.name = "record.checkpoint", .handle = query_handle},
     {.name = "key.whose", .handle = query_handle, .linearizable = true},
     {.name = "log.original", .handle = query_handle, .linearizable = true},
+    {.name = "text.original", .handle = query_handle, .linearizable = true},
     {.name = "node.credentials",
      .handle = query_handle,
      .linearizable = true,

@@ -1,4 +1,4 @@
-/* text.search, and member.list with `named` and `ids`. */
+/* text.search, text.find, and member.list with `named` and `ids`. */
 #include <stdio.h>
 #include <string.h>
 
@@ -156,6 +156,53 @@ static void members_are_found_by_name_and_by_ids(void **state)
     machine_ask_refused(&assembly, CONCLAVE_BAD_REQUEST, "member.list", "{'ids':[1]}");
 }
 
+/* Follows all pages of text.find, and expects the excerpts. Returns the number of calls. */
+static unsigned expect_texts(const char *params, const char *expected)
+{
+    char found[512] = "";
+    char after[128] = "";
+    unsigned calls = 0;
+    for (bool more = true; more; calls++) {
+        json_t *page = machine_ask(&assembly, "text.find", "{%s,'after':'%s'}", params, after);
+        json_t *items = json_object_get(page, "items");
+        for (size_t i = 0; i < json_array_size(items); i++) {
+            json_t *texts = json_object_get(json_array_get(items, i), "texts");
+            for (size_t j = 0; j < json_array_size(texts); j++) {
+                size_t size = strlen(found);
+                (void)snprintf(found + size, sizeof found - size, "%s;",
+                               json_string_value(machine_at(json_array_get(texts, j), "excerpt")));
+            }
+        }
+        more = json_is_true(json_object_get(page, "more"));
+        (void)snprintf(after, sizeof after, "%s",
+                       more ? json_string_value(machine_at(page, "next")) : "");
+        json_decref(page);
+        assert_true(calls < 100);
+    }
+    assert_string_equal(found, expected);
+    return calls;
+}
+
+static void a_takedown_finds_what_readers_find_and_more(void **state)
+{
+    (void)state;
+    propose("A", "Mira", "Müller, Mira");
+    OK("ada", "proposal.revise", "{'id':'A','body':'Ask MULLER'}");
+    /* The earlier version has both words. The present one has them together with its title. */
+    (void)expect_texts("'q':'mira muller'", "Müller, Mira;Mira;Ask MULLER;");
+    (void)expect_texts("'q':'muller','limit':1", "Müller, Mira;Ask MULLER;Ask MULLER;");
+    (void)expect_texts("'q':'mira muller','exact':true", "");
+    (void)expect_texts("'q':'mira','entry':18446744073709551614", "");
+    OK("ada", "comment.add", "{'on':'proposal/A','body':'a b c d e f g h i\u200b'}");
+    (void)expect_texts("'q':'A b c d e f g h i','of':'ada'", "a b c d e f g h i\u200b;");
+    (void)expect_texts("'q':'\u200b','of':'ada'", "a b c d e f g h i\u200b;");
+    (void)expect_texts("'q':'\u200b','of':'chair'", "");
+    for (unsigned i = 0; i < 20; i++) {
+        OK("ada", "proposal.revise", "{'id':'A','body':'%060000u'}", i);
+    }
+    assert_true(expect_texts("'q':'muller'", "Müller, Mira;Ask MULLER;") > 3);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -165,6 +212,7 @@ int main(void)
         ASSEMBLY_TEST(the_excerpt_is_one_line_around_the_word),
         ASSEMBLY_TEST(one_call_reads_a_bounded_part),
         ASSEMBLY_TEST(bad_words_and_places_are_refused),
+        ASSEMBLY_TEST(a_takedown_finds_what_readers_find_and_more),
         ASSEMBLY_TEST(members_are_found_by_name_and_by_ids),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

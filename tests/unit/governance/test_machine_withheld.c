@@ -155,6 +155,7 @@ static void a_search_does_not_spell_it_out(void **state)
     withhold("chair", "hunter2");
     assembly_expect_answer("proposal.list", "{'search':'hunt'}", "items", "[]");
     assembly_expect_answer("text.search", "{'q':'hunt'}", "items", "[]");
+    assembly_expect_answer("text.find", "{'q':'hunt'}", "items", "[]");
     submit("bob", "b", "Other", "");
     assembly_expect_answer("text.search", "{'q':'other'}", "items.0.excerpt", "'Body'");
     withhold("chair", "Body");

@@ -287,11 +287,12 @@ static void later_queries_as_everybody(void **state)
     for (size_t i = 0; i < count; i++) {
         if (is_tested(schema[i].rule.name)) {
             found++;
-        } else if (strcmp(schema[i].rule.name, "log.original") == 0) {
+        } else if (strcmp(schema[i].rule.name, "log.original") == 0 ||
+                   strcmp(schema[i].rule.name, "text.original") == 0) {
             /* It has withheld texts, so it needs a member even where reads are public. */
             struct rpc_fixture *fixture = open_as((enum actor)0, false);
             char code[64];
-            fixture_request(fixture, 1, 5, "log.original", FIXTURE_NO_PARAMS);
+            fixture_request(fixture, 1, 5, schema[i].rule.name, FIXTURE_NO_PARAMS);
             take_code(fixture, 5, code);
             assert_string_equal(code, "proof_needed");
             fixture_close(fixture);

@@ -49,7 +49,7 @@ export function Withhold({
   if (form)
     return (
       <form.Form
-        texts={form.all.map((text) => ({ shown: text, whole: text }))}
+        texts={form.all.map((text) => ({ shown: text, key: text }))}
         of={of}
         close={() => setForm(null)}
       />

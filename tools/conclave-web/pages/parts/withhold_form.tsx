@@ -14,8 +14,8 @@ const REASON_MAX = 256;
 
 type Ground = Api.Withholding['ground'];
 
-/** A text: what the officer sees of it, and what its hash is made from. */
-export type Found = { shown: string; whole: string | Uint8Array };
+/** A text: what the officer sees of it, and the entire text or its hash. */
+export type Found = { shown: string; key: string | Uint8Array };
 
 export const grounds = (): [Ground, string][] => [
   ['personal', t('Personal data')],
@@ -40,20 +40,22 @@ export function WithholdForm({
   close: () => void;
 }) {
   const { bound } = useReader();
-  const [spared, setSpared] = useState<Found['whole'][]>([]);
+  const [spared, setSpared] = useState<Found['key'][]>([]);
   const [ground, setGround] = useState<Ground>('personal');
   const [reason, setReason] = useState('');
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => panel.current?.focus(), []);
-  const chosen = texts.filter(({ whole }) => !spared.includes(whole));
-  const toggle = ({ whole }: Found) =>
-    setSpared(
-      spared.includes(whole) ? spared.filter((each) => each !== whole) : [...spared, whole],
-    );
+  const chosen = texts.filter(({ key }) => !spared.includes(key));
+  const toggle = ({ key }: Found) =>
+    setSpared(spared.includes(key) ? spared.filter((each) => each !== key) : [...spared, key]);
   const sendFrom = async (at: number): Promise<void> => {
     const some = chosen.slice(at, at + TEXTS_MAX);
     if (some.length === 0) return close();
-    const digests = join(...(await Promise.all(some.map(({ whole }) => sha256(whole)))));
+    const digests = join(
+      ...(await Promise.all(
+        some.map(({ key }) => (typeof key === 'string' ? sha256(key) : Promise.resolve(key))),
+      )),
+    );
     await submitOnce('text.withhold', { digests, ground, of, reason: reason.trim() || undefined });
     return sendFrom(at + TEXTS_MAX);
   };

@@ -1,58 +1,42 @@
 // Who has taken texts down, and why. Officers can show them again, and find all texts that contain
 // some words.
 import type * as Api from 'conclave-client/answers.ts';
-import { fromBase64 } from 'conclave-client/bytes.ts';
-import { decode } from 'conclave-client/msgpack.ts';
+import { decode, encode } from 'conclave-client/msgpack.ts';
+import { Problem, problemOf } from 'conclave-client/problem.ts';
 import { useState } from 'preact/hooks';
-import { get, pathOf } from '../lib/api.ts';
+import { pathOf, request } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { dateTime } from '../lib/time.tsx';
-import { isWithheld } from '../lib/visible.ts';
 import { Act } from '../parts/act.tsx';
 import { Input } from '../parts/input.tsx';
 import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { grounds, WithholdForm, type Found } from '../parts/withhold_form.tsx';
 
-const ENTRIES_MAX = 1000; // of one request
 const FOUND_MAX = 1000;
-const CONTEXT = 40;
 
-const isList = (value: unknown): value is unknown[] => Array.isArray(value);
+type Hit = { field: string; digest: Uint8Array; excerpt: string };
+type Page = { items: { texts: Hit[] }[]; next?: string };
+type Reply = [type: 1, id: number, error: { code: string; message: string } | null, page: Page];
 
-function stringsOf(value: unknown): string[] {
-  if (typeof value === 'string') return [value];
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return [];
-  return Object.values(value).flatMap(stringsOf);
-}
-
-/** Returns the texts of a command that contain the words, which are in lower case. */
-function foundIn(command: Api.Entry['commands'][number], words: string): Found[] {
-  const signed = command.command === '' ? null : decode(fromBase64(command.command));
-  const envelope = isList(signed) ? signed[0] : null;
-  if (!(envelope instanceof Uint8Array)) return [];
-  if (command.code !== 'ok')
-    return new TextDecoder().decode(envelope).toLowerCase().includes(words)
-      ? [{ shown: t('A command that was refused'), whole: envelope }]
-      : [];
-  const fields = decode(envelope);
-  return stringsOf(isList(fields) ? fields.at(-1) : null).flatMap((text) => {
-    const at = text.toLowerCase().indexOf(words);
-    const shown = at > CONTEXT ? `… ${text.slice(at - CONTEXT)}` : text;
-    return at < 0 || isWithheld(text) ? [] : [{ shown, whole: text }];
+/** Reads all pages of text.find. The words go by POST, because proxies log addresses. */
+async function search(q: string, after = '', found = new Map<string, Found>()): Promise<Found[]> {
+  const response = await request('rpc', {
+    method: 'POST',
+    body: new Uint8Array(encode([0, 1, 'text.find', [{ q, after, limit: FOUND_MAX }]])),
+    headers: { 'Content-Type': 'application/vnd.msgpack' },
   });
-}
-
-/** Searches the log, because only it has earlier versions and refused commands. */
-async function search(words: string, from = 1, found = new Map<unknown, Found>()) {
-  const { items, more } = await get('log/entries', { from, limit: ENTRIES_MAX });
-  for (const command of items.flatMap(({ commands }) => commands))
-    for (const text of foundIn(command, words)) found.set(text.whole, text);
+  if (!response.ok) throw await problemOf(response);
+  const [, , error, page] = decode(await response.arrayBuffer()) as Reply;
+  if (error) throw new Problem({ code: error.code, detail: error.message });
+  for (const { field, digest, excerpt } of page.items.flatMap(({ texts }) => texts)) {
+    const shown = excerpt || (field ? t('A picture or a file') : t('A command that was refused'));
+    found.set(digest.join(), { shown, key: digest });
+  }
   if (found.size > FOUND_MAX) throw new Error(t('Too many texts have these words. Add more.'));
-  if (more) await search(words, from + items.length, found);
-  return [...found.values()];
+  return page.next ? search(q, page.next, found) : [...found.values()];
 }
 
 function Find() {
@@ -61,7 +45,7 @@ function Find() {
   const find = async () => {
     setFound(null);
     if (words.trim() === '') throw new Error(t('Type the words first.'));
-    setFound(await search(words.trim().toLowerCase()));
+    setFound(await search(words.trim()));
   };
   const close = () => {
     setFound(null);
@@ -71,7 +55,7 @@ function Find() {
     <Section title={t('Take down a name or a secret everywhere')} card>
       <Input
         label={t('Words that the texts contain')}
-        help={t('This also finds earlier versions. The words stay in your browser.')}
+        help={t('This also finds earlier versions. The words are not stored.')}
         value={words}
         change={setWords}
         autocomplete="off"

@@ -1,16 +1,11 @@
-/* conclave text: finds texts in the log, and withholds them (docs/guides/TAKING_DOWN.md).
- *
- * It searches the log and not the answers, because only the log has every text: earlier versions,
- * replaced ballots and refused commands. */
+/* conclave text: finds texts in the log, and withholds them (docs/guides/TAKING_DOWN.md). */
 #include <inttypes.h>
 #include <unistd.h>
 
 #include "client/answer/pager.h"
 #include "common/base/sha256.h"
-#include "common/codec/envelope.h"
 #include "common/codec/utf8.h"
 #include "common/json/convert.h"
-#include "common/schema/texts.h"
 #include "common/schema/withholding.h"
 #include "shared/session/member_id.h"
 #include "shared/session/session.h"
@@ -18,149 +13,69 @@
 #include "shell/terminal/prompt.h"
 #include "shared/proposals/consent.h"
 
-#define TEXTS_MAX     1000u /* more than anybody checks before saying yes */
-#define EXCERPT_BYTES 60u
-#define WORDS_BYTES   LIMIT_RATIONALE_BYTES
+#define TEXTS_MAX   1000u /* more than anybody checks before saying yes */
+#define WORDS_BYTES LIMIT_RATIONALE_BYTES
 
 struct finding {
     struct cli *cli;
-    struct slice words; /* empty: every text */
-    const char *of;     /* NULL: any member */
-    uint64_t index;     /* of the entry that is being searched */
-    const struct envelope *envelope;
+    struct slice words;     /* empty: every text */
+    const char *of;         /* NULL: any member */
     struct buffer *digests; /* each only once */
     json_t *items;          /* where each digest was first found */
 };
 
-/* Returns the offset of the words in the text, in any case of ASCII letters, or SIZE_MAX. */
-static size_t offset_of(struct slice text, struct slice words)
+/* Adds a text of an item of text.original, unless an equal one was found before. */
+static enum conclave_code add(struct finding *finding, struct answer found, struct answer text)
 {
-    for (size_t at = 0; at + words.size <= text.size; at++) {
-        size_t same = 0;
-        while (same < words.size &&
-               slice_lower_case(text.data[at + same]) == slice_lower_case(words.data[same])) {
-            same++;
-        }
-        if (same == words.size) {
-            return at;
-        }
-    }
-    return SIZE_MAX;
-}
-
-static const char *excerpt(struct scope *scope, struct slice text, size_t at)
-{
-    size_t from = at > EXCERPT_BYTES / 3 ? at - EXCERPT_BYTES / 3 : 0;
-    while (from > 0 && (text.data[from] & 0xc0) == 0x80) {
-        from--;
-    }
-    size_t size = text.size - from < EXCERPT_BYTES ? text.size - from : EXCERPT_BYTES;
-    struct slice part = codec_utf8_whole(slice_of(text.data + from, size));
-    return !codec_utf8_valid(part)
-               ? ""
-               : scope_join(scope, "", from > 0 ? "..." : "", scope_copy(scope, part),
-                            from + size < text.size ? "..." : "");
-}
-
-static enum conclave_code add(struct finding *finding, struct slice text, const char *field,
-                              const char *shown)
-{
-    struct scope *scope = &finding->cli->scope;
     uint8_t digest[SHA256_BYTES];
-    sha256(text, digest);
+    if (!convert_hex_parse(answer_text(text, "digest"), digest, sizeof digest)) {
+        return CONCLAVE_BAD_VALUE;
+    }
     for (size_t at = 0; at < finding->digests->size; at += sizeof digest) {
         if (memcmp(finding->digests->data + at, digest, sizeof digest) == 0) {
             return CONCLAVE_OK;
         }
     }
     buffer_append(finding->digests, digest, sizeof digest);
-    json_t *item = json_pack("{s:s, s:s, s:s, s:s, s:s}", "entry",
-                             scope_number(scope, finding->index), "author",
-                             scope_copy(scope, finding->envelope->author), "kind",
-                             scope_safe(scope, scope_copy(scope, finding->envelope->kind)), "field",
-                             field, "excerpt", shown);
+    bool is_refused = answer_u64(found, "entry") > 0 && answer_text(text, "field")[0] == '\0';
+    json_t *item = json_pack(
+        "{s:s, s:s, s:s, s:s, s:s}", "entry", answer_text(found, "entry"), "author",
+        answer_text(found, "author"), "kind", scope_safe(found.scope, answer_text(found, "kind")),
+        "field", answer_text(text, "field"), "excerpt",
+        is_refused ? "(the whole command, which was refused)" : answer_text(text, "excerpt"));
     return json_array_append_new(finding->items, item) == 0 ? finding->digests->status
                                                             : CONCLAVE_NO_MEMORY;
 }
 
-/* Returns whether a withholding for the member `of` covers the text. Titles are not covered,
- * because polls, events and to-do items copy them without their author. */
-static bool belongs(const struct finding *finding, const struct texts_place *place)
-{
-    struct slice kind = finding->envelope->kind;
-    struct slice member = finding->envelope->author;
-    if (strcmp(place->field, "name") == 0 || strcmp(place->field, "device") == 0) {
-        const msgpack_object *id = texts_field(place->map, "id");
-        return slice_is_text(id == NULL ? member : texts_bytes(id), finding->of);
-    }
-    return slice_is_text(member, finding->of) &&
-           (slice_is_text(kind, "comment.add") || slice_is_text(kind, "comment.edit") ||
-            slice_is_text(kind, "ballot.cast") || slice_is_text(kind, "proposal.review"));
-}
-
-static enum conclave_code visit(void *context, msgpack_object *value,
-                                const struct texts_place *place)
-{
-    struct finding *finding = context;
-    struct slice text = texts_bytes(value);
-    size_t at = offset_of(text, finding->words);
-    if (at == SIZE_MAX || strcmp(place->field, "digests") == 0 ||
-        (finding->of != NULL && !belongs(finding, place))) {
-        return CONCLAVE_OK;
-    }
-    return add(finding, text, place->field,
-               value->type == MSGPACK_OBJECT_STR ? excerpt(&finding->cli->scope, text, at) : "");
-}
-
-static enum conclave_code search_command(struct finding *finding, const msgpack_object *command)
-{
-    struct envelope envelope;
-    struct codec_error error;
-    enum conclave_code code =
-        envelope_decode(&envelope, texts_bytes(texts_field(command, "command")), &error);
-    if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_OK; /* it has no texts */
-    }
-    finding->envelope = &envelope;
-    if (slice_is_text(texts_bytes(texts_field(command, "code")), "ok")) {
-        code = texts_of_command(envelope.kind, envelope.body, visit, finding);
-    } else if (offset_of(envelope.bytes, finding->words) != SIZE_MAX &&
-               (finding->of == NULL || slice_is_text(envelope.author, finding->of))) {
-        code = add(finding, envelope.bytes, "", "(the whole command, which was refused)");
-    }
-    finding->envelope = NULL;
-    envelope_close(&envelope);
-    return code;
-}
-
-static int search_log(struct finding *finding, uint64_t entry)
+static int search(struct finding *finding, uint64_t entry)
 {
     struct cli *cli = finding->cli;
-    struct source_packed entries = {.count = 0};
-    struct pager log =
-        pager_open(cli_source(cli), NULL, "log.original", .packed = &entries, .is_quiet = true);
-    enum conclave_code code = CONCLAVE_OK;
-    finding->index = entry > 0 ? entry : 1;
-    pager_seek(&log, finding->index);
-    log.wanted = entry > 0 ? 1 : PAGER_ALL;
-    while (code == CONCLAVE_OK && pager_next(&log)) {
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < entries.count; i++, finding->index++) {
-            const msgpack_object *commands = texts_field(&entries.items[i], "commands");
-            bool has_commands = commands != NULL && commands->type == MSGPACK_OBJECT_ARRAY;
-            for (uint32_t j = 0;
-                 has_commands && code == CONCLAVE_OK && j < commands->via.array.size; j++) {
-                code = search_command(finding, &commands->via.array.ptr[j]);
+    struct pager pages = pager_open(cli_source(cli), "entry", "text.original",
+                                    PARAMS(param_text("q", scope_copy(&cli->scope, finding->words)),
+                                           param_flag("exact", args_given(&cli->args, "exact")),
+                                           param_if(entry > 0, param_number("entry", entry)),
+                                           param_text("of", finding->of)),
+                                    .is_quiet = true);
+    pager_foreach (found, &pages) {
+        answer_foreach (text, found, "texts") {
+            enum conclave_code code = add(finding, found, text);
+            if (code == CONCLAVE_TOO_LARGE) {
+                return cli_error(cli, code, "give more words, or --entry",
+                                 "more than %u different texts have these words", TEXTS_MAX);
+            }
+            if (code != CONCLAVE_OK) {
+                return cli_error(cli, code, "", "cannot list the texts that were found");
             }
         }
     }
-    if (code == CONCLAVE_TOO_LARGE) {
-        return cli_error(cli, code, "give more words, or --entry",
-                         "more than %u different texts have these words", TEXTS_MAX);
+    if (pages.code == CONCLAVE_UNKNOWN_METHOD) {
+        return cli_error(cli, pages.code, "upgrade the cluster, or use the conclave of its release",
+                         "the cluster is too old for this search");
     }
-    if (log.code != CONCLAVE_OK) {
-        return original_failure(cli, log.code, "only an active member can search the signed log");
-    }
-    return code == CONCLAVE_OK ? 0 : cli_no_memory(cli);
+    return pages.code == CONCLAVE_OK
+               ? 0
+               : original_failure(cli, pages.code,
+                                  "only an active member can search the signed log");
 }
 
 static int read_words(struct cli *cli, struct slice *words)
@@ -177,6 +92,10 @@ static int read_words(struct cli *cli, struct slice *words)
         while (words->size > 0 && strchr("\r\n", words->data[words->size - 1]) != NULL) {
             words->size--;
         }
+    }
+    if (words->size > 0 &&
+        (!codec_utf8_valid(*words) || memchr(words->data, 0, words->size) != NULL)) {
+        return cli_usage(cli, "the words are not text in UTF-8: find a file with --entry");
     }
     return words->size > 0 || (given == NULL && args_given(&cli->args, "entry"))
                ? 0
@@ -196,7 +115,7 @@ static int find(struct cli *cli, struct finding *finding)
     TRY(cli_number(cli, "entry", 1, UINT64_MAX, 0, &entry));
     TRY(read_words(cli, &finding->words));
     TRY(member_id_resolve(cli, &finding->of));
-    return search_log(finding, entry);
+    return search(finding, entry);
 }
 
 static void print_found(const struct finding *finding)
@@ -284,11 +203,12 @@ static int run_withhold(struct cli *cli)
     return submit(cli, &finding);
 }
 
-#define FIND_OPTIONS                                                                           \
-    {.name = "entry", .argument = "INDEX", .help = "Only the texts in this entry of the log"}, \
-    {                                                                                          \
-        .name = "of", .argument = "ID",                                                        \
-        .help = "Only this member's name, comments and reasons, and not equal ones of others"  \
+#define FIND_OPTIONS                                                                               \
+    {.name = "exact", .help = "Only where the words follow each other as given"},                  \
+        {.name = "entry", .argument = "INDEX", .help = "Only the texts in this entry of the log"}, \
+    {                                                                                              \
+        .name = "of", .argument = "ID",                                                            \
+        .help = "Only this member's name, comments and reasons, and not equal ones of others"      \
     }
 
 static const struct args_option find_options[] = {FIND_OPTIONS, ARGS_END};
@@ -304,10 +224,12 @@ static const struct command text_commands[] = {
     {.verb = "find",
      .summary = "Find the texts and names in the log that contain some words",
      .usage = "[WORDS] [--entry INDEX] [--of ID]",
-     .details = "Reads the whole log, also earlier versions, refused commands and withheld texts. "
-                "Only active members may do this. Equal texts are listed once. With - for WORDS, "
-                "they are read from standard input, which keeps a secret out of your shell's "
-                "history.",
+     .details =
+         "Finds all that `conclave search` finds, and also earlier versions, opened ballots, "
+         "refused commands and withheld texts. "
+         "Only active members may do this. Equal texts are listed once. With - for WORDS, "
+         "they are read from standard input, which keeps a secret out of your shell's "
+         "history.",
      .examples = "conclave text find 'Mira Primer'\nconclave text find --entry 812\n",
      .options = find_options,
      .words_max = 1,
