@@ -47,6 +47,7 @@ async function openPollWithOptions({ ada, site, get }) {
   await sees(ada, '10 members can vote');
   assert.equal(await (await fieldOf(ada, 'Question')).evaluate(({ value }) => value), '', 'the draft of an opened poll is gone');
   await fillIn(ada, 'Question', '吉祥物');
+  await press(ada, 'Other ways to count');
   await choose(ada, 'How it is decided', 'seats');
   await press(ada, 'Open the vote');
   await sees(ada, 'Enter at least two options first.');

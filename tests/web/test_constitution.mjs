@@ -151,7 +151,7 @@ async function usePowers({ ada, bob, site, get }) {
   await bob.goto(`${site}/chair/meeting`);
   await sees(bob, 'This needs a power that you do not hold.');
   await press(bob, 'New');
-  await press(bob, 'Open a straw poll');
+  await press(bob, 'Ask a quick question');
   await fillIn(bob, 'Question', 'Soup?');
   await confirm(bob, 'Open the vote', 'The vote opens at once.');
   await sees(bob, 'A straw poll, which decides nothing.');

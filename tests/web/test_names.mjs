@@ -61,6 +61,7 @@ test('names and days are those that the reader means', { timeout: 300_000 }, asy
 
   await t.test('two options with one title get a warning', async () => {
     await page.goto(`${site}/chair/open-poll`);
+    await press(page, 'Other ways to count');
     await (await fieldOf(page, 'How it is decided')).select('approval');
     await fillIn(page, 'Options', 'Coffee\nTEA');
     await press(page, 'Add proposals as options');

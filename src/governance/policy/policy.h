@@ -82,4 +82,8 @@ const struct policy_preset *policy_presets(size_t *count);
  * that has a policy with the same id keeps its own. */
 const struct policy_preset *policy_presets_4(size_t *count);
 
+/* Returns the built-in policy of a quick question, or NULL. These are never stored, so a
+ * constitution cannot end them, and a track cannot name them. */
+const struct policy *policy_quick(struct slice id);
+
 #endif

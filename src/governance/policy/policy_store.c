@@ -1,6 +1,7 @@
 /* See policy_store.h. */
 #include "governance/policy/policy_store.h"
 
+#include "common/base/state_version.h"
 #include "governance/policy/policy_feasibility.h"
 #include "governance/state/events.h"
 #include "governance/state/in_file.h"
@@ -30,6 +31,18 @@ enum conclave_code policy_load(struct kv_transaction *transaction, struct slice 
     decode_origin(&decoder, out);
     policy_decode(&decoder, &out->policy);
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code policy_load_or_quick(struct kv_transaction *transaction, uint32_t state_version,
+                                        struct slice id, struct policy_version *out)
+{
+    enum conclave_code code = policy_load(transaction, id, 0, out);
+    const struct policy *quick = state_version >= STATE_VERSION_6 ? policy_quick(id) : NULL;
+    if (code != CONCLAVE_NOT_FOUND || quick == NULL) {
+        return code;
+    }
+    *out = (struct policy_version){.author = slice_of("", 0), .policy = *quick};
+    return CONCLAVE_OK;
 }
 
 enum conclave_code policy_insert(struct machine_context *context, struct slice id,

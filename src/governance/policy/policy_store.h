@@ -5,7 +5,7 @@
 #include "governance/policy/policy.h"
 
 struct policy_version {
-    uint32_t version; /* from 1 */
+    uint32_t version; /* from 1; 0 for policy_quick */
     struct slice author;
     uint64_t index;
     uint64_t time_ms;
@@ -16,6 +16,10 @@ struct policy_version {
  * none. The slices point into the store. */
 enum conclave_code policy_load(struct kv_transaction *transaction, struct slice id,
                                uint32_t version, struct policy_version *out) MUST_USE;
+
+/* Loads the policy in force or else, from STATE_VERSION_6 on, that of a quick question. */
+enum conclave_code policy_load_or_quick(struct kv_transaction *transaction, uint32_t state_version,
+                                        struct slice id, struct policy_version *out) MUST_USE;
 
 /* Stores the next version of a policy and sends the event. */
 enum conclave_code policy_insert(struct machine_context *context, struct slice id,

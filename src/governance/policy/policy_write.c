@@ -447,3 +447,31 @@ const struct policy_preset *policy_presets_4(size_t *count)
     *count = sizeof presets_4 / sizeof presets_4[0];
     return presets_4;
 }
+
+#define QUICK(title_) .title = TEXT(title_), .purpose = TEXT("quick questions")
+#define MOST_VOTES \
+    .method = TALLY_APPROVAL, .base = TALLY_DECISIVE, .pass = {0, 1}, .comparison = TALLY_AT_LEAST
+
+static const struct policy_preset quick[] = {
+    {"yes-or-no",
+     {QUICK("Yes or no"),
+      .rule = {.method = TALLY_YESNO,
+               .base = TALLY_DECISIVE,
+               .pass = {1, 2},
+               .comparison = TALLY_GREATER},
+      COMMON}},
+    {"choose-one", {QUICK("Choose one"), .rule = {MOST_VOTES, .most = 1}, COMMON}},
+    {"choose-several", {QUICK("Choose several"), .rule = {MOST_VOTES}, COMMON}},
+    {"rank",
+     {QUICK("Rank"), .rule = {.method = TALLY_RANKED, .unranked = TALLY_UNRANKED_LAST}, COMMON}},
+};
+
+const struct policy *policy_quick(struct slice id)
+{
+    for (size_t i = 0; i < sizeof quick / sizeof quick[0]; i++) {
+        if (slice_is_text(id, quick[i].id)) {
+            return &quick[i].policy;
+        }
+    }
+    return NULL;
+}

@@ -1,6 +1,7 @@
 /* policy.get and policy.list. */
 #include "common/schema/policy.h"
 #include "governance/policy/policy_store.h"
+#include "governance/state/head.h"
 #include "governance/state/in_file.h"
 #include "governance/state/query.h"
 
@@ -22,7 +23,11 @@ enum conclave_code query_policy_get(const struct query *query)
     struct policy_version version;
     TRY(query_decode(query, &params));
     uint32_t number = params.version > UINT32_MAX ? UINT32_MAX : (uint32_t)params.version;
-    enum conclave_code code = policy_load(query->transaction, params.id, number, &version);
+    uint32_t state_version;
+    TRY(head_state_version(query->transaction, &state_version));
+    enum conclave_code code =
+        number > 0 ? policy_load(query->transaction, params.id, number, &version)
+                   : policy_load_or_quick(query->transaction, state_version, params.id, &version);
     if (code == CONCLAVE_NOT_FOUND && number > 0) {
         return query_refuse(query, CONCLAVE_UNKNOWN_POLICY,
                             "there is no policy \"%.*s\" with a version %llu",

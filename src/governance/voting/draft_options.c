@@ -73,6 +73,10 @@ static enum conclave_code check_note(struct machine_context *context,
                       .field = slice_of_text("questions.options.description"),
                       .got = body->description.size, .limit = LIMIT_OPTION_DESCRIPTION_BYTES);
     }
+    if (body->proposal.size > 0 && question->policy_version == 0) {
+        return refuse(context, REFUSAL_QUESTION_QUICK, .question = question->id,
+                      .policy = question->policy_id);
+    }
     if (body->member.data == NULL) {
         return CONCLAVE_OK;
     }

@@ -74,12 +74,17 @@ static enum conclave_code attach_policy(struct machine_context *context, struct 
                                         struct poll_question *question)
 {
     struct policy_version found;
-    enum conclave_code code = policy_load(context->transaction, question->policy_id, 0, &found);
+    enum conclave_code code = policy_load_or_quick(
+        context->transaction, context->head.state_version, question->policy_id, &found);
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_QUESTION_POLICY_UNKNOWN, .question = question->id,
                       .policy = question->policy_id);
     }
     TRY(code);
+    if (found.version == 0 && (question->proposal.size > 0 || question->supersedes.size > 0)) {
+        return refuse(context, REFUSAL_QUESTION_QUICK, .question = question->id,
+                      .policy = question->policy_id);
+    }
     question->policy = found.policy;
     question->policy_version = found.version;
     question->veto_label = POLL_NO_LABEL;

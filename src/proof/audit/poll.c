@@ -112,6 +112,11 @@ static enum conclave_code read_questions(struct paged *heap, struct audit_poll *
         struct audit_question *question = &poll->questions[i];
         struct slice id = value_bytes(value_get(map, "policy"));
         const struct audit_policy *policy = audit_policies_find(policies, id);
+        bool is_quick = policy == NULL && poll->rules >= AUDIT_RULES_LIFE;
+        if (is_quick && value_bytes(value_get(map, "proposal")).size == 0 &&
+            value_get(map, "supersedes") == NULL) {
+            policy = audit_quick_policy(id);
+        }
         if (policy == NULL || !value_copy_id(question->id, value_bytes(value_get(map, "id")))) {
             codec_error_set(error, "a question has no id, or its policy \"%.*s\" does not exist",
                             SHOWN(id));
@@ -121,6 +126,10 @@ static enum conclave_code read_questions(struct paged *heap, struct audit_poll *
         question->policy_version = policy->version;
         question->rule = policy->rule;
         enum conclave_code code = read_options(heap, poll, question, map);
+        for (uint32_t j = 0; is_quick && code == CONCLAVE_OK && j < question->contest.options;
+             j++) {
+            code = question->options[j].proposal[0] == '\0' ? code : CONCLAVE_BAD_REQUEST;
+        }
         if (code != CONCLAVE_OK) {
             codec_error_set(error, "the options of question \"%s\" do not fit its policy",
                             question->id);

@@ -38,6 +38,24 @@ static const struct audit_policy options_presets[] = {
     {"seats", 1, {.method = AUDIT_METHOD_STV, .listed = true, HALF_OF_HEADS}},
 };
 
+const struct audit_policy *audit_quick_policy(struct slice id)
+{
+    static const struct audit_policy quick[] = {
+        {"yes-or-no", 0, {.pass = {1, 2}}},
+        {"choose-one",
+         0,
+         {.method = AUDIT_METHOD_APPROVAL, .most = 1, .pass = {0, 1}, .at_least = true}},
+        {"choose-several", 0, {.method = AUDIT_METHOD_APPROVAL, .pass = {0, 1}, .at_least = true}},
+        {"rank", 0, {.method = AUDIT_METHOD_RANKED}},
+    };
+    for (size_t i = 0; i < sizeof quick / sizeof quick[0]; i++) {
+        if (slice_is_text(id, quick[i].id)) {
+            return &quick[i];
+        }
+    }
+    return NULL;
+}
+
 enum conclave_code audit_policies_open(struct audit_policies *policies, struct paged *heap)
 {
     *policies = (struct audit_policies){

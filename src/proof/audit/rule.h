@@ -97,6 +97,9 @@ struct audit_policies {
     size_t count, capacity;
 };
 
+/* Returns a policy of docs/reference/SEMANTICS.md, "Quick questions", or NULL. */
+const struct audit_policy *audit_quick_policy(struct slice id);
+
 /* Starts with the presets. Errors: NO_MEMORY. */
 enum conclave_code audit_policies_open(struct audit_policies *policies, struct paged *heap)
     MUST_USE;

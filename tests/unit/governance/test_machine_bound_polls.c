@@ -66,6 +66,18 @@ static void expect_in_force(size_t count)
 
 /* --- Straw polls --- */
 
+static void quick_questions_begin_with_version_6(void **state)
+{
+    (void)state;
+    const char *body = "{'id':'s','title':'S','open_for_ms':1000,"
+                       "'questions':[{'id':'q','title':'Q','policy':'yes-or-no'}]}";
+    prepare("{'powers':{'polls':['members'],'nodes':['members']}}");
+    machine_refused(&fixture, "unknown_policy", "ann", "poll.open", "%s", body);
+    machine_ok(&fixture, "ann", "cluster.upgrade", "{'rules':6}");
+    machine_ok(&fixture, "ann", "poll.open", "%s", body);
+    expect_poll("s", "straw", "true");
+}
+
 static void a_straw_poll_decides_nothing(void **state)
 {
     (void)state;
@@ -568,6 +580,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MACHINE_TEST(a_straw_poll_decides_nothing, &fixture, 5),
+        MACHINE_TEST(quick_questions_begin_with_version_6, &fixture, 5),
         MACHINE_TEST(straw_polls_need_their_power, &fixture, 5),
         MACHINE_TEST(a_member_has_eight_straw_polls_and_ends_no_other, &fixture, 5),
         MACHINE_TEST(nobody_ends_a_binding_poll, &fixture, 5),

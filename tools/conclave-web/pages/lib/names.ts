@@ -12,7 +12,7 @@ import { dateOf } from './time.tsx';
 
 const SMALL_GROUP = 200;
 /** The most members that one request can name. */
-const IDS_MAX = 50;
+export const IDS_MAX = 50;
 
 /** Null for a member who does not exist, or who could not be loaded. */
 const known = new Map<string, Api.Member | null>();

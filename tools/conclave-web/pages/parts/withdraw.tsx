@@ -1,7 +1,9 @@
 // The candidates and descriptions of a poll's options, who withdrew, and the form to withdraw.
 import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
 import { t, tx } from '../lib/language.tsx';
+import { IDS_MAX } from '../lib/names.ts';
 import { useMayEnd } from '../lib/own_ballot.ts';
 import { useReader } from '../lib/reader.ts';
 import { dateTime } from '../lib/time.tsx';
@@ -22,9 +24,30 @@ const optionsOf = ({ questions }: Api.Poll): Placed[] =>
     })),
   );
 
+/** Names the candidates who have left. They stay on the ballot of a poll that was opened by hand. */
+function Departed({ poll }: { poll: Api.Poll }) {
+  const ids = optionsOf(poll).flatMap(({ member, withdrawn }) =>
+    member && !withdrawn ? [member] : [],
+  );
+  const members =
+    useAnswer(
+      poll.author && ids.length > 0 ? 'members' : null,
+      { ids: [...new Set(ids)].slice(0, IDS_MAX) },
+      ({ type }) => type.startsWith('member.'),
+    ).value?.items ?? [];
+  return members
+    .filter(({ status }) => status === 'retired' || status === 'revoked')
+    .map(({ id }) => (
+      <p class="note warn" key={id}>
+        {tx('The candidate {name} is no longer a member.', { name: <Name id={id} /> })}
+      </p>
+    ));
+}
+
 /** Says which options were withdrawn, by whom and why. */
 export const Withdrawn = ({ poll }: { poll: Api.Poll }) => (
   <>
+    <Departed poll={poll} />
     {optionsOf(poll).map(
       ({ key, label, withdrawn }) =>
         withdrawn && (

@@ -29,6 +29,7 @@ import { WhoIsTold } from '../parts/remind.tsx';
 import { useTrustees } from '../parts/trustees.tsx';
 import { Writing } from '../parts/writing.tsx';
 import { HidingChoice, hidingFields, type HidingDraft, type Planned } from './chair_hiding.tsx';
+import { Kind, QUICK } from './chair_kind.tsx';
 import {
   needsOptions,
   NO_OPTIONS,
@@ -56,7 +57,7 @@ type Draft = HidingDraft & {
   category: string;
   hasDelegates: boolean;
 };
-type Context = Known & { policies: Api.Policy[] };
+type Context = Known & { policies: Api.Policy[]; usual: string };
 type DraftProps = { draft: Draft; change: (more: Partial<Draft>) => void };
 
 const policyOf = ({ policies }: Context, id: string) => policies.find((each) => each.id === id);
@@ -73,8 +74,11 @@ function Asked({
   change: (more: Partial<Question>) => void;
   context: Context;
 }) {
-  const { policies, proposals } = context;
-  const { policy, words } = policyOf(context, question.policy) ?? {};
+  const { policy, version } = policyOf(context, question.policy) ?? {};
+  // The rules of quick questions, which have the version 0, cannot decide proposals.
+  const proposals = version === '0' ? [] : context.proposals;
+  const hasProposal = question.proposal !== '' || question.proposals.length > 0;
+  const policies = context.policies.filter((each) => !hasProposal || each.version !== '0');
   const choosePolicy = (id: string) => {
     // If the new policy needs options, the proposal becomes the first option.
     const isTurned = question.proposal && needsOptions(policyOf(context, id)?.policy);
@@ -104,15 +108,19 @@ function Asked({
           ]}
         />
       )}
-      <Choice
-        label={t('How it is decided')}
+      <Kind
+        policies={policies}
+        usual={context.usual}
         value={question.policy}
-        change={choosePolicy}
-        options={policies.map((each) => [each.id, titleWords(each.id, each.policy.title)])}
+        choose={choosePolicy}
       />
-      {words && <p class="help">{words.rule.join(' ')}</p>}
       {policy && policy.method !== 'yesno' && !question.proposal && (
-        <OptionsForm known={context} entered={question} change={change} policy={policy} />
+        <OptionsForm
+          known={{ ...context, proposals }}
+          entered={question}
+          change={change}
+          policy={policy}
+        />
       )}
     </>
   );
@@ -314,12 +322,18 @@ async function commandOf(
   };
 }
 
-function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { proposal: string }) {
+function Form({
+  policies,
+  proposals,
+  proposal,
+}: Omit<Context, 'nameOf' | 'usual'> & { proposal: string }) {
   const reader = useReader();
   const allowsAll = may(reader, 'polls');
   const own = groupsUnder(reader.powers, 'polls');
   const defined = useAnswer('groups', { limit: 1000 }, concernsGroups).value?.items ?? [];
+  // Without a constitution a vote is a decision, so yes or no keeps its quorum.
   const usual =
+    policies.find(({ id }) => reader.bound && id === 'yes-or-no') ??
     policies.find(({ id }) => id === 'simple-majority') ??
     policies.find(({ id }) => id === 'majority') ??
     policies.find((each) => each.policy.method === 'yesno');
@@ -339,7 +353,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
   }));
   const [draft, setDraft] = useKept(`poll ${reader.id} ${proposal}`, blank);
   const nameOf = useNames(draft.questions.flatMap(({ candidates }) => candidates));
-  const context = { policies, proposals, nameOf };
+  const context = { policies, proposals, nameOf, usual: usual?.id ?? '' };
   const change = (more: Partial<Draft>) => setDraft({ ...draft, ...more });
   const groups = reader.bound
     ? defined.filter(({ id }) => allowsAll || own.includes(id))
@@ -431,10 +445,19 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
   );
 }
 
+/** Returns the rules of quick questions, which a cluster before version 6 lacks, and all others. */
+async function loadPolicies(): Promise<Api.Policy[]> {
+  const [{ items }, ...quick] = await Promise.all([
+    get('policies', { limit: 1000 }),
+    ...QUICK.map((id) => orNull(get('policies/{id}', { id }))),
+  ]);
+  return [...quick.flatMap((each) => (each?.version === '0' ? [each] : [])), ...items];
+}
+
 export function OpenPoll({ search }: { search: URLSearchParams }) {
-  const policies = useAnswer(
-    'policies',
-    { limit: 1000 },
+  const policies = useLoaded(
+    'policies for polls',
+    loadPolicies,
     (event) => event.type === 'policy.changed',
   );
   const { bound } = useReader();
@@ -449,10 +472,10 @@ export function OpenPoll({ search }: { search: URLSearchParams }) {
   const proposal = search.get('proposal') ?? '';
   return (
     <>
-      <Heading title={bound ? t('Open a straw poll') : t('Open a vote')}>
+      <Heading title={bound ? t('Ask a quick question') : t('Open a vote')}>
         {bound && (
           <>
-            {t('A straw poll binds nobody.')}{' '}
+            {t('This is a straw poll, which binds nobody.')}{' '}
             <a href="/submit">{t('To decide something, propose it.')}</a>
           </>
         )}
@@ -464,7 +487,7 @@ export function OpenPoll({ search }: { search: URLSearchParams }) {
               {(open) => (
                 <Form
                   key={proposal}
-                  policies={known.items}
+                  policies={known}
                   proposals={bound ? [] : open}
                   proposal={proposal}
                 />

@@ -226,7 +226,7 @@ function Proposing({ group, reader }: { group: string; reader: Reader }) {
           {t(
             'Each election is a yes or no to one candidate. With more candidates than seats, first let the members rank them in a straw poll.',
           )}{' '}
-          {may(reader, 'polls') && <a href="/chair/open-poll">{t('Open a straw poll')}</a>}
+          {may(reader, 'polls') && <a href="/chair/open-poll">{t('Ask a quick question')}</a>}
         </p>
       )}
     </div>

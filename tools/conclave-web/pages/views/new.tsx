@@ -29,7 +29,7 @@ export function New() {
       bound && maySome(reader, 'polls'),
       'vote',
       '/chair/open-poll',
-      t('Open a straw poll'),
+      t('Ask a quick question'),
       t('Ask what people think. It binds nobody.'),
     ],
     [

@@ -377,9 +377,9 @@ static const struct command poll_commands[] = {
      .usage = "ID --title TEXT (--option ID[=TITLE]... | --question SPEC | --proposal ID)... "
               "(--for DURATION | --until TIME)",
      .details =
-         "With --option, members choose among the options. The policy says how: `approval` "
-         "(approve any number), `ranked` (rank them), `seats` (several winners that mirror "
-         "the voters), or one of your own. --option, --winners, --none and --order belong "
+         "For a quick question, give --policy yes-or-no, choose-one, choose-several or rank: most "
+         "votes win, without a quorum. `conclave policy list` shows the other policies, such as "
+         "`approval`, `ranked` and `seats`. --option, --winners, --none and --order belong "
          "to the --question before them. Without --question, the poll's title is the "
          "question.\n\n"
          "Under a constitution this is a straw poll: it names no proposal and is never in "
@@ -393,6 +393,8 @@ static const struct command poll_commands[] = {
                "title, and if this machine's clock is more than a second off. The poll closes by "
                "the cluster's time. See TIMES.",
      .examples = "conclave poll open lunch --title Lunch --question pizza,title='Pizza?' --for 1h\n"
+                 "conclave poll open day --title 'Which day?' --option Monday --option Friday \\\n"
+                 "  --policy choose-one --for 2d\n"
                  "conclave poll open logo --title 'Which logo?' --option fox='A fox' \\\n"
                  "  --option owl='An owl' --policy ranked --for 2d\n"
                  "conclave poll open leads --title 'Two leads' --option ada --option ben \\\n"

@@ -6,6 +6,7 @@
 #include "common/base/decimal.h"
 #include "common/codec/envelope.h"
 #include "shell/files/map_file.h"
+#include "shell/frame/warnings.h"
 #include "client/words/hidden.h"
 #include "shared/session/member_id.h"
 #include "shared/session/session.h"
@@ -112,6 +113,9 @@ static int add_candidate(struct cli *cli, json_t *question, const char *id)
     struct answer member = cli_ask(cli, "member.get", PARAMS(param_text("id", id)));
     if (member.json == NULL) {
         return cli->status;
+    }
+    if (answer_is(member, "status", "retired") || answer_is(member, "status", "revoked")) {
+        warnings_now(cli, "the candidate %s is no longer a member, but can win this poll", id);
     }
     int status = add_option(cli, question, answer_format(member, "{id}={name}"));
     json_t *options = json_object_get(question, "options");
@@ -233,6 +237,11 @@ int poll_questions_read(struct cli *cli, const char *poll, const char *title, js
                    strcmp(name, "candidate") == 0) {
             TRY(add_to_question(cli, questions, poll, title, given));
         }
+    }
+    const char *policy = args_text(&cli->args, "policy");
+    if (json_array_size(questions) == 0 && policy != NULL && strcmp(policy, "yes-or-no") == 0) {
+        (void)json_array_append_new(questions,
+                                    json_pack("{s:s, s:s*}", "id", poll, "title", title));
     }
     for (size_t i = 0; i < json_array_size(questions); i++) {
         TRY(complete_question(cli, json_array_get(questions, i)));

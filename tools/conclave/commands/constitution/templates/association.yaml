@@ -29,6 +29,7 @@ powers:
   meetings: [president] # call meetings besides those at the end of this file
   preside: [president, secretary] # call each item, open its vote, and close the meeting
   minutes: [secretary] # write and correct the minutes
+  polls: [members, president] # ask quick questions, which bind nobody; the president can end them
   moderate: [president] # hide comments
   group:committee: [president] # appoint and dismiss its members
 

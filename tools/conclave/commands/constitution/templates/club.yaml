@@ -19,7 +19,7 @@ powers:
   register: [board] # invite applicants, who have no vote
   recover: [board] # confirm a new key for a member who has lost access
   depart: [board] # two board members record that a member has left, unless anybody objects
-  polls: [board]
+  polls: [members, board] # all can ask quick questions, which bind nobody; the board can end them
   meetings: [board]
   preside: [board] # call each item of a meeting, open its vote, and close the meeting
   minutes: [board]
