@@ -252,7 +252,7 @@ test('--best settles reversed ranks either way, and naming the columns does not'
   const text = lines('Ann,Bo,Cem,Dee', Array(3).fill(['4,3,1,1', '4,1,3,1', '3,4,1,1']).flat());
   await expectRefusal(text, ['--candidates', '1-4'], /9 of 9 ballots give 1 to several/);
   for (const [best, winner] of [['highest', 'Ann'], ['lowest', 'Dee']]) {
-    const { questions: [{ result }] } = await count(text, ['--method', 'ranked', '--unranked', 'last', '--best', best]);
+    const { questions: [{ result }] } = await count(text, ['--method', 'ranked', '--unranked', 'last', '--candidates', '1-4', '--best', best]);
     assert.deepEqual(result.winners, [winner]);
   }
 });

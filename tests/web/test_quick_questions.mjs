@@ -8,7 +8,7 @@ import { confirm, fillIn, inspect, launch, open, press, sees, signIn } from './s
 import { Team } from './support/world.mjs';
 
 test('any member of a club asks quick questions', { timeout: 300_000 }, async (t) => {
-  const cluster = await Cluster.start(t, 3, { web: true });
+  const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
   for (const id of ['ada', 'bob', 'cem', 'dee', 'eli'])
@@ -49,7 +49,10 @@ test('any member of a club asks quick questions', { timeout: 300_000 }, async (t
   });
 
   const file = path.join(cluster.directory, 'club.yaml');
-  const { out } = await cluster.conclave(['constitution', 'template', 'club']);
+  const out = fs.readFileSync(
+    new URL('../../tools/conclave/commands/constitution/templates/club.yaml', import.meta.url),
+    'utf8',
+  );
   fs.writeFileSync(file, out.replace(/(board: .*initial: )\[\]/, '$1[chair, ada, bob]'));
   await cluster.json(['constitution', 'apply', file, '--yes']);
 

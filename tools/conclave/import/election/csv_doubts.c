@@ -194,8 +194,7 @@ static void doubt_ballots(struct csv_table *table)
             "scores: give --best highest, or each its rank, as in --map 5=1. If 1 "
             "is the best, give --best lowest",
             table->without_first, table->marked);
-    } else if (has_ranks && !contest->is_sure &&
-               !(table->options->has_direction && table->top_heavy > 1)) {
+    } else if (has_ranks && !contest->is_sure) {
         doubt_candidates(table);
     } else if (contest->role == CSV_RANK && !contest->is_sure && contest->count > 1 &&
                (3 * table->repeating > table->marked ||
