@@ -5,6 +5,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { confirm, fillIn, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
+import { startMail, subscribe } from './support/mail.mjs';
 import { Team } from './support/world.mjs';
 
 test('any member of a club asks quick questions', { timeout: 300_000 }, async (t) => {
@@ -48,6 +49,8 @@ test('any member of a club asks quick questions', { timeout: 300_000 }, async (t
     await as('chair', 'poll close cook --yes');
   });
 
+  const relay = await startMail(t, cluster);
+  await subscribe(site, team, relay, 'bob');
   const file = path.join(cluster.directory, 'club.yaml');
   const out = fs.readFileSync(
     new URL('../../tools/conclave/commands/constitution/templates/club.yaml', import.meta.url),
@@ -76,6 +79,7 @@ test('any member of a club asks quick questions', { timeout: 300_000 }, async (t
       assert.equal((await as('dee', `decision show ${id}/q1`)).outcome, 'tied');
       await page.reload();
       await sees(page, 'A straw poll');
+      await sees(page, '“Monday” and “Friday” are tied.');
       await look('tie');
     },
   );
@@ -101,6 +105,9 @@ test('any member of a club asks quick questions', { timeout: 300_000 }, async (t
     await page.goto(`${site}/polls/yes-or-no`);
     await sees(page, 'A straw poll');
     await look('even');
+    await until('the mail of the result', () =>
+      relay.mails.some(({ text }) => /Tied\s+A straw poll, which decides nothing/.test(text)),
+    );
     await cluster.json(['export', '--out', `${file}.export`]);
     await cluster.json(['verify', '--export', `${file}.export`]);
   });

@@ -19,6 +19,10 @@ const char *words_outcome(struct scope *scope, const char *outcome)
 
 const char *words_verdict(struct answer tally, const char *outcome)
 {
+    if (answer_is(tally, "policy", "yes-or-no") && strcmp(outcome, "failed") == 0 &&
+        answer_u64(tally, "yes.1") == answer_u64(tally, "no.1")) {
+        outcome = "tied";
+    }
     const char *id = answer_has(tally, "unenacted.waits") ? "outcome.waits" : "outcome.void";
     return answer_has(tally, "unenacted") ? words_say(tally.scope, id)
                                           : words_outcome(tally.scope, outcome);

@@ -20,6 +20,9 @@ const char *words_open_tie(struct words_question question)
     if (tie.json == NULL) {
         return "";
     }
+    if (answer_has(question.tally, "straw") && answer_u64(question.tally, "seats") == 1) {
+        return words_say(tie.scope, "tie.plain", "options", tied_options(question, tie));
+    }
     const char *text = words_count(tie.scope,
                                    answer_count(sure, "") > 0 ? "tie.seats_beside" : "tie.seats",
                                    answer_u64(tie, "seats"), "options", tied_options(question, tie),

@@ -550,6 +550,22 @@ static void a_second_owner_needs_the_offer_and_does_not_review(void **state)
     FORGE("is or was", SEND("ann", "proposal.review", "{'id':'p','verdict':'approve'}"));
 }
 
+static void a_quick_question_decides_no_proposal(void **state)
+{
+    static const char *const asked[][2] = {
+        {"does not exist", "'policy':'yes-or-no','proposal':'p'"},
+        {"do not fit", "'policy':'choose-one','title':'Q','options':[{'id':'a','proposal':'p'}]"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof asked / sizeof asked[0]; i++) {
+        (void)SEND("chair", "cluster.upgrade", "{'rules':6}");
+        OK(SEND("ann", "proposal.submit", SUBMIT("p", "")));
+        FORGE(asked[i][0],
+              SEND("chair", "poll.open",
+                   "{'id':'v','title':'V','open_for_ms':1000,'questions':[{'id':'q',%s}]}",
+                   asked[i][1]));
+    }
+}
+
 static void an_applicant_cannot_change_the_plan(void **state)
 {
     static const char *const changes[][2] = {{"doing", "'status':'dropped'"},
@@ -589,6 +605,7 @@ int main(void)
         AUDITED_TEST(a_vote_on_texts_outranks_officers),
         AUDITED_TEST(names_change_only_by_those_entitled),
         AUDITED_TEST(a_second_owner_needs_the_offer_and_does_not_review),
+        AUDITED_TEST(a_quick_question_decides_no_proposal),
         AUDITED_TEST(an_applicant_cannot_change_the_plan),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -9326,6 +9326,22 @@ export type Binding = {
   call?: Integer;
 };
 
+export type FoundTexts = {
+  /** Of a command; 0 for an object of `text.search` */
+  entry: Integer;
+  /** Can be empty for an object */
+  author: string;
+  /** Of the command or object */
+  kind: string;
+  texts: Array<{
+    /** Empty for a refused command or an object */
+    field: string;
+    digest: Hex;
+    /** Empty for a refused command or a file */
+    excerpt: string;
+  }>;
+};
+
 export type Figures = {
   yes: Votes;
   no: Votes;

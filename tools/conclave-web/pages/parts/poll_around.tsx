@@ -59,7 +59,7 @@ export function Results({ poll }: Props) {
           {!isOpen && (
             <p>
               <a href={`/${pathOf('decisions', poll.id, question.question)}`}>
-                {t('The record of this decision')}
+                {poll.straw ? t('The record of this straw poll') : t('The record of this decision')}
                 <span class="hidden">: {question.title}</span>
               </a>
             </p>

@@ -37,7 +37,13 @@ export function PollRules({ poll }: { poll: Api.Poll }) {
   );
   return (
     <section class="stack tight">
-      <h2>{state === 'open' ? t('How this is decided') : t('How this was decided')}</h2>
+      <h2>
+        {first.straw
+          ? t('How is this vote counted?')
+          : state === 'open'
+            ? t('How this is decided')
+            : t('How this was decided')}
+      </h2>
       {isShared || questions.length === 1 ? (
         <RuleOf question={first} />
       ) : (

@@ -116,6 +116,7 @@ function Asked({
       />
       {policy && policy.method !== 'yesno' && !question.proposal && (
         <OptionsForm
+          isQuick={version === '0'}
           known={{ ...context, proposals }}
           entered={question}
           change={change}

@@ -142,8 +142,9 @@ function Candidates({ entered: { candidates }, change }: Props) {
 export function OptionsForm({
   policy,
   known,
+  isQuick,
   ...props
-}: Props & { policy: Api.PolicyMap; known: Known }) {
+}: Props & { policy: Api.PolicyMap; known: Known; isQuick: boolean }) {
   const { entered, change } = props;
   const options = optionsOf(entered, known);
   const shared = sharedTitle(options);
@@ -201,25 +202,30 @@ export function OptionsForm({
       )}
       {(!isOptional || options.length > 0) && (
         <>
-          {!policy.veto && !policy.experts && (
-            <Input
-              type="number"
-              label={t('How many of them win')}
-              min="1"
-              max="32"
-              value={entered.winners}
-              change={(winners) => change({ winners })}
-            />
-          )}
-          {hasNone(policy) && policy.method !== 'score' && (
-            <Input
-              label={t('Name for none of them (optional)')}
-              help={t('Such as: Keep things as they are')}
-              value={entered.none}
-              change={(none) => change({ none })}
-              maxlength={200}
-            />
-          )}
+          <details open={!isQuick || entered.winners !== '1' || undefined}>
+            <summary>{t('Several winners, or none')}</summary>
+            <div class="stack">
+              {!policy.veto && !policy.experts && (
+                <Input
+                  type="number"
+                  label={t('How many of them win')}
+                  min="1"
+                  max="32"
+                  value={entered.winners}
+                  change={(winners) => change({ winners })}
+                />
+              )}
+              {hasNone(policy) && policy.method !== 'score' && (
+                <Input
+                  label={t('Name for none of them (optional)')}
+                  help={t('Such as: Keep things as they are')}
+                  value={entered.none}
+                  change={(none) => change({ none })}
+                  maxlength={200}
+                />
+              )}
+            </div>
+          </details>
           <Tick isOn={entered.isFixed} change={(isFixed) => change({ isFixed })}>
             {t('Show them to everybody in this order, as for dates and amounts')}
             <small>

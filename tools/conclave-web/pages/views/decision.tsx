@@ -174,7 +174,7 @@ function Minutes({ decision, poll }: Props) {
             </p>
             <p class="small print-only">{urlOf(`/${pathOf('decisions', poll.id, question)}`)}</p>
           </Section>
-          <Section title={t('How this was decided')}>
+          <Section title={tally.straw ? t('How is this vote counted?') : t('How this was decided')}>
             <RuleOf question={tally} />
             {poll.hidden && <Trustees poll={poll} />}
           </Section>

@@ -148,6 +148,9 @@ static const char *say_result(struct draft *draft, struct answer item)
     answer_foreach (outcome, words_poll_outcomes(poll), "") {
         builder_format(&lines, "\n  %s", answer_text(outcome, ""));
     }
+    if (answer_has(poll, "straw")) {
+        builder_format(&lines, "\n%s", words_sentence(scope, words_poll_kind(poll)));
+    }
     say(draft, lines.text, answer_format(item, "/polls/{id}"));
     return words_say(scope, "mail.result.subject", "title", safe(poll, "title"));
 }
