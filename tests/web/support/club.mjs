@@ -18,7 +18,7 @@ const NAMES = [...Array.from({ length: 42 }, (_, i) => `${FIRST_NAMES[i % FIRST_
 const INVITEES = ['Mira Primer', 'Lena Exempel', 'Omar Örnek'];
 
 const sha256 = (text) => createHash('sha256').update(text).digest();
-const idOf = (name) => `m-${sha256(name).toString('hex').slice(0, 12)}`;
+export const idOf = (name) => `m-${sha256(name).toString('hex').slice(0, 12)}`;
 const voters = NAMES.map(idOf);
 const [ada, ben, carla, diego, greta, hugo, imani, jonas] = voters;
 const noor = idOf('نور مثال');
@@ -36,7 +36,7 @@ function newLink() {
 }
 
 // Returns the fields with which a command adds a new device key.
-function newKey(team, member) {
+export function newKey(team, member) {
   const { publicKey, privateKey } = keyOf(randomBytes(32));
   return { key: publicKey, proof: sign(null, Buffer.concat([Buffer.from('conclave member.add-key v1\n'), team.cluster, publicKey, Buffer.from(member)]), privateKey) };
 }
