@@ -59,7 +59,7 @@ test('each message of the catalogue is used', () => {
   const idsIn = (code) => literalsOf(withoutPaths(code)).filter((text) => !text.endsWith('.') || /words_(id|lookup)\(/.test(code)); // others are no prefixes of ids
   const used = new Set(worded.flatMap(({ code }) => idsIn(code)).flatMap(idsOf));
   for (const id of idsInPages.flatMap(idsOf)) used.add(id);
-  assert.deepEqual([...messages.keys()].filter((id) => !used.has(id)), []);
+  assert.deepEqual([...messages.keys()].filter((id) => !used.has(id.replace(/_plain$/, ''))), []);
 });
 
 test('the gateway sends exactly the messages that the pages name', () => {
@@ -88,6 +88,13 @@ test('each id in the sources has a message, which gets all its values', () => {
     }
   }
   assert.deepEqual(problems, []);
+});
+
+test('a plain variant needs no value that its message lacks', () => {
+  for (const [id, { isPlural, values }] of messages) {
+    const base = messages.get(id.replace(/_plain$/, ''));
+    assert.deepEqual([isPlural, values.filter((name) => !base.values.includes(name))], [base.isPlural, []], id);
+  }
 });
 
 test('the plural forms of a message have the same values', () => {

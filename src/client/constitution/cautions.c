@@ -48,16 +48,21 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
         struct answer old = answer_field(answer_at(census->before, "groups"), name);
         uint32_t count = census_holder_count(census, name);
         if (!census_can_vote(census, name) && routes_election(planning, name) != NULL) {
-            words_add(list, words_say(list.scope, "plan.warn.election", "group", name));
+            words_add(list, words_say(list.scope, "plan.warn.election", "group",
+                                      words_name(list.scope, WORDS_GROUP, name)));
         } else if (count == 0) {
-            words_add(empty, json_object_get(planning->offices, name) != NULL ? name : "");
+            words_add(empty, json_object_get(planning->offices, name) != NULL
+                                 ? words_name(list.scope, WORDS_GROUP, name)
+                                 : "");
         } else if (!census_can_vote(census, name)) {
-            words_add(list, words_count(list.scope, "plan.warn.seats", count, "group", name,
-                                        "seats", words_number(group, "seats")));
+            words_add(list, words_count(list.scope, "plan.warn.seats", count, "group",
+                                        words_name(list.scope, WORDS_GROUP, name), "seats",
+                                        words_number(group, "seats")));
         }
         if (old.json != NULL && answer_count(group, "initial") > 0 &&
             !json_equal(answer_at(old, "initial").json, answer_at(group, "initial").json)) {
-            words_add(list, words_say(list.scope, "plan.warn.initial", "group", name));
+            words_add(list, words_say(list.scope, "plan.warn.initial", "group",
+                                      words_name(list.scope, WORDS_GROUP, name)));
         }
     }
     planning_say_names(list, "plan.warn.empty", empty);
@@ -66,8 +71,8 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
 /* --- Tracks --- */
 
 /* Adds a message about a step. The last arguments are its other placeholders, or NULL. */
-#define WARN_OF_STEP(list_, id_, route_, step_, ...)                                \
-    words_add(list_, words_say((list_).scope, id_, "track", (route_)->name, "step", \
+#define WARN_OF_STEP(list_, id_, route_, step_, ...)                                 \
+    words_add(list_, words_say((list_).scope, id_, "track", (route_)->title, "step", \
                                answer_text(step_, "name"), __VA_ARGS__))
 
 static struct answer voters_of(const struct route *route)
@@ -93,7 +98,7 @@ static bool warn_of_review(const struct planning *planning, struct answer list,
     census_remove(census, authors, others);
     if (count < needed) {
         words_add(list,
-                  words_count(list.scope, "plan.warn.review", needed, "track", route->name, "step",
+                  words_count(list.scope, "plan.warn.review", needed, "track", route->title, "step",
                               answer_text(step, "name"), "reviewers", scope_number(&scope, count)));
     } else if (count == needed && census_count(census, authors) > 0 &&
                !answer_has(step, "self_review")) {
@@ -137,7 +142,7 @@ static void warn_of_managers(struct answer list, const struct route *route)
 {
     struct answer track = route->question.track;
     if (routes_can_name(track) && answer_count(track, "managers") > 0) {
-        words_add(list, words_say(list.scope, "plan.warn.managers", "track", route->name));
+        words_add(list, words_say(list.scope, "plan.warn.managers", "track", route->title));
     }
 }
 
@@ -181,7 +186,8 @@ static void warn_of_meeting(const struct planning *planning, struct answer list,
     const char *group = is_of_group ? answer_text(voters, "0") : "";
     if (!can_meet(planning, group)) {
         WARN_OF_STEP(list, "plan.warn.meeting", route, flow->steps[index], "meeting",
-                     is_of_group ? words_say(list.scope, "meeting.of_group", "group", group)
+                     is_of_group ? words_say(list.scope, "meeting.of_group", "group",
+                                             words_name(list.scope, WORDS_GROUP, group))
                                  : words_say(list.scope, "meeting.of_members"));
     }
 }
@@ -237,7 +243,7 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
                                       why_impossible(planning, route)));
         }
         if (route->is_easiest && coalition_falls_back(&planning->census, route->question.track)) {
-            words_add(list, words_say(list.scope, "plan.warn.fallback", "track", route->name));
+            words_add(list, words_say(list.scope, "plan.warn.fallback", "track", route->title));
         }
     }
 }
@@ -300,8 +306,9 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
     }
     struct answer voters = voters_of(recall);
     if (removes_by_hand(planning, group, voters)) {
-        words_add(list, words_say(list.scope, "plan.warn.purge_by_hand", "group", group, "recall",
-                                  recall->name));
+        words_add(list,
+                  words_say(list.scope, "plan.warn.purge_by_hand", "group",
+                            words_name(list.scope, WORDS_GROUP, group), "recall", recall->title));
         return;
     }
     planning_foreach_route (route, planning) {
@@ -311,9 +318,10 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
         }
         if (route->least_ms <= recall->opposed_ms) {
             words_add(list,
-                      words_say(list.scope, "plan.warn.purge", "group", group, "track", route->name,
+                      words_say(list.scope, "plan.warn.purge", "group",
+                                words_name(list.scope, WORDS_GROUP, group), "track", route->title,
                                 "time", words_length(list.scope, route->least_ms), "recall",
-                                recall->name, "recall_time",
+                                recall->title, "recall_time",
                                 words_length(list.scope, recall->opposed_ms)));
             return;
         }
@@ -322,8 +330,9 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
         uint64_t amend_ms =
             amendment == NULL || is_decided_by(amendment, group) ? 0 : amendment->opposed_ms;
         if (route->least_ms <= amend_ms && answer_count(route->question.track, "managers") == 0) {
-            words_add(list, words_say(list.scope, "plan.warn.purge_stays", "group", group, "track",
-                                      route->name, "time", words_length(list.scope, amend_ms)));
+            words_add(list, words_say(list.scope, "plan.warn.purge_stays", "group",
+                                      words_name(list.scope, WORDS_GROUP, group), "track",
+                                      route->title, "time", words_length(list.scope, amend_ms)));
             return;
         }
     }

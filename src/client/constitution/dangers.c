@@ -2,6 +2,7 @@
  * or are outnumbered. Each danger has a stable code, which is also the id of its two messages. See
  * planning.h. */
 #include "client/constitution/planning.h"
+#include "client/words/name.h"
 #include "client/words/words.h"
 #include "common/base/clock.h"
 
@@ -57,15 +58,13 @@ static void check_route(const struct findings *findings, const struct route *rou
     note(findings,
          is_daily && route->is_easiest && roll > 0 && figures->pass == COVER_NONE &&
              figures->is_exact,
-         "cannot-pass", route->name);
+         "cannot-pass", route->title);
     if (!answer_contains(track, "may", "rules") && routes_changes(track, "members") == 0 &&
         !routes_recovers(track)) {
         return;
     }
     uint32_t members = census->count - census->invitee_count;
-    /* If abstentions count against a proposal, they can fill only about half of its quorum. */
-    uint64_t majority = figures->counts_abstentions ? figures->unopposed / 2 + 1 : 0;
-    uint64_t fewest = majority > figures->least ? majority : figures->least;
+    uint64_t fewest = routes_at_quorum(figures);
     note(findings, (uint64_t)figures->pass * FEW_OF_MEMBERS < members, "few-decide",
          with_share(census->scope, route->label, figures->pass, members));
     note(findings,
@@ -83,12 +82,19 @@ static void check_amendment(const struct findings *findings, const struct route 
                          answer_is(route->question.policy, "veto.class", "members");
     unsigned overcome = COALITION_QUORUM | (is_veto_final ? 0 : COALITION_VETO);
     uint64_t blockers = (uint64_t)figures->block + ((figures->ways & ~overcome) == 0);
-    note(findings, blockers == 1 && figures->voters >= 3, "one-blocks", route->name);
+    note(findings, blockers == 1 && figures->voters >= 3, "one-blocks", route->title);
     note(findings,
          blockers > 1 && figures->ways != COALITION_QUORUM &&
              (uint64_t)figures->block * FEW_TO_BLOCK <= figures->voters,
-         "few-block", with_share(findings->census->scope, route->name, blockers, figures->voters));
+         "few-block", with_share(findings->census->scope, route->title, blockers, figures->voters));
     note(findings, !answer_contains(authors, "", "members"), "rules-freeze", words_and(authors));
+}
+
+/* Names a power by its key in the file, or on pages by its holders. */
+static const char *power_subject(const struct planning *planning, const char *power)
+{
+    return words_have_names() ? census_names(&planning->census, powers_holders(planning, power))
+                              : scope_format(planning->scope, "`powers.%s`", power);
 }
 
 static void check_membership(const struct findings *findings)
@@ -107,8 +113,9 @@ static void check_membership(const struct findings *findings)
                       2 * removal.route->figures.unopposed >
                           removal.route->figures.voters +
                               !answer_has(removal.route->question.track, "recuse");
-    note(findings, is_held(findings, "rules"), "few-decide", "`powers.rules`");
-    note(findings, is_held(findings, "membership"), "few-decide", "`powers.membership`");
+    note(findings, is_held(findings, "rules"), "few-decide", power_subject(planning, "rules"));
+    note(findings, is_held(findings, "membership"), "few-decide",
+         power_subject(planning, "membership"));
     note(findings, remedies_find(planning, REMEDY_RECOVER, "").needs == COVER_NONE, "no-recovery",
          "");
     note(findings, removal.needs == COVER_NONE || (needs_most && removal.needs > 2), "silent-stay",
@@ -188,6 +195,7 @@ static void check_group(const struct findings *findings, const char *name, struc
     /* Others must serve while holders sit out a term, even if these take turns. */
     uint64_t needed = seats + (terms == 0 ? 0 : (seats + terms - 1) / terms);
     bool is_elected = routes_election(findings->planning, name) != NULL;
+    const char *title = words_name(census->scope, WORDS_GROUP, name);
     bool votes = false;
     bool calls = false;
     planning_foreach_route (route, findings->planning) {
@@ -197,13 +205,13 @@ static void check_group(const struct findings *findings, const char *name, struc
                               (answer_is(step, "by", name) || answer_contains(step, "by", name)));
         }
     }
-    note(findings, refill.power != NULL && votes, "picks-voters", name);
-    note(findings, refill.power == NULL && vetoes_own_removal(findings, name), "own-veto", name);
-    note(findings, refill.needs == COVER_NONE, "no-refill", name);
-    note(findings, is_elected && calls, "own-election", name);
-    note(findings, is_elected && answer_has(group, "cap"), "cap-skips", name);
+    note(findings, refill.power != NULL && votes, "picks-voters", title);
+    note(findings, refill.power == NULL && vetoes_own_removal(findings, name), "own-veto", title);
+    note(findings, refill.needs == COVER_NONE, "no-refill", title);
+    note(findings, is_elected && calls, "own-election", title);
+    note(findings, is_elected && answer_has(group, "cap"), "cap-skips", title);
     note(findings, qualified < needed, "few-qualify",
-         with_share(census->scope, name, qualified, needed));
+         with_share(census->scope, title, qualified, needed));
 }
 
 struct answer dangers_rows(const struct planning *planning)

@@ -6,6 +6,7 @@
 #include "client/constitution/planner.h"
 #include "client/words/effect.h"
 #include "client/words/group.h"
+#include "client/words/name.h"
 #include "client/words/rule.h"
 #include "client/words/step.h"
 #include "client/words/time.h"
@@ -243,11 +244,12 @@ static const struct section {
     const char *place_id; /* the message that names one item */
     const char *first_id; /* the message that lists all items of a first constitution */
     const char *(*describe)(struct answer item);
+    enum words_object object;
 } sections[] = {
-    {"groups", "plan.place.group", "plan.first.groups", describe_plainly},
-    {"policies", "plan.place.policy", "plan.first.policies", describe_policy},
-    {"tracks", "plan.place.track", "plan.first.tracks", describe_track},
-    {"meetings", "plan.place.meeting", "plan.first.meetings", describe_plainly},
+    {"groups", "plan.place.group", "plan.first.groups", describe_plainly, WORDS_GROUP},
+    {"policies", "plan.place.policy", "plan.first.policies", describe_policy, WORDS_POLICY},
+    {"tracks", "plan.place.track", "plan.first.tracks", describe_track, WORDS_TRACK},
+    {"meetings", "plan.place.meeting", "plan.first.meetings", describe_plainly, WORDS_MEETING},
 };
 
 #define SECTION_COUNT (sizeof sections / sizeof sections[0])
@@ -362,44 +364,178 @@ static void add_rewording(struct answer list, const char *place, const char *old
     }
 }
 
-static struct answer sentences_of(const char *section, struct answer item)
+/* Describes a part of a file. `kind` is its section, "step" or "file". */
+static struct answer sentences_of(const char *kind, struct answer part)
 {
-    struct answer sentences = words_list(item.scope);
-    if (strcmp(section, "groups") == 0 && words_group(item)[0] != '\0') {
-        words_add(sentences, words_sentence(item.scope, words_group(item)));
+    struct answer sentences = words_list(part.scope);
+    if (part.json == NULL) {
+        return sentences;
     }
-    return strcmp(section, "policies") == 0 ? words_policy(item, WORDS_IDS)
-           : strcmp(section, "tracks") == 0 ? words_track(item)
-                                            : sentences;
+    if (strcmp(kind, "groups") == 0) {
+        words_add(sentences, words_sentence(part.scope, words_group(part)));
+    } else if (strcmp(kind, "step") == 0) {
+        words_add(sentences, words_track_step(part, true));
+    }
+    return strcmp(kind, "policies") == 0
+               ? words_policy(part, words_have_names() ? WORDS_TITLES : WORDS_IDS)
+           : strcmp(kind, "tracks") == 0 ? words_track(part)
+                                         : sentences;
 }
 
-static void reword(struct answer list, const struct section *section, const char *name,
-                   struct answer before, struct answer after)
+static const char *setting_value(const char *key, struct answer value)
 {
-    const char *place = words_say(list.scope, section->place_id, "name", name);
-    struct answer old = sentences_of(section->key, before);
-    struct answer new = sentences_of(section->key, after);
+    struct answer items = words_list(value.scope);
+    if (json_is_boolean(value.json)) {
+        return words_say(value.scope, json_is_true(value.json) ? "effect.yes" : "effect.no");
+    }
+    if (strcmp(key, "local") == 0) {
+        return scope_time(value.scope, answer_u64(value, ""));
+    }
+    if (strcmp(key, "initial") == 0 && json_is_string(value.json)) {
+        return words_name(value.scope, WORDS_SUBJECT, answer_text(value, ""));
+    }
+    if (!json_is_array(value.json) || strcmp(key, "changes") == 0) {
+        return value_text(key, value);
+    }
+    answer_foreach (item, value, "") {
+        words_add(items,
+                  strcmp(key, "steps") == 0 ? words_step_name(item) : setting_value(key, item));
+    }
+    return answer_count(items, "") == 0 ? words_say(value.scope, "effect.none")
+                                        : words_list_join(items, words_comma());
+}
+
+/* One side of a changed part, with the sentences that are being collected for it. */
+struct side {
+    const char *kind;
+    struct answer part; /* a copy, which is_said changes for a moment */
+    struct answer sentences;
+};
+
+/* Returns whether the sentences of a side would differ if `map`, which is within its part, had
+ * another value at `key`. */
+static bool is_said(const struct side *side, json_t *map, const char *key, json_t *other)
+{
+    struct scope scope = {.parent = side->part.scope};
+    struct answer part = answer_borrow(&scope, side->part.json);
+    struct answer with_own = sentences_of(side->kind, part);
+    json_t *own = json_incref(json_object_get(map, key));
+    (void)json_object_set(map, key, other != NULL ? other : json_null());
+    bool differs = !json_equal(with_own.json, sentences_of(side->kind, part).json);
+    (void)json_object_set_new(map, key, own);
+    scope_clear(&scope);
+    return differs;
+}
+
+/* Adds "Name: value." for each setting of `map` that differs from `others` although no sentence
+ * shows it. So an amendment cannot hide a change from those who read only the sentences. */
+static void add_unsaid(const struct side *side, const char *path, struct answer map,
+                       struct answer others)
+{
+    struct scope *scope = side->part.scope;
+    answer_foreach_field (key, value, map, "") {
+        struct answer other = answer_field(others, key);
+        const char *name = words_commas(
+            scope, path,
+            words_lookup(scope, "effect.field.", key, words_of_name(scope, key_text(scope, key))));
+        if (json_object_size(value.json) > 0) {
+            add_unsaid(side, name, value, other);
+        } else if (!json_equal(value.json, other.json) &&
+                   !is_said(side, map.json, key, other.json)) {
+            words_add(side->sentences,
+                      words_sentence(scope, words_say(scope, "effect.pair", "name", name, "value",
+                                                      setting_value(key, value))));
+        }
+    }
+}
+
+static struct answer describe_side(const char *kind, struct answer part, struct answer other)
+{
+    struct side side = {.kind = kind, .sentences = sentences_of(kind, part)};
+    if (words_have_names() && part.json != NULL) {
+        side.part = answer_own(part.scope, json_deep_copy(part.json));
+        if (strcmp(kind, "step") == 0) { /* its place names it */
+            (void)json_object_del(side.part.json, "name");
+        }
+        add_unsaid(&side, "", side.part, other);
+    }
+    return side.sentences;
+}
+
+static void reword(struct answer list, const char *place, const char *kind, struct answer before,
+                   struct answer after)
+{
+    if (json_equal(before.json, after.json)) {
+        return;
+    }
+    struct answer old = after.json == NULL ? sentences_of(kind, before)
+                                           : describe_side(kind, before, after);
+    struct answer new = describe_side(kind, after, before);
+    /* A part that comes or goes needs a row even if no sentence describes it. */
+    if ((before.json == NULL || after.json == NULL) && json_equal(old.json, new.json)) {
+        words_add(before.json == NULL ? new : old, words_sentence(list.scope, place));
+    }
     add_rewording(list, place, own_sentences(old, new), own_sentences(new, old));
     answer_foreach (step, after, "steps") {
-        struct answer was = step_named(answer_at(before, "steps"), answer_text(step, "name"));
-        add_rewording(list,
-                      words_say(list.scope, "plan.place.step", "place", place, "name",
-                                answer_text(step, "name")),
-                      was.json == NULL ? "" : words_track_step(was, true),
-                      words_track_step(step, true));
+        const char *name = answer_text(step, "name");
+        reword(list,
+               words_say(list.scope, "plan.place.step", "place", place, "name",
+                         words_have_names() ? words_step_name(step) : name),
+               "step", step_named(answer_at(before, "steps"), name), step);
     }
+}
+
+/* Returns the settings of a file that belong to no section, power or text. */
+static struct answer general_settings(struct answer file)
+{
+    struct answer rest = answer_own(file.scope, json_copy(file.json));
+    for (size_t i = 0; i < SECTION_COUNT; i++) {
+        (void)json_object_del(rest.json, sections[i].key);
+    }
+    (void)json_object_del(rest.json, "powers");
+    (void)json_object_del(rest.json, "text");
+    return rest;
+}
+
+static void reword_rest(struct answer list, struct answer before, struct answer after)
+{
+    struct scope *scope = list.scope;
+    const char *file = words_say(scope, "plan.place.file");
+    struct answer old = answer_at(before, "powers");
+    struct answer new = answer_at(after, "powers");
+    struct answer prose = words_list(scope);
+    answer_foreach_field (power, value, all_keys(old, new), "") {
+        add_rewording(list,
+                      words_say(scope, "plan.place.power", "power", words_power(scope, power)),
+                      words_sentence(scope, words_holders(answer_field(old, power))),
+                      words_sentence(scope, words_holders(answer_field(new, power))));
+    }
+    reword(list, file, "file", general_settings(before), general_settings(after));
+    compare_text(prose, answer_at(before, "text"), answer_at(after, "text"));
+    add_rewording(list, file, "", words_sentence(scope, words_list_join(prose, "; ")));
 }
 
 struct answer planner_rewordings(struct answer before, struct answer after)
 {
     struct answer list = words_list(after.scope);
-    for (size_t i = 0; i < SECTION_COUNT; i++) {
-        answer_foreach_field (name, item, after, sections[i].key) {
-            struct answer old = answer_field(answer_at(before, sections[i].key), name);
-            if (old.json != NULL && !json_equal(old.json, item.json)) {
-                reword(list, &sections[i], name, old, item);
+    words_learn_titles(before);
+    words_learn_titles(after);
+    for (const struct section *section = sections; section < sections + SECTION_COUNT; section++) {
+        struct answer olds = answer_at(before, section->key);
+        struct answer news = answer_at(after, section->key);
+        answer_foreach_field (name, value, all_keys(olds, news), "") {
+            struct answer old = answer_field(olds, name);
+            struct answer new = answer_field(news, name);
+            if (words_have_names() || (old.json != NULL && new.json != NULL)) {
+                reword(list,
+                       words_say(list.scope, section->place_id, "name",
+                                 words_name(list.scope, section->object, name)),
+                       section->key, old, new);
             }
         }
+    }
+    if (words_have_names()) {
+        reword_rest(list, before, after);
     }
     return list;
 }

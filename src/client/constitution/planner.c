@@ -4,10 +4,12 @@
 #include "client/answer/pager.h"
 #include "client/constitution/planning.h"
 #include "client/words/flow.h"
+#include "client/words/name.h"
 #include "client/words/track.h"
 #include "common/base/state_version.h"
 
-#define SHORT_LINES 12u /* of each part of the analysis, for voters */
+#define SHORT_LINES  12u /* of each part of the analysis, for voters */
+#define FOLDED_LINES 40u /* likewise on pages, which fold the analysis away */
 
 const char *planner_amending_track(struct answer file)
 {
@@ -127,6 +129,8 @@ static struct answer plan_for(struct source *source, struct answer before, struc
     struct scope scope = {.parent = source->scope};
     struct planning planning = *given;
     planning.scope = &scope;
+    words_learn_titles(before);
+    words_learn_titles(after);
     census_begin(&planning.census, answer_borrow(&scope, before.json),
                  answer_borrow(&scope, after.json));
     json_t *plan = make(&planning, source);
@@ -222,20 +226,23 @@ static const char *track_line(struct answer row)
     return answer_has(row, "block")
                ? words_say(row.scope, "plan.line.track", "track", answer_text(row, "words.track"),
                            "voters", answer_text(row, "words.voters"), "pass",
-                           answer_text(row, "words.pass"), "block", answer_text(row, "words.block"))
+                           answer_text(row, "words.pass"), "at_quorum",
+                           answer_text(row, "words.at_quorum"), "block",
+                           answer_text(row, "words.block"))
                : "";
 }
 
 static void add_lines(struct answer lines, struct answer items, const char *(*line)(struct answer))
 {
+    size_t most = words_have_names() ? FOLDED_LINES : SHORT_LINES;
     answer_foreach (item, items, "") {
-        if (item_index < SHORT_LINES) {
+        if (item_index < most) {
             words_add(lines, line(item));
         }
     }
-    if (answer_count(items, "") > SHORT_LINES) {
-        words_add(lines, words_count(lines.scope, "plan.line.more",
-                                     answer_count(items, "") - SHORT_LINES));
+    if (answer_count(items, "") > most) {
+        words_add(lines,
+                  words_count(lines.scope, "plan.line.more", answer_count(items, "") - most));
     }
 }
 
@@ -255,7 +262,8 @@ static struct answer flow_lines(struct answer plan)
                 words_add(sentences, words_sentence(plan.scope, answer_text(exit, "text")));
             }
             words_add(lines,
-                      words_say(plan.scope, "plan.line.flow", "track", answer_text(flow, "track"),
+                      words_say(plan.scope, "plan.line.flow", "track",
+                                words_name(plan.scope, WORDS_TRACK, answer_text(flow, "track")),
                                 "step", answer_text(step, "name"), "text",
                                 words_list_join(sentences, " ")));
         }

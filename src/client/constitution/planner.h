@@ -21,7 +21,8 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
  *     consequences  sentences: what happens to chairs, labels and undecided proposals
  *     main_consequences  of a first constitution: how many lead the rest; otherwise 0
  *     alone      sentences: what members can do by hand
- *     tracks     [{track, categories, policy, voters, pass, unopposed, least, block, exact, words}]
+ *     tracks     [{track, categories, policy, voters, pass, unopposed, least, at_quorum, block,
+ *                exact, words}]
  *     powers     [{powers, track, pass, block, exact, words}]; `track` is null for "by hand"
  *     detours    sentences
  *     warnings   sentences
@@ -45,7 +46,8 @@ struct answer planner_found(struct source *source, struct answer before, struct 
                             struct answer voters, const char *leaver) MUST_USE;
 
 /* Returns [{place, old, new}] for the groups, policies, tracks and steps that both files have: the
- * sentences that describe them, as far as these differ. Such sentences can leave out details. */
+ * sentences that describe them, as far as these differ. Such sentences can leave out details.
+ * For pages (words_have_names), the list has every difference, because they show nothing else. */
 struct answer planner_rewordings(struct answer before, struct answer after) MUST_USE;
 
 /* Returns what an amendment does, in the shape of the gateway's `plan`. `body` is that of the

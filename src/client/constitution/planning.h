@@ -21,7 +21,8 @@
 
 /* A track with one of its policies. */
 struct route {
-    const char *name; /* of the track */
+    const char *name;  /* of the track */
+    const char *title; /* of the track, as words_name gives it */
     const char *policy_name;
     struct coalition_question question;
     struct answer categories; /* those that choose this policy */
@@ -134,6 +135,9 @@ void trustees_warn(const struct planning *planning, struct answer list);
 struct answer dangers_rows(const struct planning *planning);
 struct answer remedies_rows(const struct planning *planning, struct answer sentences);
 struct answer routes_rows(const struct planning *planning);
+
+/* Returns a lower bound of the supporters in a first call, if others only fill the quorum. */
+uint32_t routes_at_quorum(const struct coalition *figures);
 struct answer powers_rows(const struct planning *planning);
 struct answer powers_detours(const struct planning *planning);
 struct answer alone_sentences(const struct planning *planning);

@@ -216,7 +216,7 @@ struct answer remedies_rows(const struct planning *planning, struct answer sente
         words_add(sentences,
                   words_say(scope, id, "way", add_row(planning, rows, kind, "", longest_ms)));
     }
-    words_add(sentences, words_say(scope, "plan.remedy.longest", "track", amendment->name, "time",
+    words_add(sentences, words_say(scope, "plan.remedy.longest", "track", amendment->title, "time",
                                    words_length(scope, longest_ms)));
     return rows;
 }

@@ -5,6 +5,7 @@
 #include "client/constitution/planning.h"
 #include "client/words/effect.h"
 #include "client/words/flow.h"
+#include "client/words/name.h"
 
 /* The budget of all searches together, and the least of one (struct cover). With these a plan takes
  * a few seconds at the limits of a file. */
@@ -79,7 +80,8 @@ static struct route *route_of(struct planning *planning, size_t first, const cha
                      .policy = answer_field(answer_at(file, "policies"), policy_name),
                      .category = category},
         .categories = words_list(planning->scope),
-        .label = name,
+        .title = words_name(planning->scope, WORDS_TRACK, name),
+        .label = words_name(planning->scope, WORDS_TRACK, name),
         .least_ms = least_time(file, track, category, false),
         .opposed_ms = least_time(file, track, category, true)};
     return route;
@@ -105,7 +107,8 @@ static void add_track(struct planning *planning, const char *name, struct answer
                                   ? text
                                   : words_member_text(answer_borrow(item.scope, NULL), text));
         }
-        route->label = words_note(planning->scope, name, words_list_join(labels, words_comma()));
+        route->label =
+            words_note(planning->scope, route->title, words_list_join(labels, words_comma()));
     }
 }
 
@@ -285,6 +288,13 @@ static const char *ways_text(struct scope *scope, unsigned ways)
     return text.text;
 }
 
+uint32_t routes_at_quorum(const struct coalition *figures)
+{
+    /* If abstentions count against a proposal, they can fill only about half of its quorum. */
+    uint32_t majority = figures->counts_abstentions ? figures->unopposed / 2 + 1 : 0;
+    return majority > figures->least ? majority : figures->least;
+}
+
 struct answer routes_rows(const struct planning *planning)
 {
     struct scope *scope = planning->scope;
@@ -300,6 +310,9 @@ struct answer routes_rows(const struct planning *planning)
         put_figure(row, "unopposed", figures->unopposed, figures->is_exact);
         bool has_least = figures->is_exact && !figures->is_least_open;
         put_figure(row, "least", has_least ? figures->least : COVER_NONE, has_least);
+        put_figure(row, "at_quorum",
+                   figures->unopposed == COVER_NONE ? COVER_NONE : routes_at_quorum(figures),
+                   figures->is_exact);
         routes_write_figures(row, figures);
         (void)json_array_append(rows.json, row.json);
     }

@@ -199,7 +199,8 @@ static bool say_proposals(const struct planning *planning, struct source *source
     struct pager proposals =
         pager_open(source, "id", "proposal.list", PARAMS(param_flag("underway", true)));
     pager_foreach (proposal, &proposals) {
-        words_add(names[fate_of(planning, proposal)], answer_text(proposal, "id"));
+        words_add(names[fate_of(planning, proposal)],
+                  words_name(list.scope, WORDS_PROPOSAL, answer_text(proposal, "id")));
     }
     for (size_t i = FATE_NONE + 1; i < FATES; i++) {
         planning_say_names(list, ids[i], names[i]);

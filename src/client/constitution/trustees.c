@@ -1,6 +1,7 @@
 /* Says who could read sealed and secret ballots under a file, and warns of votes that could not be
  * hidden. See planning.h. */
 #include "client/constitution/planning.h"
+#include "client/words/name.h"
 #include "client/words/words.h"
 #include "common/auth/node_trustee.h"
 
@@ -64,9 +65,10 @@ void trustees_say_readers(const struct planning *planning, struct answer list)
 {
     struct answer names = words_list(list.scope);
     answer_foreach (trustee, planning->trustees, "") {
-        words_add(names,
-                  words_say(list.scope, "plan.trustee", "trustee", answer_text(trustee, "id"),
-                            "member", answer_text(trustee, "operator")));
+        words_add(
+            names,
+            words_say(list.scope, "plan.trustee", "trustee", answer_text(trustee, "id"), "member",
+                      words_name(list.scope, WORDS_MEMBER, answer_text(trustee, "operator"))));
     }
     if (answer_count(names, "") == 1) {
         words_add(list, words_say(list.scope, "plan.sole_trustee", "names", words_and(names)));
@@ -86,7 +88,8 @@ static void warn_of_operator(const struct planning *planning, struct answer list
             count += answer_is(other, "operator", member) ? 1 : 0;
         }
         if (count >= need_of(planning)) {
-            words_add(list, words_say(list.scope, "plan.warn.operator", "member", member));
+            words_add(list, words_say(list.scope, "plan.warn.operator", "member",
+                                      words_name(list.scope, WORDS_MEMBER, member)));
             return;
         }
     }
@@ -150,7 +153,7 @@ void trustees_warn(const struct planning *planning, struct answer list)
             words_add(list,
                       words_say(list.scope, "plan.warn.hidden", "track", route->label, "why", why));
         }
-        amending = answer_contains(route->question.track, "may", "rules") ? route->name : amending;
+        amending = answer_contains(route->question.track, "may", "rules") ? route->title : amending;
     }
     if (amending != NULL) {
         words_add(list, words_say(list.scope, "plan.warn.open_call", "track", amending));

@@ -118,6 +118,17 @@ bool catalogue_has(const char *id)
     return find_english(id) != NULL || find_joined(find_english, id, '_', "other") != NULL;
 }
 
+static bool has_translation(const char *id)
+{
+    return find_translated(id) != NULL || find_joined(find_translated, id, '_', "other") != NULL;
+}
+
+const char *catalogue_plain(struct scope *scope, const char *id)
+{
+    const char *plain = scope_join(scope, "_", id, "plain");
+    return catalogue_has(plain) && (has_translation(plain) || !has_translation(id)) ? plain : id;
+}
+
 /* --- Built-in languages --- */
 
 const struct catalogue *catalogue_of(const char *language)

@@ -5,6 +5,9 @@
  * on a number has one id for each plural form of Unicode CLDR, such as "time.days_one" and
  * "time.days_other". This is the JSON format of i18next v4, which translation tools know.
  *
+ * A message can have a variant for pages and mails, whose id ends with "_plain" (a context of
+ * i18next). It avoids the terms that only users of the command line know.
+ *
  * A translation is a file of the same format. Those beside en.json are compiled in too. Missing and
  * empty messages stay English. Two kinds of entries describe its language: "language" is a tag of
  * BCP 47, and "plural.FORM" lists the numbers that take a form as shell patterns, such as "[2-4]
@@ -49,6 +52,10 @@ const char *catalogue_load(struct scope *scope, const char *path) MUST_USE;
 
 /* Returns whether a message has this id. The id of a plural message has no suffix here. */
 bool catalogue_has(const char *id);
+
+/* Returns the id of the plain variant of a message, or else `id`. A translation that has only the
+ * message itself goes before the English variant. */
+const char *catalogue_plain(struct scope *scope, const char *id);
 
 /* Returns the text of a message, or NULL if there is no such id. */
 const char *catalogue_find(const char *id);

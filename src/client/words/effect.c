@@ -188,6 +188,9 @@ static const char *known_words(struct scope *scope, const char *key, const char 
     if (is_listed(scope, SUBJECT_FIELDS, key)) {
         return words_subject(scope, text);
     }
+    if (strcmp(key, "of") == 0 || strcmp(key, "owner") == 0) {
+        return words_name(scope, WORDS_SUBJECT, text);
+    }
     if (strcmp(key, "to") == 0) {
         return words_lookup(scope, "builtin.name.", text, NULL);
     }
@@ -319,7 +322,8 @@ static const struct named_field {
     {"meeting.", "id", WORDS_MEETING},         {"poll.", "id", WORDS_POLL},
     {"proposal.", "id", WORDS_PROPOSAL},       {"task.", "owner", WORDS_MEMBER},
     {"proposal.transfer", "to", WORDS_MEMBER}, {"option.", "id", WORDS_PROPOSAL},
-    {"departure.", "id", WORDS_SUBJECT},       {"option.", "member", WORDS_SUBJECT},
+    {"departure.", "id", WORDS_SUBJECT},       {"recovery.", "id", WORDS_SUBJECT},
+    {"option.", "member", WORDS_SUBJECT},
 };
 
 static const char *named_words(struct answer texts, const struct named_field *field,
@@ -371,19 +375,12 @@ static const char *headline_value(struct answer texts, const char *kind, const c
     return value_words(texts, key, value);
 }
 
-/* Returns the id of the headline's message. Pages and mails leave out the key of a recovery or of
- * an open link, because it tells their readers nothing. */
+/* Returns the id of the headline's message. */
 static const char *message_of(const struct headline *headline, struct answer body)
 {
-    static const char *const without_key[][2] = {
-        {"link.close", "effect.close_link_plain"},
-        {"link.open", "effect.open_link_plain"},
-        {"member.recover", "effect.recover_plain"},
-    };
-    for (size_t i = 0; i < sizeof without_key / sizeof without_key[0]; i++) {
-        if (words_have_names() && strcmp(headline->kind, without_key[i][0]) == 0) {
-            return without_key[i][1];
-        }
+    if (words_have_names() && strcmp(headline->id, "effect.status") == 0) {
+        const char *id = words_id(body.scope, "effect.makes.", answer_text(body, "status"));
+        return id != NULL ? id : headline->id;
     }
     /* A motion can move to `postpone` or `reject`, which are not steps. A move by a chair or a
      * manager has `why`, and its target is always a step. */

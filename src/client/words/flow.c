@@ -171,7 +171,9 @@ static struct answer exits_of(const struct flow *flow, size_t index, struct answ
         const char *name = answer_text(id, "");
         struct answer move = fixed_effect(answer_field(tracks, name), "proposal.move");
         if (move.json != NULL) {
-            add_exit(exits, words_say(step.scope, "track.moved", "track", words_label(name)),
+            add_exit(exits,
+                     words_say(step.scope, "track.moved", "track",
+                               words_name(step.scope, WORDS_TRACK, name)),
                      answer_text(move, "to"));
         }
     }

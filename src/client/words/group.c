@@ -17,8 +17,10 @@ const char *words_power(struct scope *scope, const char *power)
     if (id != NULL) {
         return words_say(scope, id, "group", words_name(scope, WORDS_GROUP, colon + 1));
     }
+    const char *command = words_say(scope, "power.command", "kind", words_label(power));
     return words_lookup(scope, "power.to.", power,
-                        words_say(scope, "power.command", "kind", words_label(power)));
+                        words_have_names() ? words_lookup(scope, "power.run.", power, command)
+                                           : command);
 }
 
 const char *words_named_power(struct scope *scope, const char *power)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/answer/fields.h"
 #include "client/words/time.h"
 
 /* A search for namesakes reads thousands of members, and a report can name as many. */
@@ -22,13 +23,16 @@ static const struct lookup {
     const char *param;
     const char *field;
     bool is_quoted;
+    const char *section; /* of a constitution */
 } lookups[] = {
-    [WORDS_MEMBER] = {"member.get", "id", "name", false},
-    [WORDS_SUBJECT] = {"member.get", "id", "name", false},
-    [WORDS_GROUP] = {"group.get", "group", "title", false},
-    [WORDS_PROPOSAL] = {"proposal.get", "id", "title", true},
-    [WORDS_POLL] = {"poll.get", "id", "title", true},
-    [WORDS_MEETING] = {"meeting.get", "id", "title", true},
+    [WORDS_MEMBER] = {"member.get", "id", "name", false, NULL},
+    [WORDS_SUBJECT] = {"member.get", "id", "name", false, NULL},
+    [WORDS_GROUP] = {"group.get", "group", "title", false, "groups"},
+    [WORDS_PROPOSAL] = {"proposal.get", "id", "title", true, NULL},
+    [WORDS_POLL] = {"poll.get", "id", "title", true, NULL},
+    [WORDS_MEETING] = {"meeting.get", "id", "title", true, "meetings"},
+    [WORDS_TRACK] = {"track.get", "id", "track.title", true, "tracks"},
+    [WORDS_POLICY] = {"policy.get", "id", "policy.title", true, "policies"},
 };
 
 static void release(void *data)
@@ -45,6 +49,39 @@ void words_use_names(struct scope *scope, struct source *source)
         *names = (struct names){.source = source, .known = known, .outer = current};
         current = names;
         (void)scope_own(scope, names, release);
+    }
+}
+
+static const char *key_of(struct scope *scope, size_t object, const char *id)
+{
+    return scope_format(scope, "%zu %s", object, id);
+}
+
+/* A part that repeats the title of another one also shows its id, so that voters tell them apart.
+ */
+static void learn_title(struct scope *scope, size_t object, const char *id, const char *title)
+{
+    const char *key = key_of(scope, object, id);
+    const char *shown = title[0] != '\0' ? title : words_of_name(scope, id);
+    const char *taken = scope_format(scope, "title %zu %s", object, words_folded(scope, shown));
+    if (json_object_get(current->known, key) != NULL) {
+        return;
+    }
+    title = json_object_get(current->known, taken) == NULL ? title : words_note(scope, shown, id);
+    if (json_object_update_new(current->known, json_pack("{s:s, s:n}", key, title, taken)) != 0) {
+        scope_fail(scope);
+    }
+}
+
+void words_learn_titles(struct answer file)
+{
+    for (size_t i = 0; current != NULL && i < sizeof lookups / sizeof lookups[0]; i++) {
+        if (lookups[i].section == NULL) {
+            continue;
+        }
+        answer_foreach_field (id, part, file, lookups[i].section) {
+            learn_title(file.scope, i, id, scope_safe(file.scope, answer_text(part, "title")));
+        }
     }
 }
 
@@ -100,13 +137,16 @@ const char *words_name(struct scope *scope, enum words_object object, const char
         return words_label(id);
     }
     const struct lookup *lookup = &lookups[object];
-    const char *key = scope_format(scope, "%d %s", (int)object, id);
+    const char *key = key_of(scope, object, id);
     const char *name = json_string_value(json_object_get(current->known, key));
     if (name == NULL) {
         name = ask(scope, lookup, id);
         if (json_object_set_new(current->known, key, json_string(name)) != 0) {
             scope_fail(scope);
         }
+    }
+    if (name[0] == '\0' && (object == WORDS_TRACK || object == WORDS_POLICY)) {
+        name = words_capital(scope, words_of_name(scope, words_label(id)));
     }
     if (name[0] == '\0') {
         return words_label(id);

@@ -12,12 +12,18 @@ enum words_object {
     WORDS_GROUP,
     WORDS_PROPOSAL,
     WORDS_POLL,
-    WORDS_MEETING
+    WORDS_MEETING,
+    WORDS_TRACK,
+    WORDS_POLICY
 };
 
 /* Makes words_name ask `source` in this thread, until `scope` is cleared. The source must last that
  * long. Sentences then contain texts of members, so never use this for an agent. */
 void words_use_names(struct scope *scope, struct source *source);
+
+/* Lets words_name know the parts of a constitution, which need not be in force.
+ * Titles that it knows already stay. */
+void words_learn_titles(struct answer file);
 
 /* Returns whether words_use_names is in force. */
 bool words_have_names(void);

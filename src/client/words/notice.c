@@ -98,9 +98,6 @@ const char *words_notice_act(struct answer notice, const char *effect)
         return words_say(scope, "notices.manager", "by", by, "proposal", proposal, "effect",
                          effect);
     }
-    if (!answer_is(notice, "power", "") && words_have_names()) {
-        return words_say(scope, "notices.act_plain", "by", by, "effect", effect);
-    }
     if (!answer_is(notice, "power", "")) {
         return words_say(scope, "notices.act", "by", by, "power",
                          words_label(answer_text(notice, "power")), "effect", effect);

@@ -21,8 +21,9 @@ struct answer words_option_effects(struct answer option)
 {
     struct answer lines = words_effects(answer_at(option, "effects"));
     answer_foreach (replaced, option, "replaces") {
-        words_add(lines, words_say(option.scope, "option.replaces", "proposal",
-                                   words_label(answer_text(replaced, ""))));
+        words_add(lines,
+                  words_say(option.scope, "option.replaces", "proposal",
+                            words_name(option.scope, WORDS_PROPOSAL, answer_text(replaced, ""))));
     }
     return lines;
 }

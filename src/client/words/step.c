@@ -112,13 +112,14 @@ const char *words_step_why(struct answer step)
                    ? words_say(scope, "step.check_failed", "text", answer_text(step, "why"))
                    : "";
     }
-    return words_say(
-        scope, id, "proposal", words_name(scope, WORDS_PROPOSAL, answer_text(details, "proposal")),
-        "step", words_of_name(scope, words_label(answer_text(details, "step"))), "field",
-        words_label(answer_text(step, "details.field")), "track",
-        words_label(answer_text(details, "track")), "expected", detail_number(details, "expected"),
-        "entry", detail_number(details, "entry"), "got", detail_number(details, "got"), "least",
-        detail_number(details, "least"), "limit", detail_number(details, "limit"));
+    return words_say(scope, id, "proposal",
+                     words_name(scope, WORDS_PROPOSAL, answer_text(details, "proposal")), "step",
+                     words_of_name(scope, words_label(answer_text(details, "step"))), "field",
+                     words_label(answer_text(step, "details.field")), "track",
+                     words_name(scope, WORDS_TRACK, answer_text(details, "track")), "expected",
+                     detail_number(details, "expected"), "entry", detail_number(details, "entry"),
+                     "got", detail_number(details, "got"), "least", detail_number(details, "least"),
+                     "limit", detail_number(details, "limit"));
 }
 
 /* Says why a step waits: with the message `turn_id` if another amendment goes first. */
@@ -156,7 +157,7 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     words_add(parts, ready_voters(step));
     words_add(parts, unless_zero(step, "concerns", "step.concerns"));
     words_add(parts, unless_zero(step, "tasks", "step.tasks"));
-    if (!answer_is(step, "poll", "")) {
+    if (!answer_is(step, "poll", "") && !words_have_names()) {
         words_add(parts, words_say(scope, "step.poll", "poll", answer_text(step, "poll")));
     }
     words_add(parts, words_option_step(step));
@@ -298,8 +299,10 @@ static const char *length_at(struct answer step, const char *path)
 /* Returns a policy's id as a title: “Simple majority”. */
 static const char *policy_title(struct scope *scope, const char *id)
 {
-    return words_say(scope, "text.title", "title",
-                     words_capital(scope, words_of_name(scope, words_label(id))));
+    return words_have_names()
+               ? words_name(scope, WORDS_POLICY, id)
+               : words_say(scope, "text.title", "title",
+                           words_capital(scope, words_of_name(scope, words_label(id))));
 }
 
 static const char *vote_step(struct answer step)
@@ -311,8 +314,10 @@ static const char *vote_step(struct answer step)
     json_object_foreach(answer_at(step, "policies").json, category, policy)
     {
         const char *id = answer_text(answer_borrow(scope, policy), "");
-        words_add(others, words_say(scope, "track.category", "policy", policy_title(scope, id),
-                                    "category", words_label(category)));
+        words_add(others,
+                  words_say(scope, "track.category", "policy", policy_title(scope, id), "category",
+                            words_have_names() ? words_of_name(scope, words_label(category))
+                                               : words_label(category)));
     }
     words_add(others, words_with_length(step, "extend", "track.extend"));
     return words_note(scope,
@@ -438,7 +443,7 @@ const char *words_step_terms(struct answer step)
     struct scope *scope = step.scope;
     struct answer tracks = words_list(scope);
     answer_foreach (id, step, "takes") {
-        words_add(tracks, words_label(answer_text(id, "")));
+        words_add(tracks, words_name(scope, WORDS_TRACK, answer_text(id, "")));
     }
     bool is_timed = answer_is(step, "kind", "review") && !is_lazy(step);
     return words_sentences(

@@ -5,6 +5,7 @@
 #include "client/words/condition.h"
 #include "client/words/effect.h"
 #include "client/words/group.h"
+#include "client/words/name.h"
 #include "client/words/time.h"
 
 bool words_track_is_bound(struct answer track)
@@ -33,8 +34,9 @@ static const char *labels_at(struct answer track, const char *path)
 
 static void add_election(struct answer list, struct answer track)
 {
-    add_sentence(list, words_say(track.scope, "track.elects", "group",
-                                 words_label(answer_text(track, "elects.group"))));
+    add_sentence(
+        list, words_say(track.scope, "track.elects", "group",
+                        words_name(track.scope, WORDS_GROUP, answer_text(track, "elects.group"))));
     add_sentence(list, words_with_length(track, "elects.before", "track.elects_before"));
     add_sentence(list, words_lookup(track.scope, "track.vacancy.",
                                     answer_text(track, "elects.vacancy"), ""));

@@ -7,6 +7,7 @@
 
 #include "client/answer/phrase.h"
 #include "client/words/catalogue.h"
+#include "client/words/name.h"
 
 #define ITEMS_SHOWN (WORDS_AND_NAMED_MAX - 1)
 
@@ -25,7 +26,8 @@ static const char *find_value(struct scope *scope, struct slice name, const uint
 
 const char *words_fill(struct scope *scope, const uint64_t *count, const char *const *id_and_values)
 {
-    const char *id = id_and_values[0];
+    const char *id = words_have_names() ? catalogue_plain(scope, id_and_values[0])
+                                        : id_and_values[0];
     const char *at = count == NULL ? catalogue_find(id) : catalogue_find_plural(id, *count);
     ASSERT(at != NULL);
     struct builder text = builder_begin(scope);

@@ -5,6 +5,7 @@
 #include "client/report/compose.h"
 #include "client/report/facts/poll_ballots.h"
 #include "client/report/label.h"
+#include "client/words/name.h"
 #include "client/words/step.h"
 
 /* A poll without a quorum is critical if it closes within this time. */
@@ -195,7 +196,8 @@ static void add_tasks(const struct alerts *alerts, struct answer report)
             scope_format(alerts->scope, "%s %s by %s, due on %s.",
                          phrase_count(alerts->scope, count,
                                       "task is overdue:", "tasks are overdue, the oldest of them"),
-                         title_of(oldest), answer_text(oldest, "owner"),
+                         title_of(oldest),
+                         words_name(alerts->scope, WORDS_MEMBER, answer_text(oldest, "owner")),
                          label_long_day(alerts->scope, alerts->zone, due_ms)));
     }
 }

@@ -87,6 +87,8 @@ const struct shape shapes_of_gateway[] = {
             F("code", TEXT, ""),
             F("reason", TEXT, ""),
             F("message", TEXT, "")), "As in `constitution.check`"),
+        MAY("rules", LIST(OBJECT(F("place", TEXT, ""), F("old", TEXT, ""), F("new", TEXT, ""))),
+            "Of an amendment, as in `plan`"),
         MAY("dangers", LIST(TEXT), "Of a constitution"),
         MAY("warnings", LIST(TEXT), "Of a constitution"),
         MAY("plan", LIST(TEXT), "Of a constitution: its changes, and who could do what"),

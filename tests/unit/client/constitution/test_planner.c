@@ -369,7 +369,8 @@ static void voters_get_the_changes_and_the_figures(void **state)
                       true);
     assert_string_equal(answer_text(lines, "0"), "The file: title was A, and becomes B.");
     assert_says(lines, "",
-                "The track amend: voters 9, fewest who can pass 5, fewest who can block 5.");
+                "The track amend: voters 9, fewest who can pass 5 if all others vote no, "
+                "and at least 1 if few take part; fewest who can block 5.");
     assert_says(lines, "", "Warning: Nobody holds the power `nodes`");
 }
 

@@ -9451,6 +9451,12 @@ export type Preview = {
     reason: string;
     message: string;
   };
+  /** Of an amendment, as in `plan` */
+  rules?: Array<{
+    place: string;
+    old: string;
+    new: string;
+  }>;
   /** Of a constitution */
   dangers?: Array<string>;
   /** Of a constitution */

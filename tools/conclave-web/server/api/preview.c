@@ -56,9 +56,12 @@ static void describe_constitution(struct api_job *job, struct source *source, st
         if (plan.json != NULL) {
             api_add_words("constitution.get", body);
             answer = json_pack(
-                "{s:O, s:O, s:O, s:O, s:O}", "effects", answer_at(plan, "changes").json, "dangers",
-                planner_dangers(plan).json, "warnings", answer_at(plan, "warnings").json, "plan",
-                planner_summary(plan).json, "words", answer_at(body, "words").json);
+                "{s:O*, s:O, s:O, s:O, s:O, s:O}", "rules",
+                before.json == NULL ? NULL
+                                    : planner_rewordings(before, answer_at(body, "file")).json,
+                "effects", answer_at(plan, "changes").json, "dangers", planner_dangers(plan).json,
+                "warnings", answer_at(plan, "warnings").json, "plan", planner_summary(plan).json,
+                "words", answer_at(body, "words").json);
         }
     }
     job_answer_json(job, answer_own(&job->scope, answer));

@@ -15,6 +15,7 @@
 #include "client/words/group.h"
 #include "client/words/hidden.h"
 #include "client/words/meeting.h"
+#include "client/words/name.h"
 #include "client/words/notice.h"
 #include "client/words/option.h"
 #include "client/words/outcome.h"
@@ -229,6 +230,7 @@ static void add_to_constitution(struct answer constitution)
 {
     struct answer file = answer_at(constitution, "file");
     struct answer words = begin_words(constitution);
+    words_learn_titles(file);
     set_part(words, file, "groups", describe_group);
     set_part(words, file, "powers", describe_power);
     set_part(words, file, "policies", describe_policy);
