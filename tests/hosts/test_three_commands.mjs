@@ -62,7 +62,7 @@ async function admitMembers(t, world) {
   await press(page, 'A new group');
   await fillIn(page, 'Name of the group', 'Chair');
   await press(page, 'Add to the list');
-  await confirm(page, 'Save the groups', 'As a chair, Bob can admit members');
+  await confirm(page, 'Change the groups', 'As a chair, Bob can admit members');
   await until('Bob is a chair', async () => (await hive.json(['member', 'show', 'bob'], 'bob')).roles.includes('chair'));
   await page.goto('about:blank'); // an open page would load the tally again after each ballot
   await hive.run(['member', 'admit', 'olga', '--public-key', await newKey('olga'), '--role', 'operator'], 'bob');

@@ -149,10 +149,10 @@ async function setUp(club) {
     await press(page, 'Sign in as chair');
     await press(page, 'Name the group, and yourself');
     await fillIn(page, 'Name', ada.name);
-    await confirm(page, 'Save the correction', `then show the name ${ada.name}`);
+    await press(page, 'Save the correction');
     await sees(page, 'Your change is saved.');
     await fillIn(page, 'Name of the group', CLUB);
-    await confirm(page, 'Save name and logo', `then shows the name ${CLUB}`);
+    await press(page, 'Save name and logo');
     await waitFor(page, 'the name in the frame', (name) => document.querySelector('header').innerText.includes(name), CLUB);
     await press(page, 'Home');
     await press(page, 'Choose who may read');

@@ -52,7 +52,7 @@ async function amendOnThePages(world) {
   await press(ada, 'Submit the proposal');
   await sees(ada, 'replaces the text and the effects of “Dues” (version 1)');
   await look(ada, 'amendment-form');
-  await press(ada, 'Submit it with these effects');
+  await press(ada, 'Yes, submit this');
   await sees(ada, 'It belongs to Dues.');
   await sees(ada, 'What it changes');
   await look(ada, 'amendment');

@@ -164,7 +164,7 @@ async function changeMembers({ ada, chair, site, get }) {
   await sees(ada, 'The name of a group needs Latin letters or digits.');
   await fillIn(ada, 'Name of the group', 'expert:law');
   await press(ada, 'Add to the list');
-  await confirm(ada, 'Save the groups', 'This holds for votes that open from now on.');
+  await confirm(ada, 'Change the groups', 'This holds for votes that open from now on.');
   await until('the new role', async () => (await get('members/gwen')).roles.join() === 'expert:law');
 
   await chair.goto(`${site}/members/leo`);

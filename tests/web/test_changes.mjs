@@ -70,7 +70,7 @@ async function rename({ chair, member, site, get }) {
   await press(member, 'Save the correction');
   await sees(member, 'Please enter a name.');
   await fillIn(member, 'Name', 'نور مثال');
-  await confirm(member, 'Save the correction', 'The log keeps the earlier one.');
+  await press(member, 'Save the correction');
   await sees(member, 'Your change is saved.');
   assert.equal((await get('members/m-noor')).name, 'نور مثال');
   await sees(member, 'Who may read');
@@ -81,7 +81,7 @@ async function rename({ chair, member, site, get }) {
   await press(chair, 'Name the group, and yourself');
   await choose(chair, 'This member is', 'person');
   await fillIn(chair, 'Name', 'Ada Example');
-  await confirm(chair, 'Save the correction', 'then show the name Ada Example.');
+  await press(chair, 'Save the correction');
   await sees(chair, 'Your change is saved.');
   const { name, kind } = await get('members/chair');
   assert.deepEqual([name, kind], ['Ada Example', 'person']);
@@ -95,11 +95,11 @@ async function correctMember({ chair, site, team, get }) {
   await press(chair, 'Correct the name or kind');
   await choose(chair, 'This member is', 'person');
   await fillIn(chair, 'Name', 'Kim Example');
-  await confirm(chair, 'Save the correction', 'then show the name Kim Example.');
+  await press(chair, 'Save the correction');
   await sees(chair, 'Your change is saved.');
   await press(chair, 'Change the weight of a member’s vote');
   await fillIn(chair, 'Weight of the vote', '3');
-  await confirm(chair, 'Save the weight', 'The vote of Kim Example will have the weight 3.');
+  await press(chair, 'Save the weight');
   await sees(chair, 'Weight 3');
   const { name, kind, weight } = await get('members/m-kim');
   assert.deepEqual([name, kind, weight], ['Kim Example', 'person', '3']);
@@ -124,7 +124,7 @@ async function nameTheGroup({ chair, member, cluster: { directory }, get }) {
   await press(chair, 'Save name and logo');
   await sees(chair, 'This file is not a PNG, JPEG or WebP picture.');
   await upload('noise.png', Buffer.from(await noise(chair), 'base64'));
-  await confirm(chair, 'Save name and logo', 'shows the name Riverside Gardens.');
+  await press(chair, 'Save name and logo');
   await sees(member, 'Riverside Gardens');
   await waitFor(member, 'the logo', () => document.querySelector('img.logo')?.naturalWidth > 0);
   assert.deepEqual(await inspect(chair), []);

@@ -59,8 +59,7 @@ async function write(page, site, title, kind) {
 async function recall({ ada, bob, team, site, get }) {
   const effect = 'removes cy from the group The council';
   await write(bob, site, 'Recall cy', 'track offices');
-  await press(bob, 'Add an effect');
-  await sees(bob, 'Effect 1');
+  await sees(bob, 'Change 1');
   await choose(bob, 'What happens', 'remove council');
   await fillIn(bob, 'Member', 'cy');
   await press(bob, 'cy');
@@ -68,7 +67,7 @@ async function recall({ ada, bob, team, site, get }) {
   await sees(bob, effect);
   assert.deepEqual((await get('proposals?search=Recall')).items, []);
   await look(bob, 'submit');
-  await press(bob, 'Submit it with these effects');
+  await press(bob, 'Yes, submit this');
   await sees(bob, 'This needs');
   const [{ id }] = (await get('proposals?search=Recall')).items;
 
@@ -125,7 +124,7 @@ async function expel({ bob, site, get }) {
   await press(bob, 'cy');
   await press(bob, 'Submit the proposal');
   await sees(bob, 'the membership of cy');
-  await press(bob, 'Submit it with these effects');
+  await press(bob, 'Yes, submit this');
   await sees(bob, 'The vote is open');
   assert.deepEqual((await get('proposals?search=Expel')).items.map(({ member }) => member), ['cy']);
 }
@@ -246,9 +245,9 @@ async function remedy({ bob, team, site, get }) {
   await write(bob, site, 'Put it right', 'track remedy');
   let count = 0;
   const add = async (what) => {
-    await bob.$$eval('fieldset.card', (cards) => cards.forEach((card) => { card.style.display = 'none'; })); // so that labels name the new row
-    await press(bob, 'Add an effect');
-    await sees(bob, `Effect ${++count}`);
+    if (count > 0) await bob.$$eval('fieldset.card', (cards) => cards.forEach((card) => { card.style.display = 'none'; })); // so that labels name the new row
+    if (count > 0) await press(bob, 'Add a change');
+    await sees(bob, `Change ${++count}`);
     await choose(bob, 'What happens', what);
   };
   const pick = async (member) => {
@@ -261,7 +260,7 @@ async function remedy({ bob, team, site, get }) {
   };
   await add('recover');
   await press(bob, 'Submit the proposal');
-  await sees(bob, 'Fill in each effect first.');
+  await sees(bob, 'Fill in each change first.');
   await fillIn(bob, 'The link from their new device', link);
   await add('key');
   await pick('ada');
@@ -282,12 +281,12 @@ async function remedy({ bob, team, site, get }) {
   await add('restore');
   await chooseLoaded('Texts that were taken down', '1');
   await add('json');
-  await fillIn(bob, 'The effect as JSON', '{"member.update": {"id": "cy", "kind": "service"}}');
+  await fillIn(bob, 'The change as JSON', '{"member.update": {"id": "cy", "kind": "service"}}');
   await bob.reload();
   await press(bob, 'Submit the proposal');
-  await sees(bob, 'replaces all keys of cy');
+  await sees(bob, 'replaces all devices of cy');
   await look(bob, 'effects');
-  await press(bob, 'Submit it with these effects');
+  await press(bob, 'Yes, submit this');
   await sees(bob, 'The vote is open');
   const [{ id }] = (await get('proposals?search=Put')).items;
   for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a: 'yes' }] });

@@ -171,7 +171,7 @@ async function chooseGroups({ chair, site, member }) {
     await fillIn(chair, 'Name of the group', name);
     await press(chair, 'Add to the list');
   }
-  await confirm(chair, 'Save the groups', 'As a chair, Kim can admit members');
+  await confirm(chair, 'Change the groups', 'As a chair, Kim can admit members');
   await until('the new groups', async () => (await member('kim')).roles.length > 0);
   const { roles, classes } = await member('kim');
   assert.deepEqual([roles.sort(), classes], [['chair', 'expert:technical'], []]);

@@ -57,7 +57,7 @@ test('two members own proposals, and state their profiles', { timeout: 300_000 }
   await fillIn(page, 'Model', 'gpt-oss-120b');
   await fillIn(page, 'Specialization', 'Governance Mechanisms & Process Optimization');
   await fillIn(page, 'Hours a week', '25');
-  await confirm(page, 'Save the profile', 'All members can see your profile');
+  await press(page, 'Save the profile');
   await sees(page, 'Your change is saved.');
   await check(page, 'settings');
   await page.goto(`${site}/members/ada`);

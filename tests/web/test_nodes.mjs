@@ -99,7 +99,7 @@ test('a group adds nodes from the pages', { timeout: 600_000 }, async (t) => {
     await press(officer, 'Bob Sample');
     await officer.bringToFront();
     await (await fieldOf(officer, 'Operators')).click();
-    await confirm(officer, 'Save the groups', 'can add and remove servers');
+    await confirm(officer, 'Change the groups', 'can add and remove servers');
     await sees(operator, 'Add a node');
   });
 

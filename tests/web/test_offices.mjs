@@ -45,7 +45,7 @@ test('a member declares an employer, takes a break, and follows an election', { 
 
   await page.goto(`${site}/settings`);
   await fillIn(page, 'Employer or organization', 'Acme');
-  await confirm(page, 'Save the profile', 'All members can see your profile');
+  await press(page, 'Save the profile');
   await sees(page, 'Your change is saved.');
   await check(page, 'affiliation');
   await page.goto(`${site}/notices`);

@@ -272,7 +272,7 @@ test('a log that has lost its end', { timeout: 600_000 }, async (t) => {
       const name = `conclave-anchor ${/^conclave\/(.*)/m.exec(honest)[1]}`;
       await ada.evaluate((...item) => localStorage.setItem(...item), name, JSON.stringify(honest));
       for (const [text, verdict] of [
-        [honest, 'This is not the cluster of this page.'],
+        [honest, 'It is from another group.'],
         [forged, 'Not proven:'],
       ]) {
         await choose(ada, 'Or its text', text);

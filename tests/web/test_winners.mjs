@@ -99,8 +99,7 @@ test('of two clear winners beside a tie, the cap skips one', { timeout: 300_000 
   await fillIn(page, 'Title', 'A new board');
   await fillIn(page, 'What do you propose, and why?', 'It is time.');
   await choose(page, 'Kind of proposal', 'track call');
-  await press(page, 'Add an effect');
-  await sees(page, 'Effect 1');
+  await sees(page, 'Change 1');
   await choose(page, 'What happens', 'elect board all whole');
   await press(page, 'Submit the proposal');
   await shows(page, 'call', 'calls an election to all seats of the group Board, for a whole term');

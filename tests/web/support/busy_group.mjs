@@ -9,7 +9,18 @@ import { idOf, newKey } from './club.mjs';
 import { Team } from './world.mjs';
 
 const DAY_MS = 86_400_000;
-const NAMES = ['Ada', 'Ben', 'Carla', 'Diego', 'Greta', 'Hugo', 'Imani', 'Jonas', 'Kaisa', 'Noor'].map((name) => `${name} Example`);
+const NAMES = [
+  'Ada',
+  'Ben',
+  'Carla',
+  'Diego',
+  'Greta',
+  'Hugo',
+  'Imani',
+  'Jonas',
+  'Kaisa',
+  'Noor',
+].map((name) => `${name} Example`);
 const [ada, ben, carla, diego, greta, hugo, imani, jonas, kaisa, noor] = NAMES.map(idOf);
 export const people = { officer: ada, member: diego, applicant: noor, lost: hugo, gone: jonas };
 
@@ -21,7 +32,11 @@ export class BusyGroup {
     const group = new BusyGroup();
     const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-clock-'));
     group.clock = new Clock(path.join(directory, 'offset'));
-    group.cluster = await Cluster.start(t, 3, { web: true, trustees: true, environment: group.clock.environment });
+    group.cluster = await Cluster.start(t, 3, {
+      web: true,
+      trustees: true,
+      environment: group.clock.environment,
+    });
     group.team = new Team(group.cluster.data, group.cluster.portBase + 101);
     const { now } = Date;
     t.mock.method(Date, 'now', () => now() + group.offsetMs); // commands expire by the cluster's clock
@@ -36,7 +51,10 @@ export class BusyGroup {
   }
 
   reaches(id, stage) {
-    return until(`the stage ${stage} of ${id}`, async () => (await this.get(`proposals/${id}`)).stage === stage);
+    return until(
+      `the stage ${stage} of ${id}`,
+      async () => (await this.get(`proposals/${id}`)).stage === stage,
+    );
   }
 
   // Sets the clock to just after the deadline of a proposal's step.
@@ -44,22 +62,43 @@ export class BusyGroup {
     const { step } = await this.get(`proposals/${id}`);
     this.offsetMs += Number(step.due) + 60_000 - Date.now();
     this.clock.set(this.offsetMs);
-    await until(`the end of a step of ${id}`, async () => JSON.stringify((await this.get(`proposals/${id}`)).step) !== JSON.stringify(step));
+    await until(
+      `the end of a step of ${id}`,
+      async () => JSON.stringify((await this.get(`proposals/${id}`)).step) !== JSON.stringify(step),
+    );
   }
 
   // The office of auditor is empty, so that its secret election begins at once.
   async found(template) {
-    const templates = JSON.parse(fs.readFileSync(path.join(sourceDirectory, 'tools/conclave-web/pages/lib/templates.json'), 'utf8'));
+    const templates = JSON.parse(
+      fs.readFileSync(
+        path.join(sourceDirectory, 'tools/conclave-web/pages/lib/templates.json'),
+        'utf8',
+      ),
+    );
     const file = { ...decode(Buffer.from(templates[template], 'base64url')), reads: 'public' };
-    for (const [name, initial] of Object.entries({ board: [ada, ben, carla], president: [ada], secretary: [ben] })) {
+    for (const [name, initial] of Object.entries({
+      board: [ada, ben, carla],
+      president: [ada],
+      secretary: [ben],
+    })) {
       if (file.groups[name]) file.groups[name].initial = initial;
     }
     const election = Object.values(file.tracks).find(({ elects }) => elects);
     file.groups.auditor = { title: 'Auditor', seats: 1, term: 365 * DAY_MS };
-    file.tracks['elect-auditor'] = { ...election, title: 'Elect the auditor', elects: { ...election.elects, group: 'auditor' } };
+    file.tracks['elect-auditor'] = {
+      ...election,
+      title: 'Elect the auditor',
+      elects: { ...election.elects, group: 'auditor' },
+    };
     file.policies.election.hidden = 'secret';
     await this.team.submit('chair', 'member.rename', { name: 'Zora Founder' });
-    for (const name of NAMES) await this.team.admit(idOf(name), { name, kind: 'person', status: idOf(name) === noor ? 'applicant' : 'active' });
+    for (const name of NAMES)
+      await this.team.admit(idOf(name), {
+        name,
+        kind: 'person',
+        status: idOf(name) === noor ? 'applicant' : 'active',
+      });
     await this.team.submit('chair', 'constitution.apply', { file });
     this.file = file;
   }
@@ -67,9 +106,19 @@ export class BusyGroup {
   // Submits a proposal on the first track that `fits`, and seconds it if need be. Returns its id.
   async propose(author, title, fits, more = {}) {
     const id = `P-${String(++this.proposals).padStart(3, '0')}`;
-    const [track, { categories, steps }] = Object.entries(this.file.tracks).find(([, each]) => fits(each));
-    await this.team.submit(author, 'proposal.submit', { id, title, body: 'It is time.', track, ...(categories && { category: categories[0] }), ...more });
-    if (steps[0].kind === 'review') await this.team.submit(greta, 'proposal.review', { id, verdict: 'approve' });
+    const [track, { categories, steps }] = Object.entries(this.file.tracks).find(([, each]) =>
+      fits(each),
+    );
+    await this.team.submit(author, 'proposal.submit', {
+      id,
+      title,
+      body: 'It is time.',
+      track,
+      ...(categories && { category: categories[0] }),
+      ...more,
+    });
+    if (steps[0].kind === 'review')
+      await this.team.submit(greta, 'proposal.review', { id, verdict: 'approve' });
     return id;
   }
 
@@ -77,13 +126,20 @@ export class BusyGroup {
     const file = structuredClone(this.file);
     change(file);
     const replaces = Buffer.from((await this.get('constitution?version=1')).sha256, 'hex');
-    return this.propose(carla, title, ({ may }) => may?.includes('rules'), { effects: [{ 'constitution.apply': { file, replaces, base: 1 } }] });
+    return this.propose(carla, title, ({ may }) => may?.includes('rules'), {
+      effects: [{ 'constitution.apply': { file, replaces, base: 1 } }],
+    });
   }
 
   // Two vote yes and one no, which is the least that passes two thirds at the quorum.
   async vote(id) {
     await this.reaches(id, 'voting');
-    for (const [voter, a] of [[ada, 'yes'], [ben, 'yes'], [greta, 'no']]) await this.team.submit(voter, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a }] });
+    for (const [voter, a] of [
+      [ada, 'yes'],
+      [ben, 'yes'],
+      [greta, 'no'],
+    ])
+      await this.team.submit(voter, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a }] });
   }
 
   // Nobody votes on the application, so it will lack a quorum.
@@ -92,14 +148,41 @@ export class BusyGroup {
     const motion = await this.propose(diego, 'Mend the roof', ({ categories }) => categories);
     const on = `proposal/${motion}`;
     await as(greta, 'comment.add', { on, kind: 'question', body: 'What does the roof cost?' });
-    await as(diego, 'task.add', { on, title: 'Ask for a price', owner: diego, due: Date.now() + DAY_MS });
-    await as(ada, 'meeting.call', { id: 'spring-2027-03-01', title: 'Spring meeting', at: Date.now() + 11 * DAY_MS, for_ms: 7_200_000, agenda: [on] });
-    const application = await this.propose(noor, 'Noor applies', ({ admits, from }) => admits || from?.includes('applicants'));
-    const suspension = await this.propose(ben, 'Suspend Kaisa', ({ may }) => may?.includes('membership'), { effects: [{ 'member.update': { id: kaisa, status: 'suspended' } }] });
+    await as(diego, 'task.add', {
+      on,
+      title: 'Ask for a price',
+      owner: diego,
+      due: Date.now() + DAY_MS,
+    });
+    await as(ada, 'meeting.call', {
+      id: 'spring-2027-03-01',
+      title: 'Spring meeting',
+      at: Date.now() + 11 * DAY_MS,
+      for_ms: 7_200_000,
+      agenda: [on],
+    });
+    const application = await this.propose(
+      noor,
+      'Noor applies',
+      ({ admits, from }) => admits || from?.includes('applicants'),
+    );
+    const suspension = await this.propose(
+      ben,
+      'Suspend Kaisa',
+      ({ may }) => may?.includes('membership'),
+      { effects: [{ 'member.update': { id: kaisa, status: 'suspended' } }] },
+    );
     await this.vote(suspension);
     await this.reaches('election.auditor.1', 'submitted');
     for (const [i, member] of [greta, imani].entries()) {
-      await as(member, 'proposal.submit', { id: `a-7k2m9xq${i}`, title: 'Nomination', body: '', main: 'election.auditor.1', track: 'nominate', member });
+      await as(member, 'proposal.submit', {
+        id: `a-7k2m9xq${i}`,
+        title: 'Nomination',
+        body: '',
+        main: 'election.auditor.1',
+        track: 'nominate',
+        member,
+      });
     }
     const key = newKey(this.team, hugo);
     for (const officer of [ada, ben]) {

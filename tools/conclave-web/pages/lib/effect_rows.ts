@@ -67,7 +67,7 @@ export function offers(may: string[], groups: Api.Group[]): [string, string][] {
   );
   return [
     ...allowed.map(([, , what, label]): [string, string] => [what, label]),
-    ['json', t('For experts: any other effect')],
+    ['json', t('For experts: any other change')],
   ];
 }
 
@@ -98,7 +98,7 @@ export function effectOf(row: Row): Api.EffectInput {
   const [verb, group] = row.what.split(' ');
   const id = () => memberId(row.member);
   const value = () => {
-    if (!row.value?.trim()) throw new Error(t('Fill in each effect first.'));
+    if (!row.value?.trim()) throw new Error(t('Fill in each change first.'));
     return row.value.trim();
   };
   switch (verb) {
@@ -140,6 +140,6 @@ export function effectOf(row: Row): Api.EffectInput {
     case 'json':
       return fromHexJson(value()) as Api.EffectInput; // a node checks it
     default:
-      throw new Error(t('Choose what each effect does first.'));
+      throw new Error(t('Choose what happens first.'));
   }
 }

@@ -74,6 +74,14 @@ export const isAmong = ({ member, active, applicant }: Reader, groups: string[] 
         : member?.groups?.includes(group),
   );
 
+/** Returns whether any kind of proposal is open to the reader. */
+export function useMayPropose(reader: Reader) {
+  const tracks = useAnswer(reader.bound ? 'tracks' : null, { limit: 1000, words: undefined }).value;
+  return reader.bound
+    ? Boolean(tracks?.items.some(({ track }) => isAmong(reader, track.from)))
+    : reader.active || reader.applicant;
+}
+
 /** Returns whether the reader is the author of a proposal, or its second owner. */
 export const isOwner = ({ id }: Reader, { author, co_owner = author }: Api.Proposal) =>
   id === author || id === co_owner;

@@ -5,16 +5,36 @@ import { language, t } from './language.tsx';
 /** The codes whose sentences the pages write themselves, in the reader's language. */
 const OWN_CODES = ['', 'key_locked'];
 
+/** Matches generated ids, and the terms of the command line. */
+const TECHNICAL = /`|\b(clusters?|tracks?|effects|conclave)\b|"([amvP]-|election\.)|-\d\d-\d\d"/;
+
 /** Returns a translated sentence to stand above the cluster's English one. */
-function generalAdvice(code: string) {
-  if (language === 'en' || OWN_CODES.includes(code)) return undefined;
-  return code === 'not_found'
-    ? t('This was not found. Check the address, or search for it.')
+function generalAdvice(code: string, message: string) {
+  if (OWN_CODES.includes(code) || (language === 'en' && !TECHNICAL.test(message))) return undefined;
+  if (code === 'not_found') return t('This was not found. Check the address, or search for it.');
+  return language === 'en'
+    ? t('This is not possible. The reason is below.')
     : t('This did not work. The server gives its reason only in English.');
 }
 
+/** Returns the sentences for the reasons that members meet in an ordinary year. */
+const byReason = (): Partial<Record<string, string>> => ({
+  attached_already: t('Wait until your earlier motion on this is decided.'),
+  attached_not_now: t('Nothing can be added to this proposal now.'),
+  candidate_declined: t('This member has withdrawn, so nobody else can nominate them.'),
+  candidate_nominated: t('This member is a candidate already.'),
+  election_has_seat: t('This member has a seat already.'),
+  election_runs: t('An election is filling this seat. Nominate the member there.'),
+  group_full: t('No seat is vacant.'),
+  group_held_already: t('This member has a seat already.'),
+  group_not_held: t('This member does not hold that office.'),
+  options_of_member_full: t('You can add only one candidate or text for each seat.'),
+  track_max_open: t('Wait until one of your proposals of this kind is decided.'),
+  track_needs_effects: t('A text is not enough here. Choose what it changes or replaces.'),
+});
+
 /** Returns the sentences for a code, or undefined if the cluster's own sentence says more. */
-export function adviceFor(code: string, reason?: string) {
+export function adviceFor(code: string, reason = '', message = '') {
   switch (code) {
     case 'unreachable':
       return t('The server cannot be reached. Check your connection, and try again.');
@@ -71,6 +91,6 @@ export function adviceFor(code: string, reason?: string) {
     case 'unknown_member':
       return t('There is no such member. Look for their name under People.');
     default:
-      return generalAdvice(code);
+      return byReason()[reason] ?? generalAdvice(code, message);
   }
 }

@@ -75,13 +75,14 @@ export function Signed({ kind, body }: { kind?: string; body: object }) {
 /**
  * Shows the button. `command` returns the command to be signed, or throws an Error that names the
  * missing input. `children` describe the effect. `onDone` gets the body after the cluster has
- * accepted the command.
+ * accepted the command. With `atOnce`, for what can be undone, the first press sends it.
  */
 export function Act<K extends Kind>({
   label,
   confirm = label,
   danger = false,
   main = false,
+  atOnce = false,
   command,
   onDone,
   children,
@@ -90,6 +91,7 @@ export function Act<K extends Kind>({
   confirm?: string;
   danger?: boolean;
   main?: boolean;
+  atOnce?: boolean;
   command: () => Command<K> | Promise<Command<K>>;
   onDone?: (body: Api.Bodies[K]) => void;
   children?: ComponentChildren;
@@ -112,13 +114,13 @@ export function Act<K extends Kind>({
     }
     setBusy(false);
   };
-  const ask = () => attempt(async () => setAsked(await command()));
-  const send = ({ kind, body }: Command<K>) =>
-    attempt(async () => {
-      await submitOnce(kind, body);
-      setAsked(null);
-      onDone?.(body);
-    });
+  const send = async ({ kind, body }: Command<K>) => {
+    await submitOnce(kind, body);
+    setAsked(null);
+    onDone?.(body);
+  };
+  const ask = () =>
+    attempt(async () => (atOnce ? send(await command()) : setAsked(await command())));
   const close = () => {
     setAsked(null);
     setProblem(null);
@@ -127,6 +129,7 @@ export function Act<K extends Kind>({
   const look = danger ? 'danger' : main ? 'main' : '';
   return (
     <div class="stack">
+      {atOnce && children && <div class="small">{children}</div>}
       <div>
         <button
           type="button"
@@ -157,7 +160,7 @@ export function Act<K extends Kind>({
               type="button"
               class={danger ? 'danger filled' : 'main'}
               disabled={busy}
-              onClick={() => send(asked)}
+              onClick={() => attempt(() => send(asked))}
             >
               {busy ? t('Sending …') : confirm}
             </button>

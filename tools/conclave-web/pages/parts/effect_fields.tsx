@@ -140,7 +140,7 @@ export function EffectFields(props: Props) {
       return (
         <Input
           as="textarea"
-          label={t('The effect as JSON')}
+          label={t('The change as JSON')}
           help={<code>{'{"node.remove": {"id": 4}}'}</code>}
           spellcheck={false}
           {...field}

@@ -1,5 +1,7 @@
 // The effects of a proposal in the gateway's words, and the plan of an amendment.
 import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
+import { keyText } from 'conclave-client/signer.ts';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
@@ -46,6 +48,20 @@ export function useLacksPlans(question: Api.Tally) {
   return lacksOwn || (wanted.length > 0 && plans.value === undefined);
 }
 
+/** Shows the old and the new sentences of rules. If none differ, `changes` say what does. */
+export const Rewordings = ({ rules, changes }: Pick<Api.Plan, 'rules' | 'changes'>) => (
+  <>
+    {rules.map((rule) => (
+      <div>
+        <b>{rule.place}</b>
+        <p class="quiet">{t('Old: {text}', { text: rule.old })}</p>
+        <p>{t('New: {text}', { text: rule.new })}</p>
+      </div>
+    ))}
+    {rules.length === 0 && <EffectLines lines={changes} />}
+  </>
+);
+
 /** Shows every change, because any can matter to a voter. Only the analysis is folded away. */
 function Plan({ proposal, revision }: { proposal: string; revision: string }) {
   const plan = usePlan(proposal, revision);
@@ -53,14 +69,7 @@ function Plan({ proposal, revision }: { proposal: string; revision: string }) {
     <Loaded from={plan}>
       {({ rules, changes, dangers, lines }) => (
         <>
-          {rules.map((rule) => (
-            <div>
-              <b>{rule.place}</b>
-              <p class="quiet">{t('Old: {text}', { text: rule.old })}</p>
-              <p>{t('New: {text}', { text: rule.new })}</p>
-            </div>
-          ))}
-          <EffectLines lines={changes} />
+          <Rewordings rules={rules} changes={changes} />
           {dangers.map((danger) => (
             <div class="note warn">
               <b>{t('New danger')}</b>
@@ -76,6 +85,25 @@ function Plan({ proposal, revision }: { proposal: string; revision: string }) {
     </Loaded>
   );
 }
+
+/** Offers the keys that effects name, which their words leave out, for voters to compare. */
+const Keys = ({ effects = [] }: { effects?: Api.Effect[] }) => (
+  <>
+    {effects.map((effect) => {
+      const body = effect['member.replace-keys'] ?? effect['member.remove-key'];
+      return (
+        body && (
+          <details class="small">
+            <summary>{t('Device')}</summary>
+            <span class="id">
+              {body.id}: {keyText(fromHex(body.key))}
+            </span>
+          </details>
+        )
+      );
+    })}
+  </>
+);
 
 /** Shows the effects of one revision of a proposal, if it has any. `lines` are their words. */
 const Effects = ({
@@ -101,6 +129,7 @@ const Effects = ({
         </b>
       </p>
       <EffectLines lines={lines} />
+      <Keys effects={effects} />
       {showsPlan && amends(effects) && <Plan proposal={proposal} revision={revision} />}
     </div>
   );
@@ -128,6 +157,7 @@ const OptionEffects = ({ question, showsPlan }: { question: Api.Tally; showsPlan
               <b>{tx('If “{title}” wins, it:', { title: <bdi>{title}</bdi> })}</b>
             </p>
             <EffectLines lines={lines} />
+            <Keys effects={effects} />
             {showsPlan && amends(effects) && (
               <Plan proposal={proposal} revision={proposal_revision} />
             )}

@@ -3,7 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { useKept } from '../lib/kept.ts';
-import { t, tx } from '../lib/language.tsx';
+import { t } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';
 import { Act } from './act.tsx';
 import { useHello } from './brand.tsx';
@@ -59,9 +59,8 @@ function NameAndLogo({ cluster, onDone }: Props & { onDone: () => void }) {
         label={t('Save name and logo')}
         command={command}
         onDone={onDone}
-      >
-        <p>{tx('Every page and invitation then shows the name {name}.', { name })}</p>
-      </Act>
+        atOnce
+      />
       {cluster.logo && (
         <Act
           label={t('Remove the logo')}

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { t, tx } from '../lib/language.tsx';
 import { aboutMember } from '../lib/people.ts';
-import { isManager, isOwner, type Reader } from '../lib/reader.ts';
+import { isAmong, isManager, isOwner, type Reader } from '../lib/reader.ts';
 import { onward } from '../lib/routes.ts';
 import { nameWords } from '../lib/steps.ts';
 import { Act } from './act.tsx';
@@ -77,7 +77,7 @@ function EndWork({ proposal: { id, track }, step, reason }: Props) {
       <p>
         <strong>
           {to === 'done'
-            ? t('The track ends here.')
+            ? t('This was the last step.')
             : tx('The step {step} begins.', { step: nameWords(to) })}
         </strong>{' '}
         {t('All members get a notice of it.')}
@@ -141,7 +141,7 @@ export function Managing({ proposal, reader }: { proposal: Api.Proposal; reader:
   const props = { proposal, step, reason: typed.trim() };
   return (
     <details id="manage" open={isNeeded}>
-      <summary>{manages ? t('For managers') : t('For its author')}</summary>
+      <summary>{isAmong(reader, step.managers) ? t('For managers') : t('For its author')}</summary>
       <div class="stack tight">
         <Input label={t('Reason')} value={typed} change={setTyped} maxlength={200} />
         <div class="stack" key={`${typed} ${step.since}`}>

@@ -54,7 +54,11 @@ export function Failure({ problem, retry }: { problem: Error; retry?: () => void
         {t('Only members can read this.')} {wayIn}
       </p>
     );
-  const advice = adviceFor(code, problem instanceof Problem ? problem.reply?.reason : undefined);
+  const advice = adviceFor(
+    code,
+    problem instanceof Problem ? problem.reply?.reason : undefined,
+    problem.message,
+  );
   const sentence = <p dir="auto">{capital(problem.message)}</p>;
   return (
     <div class={code === 'not_active' ? 'note warn' : 'note bad'} role="alert">

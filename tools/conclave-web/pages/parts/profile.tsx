@@ -48,6 +48,7 @@ export function Profile({ member }: { member: Api.MemberGetAnswer }) {
       <Act<'member.affiliate' | 'member.describe'>
         key={JSON.stringify(typed)}
         label={t('Save the profile')}
+        atOnce
         onDone={() => setSaved(true)}
         command={command}
       >

@@ -176,6 +176,8 @@ function InReview({ proposal, reviews, reader, step }: Props & { step: Api.Step 
   );
 }
 
+const hasManagers = (step?: Api.Step | null) => step?.managers?.some((group) => group !== 'author');
+
 function Stuck({ proposal, reader, step }: Props & { step: Api.Step }) {
   const reasons = {
     objections: t('This is held up by objections that came after its vote began.'),
@@ -207,7 +209,11 @@ function Stuck({ proposal, reader, step }: Props & { step: Api.Step }) {
     >
       <b>{step.stuck && reasons[step.stuck]}</b>{' '}
       {!to &&
-        (reader.bound ? t('A manager decides what happens.') : t('A chair decides what happens.'))}
+        (!step.managers
+          ? t('A chair decides what happens.')
+          : hasManagers(step)
+            ? t('A manager decides what happens.')
+            : !proposal.election && t('Its author decides what happens.'))}
     </Status>
   );
 }
@@ -296,7 +302,9 @@ function Phase(props: Props) {
         }
       >
         <b>{t('This was postponed.')}</b> <LastRoute proposal={proposal} />{' '}
-        {t('Its author or a manager can start it again.')}
+        {hasManagers(step)
+          ? t('Its author or a manager can start it again.')
+          : t('Its author can start it again.')}
       </Status>
     );
   if (phase === 'revision')

@@ -45,6 +45,7 @@ function Form({ member, isOfficer, onDone }: Props) {
       <Act<'member.update' | 'member.rename'>
         key={`${name} ${kind} ${model}`}
         label={t('Save the correction')}
+        atOnce
         onDone={onDone}
         command={() =>
           checked(

@@ -6,7 +6,7 @@ import { useAnswer } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
-import { may, type Reader } from '../lib/reader.ts';
+import { isAmong, may, type Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateTime, Time } from '../lib/time.tsx';
 import type { Tone } from '../lib/tone.ts';
@@ -80,7 +80,25 @@ function Form({
   );
 }
 
-function Change({ task, close }: { task: Api.Task; close: () => void }) {
+/** Returns whether this is a track for applications, whose tasks only its managers plan. */
+export const managersPlan = (found?: Api.Track) =>
+  found?.track.from?.join() === 'applicants' &&
+  Boolean(found.track.managers?.length) &&
+  !found.track.managers?.includes('author');
+
+/** Returns whether the reader was given this task for an application, and so can only do it. */
+function useIsImposed({ on, owner, author }: Api.Task, reader: Reader) {
+  const [kind, id] = on.split('/');
+  const isGiven = reader.bound && kind === 'proposal' && owner === reader.id && author !== owner;
+  const proposal = useAnswer(isGiven ? 'proposals/{id}' : null, { id }).value;
+  const track = useAnswer(proposal?.step ? 'tracks/{id}' : null, {
+    id: proposal?.track ?? '',
+    version: proposal?.step?.version,
+  }).value;
+  return managersPlan(track) && !isAmong(reader, track?.track.managers) && !may(reader, 'moderate');
+}
+
+function Change({ task, mayDrop, close }: { task: Api.Task; mayDrop: boolean; close: () => void }) {
   const [status, setStatus] = useState<Api.Task['status']>(isUnfinished(task) ? 'done' : 'open');
   const [note, setNote] = useState('');
   const send = () =>
@@ -99,7 +117,7 @@ function Change({ task, close }: { task: Api.Task; close: () => void }) {
       <fieldset>
         <legend>{t('How far is it?')}</legend>
         <div class="row">
-          {STATUS_ORDER.map((value) => (
+          {STATUS_ORDER.filter((value) => mayDrop || value !== 'dropped').map((value) => (
             <label class="choice">
               <input
                 type="radio"
@@ -158,14 +176,17 @@ function History({ task }: { task: Api.Task }) {
 
 function Item({
   task,
+  reader,
   mayChange,
   showSubject,
 }: {
   task: Api.Task;
+  reader: Reader;
   mayChange: boolean;
   showSubject: boolean;
 }) {
   const [open, setOpen] = useState('');
+  const isImposed = useIsImposed(task, reader);
   const notes = async () =>
     (await get('tasks/{task}/history', { task: task.task })).items.map(({ note }) => note);
   const time = <Time at={task.due} />;
@@ -191,10 +212,10 @@ function Item({
         {open === 'history' && <History task={task} />}
         {open === 'history' && <Withhold texts={[task.title]} more={notes} />}
         {open === 'change' ? (
-          <Change task={task} close={() => setOpen('')} />
+          <Change task={task} mayDrop={!isImposed} close={() => setOpen('')} />
         ) : (
           <div class="row">
-            {mayChange && (
+            {mayChange && (isUnfinished(task) || !isImposed) && (
               <button type="button" class="link small" onClick={() => setOpen('change')}>
                 {isUnfinished(task) ? t('Finish or change') : t('Open again')}
                 <span class="unseen">: {task.title}</span>
@@ -233,6 +254,7 @@ export const TaskList = ({
       <Item
         key={task.task}
         task={task}
+        reader={reader}
         mayChange={manages || may(reader, 'moderate') || task.owner === reader.id}
         showSubject={showSubject}
       />
@@ -321,7 +343,7 @@ export function Tasks({ on, reader, manages }: { on: string; reader: Reader; man
               close={() => setAdding(false)}
             />
           ) : (
-            reader.id !== '' && (
+            (reader.active || reader.applicant) && (
               <div>
                 <button type="button" onClick={() => setAdding(true)}>
                   {t('Add a task')}

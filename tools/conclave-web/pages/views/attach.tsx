@@ -67,14 +67,14 @@ function Form({ main, taken }: { main: Api.ProposalGetAnswer; taken: Api.TakenTr
       />
       {amends && !isSame && <Diff before={present} after={draft.body} />}
       {amends && may.length > 0 && main.effects.length > 0 && (
-        <p class="help">{t('Effects that you add here replace all the present ones.')}</p>
+        <p class="help">{t('Changes that you add here replace all the present ones.')}</p>
       )}
       {may.length > 0 && <Rows may={may} rows={rows} set={(changed) => set({ rows: changed })} />}
       <Preview effects={effects} />
       {problem && <Failure problem={problem} />}
       <div class="row">
         <button class="main" aria-busy={sending}>
-          {effects.length > 0 ? t('Submit it with these effects') : t('Submit the proposal')}
+          {effects.length > 0 ? t('Yes, submit this') : t('Submit the proposal')}
         </button>
         <a href={`/${pathOf('proposals', main.id)}`}>{t('Back to the proposal')}</a>
       </div>

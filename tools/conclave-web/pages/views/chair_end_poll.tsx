@@ -137,7 +137,7 @@ export function EndPoll({ id }: { id: string }) {
         <Loaded from={answer}>
           {(poll) =>
             poll.state === 'open' && poll.straw === false ? (
-              <p class="note">{t('Nobody can end the vote of a track by hand.')}</p>
+              <p class="note">{t('Nobody can end the vote on a proposal by hand.')}</p>
             ) : isOpening(poll) ? (
               <p class="note good" role="status">
                 {t('The vote has closed, and is being counted.')}

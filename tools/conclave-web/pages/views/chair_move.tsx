@@ -67,7 +67,7 @@ function Move({
           <p>
             <strong>
               {to === 'done'
-                ? t('The track ends here.')
+                ? t('This was the last step.')
                 : tx('The step {step} begins anew.', { step: nameWords(to) })}
             </strong>{' '}
             {target?.kind === 'vote' &&

@@ -266,9 +266,12 @@ export function Cluster() {
                 </div>
               </Section>
               {value.cluster && (
-                <p class="small">
-                  {tx('The id of this cluster is {id}.', { id: <code>{value.cluster}</code> })}
-                </p>
+                <details>
+                  <summary>{t('For the command line')}</summary>
+                  <p class="small">
+                    {tx('The id of this cluster is {id}.', { id: <code>{value.cluster}</code> })}
+                  </p>
+                </details>
               )}{' '}
             </>
           );

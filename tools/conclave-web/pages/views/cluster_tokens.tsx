@@ -51,11 +51,12 @@ function AddNode({ health, onMade }: { health: Api.Health; onMade: (made: Made) 
   const replaces = down.includes(chosen) ? chosen : '';
   if (!cluster || !caHash)
     return (
-      <p>
+      <details>
+        <summary>{t('For the command line')}</summary>
         {tx('These servers cannot take new nodes by token. Use {command} in a terminal.', {
           command: <code>conclave cluster add</code>,
         })}
-      </p>
+      </details>
     );
   const choices = down.map((node): [string, string] => [node, t('Node {node}', { node })]);
   return (

@@ -207,6 +207,7 @@ function Proposing({ group, reader }: { group: string; reader: Reader }) {
           each['group.call-election']
         )?.group === group,
     );
+  if (!reader.active) return null;
   const fitting = tracks.filter(changesGroup);
   const elects = fitting.some(({ track }) => track.effects?.some((each) => each['group.elect']));
   return (

@@ -80,7 +80,7 @@ function Labels({ member, name }: Props) {
       {Object.keys(change).length > 0 && (
         <Act
           key={groups.join()}
-          label={t('Save the groups')}
+          label={t('Change the groups')}
           main
           command={() => ({ kind: 'member.update', body: { id: member.id, ...change } })}
         >
@@ -124,6 +124,7 @@ function Weight({ member, name }: Props) {
           <Act
             key={typed}
             label={t('Save the weight')}
+            atOnce
             command={() => ({ kind: 'member.update', body: { id: member.id, weight } })}
           >
             <p>

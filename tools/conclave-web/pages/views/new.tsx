@@ -1,7 +1,7 @@
 // Everything that the reader can begin: a proposal, and what their powers allow.
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
-import { groupsUnder, may, maySome, useReader } from '../lib/reader.ts';
+import { groupsUnder, may, maySome, useMayPropose, useReader } from '../lib/reader.ts';
 import { Governed } from '../parts/governed.tsx';
 import { Glyph, Icon, type IconName } from '../parts/icon.tsx';
 import { Heading, Item, Status } from '../parts/parts.tsx';
@@ -10,9 +10,17 @@ import { Title } from '../parts/subject.tsx';
 export function New() {
   const reader = useReader();
   const { bound, active, applicant } = reader;
+  const mayPropose = useMayPropose(reader);
   const ways: [boolean, IconName, string, string, string][] = [
     [
-      active || applicant,
+      applicant && mayPropose,
+      'pencil',
+      '/submit',
+      t('Apply for membership'),
+      t('Tell us why you want to join.'),
+    ],
+    [
+      active && mayPropose,
       'pencil',
       '/submit',
       t('Make a proposal'),

@@ -100,7 +100,7 @@ function Review({ member, given }: { member: string; given?: Request }) {
             {bound && given && (
               <p class="small">
                 {t(
-                  'If officers cannot help, a vote can. Propose the effect “Let a member back in”, with the link to this page.',
+                  'If officers cannot help, a vote can. Propose “Let a member back in”, with the link to this page.',
                 )}{' '}
                 <a href="/submit">{t('Make a proposal')}</a>
               </p>

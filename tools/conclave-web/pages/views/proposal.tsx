@@ -27,7 +27,7 @@ import { ProposalStatus } from '../parts/proposal_status.tsx';
 import { ReviewForm, Reviews } from '../parts/reviews.tsx';
 import { Share } from '../parts/share.tsx';
 import { Sharing } from '../parts/sharing.tsx';
-import { Tasks } from '../parts/tasks.tsx';
+import { managersPlan, Tasks } from '../parts/tasks.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Steps, useTrack, Way } from '../parts/way.tsx';
 import { Withhold } from '../parts/withhold.tsx';
@@ -227,6 +227,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
   };
   const { id, author, category, time, effects = [] } = proposal;
   const manages = isManager(reader, proposal);
+  const track = useTrack(proposal);
   const candidate = proposal.step?.option?.member;
   return (
     <>
@@ -279,7 +280,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
             </p>
           )}
           {effects.length > 0 && !candidate && (
-            <Section title={t('Effects')}>
+            <Section title={t('What it does')}>
               <EffectsOf proposal={proposal} />
               {!category && !proposal.attachment && (
                 <p class="small">{t('Its text is only the reason, and decides nothing.')}</p>
@@ -302,7 +303,9 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
             <Tasks
               on={`proposal/${id}`}
               reader={reader}
-              manages={manages || (isOwner(reader, proposal) && reader.active)}
+              manages={
+                manages || (isOwner(reader, proposal) && reader.active && !managersPlan(track))
+              }
             />
           </Section>
         </div>

@@ -5,7 +5,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { readList, useFields, usePages } from '../lib/pages.ts';
-import { useReader } from '../lib/reader.ts';
+import { useMayPropose, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { saveTable } from '../lib/save.ts';
 import { awaitsPoll, nameWords, phaseOf, phases, stageOf } from '../lib/steps.ts';
@@ -177,14 +177,17 @@ export function Proposals({ search }: { search: URLSearchParams }) {
     !isPlain ||
     stage !== 'voting' ||
     (step !== null && (step.kind !== 'vote' || step.waits === true || step.stuck !== null));
+  const mayPropose = useMayPropose(reader);
   return (
     <>
       <Heading
         title={t('Proposals')}
         actions={
-          <a class="button main" href="/submit">
-            {t('Make a proposal')}
-          </a>
+          (!reader.id || (reader.active && mayPropose)) && (
+            <a class="button main" href="/submit">
+              {t('Make a proposal')}
+            </a>
+          )
         }
       />
       <div class="row spread">

@@ -59,7 +59,7 @@ function Binding({ decision }: { decision: Api.ReportDecision }) {
     voters.length > 1 && t('Could vote: {voters}.', { voters: voters.join('; ') }),
     constitution && t('Under version {number} of the constitution.', { number: constitution }),
     force && t('In force: {state}.', { state: force }),
-    effects.length > 0 && t('Effects: {effects}.', { effects: effects.join('; ') }),
+    effects.length > 0 && t('What it does: {effects}.', { effects: effects.join('; ') }),
   ].filter(Boolean);
   return sentences.length > 0 ? <p class="small">{sentences.join(' ')}</p> : null;
 }

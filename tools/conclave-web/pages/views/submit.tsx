@@ -13,7 +13,7 @@ import { useFields } from '../lib/pages.ts';
 import { labelsOf, wrongId } from '../lib/people.ts';
 import { preview, type ProposalCommand } from '../lib/preview.ts';
 import { useProblem } from '../lib/problem.ts';
-import { isAmong, useReader } from '../lib/reader.ts';
+import { isAmong, isOwner, useReader } from '../lib/reader.ts';
 import { useReviewers } from '../lib/reviewers.ts';
 import { navigate } from '../lib/router.ts';
 import { listedCategory, nameWords, titleWords } from '../lib/steps.ts';
@@ -26,7 +26,7 @@ import { Choice } from '../parts/input.tsx';
 import { ProposalLink } from '../parts/links.tsx';
 import { Failure, Field, Heading, Loaded } from '../parts/parts.tsx';
 import { bytesOf, Writing } from '../parts/writing.tsx';
-import { chosenTrack, effectFields, Placement, type Placed } from './submit_effects.tsx';
+import { chosenTrack, effectFields, firstRows, Placement, type Placed } from './submit_effects.tsx';
 
 export const BODY_MAX = 65_536;
 const TITLE_MAX = 256;
@@ -96,7 +96,7 @@ function Reviewers({ step }: { step: Api.ReviewStep }) {
 const TrackSteps = ({ track: { track, words } }: { track: Api.Track }) => (
   <section class="card flat">
     <h2>{t('What happens then')}</h2>
-    {words && words.use.length > 0 && <p class="small">{words.use.join(' ')}</p>}
+    {words && words.effects.length > 0 && <p>{words.effects.join(' ')}</p>}
     {track.steps.length === 0 ? (
       <p>{t('Members can discuss it, and a chair starts the vote.')}</p>
     ) : (
@@ -109,6 +109,12 @@ const TrackSteps = ({ track: { track, words } }: { track: Api.Track }) => (
           </li>
         ))}
       </ol>
+    )}
+    {words && words.use.length > 0 && (
+      <details class="small">
+        <summary>{t('In full')}</summary>
+        {words.use.join(' ')}
+      </details>
     )}
   </section>
 );
@@ -160,7 +166,7 @@ function Replaced({
 
 /**
  * Shows the fields that both forms have. `children` are additional fields, which few people need.
- * Under a constitution, `placement` stands in place of the category.
+ * Under a constitution, `placement` comes first, and replaces the category.
  */
 const Fields = ({
   draft,
@@ -168,6 +174,7 @@ const Fields = ({
   faults,
   categories,
   placement,
+  repeals,
   children,
 }: {
   draft: Draft;
@@ -175,9 +182,11 @@ const Fields = ({
   faults: Faults;
   categories: string[];
   placement?: ComponentChildren;
+  repeals?: boolean;
   children?: ComponentChildren;
 }) => (
   <>
+    {placement}
     <Field label={t('Title')} wrong={faults.title}>
       {(attributes) => (
         <input
@@ -198,7 +207,7 @@ const Fields = ({
       help={t('You can use Markdown: **bold**, and - for lists.')}
       wrong={faults.body}
     />
-    {placement || (
+    {!placement && (
       <Field
         label={t('Category')}
         help={t('Optional. It can decide which steps the proposal takes.')}
@@ -222,7 +231,7 @@ const Fields = ({
         )}
       </Field>
     )}
-    <details open={Boolean(faults.replaces || faults.track || faults.id) || undefined}>
+    <details open={Boolean(repeals || faults.replaces || faults.track || faults.id) || undefined}>
       <summary>{t('More choices')}</summary>
       <div class="stack">
         <Replaced
@@ -340,11 +349,19 @@ function SubmitForm({ tracks, wanted }: { tracks: Api.Track[]; wanted: string | 
       : track.admits === reader.applicant,
   );
   const track = bound ? chosenTrack(possible, draft) : trackOf(possible, draft);
+  const usual = useAnswer(bound ? 'constitution' : null, { words: undefined }).value?.file
+    .default_category;
   const given = possible.find(({ id }) => bound && (id === wanted || possible.length === 1));
   useLayoutEffect(() => {
     if (given && given !== track)
-      set({ track: given.id, category: given.track.categories.at(0) ?? '', rows: [] });
-  }, [given?.id]);
+      set({
+        track: given.id,
+        category: given.track.categories.at(0) ?? '',
+        rows: firstRows(given),
+      });
+    else if (!track && usual && possible.some((each) => listedCategory(each, usual)))
+      set({ category: usual });
+  }, [given?.id, usual]);
   const { faults, problem, sending, effects, submit } = useForm(
     draft,
     () => ({ ...faultsOf(draft), ...unplaced(bound, track) }),
@@ -367,6 +384,8 @@ function SubmitForm({ tracks, wanted }: { tracks: Api.Track[]; wanted: string | 
     () => setDraft(null),
     (id) => set({ id }),
   );
+  if (bound && possible.length === 0)
+    return <p class="note">{t('Our rules do not let you propose anything at the moment.')}</p>;
   return (
     <form class="stack narrow" onSubmit={submit} novalidate>
       <Fields
@@ -374,13 +393,16 @@ function SubmitForm({ tracks, wanted }: { tracks: Api.Track[]; wanted: string | 
         set={set}
         faults={faults}
         categories={categoriesOf(possible)}
+        repeals={tracks.some(
+          (each) => each !== track && each.track.repeal?.includes(track?.id ?? ''),
+        )}
         placement={
           bound && <Placement tracks={possible} draft={draft} set={set} wrong={faults.category} />
         }
       >
         {!bound && (
           <Field
-            label={t('Track')}
+            label={t('Procedure')}
             help={t('The steps that the proposal takes')}
             wrong={faults.track}
           >
@@ -425,7 +447,7 @@ function SubmitForm({ tracks, wanted }: { tracks: Api.Track[]; wanted: string | 
           {sending
             ? t('Sending …')
             : effects.length > 0
-              ? t('Submit it with these effects')
+              ? t('Yes, submit this')
               : t('Submit the proposal')}
         </button>
         <span class="quiet small">{t('Until then, your text is kept in this browser only.')}</span>
@@ -450,7 +472,7 @@ export function Submit({ search }: { search: URLSearchParams }) {
 
   return (
     <>
-      <Heading title={t('Make a proposal')}>
+      <Heading title={reader.applicant ? t('Apply for membership') : t('Make a proposal')}>
         {t('Others can read it as soon as you submit it. You can revise it until the vote.')}
       </Heading>
       {reader.id === '' ? (
@@ -542,7 +564,7 @@ function ReviseForm({
           {sending
             ? t('Sending …')
             : effects.length > 0
-              ? t('Save it with these effects')
+              ? t('Yes, save this')
               : t('Save the revision')}
         </button>
         {changed('body') && (
@@ -579,11 +601,15 @@ export function Revise({ id }: { id: string }) {
         <SignIn />
       ) : (
         <Loaded from={proposal}>
-          {(found) => (
-            <Loaded from={tracks}>
-              {({ items }) => <ReviseForm key={found.revision} proposal={found} tracks={items} />}
-            </Loaded>
-          )}
+          {(found) =>
+            reader.chair === false && !isOwner(reader, found) ? (
+              <p class="note">{t('Only its author can revise it.')}</p>
+            ) : (
+              <Loaded from={tracks}>
+                {({ items }) => <ReviseForm key={found.revision} proposal={found} tracks={items} />}
+              </Loaded>
+            )
+          }
         </Loaded>
       )}
     </>

@@ -19,6 +19,14 @@ const namesMember = (track?: Api.Track) =>
 export const chosenTrack = (tracks: Api.Track[], { category, track }: Placed) =>
   tracks.find((each) => (category ? listedCategory(each, category) : each.id === track));
 
+/** Returns an empty row if a proposal on this track is of no use without effects. */
+export const firstRows = (chosen?: Api.Track): Row[] =>
+  chosen?.track.categories.length === 0 &&
+  chosen.track.may?.length &&
+  !chosen.track.may.includes('rules')
+    ? [{ what: '', member: '' }]
+    : [];
+
 /** Returns the fields `member` and `effects` of the command. Throws if an input is missing. */
 export function effectFields(track: Api.Track | undefined, { member, rows = [] }: Placed) {
   const isWritten = rows.length > 0 && Boolean(track?.track.may?.length);
@@ -43,9 +51,14 @@ export function Rows({
     set(rows.map((row, j) => (i === j ? { ...row, ...more } : row)));
   return (
     <>
+      {may.includes('rules') && (
+        <p class="note">
+          <a href="/rules">{t('To change a rule, edit it on the page Rules.')}</a>
+        </p>
+      )}
       {rows.map((row, i) => (
         <fieldset class="card">
-          <legend>{t('Effect {number}', { number: i + 1 })}</legend>
+          <legend>{t('Change {number}', { number: i + 1 })}</legend>
           <Choice
             label={t('What happens')}
             value={row.what}
@@ -55,21 +68,16 @@ export function Rows({
           <EffectFields row={row} change={(more) => change(i, more)} />
           <div>
             <button type="button" onClick={() => set(rows.filter((_, j) => i !== j))}>
-              {t('Remove effect {number}', { number: i + 1 })}
+              {t('Remove change {number}', { number: i + 1 })}
             </button>
           </div>
         </fieldset>
       ))}
       <div>
         <button type="button" onClick={() => set([...rows, { what: '', member: '' }])}>
-          {t('Add an effect')}
+          {t('Add a change')}
         </button>
       </div>
-      {may.includes('rules') && (
-        <p class="help">
-          <a href="/rules">{t('To change a rule, edit it on the page Rules.')}</a>
-        </p>
-      )}
     </>
   );
 }
@@ -89,14 +97,19 @@ export function Placement({
   isRevision?: boolean;
 }) {
   const chosen = chosenTrack(tracks, draft);
-  const categories = tracks.flatMap(({ track }) => track.categories);
+
   // A revision cannot name a track.
   const others = tracks.filter(
     ({ id, track }) => track.categories.length === 0 && (!isRevision || id === draft.track),
   );
   const options: [string, string][] = [
     ['', t('Choose …')],
-    ...categories.map((each): [string, string] => [`category ${each}`, nameWords(each)]),
+    ...tracks.flatMap(({ id, track: { categories, title } }) =>
+      categories.map((each): [string, string] => [
+        `category ${each}`,
+        title && categories.length === 1 ? titleWords(id, title) : nameWords(each),
+      ]),
+    ),
     ...others.map(({ id, track }): [string, string] => [
       `track ${id}`,
       titleWords(id, track.title),
@@ -106,7 +119,7 @@ export function Placement({
     set({
       category: /^category (.*)/.exec(value)?.[1] ?? '',
       ...(!isRevision && { track: /^track (.*)/.exec(value)?.[1] ?? '' }),
-      rows: [],
+      rows: firstRows(tracks.find(({ id }) => !isRevision && value === `track ${id}`)),
     });
   const may = chosen?.track.may ?? [];
   const listed = chosen && listedCategory(chosen, draft.category);
@@ -114,7 +127,7 @@ export function Placement({
     <>
       <Choice
         label={t('Kind of proposal')}
-        help={t('It decides who reviews the proposal, and how many must agree.')}
+        help={t('What do you want to propose? This decides who votes, and how many must agree.')}
         wrong={wrong}
         value={!chosen ? '' : listed ? `category ${listed}` : `track ${chosen.id}`}
         change={choose}
@@ -128,7 +141,7 @@ export function Placement({
         />
       )}
       {may.length > 0 && isRevision && (
-        <p class="help">{t('Effects that you add here replace all the present ones.')}</p>
+        <p class="help">{t('Changes that you add here replace all the present ones.')}</p>
       )}
       {may.length > 0 && <Rows may={may} rows={draft.rows ?? []} set={(rows) => set({ rows })} />}
     </>

@@ -3,7 +3,6 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { fromHex } from 'conclave-client/bytes.ts';
 import { belongsTo, claimedCluster, isInLog } from 'conclave-client/present_log.ts';
-import { receiptFile } from 'conclave-client/receipt_file.ts';
 import { keyOfText, keyText } from 'conclave-client/signer.ts';
 import {
   claimedLeaf,
@@ -24,7 +23,9 @@ import { signedWords } from '../lib/option_entries.ts';
 import { errorOf, useProblem } from '../lib/problem.ts';
 import { savedReceipts } from '../lib/receipts.ts';
 import { fullTime, Time } from '../lib/time.tsx';
+import { AnswerOf } from '../parts/answer.tsx';
 import { IdInput } from '../parts/input.tsx';
+import { Listed } from '../parts/listed.tsx';
 import { Failure, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { Subject } from '../parts/subject.tsx';
@@ -50,14 +51,19 @@ function ballotIn({ kind, body }: NonNullable<Proof['command']>) {
 /** Shows the answers as they were signed. `poll` is given if this cluster has their titles. */
 function Ballot({ answers, poll }: { answers: Given[]; poll: string | null }) {
   const questions = useAnswer(poll ? 'polls/{id}' : null, { id: poll ?? '' }).value?.questions;
+  const questionOf = (id: string) => questions?.find(({ question }) => question === id);
   return (
     <ul class="list answers">
       {answers.map(({ q, why, ...answer }) => (
         <li>
-          <p class="row spread">
-            <bdi>{questions?.find(({ question }) => question === q)?.title ?? q}</bdi>
-            <strong>{signedWords(answer)}</strong>
-          </p>
+          <div class="row spread">
+            <bdi>{questionOf(q)?.title ?? q}</bdi>
+            {questions ? (
+              <AnswerOf question={questionOf(q)} answer={answer} />
+            ) : (
+              <strong>{signedWords(answer)}</strong>
+            )}
+          </div>
           {why && (
             <div class="reason" dir="auto">
               {why}
@@ -81,10 +87,16 @@ async function standingOf(text: string, trusted: Uint8Array[]): Promise<Standing
 }
 
 /** Says what a receipt proves without the present log. */
-function pastWords({ proof: { command }, closes }: Checked) {
+function pastWords({ proof: { command }, closes, standing }: Checked) {
   const vote = command && ballotIn(command)?.poll;
   if (closes.length > 0)
-    return tx('The receipt shows that {vote} was due to close.', { vote: closes.join(', ') });
+    return tx('The receipt shows that {vote} was due to close.', {
+      vote: (
+        <Listed
+          items={closes.map((id) => (standing === 'present' ? <Subject on={`poll/${id}`} /> : id))}
+        />
+      ),
+    });
   return vote
     ? tx('The receipt shows that the ballot of {name} on {vote} was recorded.', {
         name: command.author,
@@ -114,7 +126,7 @@ function Verdict(checked: Checked) {
       ? ['warn', t('Proven in part.'), t('Whether the record still has it could not be checked.')]
       : {
           present: ['good', t('Proven.')],
-          foreign: ['warn', t('Proven in part.'), t('This is not the cluster of this page.')],
+          foreign: ['warn', t('Proven in part.'), t('It is from another group.')],
           missing: [
             'bad',
             t('Missing from the record.'),
@@ -172,49 +184,59 @@ function Proven(checked: Checked) {
         {
           {
             own: t('The ballot was signed with the key in this browser.'),
-            cluster: tx('The signature is by a key that this cluster names as that of {name}.', {
-              name,
-            }),
+            cluster: tx('Our records say that a device of {name} signed it.', { name }),
             unknown: t('Whose key signed it is not known here.'),
           }[signer]
         }
       </p>
-      <dl class="facts small">
-        <dt>{t('Recorded')}</dt>
-        <dd>
-          {t('{time}, as entry {index}', { time: fullTime(Number(time)), index: String(index) })}
-        </dd>
-        <dt>{t('Signed by')}</dt>
-        <dd>{tx('Servers {nodes} (of {all}), {time}', signers)}</dd>
-        <dt>{t('Commands on record')}</dt>
-        <dd>{size.toLocaleString(locale)}</dd>
-        <dt>{t('Cluster')}</dt>
-        <dd>
-          <code>{cluster}</code>
-        </dd>
-      </dl>
-      <h3>{t('What this does not prove')}</h3>
-      <ul class="sentences">
-        <li>
-          {t('That this is the right cluster: compare its id with one from somebody you trust.')}
-        </li>
-        <li>
-          {t('That no later ballot replaced this one. The page of the vote shows which counts.')}
-        </li>
-        {ballot?.hidden && (
-          <li>{t('That the ballot was valid. This shows only after the close.')}</li>
-        )}
-        <li>
-          {tx('That this page is honest. If you doubt it, check the file with {command}.', {
-            command: <code>conclave verify</code>,
-          })}
-        </li>
-        {proof.byChair && (
-          <li>
-            {t('That the signing nodes were chosen by a majority: one member appointed them.')}
-          </li>
-        )}
-      </ul>
+      <details open={proof.byChair || !isHere || undefined}>
+        <summary>{t('The proof, and its limits')}</summary>
+        <div class="stack">
+          <dl class="facts small">
+            <dt>{t('Recorded')}</dt>
+            <dd>
+              {t('{time}, as entry {index}', {
+                time: fullTime(Number(time)),
+                index: String(index),
+              })}
+            </dd>
+            <dt>{t('Signed by')}</dt>
+            <dd>{tx('Servers {nodes} (of {all}), {time}', signers)}</dd>
+            <dt>{t('Commands on record')}</dt>
+            <dd>{size.toLocaleString(locale)}</dd>
+            <dt>{t('Cluster')}</dt>
+            <dd>
+              <code>{cluster}</code>
+            </dd>
+          </dl>
+          <h3>{t('What this does not prove')}</h3>
+          <ul class="sentences">
+            <li>
+              {t(
+                'That this is the right cluster: compare its id with one from somebody you trust.',
+              )}
+            </li>
+            <li>
+              {t(
+                'That no later ballot replaced this one. The page of the vote shows which counts.',
+              )}
+            </li>
+            {ballot?.hidden && (
+              <li>{t('That the ballot was valid. This shows only after the close.')}</li>
+            )}
+            <li>
+              {tx('That this page is honest. If you doubt it, check the file with {command}.', {
+                command: <code>conclave verify</code>,
+              })}
+            </li>
+            {proof.byChair && (
+              <li>
+                {t('That the signing nodes were chosen by a majority: one member appointed them.')}
+              </li>
+            )}
+          </ul>
+        </div>
+      </details>
     </>
   );
 }
@@ -308,7 +330,10 @@ function Saved({ choose }: { choose: (text: string) => void }) {
                   </span>
                   <button onClick={() => choose(receipt.text)}>
                     {t('Check')}
-                    <span class="unseen"> {receiptFile(receipt)}</span>
+                    <span class="unseen">
+                      {' '}
+                      {receipt.title}, {fullTime(Number(receipt.time))}
+                    </span>
                   </button>
                 </li>
               ))}

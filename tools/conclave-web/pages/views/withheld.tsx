@@ -125,7 +125,7 @@ export function Withheld() {
   return (
     <>
       <Heading title={t('Texts that were taken down')}>
-        {t("They are no longer shown, but they aren't erased. Votes keep their effect.")}
+        {t("They are no longer shown, but they aren't erased. Votes still count.")}
       </Heading>
       {moderates && <Find />}
       <Loaded from={loaded}>

@@ -26,6 +26,7 @@ export function Hurdle({ rules }: { rules: Rules }) {
   const isGeneral = [vote?.by ?? 'members'].flat().includes('members') && !vote?.policies;
   if (members === 0 || !isGeneral || policy?.method !== 'yesno' || !policy.pass) return null;
   const needed = leastOf(policy.pass, members);
+  const quorum = policy.quorum?.[2] === 'heads' ? leastOf(policy.quorum, members) : 0;
   const label = t('If all {members} vote yes or no with equal weight, {needed} must say yes.', {
     members,
     needed,
@@ -45,6 +46,14 @@ export function Hurdle({ rules }: { rules: Rules }) {
       <p class="small" aria-hidden="true">
         {label}
       </p>
+      {quorum > 0 && policy.base !== 'eligible' && (
+        <p class="small">
+          {t('If only {quorum} vote, which is the quorum, as few as {needed} may be enough.', {
+            quorum,
+            needed: leastOf(policy.pass, quorum),
+          })}
+        </p>
+      )}
     </section>
   );
 }

@@ -10,6 +10,7 @@ import { isAmong, useReader } from '../../lib/reader.ts';
 import { navigate } from '../../lib/router.ts';
 import { checkRules, isSame, packedText, type InForce, type Rules } from '../../lib/rules.ts';
 import { sign, submitSigned } from '../../lib/sign.ts';
+import { Rewordings } from '../effects.tsx';
 import { Input } from '../input.tsx';
 import { Action, Loaded, Section } from '../parts.tsx';
 import { Newcomers } from './newcomers.tsx';
@@ -49,7 +50,7 @@ function Planned({
               )}
         </p>
       );
-    const analysis = <Lines lines={plan.slice(effects.length)} />;
+    const analysis = <Lines lines={inForce ? plan : plan.slice(effects.length)} />;
     return (
       <>
         {dangers.length + warnings.length > 0 && (
@@ -59,7 +60,7 @@ function Planned({
         )}
         {inForce && (
           <Section title={t('What changes')}>
-            <Lines lines={effects} />
+            <Rewordings rules={checked.value?.rules ?? []} changes={effects} />
           </Section>
         )}
         <details>
