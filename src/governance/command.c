@@ -120,6 +120,7 @@ static const struct need {
     {.kind = "meeting.cancel", .what = NEEDS_HANDLER},
     {.kind = "meeting.set-occurrence", .what = NEEDS_HANDLER},
     {.kind = "meeting.update", .what = NEEDS_HANDLER},
+    {.kind = "meeting.write-minutes", .what = NEEDS_HANDLER},
     {.kind = "member.admit", .what = NEEDS_HANDLER},
     {.kind = "member.answer", .what = NEEDS_HANDLER},
     {.kind = "member.confirm", .what = NEEDS_HANDLER},

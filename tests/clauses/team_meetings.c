@@ -60,6 +60,13 @@ STORY(a_skip_lasts_until_an_amendment_changes_the_times_or_the_key)
     REFUSED("meeting_of_constitution", act("bob", SKIP("monday")));
 }
 
+STORY(no_occurrence_can_be_moved_onto_the_next)
+{
+    found();
+    REFUSED("meeting_movable",
+            propose("cy", "far", AMENDMENT, amended("meetings.monday", "movable", "345600000")));
+}
+
 STORY(an_upgrade_makes_no_meeting_skippable)
 {
     static const char file[] = "'title':'Old','powers':{'meetings':['members'],'nodes':['members']}"
@@ -71,6 +78,12 @@ STORY(an_upgrade_makes_no_meeting_skippable)
             act("ada", "constitution.apply",
                 "{'file':{%s,'meetings':{'old':{" MONDAYS ",'skippable':true}}}}", file));
     act("ada", "constitution.apply", "{'file':{%s,'meetings':{'old':{" MONDAYS "}}}}", file);
+    REFUSED("meeting_of_constitution", act("ada", "meeting.update", "{'id':'old','place':'Hall'}"));
+    REFUSED("kind_unknown", act("ada", "meeting.write-minutes", "{'id':'old','at':1,'text':'T'}"));
+    REFUSED("meeting_repetition",
+            act("ada", "meeting.call",
+                "{'id':'new','title':'T','at':%llu,'for_ms':1,'repeat':'fortnightly'}",
+                time_in(DAY)));
     act("ada", "cluster.upgrade", "{'rules':6}");
     REFUSED("meeting_of_constitution", act("ada", SKIP("old")));
 }

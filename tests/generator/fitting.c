@@ -10,6 +10,7 @@
 #include "generator/fitting_conditions.h"
 #include "generator/fitting_hidden.h"
 #include "generator/fitting_reviews.h"
+#include "generator/queries.h"
 #include "governance/cluster/signers.h"
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
@@ -52,6 +53,9 @@ static const struct range presences[] = {
     {"meeting.attendance", "at", 10, 0},
     {"meeting.business", "at", 10, 0},
     {"meeting.sitting", "at", 10, 0},
+    {"meeting.revisions", "at", 10, 0},
+    {"meeting.write-minutes", "base", 30, 0},
+    {"file_meeting", "movable", 5, 0},
     {"file_meeting", "group", 30, 0},
     {NULL, "effects", 2, 0},
     {"proposal.revise", "member", 2, 0},
@@ -247,6 +251,15 @@ static uint64_t choose_number(struct draft *draft, const struct schema_field *fi
         struct signer_set set;
         load_wanted_signers(history, &set);
         return set.number;
+    }
+    if (same(draft->name, "meeting.write-minutes") && field->type == SCHEMA_TIME &&
+        draft->subject != NULL) {
+        struct query_answer answer;
+        const msgpack_object *meeting =
+            queries_get(draft->history, "meeting.get", draft->subject->id, &answer);
+        number = value_u64(value_get(meeting, "at"), 1);
+        queries_close(&answer);
+        return number;
     }
     if (field->type == SCHEMA_TIME) {
         bool is_past = draft->is_query ? chance(&draft->random, 70)

@@ -10,6 +10,7 @@
 #include "governance/hidden/box.h"
 #include "governance/machine.h"
 #include "governance/meeting/meeting_queue.h"
+#include "governance/meeting/minutes.h"
 #include "governance/member/affiliation.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
@@ -242,9 +243,11 @@ static enum conclave_code load_sitting(const struct record *record)
     struct sitting sitting;
     struct sitting_member member;
     struct sitting_item item;
+    struct minutes_revision revision;
     uint8_t part = record->rest.data[0];
-    return part == SITTING_HEAD     ? sitting_read(record->value, &sitting)
-           : part == SITTING_MEMBER ? sitting_read_member(record->value, &member)
+    return part == SITTING_HEAD      ? sitting_read(record->value, &sitting)
+           : part == SITTING_MEMBER  ? sitting_read_member(record->value, &member)
+           : part == SITTING_MINUTES ? minutes_read(record->value, &revision)
            : part == SITTING_ITEM
                ? sitting_read_item(record->value, &item)
                : expect((part == SITTING_SET || part == SITTING_CLOSED) && record->value.size == 8);

@@ -99,6 +99,8 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         {NULL, REFUSAL_KIND_UNKNOWN, REFUSAL_NONE},
         {NULL, REFUSAL_FIELD_UNKNOWN, REFUSAL_NONE},
         {NULL, REFUSAL_MEETING_REPEAT, REFUSAL_NONE},
+        {NULL, REFUSAL_MEETING_REPETITION, REFUSAL_NONE},
+        {"meeting.update", REFUSAL_MEETING_OF_CONSTITUTION, REFUSAL_NONE},
         /* The number 2^64-1 no longer stands for an absent field. */
         {NULL, REFUSAL_NONE, REFUSAL_FIELD_HIGH},
         /* Epochs are counted. */

@@ -371,6 +371,8 @@ const char *sim_constitution_decide(struct sim *sim, const msgpack_object *kind,
     SOMETIMES(sim, lacks_power, power_refused);
     SOMETIMES(sim, unpack_is(kind, "notice.acknowledge") && strcmp(code, "ok") == 0, notices_read);
     SOMETIMES(sim, unpack_is(kind, "meeting.attend") && strcmp(code, "ok") == 0, meeting_attended);
+    SOMETIMES(sim, unpack_is(kind, "meeting.write-minutes") && strcmp(code, "ok") == 0,
+              minutes_written);
     return is_modelled ? NULL : code;
 }
 

@@ -396,6 +396,10 @@ static struct act try_anything(struct sim *sim, unsigned member)
                    ? ACT("meeting.attend", "{'id':'weekly','leave':true}")
                    : ACT(choice == 41 ? "group.return" : "group.pause", "{'group':'panel'}");
     }
+    if (choice < 48 && sim->model->rules >= 6) {
+        return ACT("meeting.write-minutes", "{'id':'weekly','at':%" PRIu64 ",'text':'T','base':%d}",
+                   sim->constitution->meeting_ms, choice == 47);
+    }
     if (choice < 60) {
         return change_group(sim);
     }

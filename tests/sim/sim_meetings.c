@@ -16,6 +16,9 @@
 #define FIRST_DAY 20453u /* 2025-12-31: the earliest local day at the beginning of a run */
 #define CANCELLED 1u
 
+static const char *const REPEATS[SIM_REPEATS] = {
+    "never", "weekly", "monthly", "fortnightly", "monthly-weekday", "monthly-last-weekday"};
+
 static uint64_t draw(struct sim *sim, uint64_t bound)
 {
     return sim_random_below(&sim->client_random, bound);
@@ -44,12 +47,27 @@ static struct tm date_of(uint64_t time_ms)
     return date;
 }
 
+static bool is_last_of_month(uint64_t time_ms)
+{
+    return date_of(time_ms + 7 * DAY_MS).tm_mon != date_of(time_ms).tm_mon;
+}
+
 /* Returns the regular local time of an occurrence. The first occurrence has the number 0. */
 static uint64_t local_of(const struct sim_meeting *meeting, int number)
 {
     struct tm date = date_of(meeting->local_ms);
-    if (meeting->repeat == SIM_WEEKLY) {
-        date.tm_mday += 7 * number;
+    if (meeting->repeat >= SIM_WEEKDAY) {
+        uint64_t local_ms = meeting->local_ms;
+        while (number > 0) {
+            local_ms += 7 * DAY_MS;
+            number -= meeting->repeat == SIM_LAST_WEEKDAY
+                          ? is_last_of_month(local_ms)
+                          : (date_of(local_ms).tm_mday - 1) / 7 == (date.tm_mday - 1) / 7;
+        }
+        return local_ms;
+    }
+    if (meeting->repeat == SIM_WEEKLY || meeting->repeat == SIM_FORTNIGHTLY) {
+        date.tm_mday += (meeting->repeat == SIM_WEEKLY ? 7 : 14) * number;
     } else {
         date.tm_mon += number;
     }
@@ -112,9 +130,9 @@ static void write_beginning(struct sim *sim, struct buffer *body)
 
 static void write_repeat(struct sim *sim, struct buffer *body)
 {
-    static const char *const words[] = {"weekly", "monthly", "never"};
     codec_write_text(body, "repeat");
-    codec_write_text(body, words[draw(sim, 3)]);
+    codec_write_text(body,
+                     REPEATS[draw(sim, sim->model->rules >= 6 ? SIM_REPEATS : SIM_FORTNIGHTLY)]);
 }
 
 static void write_agenda(struct sim *sim, struct buffer *body)
@@ -325,10 +343,8 @@ static void change(struct sim *sim, const msgpack_object *body, struct sim_meeti
     const msgpack_object *at = unpack_get(body, "at");
     const msgpack_object *repeat = unpack_get(body, "repeat");
     const msgpack_object *zone = unpack_get(body, "zone");
-    if (repeat != NULL) {
-        meeting->repeat = unpack_is(repeat, "weekly")    ? SIM_WEEKLY
-                          : unpack_is(repeat, "monthly") ? SIM_MONTHLY
-                                                         : SIM_NEVER;
+    for (unsigned i = 0; i < SIM_REPEATS; i++) {
+        meeting->repeat = unpack_is(repeat, REPEATS[i]) ? (enum sim_repeat)i : meeting->repeat;
     }
     meeting->for_ms = unpack_u64(unpack_get(body, "for_ms"), meeting->for_ms);
     meeting->zone = zone == NULL ? was.zone : zone_of(zone);
@@ -341,7 +357,9 @@ static void change(struct sim *sim, const msgpack_object *body, struct sim_meeti
         meeting->local_ms = to_local(&meeting->zone, meeting->at_ms);
     }
     if ((at != NULL && meeting->at_ms <= sim->model->time_ms) ||
-        (meeting->repeat == SIM_MONTHLY && date_of(meeting->local_ms).tm_mday > 28) ||
+        (meeting->repeat == SIM_LAST_WEEKDAY && !is_last_of_month(meeting->local_ms)) ||
+        ((meeting->repeat == SIM_MONTHLY || meeting->repeat == SIM_WEEKDAY) &&
+         date_of(meeting->local_ms).tm_mday > 28) ||
         (meeting->repeat != SIM_NEVER &&
          to_utc(&meeting->zone, meeting->local_ms) != meeting->at_ms)) {
         refuse(code, "bad_value");

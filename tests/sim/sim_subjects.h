@@ -68,7 +68,11 @@ struct sim_task {
 enum sim_repeat {
     SIM_NEVER,
     SIM_WEEKLY,
-    SIM_MONTHLY
+    SIM_MONTHLY,
+    SIM_FORTNIGHTLY,
+    SIM_WEEKDAY,
+    SIM_LAST_WEEKDAY,
+    SIM_REPEATS
 };
 
 /* A time zone with one change of its offset. All zeros: none. */

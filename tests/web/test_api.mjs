@@ -27,7 +27,7 @@ const routes = [
   ['decisions'], ['decisions?in_force=true'], ['decisions/monday/monday', 'decision show monday/monday'], ['decisions/overdue'], ['members'], ['members/ada', 'member show ada'],
   ['members/a%3Ab%2Bc', 'member show a:b+c'], ['policies'], ['policies/score', 'policy show score'], ['tracks'], ['tracks/hive', 'track show hive'], ['tasks'], ['tasks/1'], ['tasks/1/history'],
   ['comments?on=proposal%2FH-001'], ['comments/1'], ['comments/count?on=proposal/H-001'], ['comments/threads'], ['meetings'], ['meetings/weekly'], ['meetings/weekly/occurrences'], ['todo?member=ada'], ['cluster'], ['nodes'], ['nodes/tokens'],
-  ['meetings/weekly/sitting'], ['meetings/weekly/sittings'], ['meetings/weekly/attendance'], ['meetings/weekly/business'], ['minutes?meeting=weekly'],
+  ['meetings/weekly/sitting'], ['meetings/weekly/sittings'], ['meetings/weekly/revisions'], ['meetings/weekly/attendance'], ['meetings/weekly/business'], ['minutes?meeting=weekly'],
   ['log/entries?from=1&limit=3'], ['log/events?from=1&limit=3'], ['record/checkpoint'], ['record/leaves?from=0&limit=2'], ['record/proof?leaf=0'], ['record/receipt?poll=lunch&member=cleo'], ['record/signers'], ['status'], [''],
   ['withholdings'], ['recoveries'], ['departures'], ['links'], ['asks'], ['search?q=threads'], ['members?named=lind'], ['member-counts'], ['reports?brief=true'], ['members?ids=ada&ids=bob'],
   ['groups'], ['groups/chair'], ['groups/chair/holders'], ['notices'], ['constitution/versions'], ['plan?proposal=H-001'],

@@ -56,6 +56,24 @@ async function repeatInZones({ meeting, beginnings }) {
   assert.deepEqual((await beginnings('board', 3)).map((at) => localIn('Asia/Tokyo', at)), ['02', '03', '04'].map((month) => `${YEAR}-${month}-01 08:00`));
 }
 
+// The days are those of `cal 2048`. In Auckland, 09:00 is on the day before in UTC.
+async function repeatOnWeekdays({ cluster, meeting, beginnings }) {
+  const zone = 'Pacific/Auckland';
+  const local = async (id) => (await beginnings(id, 40)).slice(0, 4).map((at) => localIn(zone, at).slice(5));
+  const call = (id, day, repeat) => ['call', id, 'Club', '--at', `2048-${day} 09:00`, '--zone', zone, '--repeat', repeat];
+  for (const [id, repeat, ...days] of [['two', 'fortnightly', '01-31', '02-14', '02-28', '03-13'],
+    ['second', 'second tuesday', '01-14', '02-11', '03-10', '04-14'], ['last', 'Last Friday', '01-31', '02-28', '03-27', '04-24']]) {
+    assert.deepEqual((await meeting('UTC', ...call(id, days[0], repeat))).warnings ?? [], []);
+    assert.deepEqual(await local(id), days.map((day) => `${day} 09:00`));
+  }
+  await meeting('UTC', 'skip', 'second', '2048-02-11');
+  await meeting('UTC', 'move', 'second', '2048-03-10', '--at', '2048-03-11 19:00', '--zone', zone);
+  await meeting('UTC', 'update', 'second', '--at', '2048-01-14 10:00', '--zone', zone);
+  assert.deepEqual(await local('second'), ['01-14 10:00', '03-11 19:00', '04-14 10:00', '05-12 10:00']);
+  assert.match((await cluster.conclave(['meeting', 'show', 'second'])).out, /on the second Tuesday of each month at 10:00/);
+  assert.match((await cluster.conclave(['meeting', ...call('wrong', '01-24', 'last friday')])).error, /--at is the fourth Friday/);
+}
+
 async function typeTimesThatClocksSkip({ cluster, meeting }) {
   const rule = 'CET-1CEST,J87,J304/3'; // 28 March and 31 October
   const regular = async (id) => (await meeting('UTC', 'occurrences', id, '--limit', '2')).items.map(({ at }) => localIn('UTC', at));
@@ -155,6 +173,7 @@ test('meetings have time zones', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const world = { t, cluster, ...toolsOf(cluster) };
   await t.test('they repeat at their local time', () => repeatInZones(world));
+  await t.test('they repeat fortnightly, or on a weekday of the month', () => repeatOnWeekdays(world));
   await t.test('clocks skip or repeat the typed time', () => typeTimesThatClocksSkip(world));
   await t.test('one occurrence is cancelled, moved and restored', () => changeOneOccurrence(world));
   await t.test('a chair does the same on the pages', () => usePages(world));

@@ -59,14 +59,23 @@ static uint64_t changes_of(struct answer object, const char *key)
 
 /* --- Meetings --- */
 
-static enum event_repeat repeat_of(struct answer meeting)
+/* `local_ms` is the local time of the first occurrence. */
+static const char *rule_of(struct answer meeting, uint64_t local_ms)
 {
-    const char *repeat = answer_text(meeting, "repeat");
-    return strcmp(repeat, "weekly") == 0      ? EVENT_WEEKLY
-           : strcmp(repeat, "monthly") == 0   ? EVENT_MONTHLY
-           : strcmp(repeat, "quarterly") == 0 ? EVENT_QUARTERLY
-           : strcmp(repeat, "yearly") == 0    ? EVENT_YEARLY
-                                              : EVENT_ONCE;
+    static const char *const days[] = {"SU", "MO", "TU", "WE", "TH", "FR", "SA"};
+    struct tm first = {0};
+    bool is_last = answer_is(meeting, "repeat", "monthly-last-weekday");
+    if (is_last || answer_is(meeting, "repeat", "monthly-weekday")) {
+        (void)gmtime_r(&(time_t){(time_t)(local_ms / 1000u)}, &first);
+        return scope_format(meeting.scope, "FREQ=MONTHLY;BYDAY=%d%s",
+                            is_last ? -1 : (first.tm_mday + 6) / 7, days[first.tm_wday]);
+    }
+    return answer_is(meeting, "repeat", "weekly")        ? "FREQ=WEEKLY"
+           : answer_is(meeting, "repeat", "fortnightly") ? "FREQ=WEEKLY;INTERVAL=2"
+           : answer_is(meeting, "repeat", "monthly")     ? "FREQ=MONTHLY"
+           : answer_is(meeting, "repeat", "quarterly")   ? "FREQ=MONTHLY;INTERVAL=3"
+           : answer_is(meeting, "repeat", "yearly")      ? "FREQ=YEARLY"
+                                                         : NULL;
 }
 
 /* Returns the regular local start time of the occurrence on `day`, such as "2027-01-14". */
@@ -81,10 +90,10 @@ static uint64_t local_on(const struct event *event, const char *day)
 static void read_repetition(struct answer meeting, struct event *event)
 {
     struct answer exceptions = answer_at(meeting, "exceptions");
-    event->repeat = repeat_of(meeting);
-    event->has_zone = event->repeat != EVENT_ONCE && zone_of_meeting(meeting, &event->zone) &&
+    event->has_zone = answer_has(meeting, "repeat") && zone_of_meeting(meeting, &event->zone) &&
                       !zone_is_utc(&event->zone);
     event->local_ms = answer_u64(meeting, event->has_zone ? "local" : "at");
+    event->rule = rule_of(meeting, event->local_ms);
     for (size_t i = 0; i < answer_count(exceptions, "") && i < LIMIT_MEETING_EXCEPTIONS; i++) {
         struct answer exception = answer_item(exceptions, i);
         bool is_moved = answer_is(exception, "status", "moved");
@@ -114,8 +123,8 @@ bool event_of_meeting(const struct event_view *view, struct answer meeting, stru
     }
     describe(event, view, meeting, text.text, "meeting/{id}", "meeting show {id}");
     /* A repeating meeting has no end date. So after its cancellation it is shown for a month. */
-    return event->repeat == EVENT_ONCE ? is_recent(view, event->begins_ms)
-                                       : !event->cancelled || is_recent(view, changed_ms);
+    return event->rule == NULL ? is_recent(view, event->begins_ms)
+                               : !event->cancelled || is_recent(view, changed_ms);
 }
 
 /* --- Polls and tasks --- */

@@ -20,14 +20,6 @@
 /* How long past meetings and cancelled events stay in the calendar. */
 #define EVENT_SHOWN_MS (30u * UINT64_C(86400000))
 
-enum event_repeat {
-    EVENT_ONCE = 0,
-    EVENT_WEEKLY,
-    EVENT_MONTHLY,
-    EVENT_QUARTERLY,
-    EVENT_YEARLY
-};
-
 /* An occurrence that is cancelled or moved. */
 struct event_exception {
     uint64_t regular_ms; /* when it would regularly begin; a local time if the event has a zone */
@@ -45,7 +37,7 @@ struct event {
     const char *place; /* "" if there is none */
     uint64_t begins_ms;
     uint64_t lasts_ms; /* duration of the event, at least a second */
-    enum event_repeat repeat;
+    const char *rule;  /* how it repeats (RFC 5545, 3.3.10); NULL if it does not */
     /* If true, the event repeats in the local time of `zone`, from `local_ms` on; else in UTC. */
     bool has_zone;
     struct zone zone;

@@ -58,7 +58,6 @@
     F(icalproperty_new_version)         \
     F(icalproperty_new_x)               \
     F(icalproperty_set_x_name)          \
-    F(icalrecurrencetype_clear)         \
     F(icalrecurrencetype_from_string)   \
     F(icaltime_from_timet_with_zone)    \
     F(icaltimezone_get_utc_timezone)    \
@@ -342,19 +341,6 @@ static void put_regular(struct ical *ical, icalcomponent *component,
     put(ical, component, property);
 }
 
-static void put_repeat(struct ical *ical, icalcomponent *component, enum event_repeat repeat)
-{
-    struct icalrecurrencetype rule;
-    if (repeat != EVENT_ONCE) {
-        lib.icalrecurrencetype_clear(&rule);
-        rule.freq = repeat == EVENT_WEEKLY   ? ICAL_WEEKLY_RECURRENCE
-                    : repeat == EVENT_YEARLY ? ICAL_YEARLY_RECURRENCE
-                                             : ICAL_MONTHLY_RECURRENCE;
-        rule.interval = repeat == EVENT_QUARTERLY ? 3 : 1;
-        put(ical, component, lib.icalproperty_new_rrule(rule));
-    }
-}
-
 static void put_reminder(struct ical *ical, icalcomponent *component, const struct event *event)
 {
     if (ical->remind_ms == 0 || event->cancelled) {
@@ -418,7 +404,10 @@ static void put_times(struct ical *ical, icalcomponent *component, const struct 
     } else {
         put_span(ical, component, event, event->begins_ms);
     }
-    put_repeat(ical, component, event->repeat);
+    if (event->rule != NULL) {
+        put(ical, component,
+            lib.icalproperty_new_rrule(lib.icalrecurrencetype_from_string(event->rule)));
+    }
     for (size_t i = 0; i < event->exception_count; i++) {
         if (event->exceptions[i].moved_ms == 0) {
             put_regular(ical, component, lib.icalproperty_new_exdate,

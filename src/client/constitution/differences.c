@@ -24,11 +24,11 @@ static bool is_one_of(const char *key, const char *const *keys)
 
 static const char *scalar_text(const char *key, struct answer value)
 {
-    static const char *const durations[] = {"second_call", "term",        "holdover",     "within",
-                                            "at_least",    "at_most",     "open_for",     "after",
-                                            "for_ms",      "min_open_ms", "report_every", "extend",
-                                            "wait",        "open_within", "second",       "quiet",
-                                            "notice",      "before",      "member_for",   NULL};
+    static const char *const durations[] = {
+        "second_call", "term",        "holdover", "within",      "at_least",     "at_most",
+        "open_for",    "after",       "for_ms",   "min_open_ms", "report_every", "extend",
+        "wait",        "open_within", "second",   "quiet",       "notice",       "before",
+        "member_for",  "movable",     NULL};
     static const char letters[] =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.:$>=";
     const char *text = answer_text(value, "");

@@ -51,6 +51,7 @@ static const struct headline {
     {"meeting.cancel", "effect.cancel_meeting", {"id"}},
     {"meeting.set-occurrence", "effect.occurrence", {"id", "day"}},
     {"meeting.update", "effect.change_meeting", {"id"}},
+    {"meeting.write-minutes", "effect.minutes", {"id", "at"}},
     {"member.admit", "effect.admit", {"id"}},
     {"member.affiliate", "effect.affiliate", {"id", "affiliation"}},
     {"member.affiliate", "effect.change_affiliation", {NULL}},

@@ -9,6 +9,10 @@
 
 #include "common/schema/schema.h"
 
+#define MEETING_OFTEN \
+    "weekly, fortnightly, monthly, monthly-weekday, monthly-last-weekday, quarterly"
+#define MEETING_REPEATS MEETING_OFTEN ", yearly or never"
+
 /* The last fields of meeting.call and meeting.update, from state machine version 5 on. */
 #define MEETING_ZONE(F) \
     F(zone, MAP, OPTIONAL, 0, 0, "Its time zone") \
@@ -20,7 +24,7 @@
     F(title, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "Its title") \
     F(at, TIME, REQUIRED, 1, UINT64_MAX, "When it begins") \
     F(for_ms, NUMBER, REQUIRED, 1, LIMIT_MEETING_MS, "How long it lasts") \
-    F(repeat, WORD, OPTIONAL, 0, 0, "weekly, monthly, quarterly, yearly or never") \
+    F(repeat, WORD, OPTIONAL, 0, 0, MEETING_REPEATS) \
     F(place, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "Where it is: an address or a link") \
     F(agenda, LIST, OPTIONAL, 0, LIMIT_AGENDA, \
       "Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text") \
@@ -36,7 +40,7 @@
     F(title, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "The new title") \
     F(at, TIME, OPTIONAL, 1, UINT64_MAX, "When it begins") \
     F(for_ms, NUMBER, OPTIONAL, 1, LIMIT_MEETING_MS, "How long it lasts") \
-    F(repeat, WORD, OPTIONAL, 0, 0, "weekly, monthly, quarterly, yearly or never") \
+    F(repeat, WORD, OPTIONAL, 0, 0, MEETING_REPEATS) \
     F(place, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "Where it is: an address or a link") \
     F(agenda, LIST, OPTIONAL, 0, LIMIT_AGENDA, "All its topics, as in meeting.call") \
     MEETING_ZONE(F)
@@ -56,7 +60,8 @@
                  "or quarterly meeting begins on a day from 1 to 28, and a yearly one not on 29 " \
                  "February. A topic that begins with `proposal/`, `poll/`, `decision/` or " \
                  "`meeting/` must exist. `group`, `quarterly`, `yearly`, `zone` and `local` need " \
-                 "state machine version 5: see [time zones](../guides/MEETINGS.md#time-zones).", \
+                 "state machine version 5: see [time zones](../guides/MEETINGS.md#time-zones). " \
+                 "Version 6 adds [more repetitions](../guides/MEETINGS.md#repetition).", \
       .example = "{'id': 'retreat', 'title': 'Retreat', 'at': 1800000000000, 'for_ms': 7200000, " \
                  "'agenda': ['proposal/P-001', 'Holidays']}") \
     C(meeting_cancel, MEETING_CANCEL, "meeting.cancel", STATE_VERSION_4, CHAIRS, \
@@ -108,7 +113,7 @@
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \
     F(at, TIME, REQUIRED, 0, 0, "When it begins") \
     F(for_ms, NUMBER, REQUIRED, 0, 0, "How long it lasts") \
-    F(repeat, WORD, REQUIRED, 0, 0, "weekly, monthly, quarterly, yearly or never") \
+    F(repeat, WORD, REQUIRED, 0, 0, MEETING_REPEATS) \
     F(author, ID, REQUIRED, 0, 0, "The member who called it")
 
 #define MEETING_CHANGED_EVENT(F) \
@@ -116,7 +121,7 @@
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \
     F(at, TIME, REQUIRED, 0, 0, "When it begins") \
     F(for_ms, NUMBER, REQUIRED, 0, 0, "How long it lasts") \
-    F(repeat, WORD, REQUIRED, 0, 0, "weekly, monthly, quarterly, yearly or never") \
+    F(repeat, WORD, REQUIRED, 0, 0, MEETING_REPEATS) \
     F(author, ID, REQUIRED, 0, 0, "The member who changed it") \
     F(sequence, NUMBER, REQUIRED, 0, 0, "The number of its changes")
 

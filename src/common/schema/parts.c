@@ -1,6 +1,7 @@
 /* See parts.h. docs/reference/PROTOCOL.md explains the fields. */
 #include "common/schema/parts.h"
 #include "common/schema/member.h"
+#include "common/schema/meeting.h"
 
 /* clang-format off */
 #define FIELD(name_, type_, needed_, min_, max_, help_) \
@@ -89,10 +90,11 @@ static const struct schema_part parts[] = {
     ITEMS_OF("holders", 0, FILE_NAMES, GROUP),
     MAP_OF("file_meeting", MUST("title", TEXT, 1, LIMIT_TITLE_BYTES),
            MUST("at", TIME, 1, UINT64_MAX), MUST("for_ms", NUMBER, 1, LIMIT_MEETING_MS),
-           MAY_WORD("repeat", "weekly, monthly, quarterly, yearly or never"),
+           MAY_WORD("repeat", MEETING_REPEATS),
            MAY("place", TEXT, 0, LIMIT_TITLE_BYTES), MAY("agenda", LIST, 0, 0),
            MAY("zone", MAP, 0, 0), MAY("local", TIME, 1, UINT64_MAX),
-           MAY("group", TEXT, 1, LIMIT_LABEL_BYTES), MAY("skippable", FLAG, 0, 0)),
+           MAY("group", TEXT, 1, LIMIT_LABEL_BYTES), MAY("skippable", FLAG, 0, 0),
+           MAY("movable", NUMBER, 0, 0)),
     MAP_OF("file_track", MAY("title", TEXT, 0, LIMIT_TITLE_BYTES),
            MAY("for", TEXT, 0, LIMIT_TITLE_BYTES), MAY("categories", LIST, 0, 0),
            MAY("admits", FLAG, 0, 0), MAY("from", LIST, 0, 0), MAY("managers", LIST, 0, 0),

@@ -17,6 +17,12 @@
     F(id, ID, REQUIRED, 0, 0, "The meeting") \
     F(resume_at, TIME, OPTIONAL, 0, 0, "Adjourn: when the continuation begins")
 
+#define MEETING_WRITE_MINUTES(F) \
+    F(id, ID, REQUIRED, 0, 0, "The meeting") \
+    F(at, TIME, REQUIRED, 1, UINT64_MAX, "When the occurrence began") \
+    F(text, PROSE, REQUIRED, 1, LIMIT_PROPOSAL_BODY_BYTES, "The whole text, in Markdown") \
+    F(base, NUMBER, OPTIONAL, 0, UINT32_MAX, "The latest revision, if there is one")
+
 #define SITTING_COMMANDS(C) \
     C(meeting_attend, MEETING_ATTEND, "meeting.attend", STATE_VERSION_5, MEMBERS, \
       .summary = "Say that you are at a meeting, or that you leave it", \
@@ -36,7 +42,11 @@
     C(meeting_take_up, MEETING_ITEM, "meeting.take-up", STATE_VERSION_6, MEMBERS, \
       .summary = "Give the floor to an item that waits for the meeting", \
       .details = "For the member who presides over the item.", \
-      .example = "{'id': 'weekly', 'proposal': 'P-001'}")
+      .example = "{'id': 'weekly', 'proposal': 'P-001'}") \
+    C(meeting_write_minutes, MEETING_WRITE_MINUTES, "meeting.write-minutes", STATE_VERSION_6, \
+      CHAIRS, .summary = "Write or correct the minutes of an occurrence that has begun", \
+      .details = "Only under a constitution: see [minutes](../guides/MEETINGS.md#minutes).", \
+      .example = "{'id': 'weekly', 'at': 1800000000000, 'text': 'Noor came as a guest.'}")
 
 #define SITTING_NAMED(F) \
     F(id, ID, REQUIRED, 0, 0, "The meeting") \
@@ -74,6 +84,7 @@
 
 #define MEETING_SITTINGS(F) \
     F(id, ID, REQUIRED, 0, 0, "The meeting") \
+    F(held, FLAG, OPTIONAL, 0, 0, "All that have begun, also those without a record") \
     F(after, TEXT, OPTIONAL, 0, 0, "Start after the item with this id") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
 
@@ -91,6 +102,9 @@
     Q(meeting_business, MEETING_BUSINESS, "meeting.business", .path = "meetings/{id}/business", \
       .summary = "List the discussions and votes that began in a meeting", \
       .items = fields_of_meeting_business_item, .example = "{'id': 'weekly'}") \
+    Q(meeting_revisions, MEETING_BUSINESS, "meeting.revisions", .path = "meetings/{id}/revisions", \
+      .details = "The written minutes of an occurrence, the latest revision first.", \
+      .example = "{'id': 'weekly'}") \
     Q(meeting_sitting, MEETING_SITTING, "meeting.sitting", .path = "meetings/{id}/sitting", \
       .details = "One occurrence, with its attendance in numbers and the proposals that wait for " \
                  "it. An earlier one is known only if `meeting.sittings` lists it.", \
@@ -126,7 +140,16 @@
     F(resume_at, TIME, REQUIRED, 0, 0, "When its continuation begins, or 0") \
     F(author, ID, REQUIRED, 0, 0, "The presiding member")
 
+#define MEETING_MINUTES_EVENT(F) \
+    F(meeting, ID, REQUIRED, 0, 0, "The meeting") \
+    F(title, TEXT, REQUIRED, 0, 0, "Its title") \
+    F(at, TIME, REQUIRED, 0, 0, "When the occurrence began") \
+    F(revision, NUMBER, REQUIRED, 0, 0, "The revision, from 1") \
+    F(author, ID, REQUIRED, 0, 0, "The member who wrote it")
+
 #define SITTING_EVENTS(E) \
+    E(meeting_minutes, MEETING_MINUTES_EVENT, "meeting.minutes", \
+      "the minutes of a meeting were written or corrected") \
     E(meeting_attendance, MEETING_ATTENDANCE_EVENT, "meeting.attendance", \
       "a member arrived at a meeting, or left it") \
     E(meeting_closed, MEETING_CLOSED_EVENT, "meeting.closed", \

@@ -168,7 +168,7 @@ static enum conclave_code check_ready(struct reading *reading, uint32_t index)
  */
 static bool has_named_meeting(const struct reading *reading, uint32_t index)
 {
-    const struct meeting_need need = workflow_meeting_need(reading->track, index);
+    const struct meeting_need need = meeting_need_of(reading->track, index);
     const msgpack_object *meeting = file_find(reading->file->meetings, reading->step->meeting_name);
     if (meeting == NULL || meeting->type != MSGPACK_OBJECT_MAP) {
         return false;

@@ -12,7 +12,7 @@
 #define MEETING_VERSION              1u
 #define MEETING_VERSION_LOCAL        2u
 #define MEETING_VERSION_FULL         3u
-#define MEETING_VERSION_SKIPPABLE    4u /* has the fields of MEETING_VERSION_FULL */
+#define MEETING_VERSION_LEEWAY       4u /* _FULL, and then `skippable` and `movable_ms` */
 #define MEETING_COMING_VERSION       1u
 #define MEETING_COMING_VERSION_LOCAL 2u
 
@@ -59,17 +59,20 @@ static const char *const repeat_names[] = {[MEETING_ONCE] = "never",
                                            [MEETING_WEEKLY] = "weekly",
                                            [MEETING_MONTHLY] = "monthly",
                                            [MEETING_QUARTERLY] = "quarterly",
-                                           [MEETING_YEARLY] = "yearly"};
+                                           [MEETING_YEARLY] = "yearly",
+                                           [MEETING_FORTNIGHTLY] = "fortnightly",
+                                           [MEETING_WEEKDAY] = "monthly-weekday",
+                                           [MEETING_LAST_WEEKDAY] = "monthly-last-weekday"};
 
 const char *meeting_repeat_name(uint8_t repeat)
 {
-    ASSERT(repeat >= MEETING_ONCE && repeat <= MEETING_YEARLY);
+    ASSERT(repeat >= MEETING_ONCE && repeat < MEETING_REPEAT_END);
     return repeat_names[repeat];
 }
 
 uint8_t meeting_repeat_from_name(struct slice name)
 {
-    for (unsigned repeat = MEETING_ONCE; repeat <= MEETING_YEARLY; repeat++) {
+    for (unsigned repeat = MEETING_ONCE; repeat < MEETING_REPEAT_END; repeat++) {
         if (slice_is_text(name, repeat_names[repeat])) {
             return (uint8_t)repeat;
         }
@@ -103,7 +106,8 @@ static uint8_t version_of(const struct meeting *meeting)
 {
     if (meeting->origin != MEETING_BY_HAND || meeting->group.size > 0 || meeting->missed_ms != 0 ||
         meeting->set_ms != meeting->changed_ms) {
-        return meeting->skippable ? MEETING_VERSION_SKIPPABLE : MEETING_VERSION_FULL;
+        return meeting->skippable || meeting->movable_ms > 0 ? MEETING_VERSION_LEEWAY
+                                                             : MEETING_VERSION_FULL;
     }
     return is_local(&meeting->times) ? MEETING_VERSION_LOCAL : MEETING_VERSION;
 }
@@ -121,7 +125,8 @@ static enum conclave_code decode(struct slice value, struct slice id, struct mee
     meeting->group = version >= MEETING_VERSION_FULL ? decode_slice(&decoder) : (struct slice){0};
     meeting->missed_ms = version >= MEETING_VERSION_FULL ? decode_u64(&decoder) : 0;
     meeting->set_ms = version >= MEETING_VERSION_FULL ? decode_u64(&decoder) : meeting->changed_ms;
-    meeting->skippable = version == MEETING_VERSION_SKIPPABLE;
+    meeting->skippable = version >= MEETING_VERSION_LEEWAY && decode_u8(&decoder) != 0;
+    meeting->movable_ms = version >= MEETING_VERSION_LEEWAY ? decode_u64(&decoder) : 0;
     meeting->id = id;
     meeting->times.zone = local.zone;
     meeting->times.local_ms = local.local_ms;
@@ -147,6 +152,10 @@ static struct buffer *encode(struct machine_context *context, const struct meeti
         encode_slice(record, meeting->group);
         encode_u64(record, meeting->missed_ms);
         encode_u64(record, meeting->set_ms);
+    }
+    if (version >= MEETING_VERSION_LEEWAY) {
+        encode_u8(record, meeting->skippable);
+        encode_u64(record, meeting->movable_ms);
     }
     return record;
 }

@@ -15,6 +15,7 @@
  * meeting_notice.c     how long before an occurrence its time was set
  * meeting_queue.c      the proposals that wait for a meeting
  * sitting.c            the record of one occurrence
+ * minutes.c            the text that an officer writes about one occurrence
  * attendance.c         meeting.attend, and who is present in a vote
  */
 #ifndef GOVERNANCE_MEETING_H
@@ -56,10 +57,11 @@ struct meeting {
      * moved or cancelled; 0: none. meeting_save sets it. */
     uint64_t missed_ms;
     /* Only under a constitution: */
-    uint8_t origin;     /* enum meeting_origin */
-    struct slice group; /* the group that meets; empty: all members */
-    uint64_t set_ms;    /* when its regular times were last set; otherwise `changed_ms` */
-    bool skippable;     /* the file lets officers cancel and restore single occurrences */
+    uint8_t origin;      /* enum meeting_origin */
+    struct slice group;  /* the group that meets; empty: all members */
+    uint64_t set_ms;     /* when its regular times were last set; otherwise `changed_ms` */
+    bool skippable;      /* the file lets officers cancel and restore single occurrences */
+    uint64_t movable_ms; /* how far the file lets them move one */
 };
 
 /* Convert between an enum meeting_repeat and its name, such as "weekly" or "never". An unknown name

@@ -7,12 +7,18 @@
 #include "governance/state/body.h"
 #include "governance/state/query.h"
 
-/* Decodes a meeting of the file as the body of meeting.call, and its key `skippable`. The body
+/* What the file lets officers do with single occurrences. */
+struct leeway {
+    bool skippable;
+    uint64_t movable_ms;
+};
+
+/* Decodes a meeting of the file as the body of meeting.call, and its further keys. The body
  * points into `pairs`. */
 static enum conclave_code decode(struct machine_context *context, struct slice id,
                                  const msgpack_object *map,
                                  msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u],
-                                 struct meeting_call_body *body, bool *skippable)
+                                 struct meeting_call_body *body, struct leeway *leeway)
 {
     pairs[0] = (msgpack_object_kv){codec_text_object(slice_of_text("id")), codec_text_object(id)};
     msgpack_object whole = *map;
@@ -20,15 +26,18 @@ static enum conclave_code decode(struct machine_context *context, struct slice i
         /* Cutting a longer map hides no mistake: the decoder still finds too many fields. */
         uint32_t count = map->via.map.size < SCHEMA_FIELDS_MAX ? map->via.map.size
                                                                : SCHEMA_FIELDS_MAX;
-        const msgpack_object *flag = context->head.state_version >= STATE_VERSION_6
-                                         ? query_map_value(map, "skippable")
-                                         : NULL;
-        if (flag != NULL && codec_get_bool(flag, skippable) != CONCLAVE_OK) {
+        bool has_leeway = context->head.state_version >= STATE_VERSION_6;
+        const msgpack_object *flag = has_leeway ? query_map_value(map, "skippable") : NULL;
+        const msgpack_object *length = has_leeway ? query_map_value(map, "movable") : NULL;
+        if (flag != NULL && codec_get_bool(flag, &leeway->skippable) != CONCLAVE_OK) {
             return refuse(context, REFUSAL_FIELD_NOT_BOOLEAN, .field = slice_of_text("skippable"));
+        }
+        if (length != NULL && codec_get_u64(length, &leeway->movable_ms) != CONCLAVE_OK) {
+            return refuse(context, REFUSAL_FIELD_NOT_NUMBER, .field = slice_of_text("movable"));
         }
         whole.via.map = (msgpack_object_map){1, pairs};
         for (uint32_t i = 0; i < count; i++) {
-            if (&map->via.map.ptr[i].val != flag) {
+            if (&map->via.map.ptr[i].val != flag && &map->via.map.ptr[i].val != length) {
                 pairs[whole.via.map.size++] = map->via.map.ptr[i];
             }
         }
@@ -51,19 +60,25 @@ static bool is_unchanged(const struct meeting *was, const struct meeting *meetin
     return was->origin == meeting->origin && was->status == meeting->status &&
            slice_equal(was->title, meeting->title) && slice_equal(was->place, meeting->place) &&
            slice_equal(was->group, meeting->group) && slice_equal(was->agenda, meeting->agenda) &&
-           was->skippable == meeting->skippable && has_same_times(&was->times, &meeting->times);
+           was->skippable == meeting->skippable && was->movable_ms == meeting->movable_ms &&
+           has_same_times(&was->times, &meeting->times);
 }
 
 /* Calls a meeting of the file. It replaces any meeting with its id, so that nobody can block an
  * amendment by taking the id. */
 static enum conclave_code adopt(struct machine_context *context, struct slice author,
-                                const struct meeting_call_body *body, bool skippable,
+                                const struct meeting_call_body *body, struct leeway leeway,
                                 struct meeting_draft *draft)
 {
     struct meeting was;
     struct meeting meeting = {.author = author, .origin = MEETING_BY_CONSTITUTION};
     TRY(meeting_from_call(context, body, draft, &meeting));
-    meeting.skippable = skippable;
+    meeting.skippable = leeway.skippable;
+    meeting.movable_ms = leeway.movable_ms;
+    if (leeway.movable_ms > meeting_leeway_days(&meeting.times) * MEETING_DAY_MS) {
+        return refuse(context, REFUSAL_MEETING_MOVABLE,
+                      .limit = meeting_leeway_days(&meeting.times));
+    }
     enum conclave_code code = meeting_load_copy(context->transaction, body->id, &draft->copy, &was);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? meeting_call(context, NULL, &meeting) : code;
@@ -71,7 +86,12 @@ static enum conclave_code adopt(struct machine_context *context, struct slice au
     if (body->agenda == NULL && was.status == MEETING_CALLED) {
         meeting.agenda = was.agenda;
     }
-    if (skippable && was.skippable && was.status == MEETING_CALLED &&
+    bool goes_on = was.origin == MEETING_BY_CONSTITUTION && was.status == MEETING_CALLED &&
+                   context->head.state_version >= STATE_VERSION_6;
+    if (goes_on && body->place.data == NULL) {
+        meeting.place = was.place;
+    }
+    if (goes_on && (leeway.skippable || !was.skippable) && leeway.movable_ms >= was.movable_ms &&
         has_same_times(&was.times, &meeting.times)) {
         meeting.times.exceptions = was.times.exceptions;
     }
@@ -96,7 +116,7 @@ static enum conclave_code adopt_pair(struct machine_context *context, struct sli
     msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u];
     struct meeting_call_body body = {0};
     struct meeting_draft draft;
-    bool skippable = false;
+    struct leeway leeway = {0};
     if (codec_get_string(&map->ptr[position].key, id) != CONCLAVE_OK) {
         *id = (struct slice){0};
         return refuse(context, REFUSAL_FIELD_NAME_FORM);
@@ -104,9 +124,9 @@ static enum conclave_code adopt_pair(struct machine_context *context, struct sli
     if (is_listed(map, position, *id)) {
         return refuse(context, REFUSAL_MEETING_EXISTS, .meeting = *id);
     }
-    TRY(decode(context, *id, &map->ptr[position].val, pairs, &body, &skippable));
+    TRY(decode(context, *id, &map->ptr[position].val, pairs, &body, &leeway));
     meeting_draft_open(&draft);
-    enum conclave_code code = adopt(context, author, &body, skippable, &draft);
+    enum conclave_code code = adopt(context, author, &body, leeway, &draft);
     meeting_draft_close(&draft);
     return code;
 }

@@ -77,7 +77,9 @@ static enum conclave_code parse_repeat(struct machine_context *context, struct s
         (*repeat == 0 || *repeat > MEETING_MONTHLY)) {
         return refuse(context, REFUSAL_MEETING_REPEAT, .value = word);
     }
-    return *repeat == 0 ? refuse(context, REFUSAL_MEETING_REPETITION, .value = word) : CONCLAVE_OK;
+    bool is_too_new = *repeat > MEETING_YEARLY && context->head.state_version < STATE_VERSION_6;
+    return *repeat == 0 || is_too_new ? refuse(context, REFUSAL_MEETING_REPETITION, .value = word)
+                                      : CONCLAVE_OK;
 }
 
 static enum conclave_code check_group(struct machine_context *context, struct slice group)
@@ -125,6 +127,11 @@ static enum conclave_code check_day(struct machine_context *context,
                                     const struct meeting_times *times)
 {
     unsigned day = meeting_day_of_month(meeting_local(times));
+    bool is_last = meeting_day_of_month(meeting_local(times) + 7u * MEETING_DAY_MS) < day;
+    if ((times->repeat == MEETING_WEEKDAY && day > MEETING_LAST_DAY) ||
+        (times->repeat == MEETING_LAST_WEEKDAY && !is_last)) {
+        return refuse(context, REFUSAL_MEETING_WEEKDAY, .got = day);
+    }
     if (times->repeat == MEETING_YEARLY && meeting_is_leap_day(meeting_local(times))) {
         return refuse(context, REFUSAL_MEETING_LEAP_DAY);
     }
@@ -436,11 +443,11 @@ static enum conclave_code change_times(struct machine_context *context,
     return keep_exceptions(context, &was, has_at, &draft->exceptions, meeting);
 }
 
-/* Returns whether meeting.update has a field besides `id` and `agenda`. */
-static bool changes_more_than_agenda(const struct meeting_update_body *body)
+/* Returns whether meeting.update has a field besides `id`, `agenda` and `place`. */
+static bool changes_title_or_times(const struct meeting_update_body *body)
 {
     return body->title.data != NULL || body->at != SCHEMA_ABSENT || body->for_ms != SCHEMA_ABSENT ||
-           body->repeat.data != NULL || body->place.data != NULL || body->zone != NULL;
+           body->repeat.data != NULL || body->zone != NULL;
 }
 
 static enum conclave_code update(struct machine_context *context, const struct command *command,
@@ -448,8 +455,11 @@ static enum conclave_code update(struct machine_context *context, const struct c
                                  struct meeting_draft *draft)
 {
     struct meeting was;
-    bool is_more = changes_more_than_agenda(body);
     TRY(meeting_load_coming(context, body->id, &draft->copy, &was));
+    /* Officers book the room for a meeting of the file. A vote may have called one against them. */
+    bool may_place = was.origin == MEETING_BY_CONSTITUTION &&
+                     context->head.state_version >= STATE_VERSION_6;
+    bool is_more = changes_title_or_times(body) || (body->place.data != NULL && !may_place);
     TRY(is_more ? meeting_check_change(context, command, &was)
                 : meeting_check_power(context, command, was.group));
     struct meeting meeting = was;
@@ -474,7 +484,7 @@ enum conclave_code meeting_apply_update(struct machine_context *context,
     struct meeting_update_body body = {.local = SCHEMA_ABSENT};
     struct meeting_draft draft;
     TRY(decode(context, command, &body));
-    if (!changes_more_than_agenda(&body) && body.agenda == NULL) {
+    if (!changes_title_or_times(&body) && body.place.data == NULL && body.agenda == NULL) {
         return refuse(context, REFUSAL_MEETING_EMPTY);
     }
     meeting_draft_open(&draft);

@@ -3,6 +3,8 @@
 
 #include "common/base/mutant.h"
 #include "common/base/slice_order.h"
+#include "governance/state/in_file.h"
+#include "governance/track/track_store.h"
 
 /* The most occurrences of one meeting that a query searches for the one that a step waits for. */
 #define OCCURRENCES_TRIED 8u
@@ -64,6 +66,43 @@ enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
     }
     *notice_ms = at_ms - set_ms;
     return CONCLAVE_OK;
+}
+
+struct meeting_need meeting_need_of(const struct track *track, uint32_t step)
+{
+    struct meeting_need need = {.notice_ms = track->steps[step].meeting_notice_ms,
+                                .name = track->steps[step].meeting_name};
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        const struct labels *voters = &track->steps[i].classes;
+        if (track->steps[i].kind != STEP_VOTE) {
+            continue;
+        }
+        need.group = voters->count == 1 ? voters->items[0] : (struct slice){0};
+        if (i >= step) {
+            break;
+        }
+    }
+    return need;
+}
+
+enum conclave_code meeting_notice_needed(struct kv_transaction *transaction,
+                                         const struct meeting *meeting, uint64_t *notice_ms)
+{
+    struct scan scan;
+    struct slice id;
+    struct track_version version;
+    enum conclave_code code;
+    TRY(in_file_scan(transaction, KEY_TRACK_ID, &scan));
+    while ((code = scan_next(transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
+        TRY(track_load(transaction, id, 0, NULL, &version));
+        for (uint32_t i = 0; i < version.track.step_count; i++) {
+            const struct meeting_need need = meeting_need_of(&version.track, i);
+            if (need.notice_ms > *notice_ms && slice_equal(need.group, meeting->group)) {
+                *notice_ms = need.notice_ms;
+            }
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 /* --- Searches --- */

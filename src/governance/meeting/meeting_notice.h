@@ -8,6 +8,7 @@
 #define GOVERNANCE_MEETING_NOTICE_H
 
 #include "governance/meeting/sitting.h"
+#include "governance/track/track.h"
 
 /* What a step requires of a meeting. */
 struct meeting_need {
@@ -36,6 +37,17 @@ enum conclave_code meeting_notice_reset(struct machine_context *context, struct 
 enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
                                      const struct meeting *meeting, uint64_t at_ms,
                                      uint64_t *notice_ms) MUST_USE;
+
+/* Returns the meeting that the step with this index needs. It is a meeting of a group if that group
+ * alone votes, and otherwise one of all members. A discussion has the voters of the next vote, or
+ * of the last one if none follows. The group points into the track. */
+struct meeting_need meeting_need_of(const struct track *track, uint32_t step);
+
+/* Raises `notice_ms` to the longest notice of the constitution's steps for this meeting's group.
+ * Steps that name another meeting count too, because they can be carried over. */
+enum conclave_code meeting_notice_needed(struct kv_transaction *transaction,
+                                         const struct meeting *meeting, uint64_t *notice_ms)
+    MUST_USE;
 
 /* A scan of the occurrences that are running, and whose time was set before they began. */
 struct meeting_running {

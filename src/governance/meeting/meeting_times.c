@@ -17,38 +17,66 @@ static uint64_t first_day(const struct meeting_times *times)
     return meeting_local(times) / MEETING_DAY_MS;
 }
 
-/* Returns the months between two occurrences of a meeting that repeats, but not weekly. */
+/* Returns the months between two occurrences of a meeting that repeats by the month. */
 static uint64_t months_apart(const struct meeting_times *times)
 {
     return times->repeat == MEETING_YEARLY ? 12u : times->repeat == MEETING_QUARTERLY ? 3u : 1u;
+}
+
+/* Returns the days between two occurrences, or 0 unless the meeting repeats by the week. */
+static uint64_t days_apart(const struct meeting_times *times)
+{
+    return times->repeat == MEETING_WEEKLY        ? WEEK_DAYS
+           : times->repeat == MEETING_FORTNIGHTLY ? 2u * WEEK_DAYS
+                                                  : 0;
+}
+
+uint64_t meeting_leeway_days(const struct meeting_times *times)
+{
+    uint64_t least = days_apart(times) > 0 ? days_apart(times)
+                                           : months_apart(times) * MEETING_LAST_DAY;
+    return times->repeat == MEETING_ONCE ? 0 : (least - 1u) / 2u;
+}
+
+/* Returns the day in this month of a meeting that repeats by the month. */
+static uint64_t day_in(const struct meeting_times *times, uint64_t month)
+{
+    uint64_t first = first_day(times);
+    struct meeting_date date = {month, meeting_date_of(first).day};
+    if (times->repeat != MEETING_WEEKDAY && times->repeat != MEETING_LAST_WEEKDAY) {
+        return meeting_date_days(date);
+    }
+    /* The meeting is on one of the seven days from `week` on. */
+    uint64_t week = times->repeat == MEETING_WEEKDAY
+                        ? meeting_date_days(date) - date.day % WEEK_DAYS
+                        : meeting_date_days((struct meeting_date){month + 1u, 0}) - WEEK_DAYS;
+    return week + (first + WEEK_DAYS - week % WEEK_DAYS) % WEEK_DAYS;
 }
 
 /* Returns the first day from `day` on for which an occurrence is scheduled. */
 static uint64_t day_from(const struct meeting_times *times, uint64_t day)
 {
     uint64_t first = first_day(times);
-    ASSERT(times->repeat >= MEETING_WEEKLY && times->repeat <= MEETING_YEARLY);
+    uint64_t days = days_apart(times);
+    ASSERT(times->repeat >= MEETING_WEEKLY && times->repeat < MEETING_REPEAT_END);
     if (day <= first) {
         return first;
     }
-    if (times->repeat == MEETING_WEEKLY) {
-        return first + (day - first + WEEK_DAYS - 1u) / WEEK_DAYS * WEEK_DAYS;
+    if (days > 0) {
+        return first + (day - first + days - 1u) / days * days;
     }
-    struct meeting_date date = meeting_date_of(day);
-    struct meeting_date wanted = meeting_date_of(first);
-    uint64_t months = date.month + (date.day > wanted.day) - wanted.month;
-    uint64_t apart = months_apart(times);
-    wanted.month += (months + apart - 1u) / apart * apart;
-    return meeting_date_days(wanted);
+    uint64_t month = meeting_date_of(day).month;
+    month -= (month - meeting_date_of(first).month) % months_apart(times);
+    uint64_t found = day_in(times, month);
+    return found >= day ? found : day_in(times, month + months_apart(times));
 }
 
 /* Returns the day of the occurrence before that on `day`. `day` must be a scheduled day, but not
  * the first. */
 static uint64_t day_before(const struct meeting_times *times, uint64_t day)
 {
-    struct meeting_date date = meeting_date_of(day);
-    date.month -= months_apart(times);
-    return times->repeat == MEETING_WEEKLY ? day - WEEK_DAYS : meeting_date_days(date);
+    return days_apart(times) > 0 ? day - days_apart(times)
+                                 : day_in(times, meeting_date_of(day).month - months_apart(times));
 }
 
 bool meeting_has_day(const struct meeting_times *times, uint64_t day)
@@ -209,7 +237,7 @@ bool meeting_times_valid(const struct meeting_times *times)
     uint32_t count = 0;
     bool valid = times->for_ms > 0 &&
                  (times->for_ms <= LIMIT_MEETING_MS || times->for_ms == MEETING_ENDLESS_MS) &&
-                 times->repeat >= MEETING_ONCE && times->repeat <= MEETING_YEARLY &&
+                 times->repeat >= MEETING_ONCE && times->repeat < MEETING_REPEAT_END &&
                  meeting_zone_valid(&times->zone);
     while (valid && meeting_exception_read(times, &decoder, &exception)) {
         count++;

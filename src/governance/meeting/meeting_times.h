@@ -26,7 +26,12 @@ enum meeting_repeat {
     MEETING_MONTHLY, /* on the same day of each month */
     /* From STATE_VERSION_5 on: */
     MEETING_QUARTERLY,
-    MEETING_YEARLY
+    MEETING_YEARLY,
+    /* From STATE_VERSION_6 on: */
+    MEETING_FORTNIGHTLY,
+    MEETING_WEEKDAY,      /* such as the second Tuesday of each month */
+    MEETING_LAST_WEEKDAY, /* such as the last Friday */
+    MEETING_REPEAT_END
 };
 
 struct meeting_times {
@@ -56,6 +61,10 @@ struct meeting_occurrence {
 
 /* Returns the local time of the first occurrence. */
 uint64_t meeting_local(const struct meeting_times *times);
+
+/* Returns how many days each occurrence can move either way, without reaching the day to which its
+ * neighbour can move. Returns 0 if the meeting does not repeat. */
+uint64_t meeting_leeway_days(const struct meeting_times *times);
 
 /* Returns whether the meeting repeats, and has an occurrence with this regular day. */
 bool meeting_has_day(const struct meeting_times *times, uint64_t day);

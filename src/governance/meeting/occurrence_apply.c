@@ -52,6 +52,30 @@ static enum conclave_code check_wanted(struct machine_context *context,
                : CONCLAVE_OK;
 }
 
+/* Checks the new time of an occurrence that officers can move only because the file says so. */
+static enum conclave_code check_movable(struct machine_context *context,
+                                        const struct meeting *meeting,
+                                        const struct meeting_occurrence *wanted)
+{
+    uint64_t now_ms = context->head.time_ms;
+    uint64_t present_ms = meeting_occurrence_on(&meeting->times, wanted->day).at_ms;
+    uint64_t day = meeting_zone_to_local(&meeting->times.zone, wanted->at_ms) / MEETING_DAY_MS;
+    uint64_t days = meeting->movable_ms / MEETING_DAY_MS;
+    uint64_t notice_ms = 0;
+    if (present_ms <= now_ms + LIMIT_ARRIVAL_EARLY_MS) {
+        return refuse(context, REFUSAL_MOVE_LATE, .meeting = meeting->id,
+                      .time = present_ms - LIMIT_ARRIVAL_EARLY_MS);
+    }
+    if (day > wanted->day + days || day + days < wanted->day) {
+        return refuse(context, REFUSAL_MOVE_FAR, .meeting = meeting->id, .limit = days);
+    }
+    TRY(meeting_notice_needed(context->transaction, meeting, &notice_ms));
+    return wanted->at_ms < now_ms + notice_ms
+               ? refuse(context, REFUSAL_MOVE_SUDDEN, .meeting = meeting->id,
+                        .time = now_ms + notice_ms)
+               : CONCLAVE_OK;
+}
+
 /* Sets `day` to the day of the exception that `wanted` replaces. This is the day of `wanted`, or if
  * the list is full, the day of the oldest past exception. An exception counts as past only if its
  * regular time has passed too, because dropping it would otherwise restore the occurrence. */
@@ -110,15 +134,19 @@ static enum conclave_code set(struct machine_context *context, const struct comm
     uint64_t replaced = 0;
     TRY(parse_wanted(context, body, &wanted));
     TRY(meeting_load_coming(context, body->id, copy, &was));
-    TRY(was.skippable && wanted.status != OCCURRENCE_MOVED
-            ? meeting_check_power(context, command, was.group)
-            : meeting_check_change(context, command, &was));
+    bool skips = was.skippable && wanted.status != OCCURRENCE_MOVED;
+    bool moves = !skips && was.movable_ms > 0 && wanted.status != OCCURRENCE_CANCELLED;
+    TRY(skips || moves ? meeting_check_power(context, command, was.group)
+                       : meeting_check_change(context, command, &was));
     TRY(check_wanted(context, &was, body->day, &wanted));
+    if (moves) {
+        TRY(check_movable(context, &was, &wanted));
+    }
     TRY(find_replaced(context, &was, &wanted, &replaced));
     pack(&was.times, &wanted, replaced, packed);
     struct meeting meeting = was;
     meeting.times.exceptions = buffer_slice(packed);
-    meeting.origin = was.skippable ? was.origin : meeting_origin_of(command);
+    meeting.origin = skips || moves ? was.origin : meeting_origin_of(command);
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
     TRY(packed->status == CONCLAVE_OK ? meeting_save(context, &was, &meeting) : packed->status);

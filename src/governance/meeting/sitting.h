@@ -17,8 +17,9 @@ enum sitting_part {
     SITTING_ITEM,     /* number u32, from 1: a struct sitting_item */
     SITTING_POLL,     /* poll u32: empty; the poll may still count attendance */
     SITTING_SET,      /* a u64: when this single occurrence was moved or restored */
-    SITTING_CLOSED, /* after the kind only a group and 0: a u64, when its last closed sitting began
-                     */
+    SITTING_CLOSED,  /* after the kind only a group and 0: a u64, when its last closed sitting began
+                      */
+    SITTING_MINUTES, /* ~revision u32: a struct minutes_revision */
     SITTING_PRESIDER, /* member u32: empty; the member has presided */
     SITTING_CARRIED   /* position u32, proposal u32: empty; it was left to the next meeting */
 };

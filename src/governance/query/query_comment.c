@@ -27,44 +27,6 @@ static enum conclave_code load_subject(const struct query *query, struct slice o
     return CONCLAVE_OK;
 }
 
-/* Reads a text field of the command at `index` and `position` in the log. `text` points into
- * `bytes`. */
-static enum conclave_code read_text(const struct query *query, const char *field, uint64_t index,
-                                    uint32_t position, struct buffer *bytes, struct slice *text)
-{
-    struct envelope envelope;
-    TRY(query_command(query, index, position, bytes, &envelope));
-    const msgpack_object *value = query_map_value(envelope.body, field);
-    enum conclave_code code = CONCLAVE_OK;
-    if (value == NULL || codec_get_string(value, text) != CONCLAVE_OK) {
-        code = CONCLAVE_CORRUPT;
-    }
-    envelope_close(&envelope);
-    return code;
-}
-
-/* Writes the pair `key` with a text field of the command at `index` and `position` in the log.
- * Writes nil if the query has no access to the log. */
-static enum conclave_code write_text(const struct query *query, struct buffer *buffer,
-                                     const char *key, const char *field, uint64_t index,
-                                     uint32_t position)
-{
-    codec_write_text(buffer, key);
-    if (query->log == NULL) {
-        codec_write_nil(buffer);
-        return CONCLAVE_OK;
-    }
-    struct buffer bytes;
-    struct slice text;
-    buffer_init(&bytes, LIMIT_FRAME_BYTES);
-    enum conclave_code code = read_text(query, field, index, position, &bytes, &text);
-    if (code == CONCLAVE_OK) {
-        codec_write_string(buffer, text);
-    }
-    buffer_close(&bytes);
-    return code;
-}
-
 static void write_resolved(struct buffer *buffer, const struct comment *comment)
 {
     codec_write_text(buffer, "resolved");
@@ -89,8 +51,8 @@ static enum conclave_code write_hidden(const struct query *query, struct buffer 
     struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "by", comment->hidden_by);
     pair_u64(buffer, "time", comment->hidden_ms);
-    TRY(write_text(query, buffer, "reason", "reason", comment->hidden_index,
-                   comment->hidden_position));
+    TRY(query_pair_logged(query, buffer, "reason", "reason", comment->hidden_index,
+                          comment->hidden_position));
     codec_map_end(map);
     return CONCLAVE_OK;
 }
@@ -123,7 +85,8 @@ static enum conclave_code write_comment(const struct query *query, struct buffer
         codec_write_nil(buffer);
         return CONCLAVE_OK;
     }
-    return write_text(query, buffer, "body", "body", comment->text_index, comment->text_position);
+    return query_pair_logged(query, buffer, "body", "body", comment->text_index,
+                             comment->text_position);
 }
 
 /* --- comment.get --- */
@@ -145,7 +108,7 @@ static enum conclave_code write_versions(const struct query *query, const struct
         pair_u64(query->answer, "time", text.time_ms);
         pair_u64(query->answer, "index", text.index);
         if (show) {
-            TRY(write_text(query, query->answer, "body", "body", text.index, text.position));
+            TRY(query_pair_logged(query, query->answer, "body", "body", text.index, text.position));
         } else {
             codec_write_text(query->answer, "body");
             codec_write_nil(query->answer);
@@ -164,7 +127,8 @@ static enum conclave_code write_warnings(const struct query *query, const struct
     enum conclave_code code = CONCLAVE_OK;
     buffer_init(&bytes, LIMIT_FRAME_BYTES);
     if (show && query->log != NULL) {
-        code = read_text(query, "body", comment->text_index, comment->text_position, &bytes, &text);
+        code = query_read_logged(query, "body", comment->text_index, comment->text_position, &bytes,
+                                 &text);
     }
     if (code == CONCLAVE_OK) {
         codec_write_text(query->answer, "warnings");

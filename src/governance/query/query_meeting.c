@@ -71,6 +71,9 @@ static void write_meeting(struct buffer *buffer, const struct meeting *meeting, 
     write_exceptions(buffer, times);
     pair_string_or_nil(buffer, "group", meeting->group);
     pair_text(buffer, "origin", origin_names[meeting->origin]);
+    if (meeting->movable_ms > 0) {
+        pair_u64(buffer, "movable", meeting->movable_ms);
+    }
     if (meeting->skippable) {
         pair_bool(buffer, "skippable", true);
     }

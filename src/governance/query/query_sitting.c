@@ -1,14 +1,17 @@
-/* The queries about one occurrence of a meeting: meeting.sitting, meeting.attendance and
- * meeting.business. Also meeting.sittings, which lists the occurrences that have a record. */
+/* The queries about one occurrence of a meeting: meeting.sitting, meeting.attendance,
+ * meeting.business and meeting.revisions. Also meeting.sittings, which lists past occurrences. */
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "common/base/state_version.h"
 #include "common/schema/sitting.h"
 #include "governance/group/group.h"
 #include "governance/meeting/meeting_notice.h"
+#include "governance/meeting/minutes.h"
 #include "governance/proposal/proposal.h"
 #include "governance/query/proposal/query_meeting_steps.h"
 #include "governance/query/query_member.h"
+#include "governance/state/head.h"
 
 #define DIGITS_BYTES sizeof "18446744073709551615"
 
@@ -58,7 +61,8 @@ static enum conclave_code load_occurrence(const struct query *query, uint64_t at
         code = find_before(query->transaction, meeting->id, UINT64_MAX, &named->id.at_ms,
                            &named->sitting);
     } else if (!named->is_current) {
-        code = sitting_load(query->transaction, &named->id, &named->sitting);
+        code = minutes_load_sitting(query->transaction, meeting, at_ms, named->now_ms,
+                                    &named->sitting);
     }
     if (code == CONCLAVE_NOT_FOUND && named->id.at_ms == next_ms) {
         return sitting_load_current(query->transaction, meeting, next_ms, named->now_ms,
@@ -104,6 +108,19 @@ static void write_sitting(struct buffer *buffer, const struct named *named, bool
     pair_u64(buffer, "business", sitting->items);
 }
 
+static enum conclave_code write_minutes_by(const struct query *query, struct slice group,
+                                           bool is_bound)
+{
+    uint32_t version = 0;
+    enum power power;
+    TRY(head_state_version(query->transaction, &version));
+    if (is_bound && version >= STATE_VERSION_6) {
+        TRY(minutes_power(query->transaction, group, &power));
+        pair_text(query->answer, "minutes_by", power == POWER_MINUTES ? "minutes" : "meetings");
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code query_meeting_sitting(const struct query *query)
 {
     struct meeting_sitting_params params;
@@ -134,6 +151,7 @@ enum conclave_code query_meeting_sitting(const struct query *query)
     query_begin(query);
     write_sitting(query->answer, &named, is_bound);
     TRY(meeting_floor_write(query, &asked));
+    TRY(write_minutes_by(query, named.meeting.group, is_bound));
     return meeting_steps_write(query, &asked);
 }
 
@@ -229,16 +247,63 @@ enum conclave_code query_meeting_business(const struct query *query)
     return query_list(query, params.limit, &scan, write_item, NULL);
 }
 
+/* --- meeting.revisions --- */
+
+static enum conclave_code write_revision(const struct query *query, void *context,
+                                         struct slice rest, struct slice value, struct buffer *item)
+{
+    struct minutes_revision revision;
+    char id[DIGITS_BYTES];
+    (void)context;
+    TRY(rest.size == 4 ? minutes_read(value, &revision) : CONCLAVE_CORRUPT);
+    (void)snprintf(id, sizeof id, "%u", ~load_be32(rest.data));
+    pair_text(item, "id", id);
+    pair_string(item, "author", revision.author);
+    pair_u64(item, "time", revision.time_ms);
+    return query_pair_logged(query, item, "text", "text", revision.index, revision.position);
+}
+
+enum conclave_code query_meeting_revisions(const struct query *query)
+{
+    struct meeting_revisions_params params;
+    struct named named = {0};
+    struct key key;
+    struct scan scan;
+    uint64_t after = UINT32_MAX;
+    TRY(query_decode(query, &params));
+    TRY(query_read_after(query, params.after, UINT32_MAX, &after));
+    TRY(load_named(query, params.id, params.at, &named));
+    sitting_key(&key, SITTING_MINUTES, &named.id);
+    scan_begin(&scan, &key);
+    key_u32(&key, ~(uint32_t)after);
+    scan_after(&scan, &key);
+    return query_list(query, params.limit, &scan, write_revision, NULL);
+}
+
 /* --- meeting.sittings --- */
 
-static enum conclave_code fill_sittings(const struct query *query, struct slice meeting,
-                                        uint64_t at_ms, struct page *page)
+/* Moves `at_ms` to the occurrence before it that has a record, or that had begun at `held_ms`
+ * unless that is 0. Returns NOT_FOUND if there is none. */
+static enum conclave_code step_back(const struct query *query, const struct meeting *meeting,
+                                    uint64_t held_ms, uint64_t *at_ms, struct sitting *sitting)
+{
+    uint64_t begun_ms = held_ms == 0 ? 0 : minutes_held_before(meeting, *at_ms, held_ms);
+    enum conclave_code code = find_before(query->transaction, meeting->id, *at_ms, at_ms, sitting);
+    if (store_failed(code) || begun_ms <= (code == CONCLAVE_OK ? *at_ms : 0)) {
+        return code;
+    }
+    *at_ms = begun_ms;
+    *sitting = (struct sitting){0};
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code fill_sittings(const struct query *query, const struct meeting *meeting,
+                                        uint64_t held_ms, uint64_t at_ms, struct page *page)
 {
     struct sitting sitting;
     char id[DIGITS_BYTES];
     enum conclave_code code;
-    while ((code = find_before(query->transaction, meeting, at_ms, &at_ms, &sitting)) ==
-               CONCLAVE_OK &&
+    while ((code = step_back(query, meeting, held_ms, &at_ms, &sitting)) == CONCLAVE_OK &&
            !page_full(page)) {
         (void)snprintf(id, sizeof id, "%" PRIu64, at_ms);
         const struct meeting_sittings_item item = {.id = slice_of_text(id),
@@ -259,11 +324,16 @@ enum conclave_code query_meeting_sittings(const struct query *query)
     struct meeting meeting = {0};
     struct page page;
     uint64_t before_ms = UINT64_MAX;
+    uint64_t held_ms = 0;
     TRY(query_decode(query, &params));
     TRY(query_read_after(query, params.after, UINT64_MAX, &before_ms));
     TRY(meeting_load_named(query, params.id, &meeting));
+    if (params.held) {
+        TRY(query_now(query, &held_ms));
+        before_ms = before_ms <= held_ms ? before_ms : held_ms + 1u;
+    }
     page_open(&page, params.limit);
-    enum conclave_code code = fill_sittings(query, meeting.id, before_ms, &page);
+    enum conclave_code code = fill_sittings(query, &meeting, held_ms, before_ms, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }

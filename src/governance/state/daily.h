@@ -19,6 +19,7 @@ enum daily_kind {
     DAILY_ARRIVALS = 20,      /* at meetings; LIMIT_ARRIVALS_A_DAY */
     DAILY_ANNOUNCEMENTS = 21, /* counted by node id; LIMIT_ANNOUNCEMENTS_A_DAY */
     DAILY_JOINS_AGAIN = 22,   /* repeated joins, counted likewise */
+    DAILY_MINUTES = 23,       /* revisions of written minutes */
     DAILY_AMENDMENTS = 3 /* submitted or revised. Each is a notice, and a flood would bury others */
 };
 

@@ -60,6 +60,7 @@ struct query;
     H("meeting.cancel", meeting_apply_cancel)                 \
     H("meeting.set-occurrence", meeting_apply_set_occurrence) \
     H("meeting.update", meeting_apply_update)                 \
+    H("meeting.write-minutes", meeting_apply_write_minutes)   \
     H("member.add-key", member_apply_add_key)                 \
     H("member.admit", member_apply_admit)                     \
     H("member.affiliate", member_apply_affiliate)             \
@@ -153,6 +154,7 @@ struct query;
     H("meeting.get", query_meeting_get)                 \
     H("meeting.list", query_meeting_list)               \
     H("meeting.occurrences", query_meeting_occurrences) \
+    H("meeting.revisions", query_meeting_revisions)     \
     H("meeting.sitting", query_meeting_sitting)         \
     H("meeting.sittings", query_meeting_sittings)       \
     H("member.count", query_member_count)               \

@@ -314,3 +314,37 @@ enum conclave_code query_read_after(const struct query *query, struct slice afte
     }
     return CONCLAVE_OK;
 }
+
+enum conclave_code query_read_logged(const struct query *query, const char *field, uint64_t index,
+                                     uint32_t position, struct buffer *bytes, struct slice *text)
+{
+    struct envelope envelope;
+    TRY(query_command(query, index, position, bytes, &envelope));
+    const msgpack_object *value = query_map_value(envelope.body, field);
+    enum conclave_code code = CONCLAVE_OK;
+    if (value == NULL || codec_get_string(value, text) != CONCLAVE_OK) {
+        code = CONCLAVE_CORRUPT;
+    }
+    envelope_close(&envelope);
+    return code;
+}
+
+enum conclave_code query_pair_logged(const struct query *query, struct buffer *buffer,
+                                     const char *key, const char *field, uint64_t index,
+                                     uint32_t position)
+{
+    codec_write_text(buffer, key);
+    if (query->log == NULL) {
+        codec_write_nil(buffer);
+        return CONCLAVE_OK;
+    }
+    struct buffer bytes;
+    struct slice text;
+    buffer_init(&bytes, LIMIT_FRAME_BYTES);
+    enum conclave_code code = query_read_logged(query, field, index, position, &bytes, &text);
+    if (code == CONCLAVE_OK) {
+        codec_write_string(buffer, text);
+    }
+    buffer_close(&bytes);
+    return code;
+}

@@ -177,6 +177,17 @@ static inline void pair_two(struct buffer *buffer, const char *key, uint64_t fir
 enum conclave_code query_command(const struct query *query, uint64_t index, uint32_t position,
                                  struct buffer *bytes, struct envelope *envelope) MUST_USE;
 
+/* Reads a text field of the command at `index` and `position` in the log. `text` points into
+ * `bytes`. */
+enum conclave_code query_read_logged(const struct query *query, const char *field, uint64_t index,
+                                     uint32_t position, struct buffer *bytes, struct slice *text)
+    MUST_USE;
+
+/* Writes the pair `key` with a text field of that command, or with nil if the query has no log. */
+enum conclave_code query_pair_logged(const struct query *query, struct buffer *buffer,
+                                     const char *key, const char *field, uint64_t index,
+                                     uint32_t position) MUST_USE;
+
 /* Returns the value of a text key in a map, or NULL. */
 const msgpack_object *query_map_value(const msgpack_object *map, const char *key);
 

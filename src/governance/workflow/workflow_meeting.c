@@ -10,27 +10,10 @@
 #define MEETINGS_A_LOAD 4u
 #define CONVENING_LOAD  16u
 
-struct meeting_need workflow_meeting_need(const struct track *track, uint32_t step)
-{
-    struct meeting_need need = {.notice_ms = track->steps[step].meeting_notice_ms,
-                                .name = track->steps[step].meeting_name};
-    for (uint32_t i = 0; i < track->step_count; i++) {
-        const struct labels *voters = &track->steps[i].classes;
-        if (track->steps[i].kind != STEP_VOTE) {
-            continue;
-        }
-        need.group = voters->count == 1 ? voters->items[0] : (struct slice){0};
-        if (i >= step) {
-            break;
-        }
-    }
-    return need;
-}
-
 struct meeting_need workflow_meeting_awaited(const struct workflow_run *run,
                                              const struct track *track, uint32_t step)
 {
-    struct meeting_need need = workflow_meeting_need(track, step);
+    struct meeting_need need = meeting_need_of(track, step);
     need.name = run->carried_ms != 0 ? slice_of("", 0) : need.name;
     return need;
 }
@@ -63,7 +46,7 @@ enum conclave_code workflow_meeting_find(struct workflow *workflow, const struct
 static enum conclave_code wait_for_meeting(struct workflow *workflow, uint64_t chance_ms)
 {
     struct workflow_run *run = &workflow->run;
-    const struct meeting_need need = workflow_meeting_need(&workflow->version.track, run->step);
+    const struct meeting_need need = meeting_need_of(&workflow->version.track, run->step);
     run->awaits_meeting = run->floor != FLOOR_NONE ? AWAITS_OPENING : AWAITS_MEETING;
     run->due_ms = 0;
     if (run->awaits_meeting == AWAITS_MEETING) {

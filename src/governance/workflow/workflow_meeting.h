@@ -12,12 +12,7 @@
 struct workflow;
 struct workflow_run;
 
-/* Returns the meeting that the step with this index needs. It is a meeting of a group if that group
- * alone votes, and otherwise one of all members. A discussion has the voters of the next vote, or
- * of the last one if none follows. The group points into the track. */
-struct meeting_need workflow_meeting_need(const struct track *track, uint32_t step);
-
-/* Likewise for a step of this proposal, which needs no named meeting once it is carried over. */
+/* Like meeting_need_of, for a proposal, which needs no named meeting once it is carried over. */
 struct meeting_need workflow_meeting_awaited(const struct workflow_run *run,
                                              const struct track *track, uint32_t step);
 

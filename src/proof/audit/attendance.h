@@ -24,6 +24,7 @@ struct audit_sitting {
     struct audit_authorship *last_item; /* the last proposal that got the floor, or NULL */
     bool closed;
     uint32_t present;
+    uint64_t revisions; /* of its written minutes */
     struct audit_sitting *next;
 };
 

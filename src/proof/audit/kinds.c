@@ -42,6 +42,7 @@ static const struct {
     {"meeting.set-occurrence", AUDIT_SENDERS_CHAIRS},
     {"meeting.take-up", AUDIT_SENDERS_MEMBERS},
     {"meeting.update", AUDIT_SENDERS_CHAIRS},
+    {"meeting.write-minutes", AUDIT_SENDERS_CHAIRS},
     {"member.add-key", AUDIT_SENDERS_KEY_HOLDERS},
     {"member.admit", AUDIT_SENDERS_CHAIRS},
     {"member.affiliate", AUDIT_SENDERS_CONTRIBUTORS},

@@ -96,10 +96,26 @@ static int64_t months_between(const struct audit_series *series)
                                                        : 1;
 }
 
+/* Returns 0 unless the meeting repeats by the week. */
+static int64_t days_between(const struct audit_series *series)
+{
+    return series->repeat == AUDIT_MEETING_FORTNIGHTLY ? 14
+           : series->repeat == AUDIT_MEETING_WEEKLY    ? 7
+                                                       : 0;
+}
+
+static bool is_in_last_week(int64_t day)
+{
+    return date_of(day + 7).month != date_of(day).month;
+}
+
 bool audit_series_can_repeat(const struct audit_series *series)
 {
     struct date date = date_of(series->local_ms / AUDIT_DAY_MS);
-    return series->repeat < AUDIT_MEETING_MONTHLY || date.day <= 28 ||
+    if (series->repeat == AUDIT_MEETING_LAST_WEEKDAY) {
+        return is_in_last_week(series->local_ms / AUDIT_DAY_MS);
+    }
+    return series->repeat == AUDIT_MEETING_ONCE || days_between(series) > 0 || date.day <= 28 ||
            (series->repeat == AUDIT_MEETING_YEARLY && date.month != 2);
 }
 
@@ -111,7 +127,15 @@ static int64_t day_numbered(const struct audit_series *series, int64_t number)
     int64_t months = date.month - 1 + number * months_between(series);
     date.year += months / 12;
     date.month = months % 12 + 1;
-    return series->repeat == AUDIT_MEETING_WEEKLY ? first + 7 * number : day_of(date);
+    if (series->repeat < AUDIT_MEETING_WEEKDAY) {
+        return days_between(series) > 0 ? first + days_between(series) * number : day_of(date);
+    }
+    int64_t day = day_of((struct date){date.year, date.month, 1});
+    while ((day - first) % 7 != 0 ||
+           (series->repeat == AUDIT_MEETING_LAST_WEEKDAY && !is_in_last_week(day))) {
+        day++;
+    }
+    return series->repeat == AUDIT_MEETING_WEEKDAY ? day + (date.day - 1) / 7 * 7 : day;
 }
 
 /* Returns the number of the occurrence in the week, month, quarter or year of `day`; 0 before the
@@ -124,8 +148,8 @@ static int64_t number_near(const struct audit_series *series, int64_t day)
     }
     struct date from = date_of(first);
     struct date to = date_of(day);
-    return series->repeat == AUDIT_MEETING_WEEKLY
-               ? (day - first) / 7
+    return days_between(series) > 0
+               ? (day - first) / days_between(series)
                : ((to.year - from.year) * 12 + to.month - from.month) / months_between(series);
 }
 
@@ -133,6 +157,19 @@ bool audit_series_has_day(const struct audit_series *series, int64_t day)
 {
     return series->repeat != AUDIT_MEETING_ONCE &&
            day_numbered(series, number_near(series, day)) == day;
+}
+
+bool audit_series_begins(const struct audit_series *series, int64_t at_ms)
+{
+    bool begins = series->repeat == AUDIT_MEETING_ONCE && at_ms == series->at_ms;
+    for (int64_t day = at_ms / AUDIT_DAY_MS - 1; day <= at_ms / AUDIT_DAY_MS + 1; day++) {
+        begins |= audit_series_has_day(series, day) && audit_series_regular(series, day) == at_ms &&
+                  audit_series_find(series, day) == series->exception_count;
+    }
+    for (uint32_t i = 0; i < series->exception_count; i++) {
+        begins |= series->exceptions[i].moved_ms == at_ms;
+    }
+    return begins;
 }
 
 int64_t audit_series_local(const struct audit_series *series, int64_t day)

@@ -20,7 +20,10 @@ enum audit_meeting_repeat {
     AUDIT_MEETING_WEEKLY,
     AUDIT_MEETING_MONTHLY,
     AUDIT_MEETING_QUARTERLY,
-    AUDIT_MEETING_YEARLY
+    AUDIT_MEETING_YEARLY,
+    AUDIT_MEETING_FORTNIGHTLY,
+    AUDIT_MEETING_WEEKDAY,
+    AUDIT_MEETING_LAST_WEEKDAY
 };
 
 /* A time zone, as a list of offsets from UTC. All zeros mean no zone, which counts as UTC. */
@@ -57,6 +60,9 @@ bool audit_series_can_repeat(const struct audit_series *series);
 
 /* Returns whether the meeting repeats, and has an occurrence with this regular day. */
 bool audit_series_has_day(const struct audit_series *series, int64_t day);
+
+/* Returns whether an occurrence that is not cancelled begins at this time. */
+bool audit_series_begins(const struct audit_series *series, int64_t at_ms);
 
 /* Return the scheduled start of the occurrence on `day`, ignoring exceptions: as a local time, and
  * in UTC. */

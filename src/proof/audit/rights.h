@@ -233,7 +233,9 @@ struct audit_meeting {
     struct audit_series series;
     int64_t set_ms; /* when its regular times were last set */
     bool cancelled;
-    bool skippable; /* the key of the file */
+    bool skippable;     /* the key of the file */
+    int64_t movable_ms; /* likewise */
+    int64_t changed_ms; /* its latest change: `series` may lack occurrences before it */
     struct audit_meeting *next;
 };
 

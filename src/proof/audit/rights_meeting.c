@@ -7,6 +7,18 @@
 #define TIME_MAX_MS (INT64_C(1) << 62)
 #define RULES_ZONES 5u /* first state machine version with zones and single occurrences */
 
+/* In the order of enum audit_meeting_repeat. */
+static const char *const REPEATS[] = {
+    "never",  "weekly",      "monthly",         "quarterly",
+    "yearly", "fortnightly", "monthly-weekday", "monthly-last-weekday"};
+
+static void note_change(const struct audit_action *action, struct audit_meeting *meeting)
+{
+    if (meeting->changed_ms < (int64_t)action->time_ms) { /* log time can be set back */
+        meeting->changed_ms = (int64_t)action->time_ms;
+    }
+}
+
 struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id)
 {
     return audit_index_find(&rights->meetings, id);
@@ -148,12 +160,12 @@ static enum conclave_code apply_times(const struct audit_action *action,
     const msgpack_object *zone = value_get(action->body, "zone");
     int64_t at_ms = time_in(action, "at");
     int64_t local_ms = time_in(action, "local");
-    if (repeat != NULL) {
-        series->repeat = value_is(repeat, "weekly")      ? AUDIT_MEETING_WEEKLY
-                         : value_is(repeat, "monthly")   ? AUDIT_MEETING_MONTHLY
-                         : value_is(repeat, "quarterly") ? AUDIT_MEETING_QUARTERLY
-                         : value_is(repeat, "yearly")    ? AUDIT_MEETING_YEARLY
-                                                         : AUDIT_MEETING_ONCE;
+    for (unsigned i = 0; i < sizeof REPEATS / sizeof REPEATS[0]; i++) {
+        series->repeat = value_is(repeat, REPEATS[i]) ? (enum audit_meeting_repeat)i
+                                                      : series->repeat;
+    }
+    if (series->repeat > AUDIT_MEETING_YEARLY && action->rights->links->rules < AUDIT_RULES_LIFE) {
+        return audit_action_wrong(action, "its state machine version had no such repetition");
     }
     series->for_ms = value_u64(value_get(action->body, "for_ms"), series->for_ms);
     if (zone != NULL && !parse_zone(zone, &series->zone)) {
@@ -210,15 +222,18 @@ static enum conclave_code call(const struct audit_action *action, struct slice i
     if (code == CONCLAVE_OK) {
         code = check_agenda(action);
     }
-    draft.skippable = action->origin == AUDIT_BY_FILE &&
-                      action->rights->links->rules >= AUDIT_RULES_LIFE &&
-                      value_true(value_get(action->body, "skippable"));
-    audit_convening_keep_skips(was, &draft);
+    if (action->origin == AUDIT_BY_FILE && action->rights->links->rules >= AUDIT_RULES_LIFE) {
+        draft.skippable = value_true(value_get(action->body, "skippable"));
+        draft.movable_ms = time_in(action, "movable");
+        audit_convening_keep_skips(was, &draft);
+    }
     audit_convening_change(action, was, &draft);
     TRY(code);
     if (was == NULL) {
         return add(action->rights, &draft);
     }
+    note_change(action, was);
+    draft.changed_ms = was->changed_ms;
     draft.next = was->next;
     *was = draft;
     return CONCLAVE_OK;
@@ -249,8 +264,11 @@ enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
     action.origin = AUDIT_BY_FILE;
     for (struct audit_meeting *was = action.rights->first_meeting; was != NULL; was = was->next) {
         paged_enforce_limit(action.rights->heap);
-        was->cancelled |= was->origin == AUDIT_BY_FILE && !is_over(&action, &was->series) &&
-                          value_get(meetings, was->id) == NULL;
+        if (was->origin == AUDIT_BY_FILE && !was->cancelled && !is_over(&action, &was->series) &&
+            value_get(meetings, was->id) == NULL) {
+            was->cancelled = true;
+            note_change(&action, was);
+        }
     }
     for (uint32_t i = 0; i < value_pairs(meetings); i++) {
         action.body = value_at(meetings, i);
@@ -319,7 +337,61 @@ static enum conclave_code set_occurrence(const struct audit_action *action,
     return CONCLAVE_OK;
 }
 
+/* Returns whether the file's key `movable` allows this move or restoration. */
+static bool is_movable(const struct audit_action *action, const struct audit_meeting *meeting)
+{
+    const struct audit_series *series = &meeting->series;
+    int64_t now_ms = time_of(action->time_ms);
+    int64_t day = audit_day_parse(value_bytes(value_get(action->body, "day")));
+    uint32_t place = audit_series_find(series, day);
+    int64_t regular_ms = audit_series_regular(series, day);
+    int64_t from_ms = place < series->exception_count ? series->exceptions[place].moved_ms : 0;
+    int64_t to_ms = time_in(action, "at") == 0 ? regular_ms : time_in(action, "at");
+    int64_t days = audit_zone_local(&series->zone, to_ms) / AUDIT_DAY_MS - day;
+    return meeting->movable_ms > 0 &&
+           (days < 0 ? -days : days) * AUDIT_DAY_MS <= meeting->movable_ms &&
+           (from_ms == 0 ? regular_ms : from_ms) - now_ms > (int64_t)LIMIT_ARRIVAL_EARLY_MS &&
+           audit_convening_suffices(action->rights, meeting, to_ms - now_ms);
+}
+
 /* --- Commands --- */
+
+/* Returns whether officers can make this change even if the file or a vote has set the meeting. */
+static bool is_left_to_officers(const struct audit_action *action,
+                                const struct audit_meeting *meeting)
+{
+    const msgpack_object *status = value_get(action->body, "status");
+    if (audit_action_is(action, "meeting.set-occurrence")) {
+        return (meeting->skippable && !value_is(status, "moved")) ||
+               (!value_is(status, "cancelled") && is_movable(action, meeting));
+    }
+    uint32_t fields = value_get(action->body, "agenda") != NULL;
+    fields += value_get(action->body, "place") != NULL && meeting->origin == AUDIT_BY_FILE &&
+              action->rights->links->rules >= AUDIT_RULES_LIFE;
+    return audit_action_is(action, "meeting.update") && value_pairs(action->body) == 1 + fields;
+}
+
+static enum conclave_code write_minutes(const struct audit_action *action,
+                                        const struct audit_meeting *meeting)
+{
+    struct audit_rights *rights = action->rights;
+    int64_t at_ms = time_in(action, "at");
+    bool may_be_held = at_ms <= meeting->changed_ms ||
+                       audit_sittings_find(&rights->sittings, meeting, at_ms) != NULL ||
+                       (!meeting->cancelled && audit_series_begins(&meeting->series, at_ms));
+    if (rights->constitution == NULL || rights->links->rules < AUDIT_RULES_LIFE ||
+        at_ms > time_of(action->time_ms) || !may_be_held) {
+        return audit_action_wrong(action, "no occurrence that could have minutes had begun then");
+    }
+    struct audit_sitting *sitting =
+        audit_sittings_take(&rights->sittings, rights->heap, meeting, at_ms);
+    if (sitting == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    return value_u64(value_get(action->body, "base"), 0) == sitting->revisions++
+               ? CONCLAVE_OK
+               : audit_action_wrong(action, "it did not correct the latest revision");
+}
 
 enum conclave_code audit_meeting_apply(const struct audit_action *action)
 {
@@ -336,6 +408,9 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     if (meeting == NULL) {
         return audit_action_wrong(action, "there was no such meeting");
     }
+    if (audit_action_is(action, "meeting.write-minutes")) {
+        return write_minutes(action, meeting);
+    }
     bool cancels = audit_action_is(action, "meeting.cancel");
     if (meeting->cancelled || is_over(action, &meeting->series)) {
         return cancels && action->origin == AUDIT_BY_EFFECT
@@ -349,12 +424,10 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
         return action->rights->constitution != NULL ? CONCLAVE_OK
                                                     : audit_action_wrong(action, "nobody presided");
     }
-    bool only_agenda = audit_action_is(action, "meeting.update") &&
-                       value_pairs(action->body) == 2 && value_get(action->body, "agenda") != NULL;
     bool is_single = audit_action_is(action, "meeting.set-occurrence");
-    bool skips = is_single && meeting->skippable &&
-                 !value_is(value_get(action->body, "status"), "moved");
-    if (!only_agenda && !skips && meeting->origin > action->origin) {
+    bool is_left = is_left_to_officers(action, meeting);
+    note_change(action, meeting);
+    if (!is_left && meeting->origin > action->origin) {
         return audit_action_wrong(action, "the constitution or a vote had set the meeting");
     }
     if (cancels) {
@@ -362,7 +435,7 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
         return CONCLAVE_OK;
     }
     struct audit_meeting changed = *meeting;
-    changed.origin = only_agenda || skips ? meeting->origin : action->origin;
+    changed.origin = is_left ? meeting->origin : action->origin;
     TRY(is_single ? set_occurrence(action, &changed.series) : apply_times(action, &changed.series));
     TRY(check_agenda(action));
     if (!is_single) {

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "client/report/minutes/minutes.h"
+#include "unit/support/bound_votes.h"
 #include "unit/support/json_source.h"
 #include "unit/support/report_source.h"
 #include "unit/support/sittings.h"
@@ -23,8 +24,8 @@ static void write_minutes(uint64_t at_ms, writer *write)
     struct json_source fake;
     struct buffer out;
     struct source *source = json_source_open(&fake, report_source_ask_machine, &audited);
-    struct answer minutes =
-        meeting_minutes_make(source, &(struct meeting_minutes_request){"m", at_ms, NULL});
+    struct answer minutes = meeting_minutes_make(
+        source, &(struct meeting_minutes_request){.meeting = "m", .at_ms = at_ms});
     assert_non_null(minutes.json);
     buffer_init(&out, sizeof text - 1);
     write(minutes, &out);
@@ -110,8 +111,8 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
         "> We keep three hives.\n", "Yes 2, no 1, abstentions 0.",
         "- **18:27** Vote on the motion as amended: passed.\n", "> We keep three hives.\n",
         "Yes 3, no 0, abstentions 1.", "**Adopted, and in force since 18:32.**\n",
-        "### Paint the gate\n", "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n",
-        "## Notes\n\n- **18:03** bob\n\n  > Thanks to ann.\n");
+        "### Paint the gate\n", "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n");
+    assert_null(strstr(text, "Thanks to ann"));
     EXPECT("### Paint the gate\n", "Amendment “Red”: not put to a vote.", "Moved by ann.");
 
     memcpy(first, text, sizeof text);
@@ -124,7 +125,8 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
     write_minutes(FIRST, meeting_minutes_write_markdown);
     assert_string_equal(text, first);
     write_minutes(0, meeting_minutes_write_markdown);
-    EXPECT("# Minutes: New\n", "0 of 5 attended.", "Vote on the motion: failed.", "**Rejected.**");
+    EXPECT("# Minutes: New\n", "Nobody recorded their attendance.", "Vote on the motion: failed.",
+           "**Rejected.**");
 }
 
 static void a_vote_without_a_quorum_decides_nothing(void **state)
@@ -208,6 +210,102 @@ static void minutes_list_the_tasks_as_they_were_given(void **state)
     assert_null(strstr(text, "Other"));
 }
 
+/* Submits a text, and expects this reason of a refusal, or with NULL success. */
+static void publish(const char *reason, const char *who, uint64_t at_ms, unsigned base,
+                    const char *words)
+{
+    machine_submit(&audited, who, "meeting.write-minutes",
+                   "{'id':'m','at':%llu,'base':%u,'text':'%s'}", (unsigned long long)at_ms, base,
+                   words);
+    if (reason == NULL) {
+        machine_expect_at(audited.replies, "0.code", "'ok'");
+    } else {
+        tracks_expect_reason(&audited, reason);
+    }
+}
+
+static void minutes_are_written_months_later_and_corrected(void **state)
+{
+    (void)state;
+    found();
+    publish("minutes_not_held", "chair", FIRST, 0, "Early");
+    sittings_run_until(FIRST + DAY);
+    machine_ok(&audited, "chair", "meeting.set-occurrence",
+               "{'id':'m','day':'1970-01-28','status':'cancelled'}");
+    machine_ok(&audited, "chair", "meeting.update", "{'id':'m','agenda':['Later']}");
+    sittings_run_until(FIRST + 90 * DAY);
+    publish("minutes_not_held", "chair", FIRST + 7 * DAY, 0, "Skipped");
+    publish("minutes_not_held", "chair", FIRST + 1, 0, "Beside");
+    publish("power_missing", "cy", FIRST, 0, "Mine");
+    publish(NULL, "chair", FIRST, 0, "Nora came.");
+    publish("minutes_changed", "chair", FIRST, 0, "Unseen");
+    machine_ok(&audited, "chair", "meeting.cancel", "{'id':'m'}");
+    sittings_run_until(FIRST + 99 * DAY);
+    publish("minutes_not_held", "chair", FIRST + 91 * DAY, 0, "Cancelled");
+    publish(NULL, "chair", FIRST, 1, "## Guests\\n\\nNoor <script> [came](http://x.example).");
+    write_minutes(FIRST, meeting_minutes_write_markdown);
+    EXPECT("> ## Guests\n", "Version 2, signed by ", "30 April 1970", "# Automatic record",
+           "## Attendance");
+    assert_null(strstr(text, "Later"));
+    write_minutes(FIRST, meeting_minutes_write_html);
+    EXPECT("<blockquote>\n<h2>Guests</h2>", "Noor &lt;script&gt; came (http://x.example).");
+    bound_expect(&audited, "meeting.revisions", "{'id':'m','after':'2'}", "items.0.text",
+                 "'Nora came.'");
+    for (unsigned base = 2; base <= 33; base++) {
+        publish(base == 33 ? "minutes_day_full" : NULL, "chair", FIRST, base, "Again");
+    }
+}
+
+static void only_the_secretary_writes_if_there_is_one(void **state)
+{
+    (void)state;
+    audited_adopt("'powers':{'meetings':['clerk'],'minutes':['board']}");
+    sittings_call("m", FIRST, "");
+    sittings_run_until(FIRST);
+    publish(NULL, "ann", FIRST, 0, "Ours");
+    FORGE("did not hold the power `minutes`", publish("power_missing", "chair", FIRST, 1, "Mine"));
+}
+
+static void forged_minutes_are_disputed(void **state)
+{
+    (void)state;
+    found();
+    FORGE("had begun then", publish("minutes_not_held", "chair", FIRST, 0, "Early"));
+    found();
+    sittings_run_until(FIRST + DAY);
+    FORGE("had begun then", publish("minutes_not_held", "chair", FIRST + HOUR, 0, "Beside"));
+    found();
+    sittings_run_until(FIRST);
+    publish(NULL, "chair", FIRST, 0, "One");
+    FORGE("the latest revision", publish("minutes_changed", "chair", FIRST, 0, "Two"));
+}
+
+static void ask(const char *id, const char *more)
+{
+    machine_ok(&audited, "cy", "poll.open",
+               "{'id':'%s','title':'T','open_for_ms':60000%s,"
+               "'questions':[{'id':'q','title':'%s','policy':'majority'}]}",
+               id, more, id);
+}
+
+static void minutes_list_the_straw_polls_of_those_who_meet(void **state)
+{
+    (void)state;
+    audited_adopt("'powers':{'meetings':['clerk'],'polls':['members']}");
+    sittings_call("m", FIRST, "");
+    ask("other-before", "");
+    sittings_run_until(FIRST + MINUTE);
+    ask("tea", "");
+    ask("other-group", ",'classes':['board']");
+    machine_ok(&audited, "bob", "ballot.cast", "{'poll':'tea','answers':[{'q':'q','a':'yes'}]}");
+    sittings_run_until(FIRST + DAY);
+    ask("other-after", "");
+    write_minutes(0, meeting_minutes_write_markdown);
+    EXPECT("## Questions that bind nobody", "**18:01**", "asked “tea”",
+           "Yes 1, no 0, abstentions 0.");
+    assert_null(strstr(text, "other-"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -216,6 +314,10 @@ int main(void)
         AUDITED_TEST(a_vote_goes_on_after_a_restore_and_says_so),
         AUDITED_TEST(an_amendment_whose_vote_needs_no_meeting_has_its_result),
         AUDITED_TEST(minutes_list_the_tasks_as_they_were_given),
+        AUDITED_TEST(minutes_are_written_months_later_and_corrected),
+        AUDITED_TEST(only_the_secretary_writes_if_there_is_one),
+        AUDITED_TEST(forged_minutes_are_disputed),
+        AUDITED_TEST(minutes_list_the_straw_polls_of_those_who_meet),
         AUDITED_TEST(texts_of_members_stay_texts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -3,6 +3,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -42,9 +43,10 @@ static void expect(const char *id, const char *field, const char *value)
 /* Expects that ann can set the agenda of the weekly meeting `m`, and nothing else. */
 static void expect_fixed(const char *reason)
 {
-    static const char *const changes[] = {"'at':1900000000", "'title':'U'", "'place':'Moon'",
+    static const char *const changes[] = {"'place':'Moon'", "'at':1900000000", "'title':'U'",
                                           "'for_ms':1", "'repeat':'never'"};
-    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
+    size_t first = strcmp(reason, "meeting_of_constitution") == 0; /* officers set its place */
+    for (size_t i = first; i < sizeof changes / sizeof changes[0]; i++) {
         machine_refused(&fixture, "not_chair", "ann", "meeting.update", "{'id':'m',%s}",
                         changes[i]);
         tracks_expect_reason(&fixture, reason);

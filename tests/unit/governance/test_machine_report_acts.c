@@ -94,6 +94,15 @@ static void send_signers(void)
                machine_real_key("node"));
 }
 
+static void send_minutes(void)
+{
+    unsigned long long at_ms = assembly.time_ms + 1000;
+    machine_ok(&assembly, "chair", "meeting.update", "{'id':'m','at':%llu}", at_ms);
+    begin();
+    machine_submit(&assembly, "chair", "meeting.write-minutes", "{'id':'m','at':%llu,'text':'T'}",
+                   at_ms);
+}
+
 static void send_time(void)
 {
     machine_set_back(&assembly, 1);
@@ -279,6 +288,7 @@ static const struct row {
     {"meeting.set-occurrence", "changes the meeting m of",
      .body = "{'id':'m','day':'2027-01-22','status':'cancelled'}"},
     {"meeting.update", "changes the meeting m", .body = "{'id':'m','title':'N'}"},
+    {"meeting.write-minutes", "writes the minutes of", .send = send_minutes, .possible = BOUND},
     {"member.admit", "admits the new member", .body = "{'id':'dora','key':" KEY "}"},
     {"member.answer", "admits " STRANGER, .send = send_answer},
     {"member.confirm", "confirms that dora has joined", .send = send_confirm},

@@ -277,6 +277,7 @@ static const struct {
     {"group.remove", "ukaaccccYaakaa", "{'group': 'architects', 'members': ['bob']}"},
     {"group.return", "ukaaYYYYYaakaa", "{'group': 'core'}"},
     {"meeting.attend", "ukaaYYYYYaakaa", "{'id': 'weekly'}"},
+    {"meeting.write-minutes", "ukaaccccYaakaa", "{'id': 'held', 'at': 1, 'text': 'T'}"},
     {"member.affiliate", "ukaaYYYYYaakaa", "{'affiliation': 'Acme'}"},
     {"notice.acknowledge", "ukaaYYYYYaakaa", "{'through': 1}"},
     {"proposal.decline", "ukaaYooYoaakaa", "{'id': 'stuck'}"},
@@ -309,7 +310,9 @@ static void adopt(void)
         constitution_file(
             "{'groups': {'chair': {}, 'empty': {}, 'architects': {'initial': "
             "['bob']}, 'core': {'pause': true, 'initial': ['member', 'voter', 'expert', "
-            "'author', 'second-chair']}}, 'powers': {'group:architects': ['chair']}, 'tracks': "
+            "'author', 'second-chair']}}, 'powers': {'group:architects': ['chair'], "
+            "'meetings': ['chair']}, 'meetings': {'held': {'title': 'M', 'at': 1, 'for_ms': 1}}, "
+            "'tracks': "
             "{'motion': {'managers': ['chair'], 'steps': [{'name': 'vote', 'kind': "
             "'vote', 'by': ['empty'], 'policy': 'majority', 'open_for': 86400000}]}}}"));
     machine_ok(&fixture, "author", "proposal.submit", "{'id': 'stuck', 'title': 'P', 'body': ''}");

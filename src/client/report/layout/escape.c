@@ -155,3 +155,99 @@ void escape_markdown(struct buffer *out, const char *text)
     }
     cmark_node_free(line);
 }
+
+/* --- Texts in Markdown --- */
+
+/* Puts a new node with `text` before `node`. Escapes the invisible characters of the text. */
+static void insert_safe(cmark_node *node, cmark_node_type type, const char *text)
+{
+    char *safe = text_safe_copy(slice_of_text(text),
+                                type == CMARK_NODE_CODE_BLOCK ? TEXT_LINES : TEXT_ONE_LINE);
+    cmark_node *inserted = cmark_node_new(type);
+    (void)cmark_node_set_literal(inserted, safe == NULL ? "(out of memory)" : safe);
+    (void)cmark_node_insert_before(node, inserted);
+    memory_free(safe);
+}
+
+/* Puts the text of a link or an image before it, followed by its address and title. */
+static void spell_out_link(cmark_node *link)
+{
+    const char *url = cmark_node_get_url(link);
+    const char *title = cmark_node_get_title(link);
+    cmark_node *child = cmark_node_first_child(link);
+    const char *literal = child == NULL ? NULL : cmark_node_get_literal(child);
+    bool shows_all = literal != NULL && strcmp(literal, url) == 0 && title[0] == '\0';
+    for (; child != NULL; child = cmark_node_first_child(link)) {
+        (void)cmark_node_insert_before(link, child);
+    }
+    const char *const parts[] = {" (", url, title[0] == '\0' ? "" : " ", title, ")"};
+    for (size_t i = 0; !shows_all && i < sizeof parts / sizeof parts[0]; i++) {
+        insert_safe(link, CMARK_NODE_TEXT, parts[i]);
+    }
+}
+
+/* Puts the words after a code fence before the block, as a paragraph. */
+static void spell_out_fence(cmark_node *block)
+{
+    const char *info = cmark_node_get_fence_info(block);
+    if (info != NULL && info[0] != '\0') {
+        cmark_node *paragraph = cmark_node_new(CMARK_NODE_PARAGRAPH);
+        cmark_node *end = cmark_node_new(CMARK_NODE_TEXT);
+        (void)cmark_node_append_child(paragraph, end);
+        insert_safe(end, CMARK_NODE_CODE, info);
+        cmark_node_free(end);
+        (void)cmark_node_insert_before(block, paragraph);
+    }
+}
+
+/* Returns whether the node is the line end before a row of a table. The table becomes text, in
+ * which each row needs a line of its own. */
+static bool precedes_row(cmark_node *node)
+{
+    const char *next = cmark_node_get_literal(cmark_node_next(node));
+    return cmark_node_get_type(node) == CMARK_NODE_SOFTBREAK && next != NULL && next[0] == '|';
+}
+
+void escape_make_visible(cmark_node *block)
+{
+    cmark_iter *iter = cmark_iter_new(block);
+    for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
+        cmark_node *node = cmark_iter_get_node(iter);
+        cmark_node_type type = cmark_node_get_type(node);
+        const char *literal = cmark_node_get_literal(node);
+        if (type == CMARK_NODE_HTML_BLOCK || type == CMARK_NODE_CODE_BLOCK) {
+            spell_out_fence(node);
+            insert_safe(node, CMARK_NODE_CODE_BLOCK, literal);
+        } else if (literal != NULL) {
+            insert_safe(node, type == CMARK_NODE_CODE ? type : CMARK_NODE_TEXT, literal);
+        } else if (event == CMARK_EVENT_EXIT &&
+                   (type == CMARK_NODE_LINK || type == CMARK_NODE_IMAGE)) {
+            spell_out_link(node);
+        } else if (precedes_row(node)) {
+            (void)cmark_node_insert_before(node, cmark_node_new(CMARK_NODE_LINEBREAK));
+        } else {
+            continue;
+        }
+        cmark_node_free(node);
+    }
+    cmark_iter_free(iter);
+}
+
+void escape_quoted(struct buffer *out, const char *markdown, bool as_html)
+{
+    cmark_node *document = cmark_parse_document(markdown, strlen(markdown), CMARK_OPT_DEFAULT);
+    cmark_node *quote = cmark_node_new(CMARK_NODE_BLOCK_QUOTE);
+    while (cmark_node_first_child(document) != NULL) {
+        (void)cmark_node_append_child(quote, cmark_node_first_child(document));
+    }
+    (void)cmark_node_append_child(document, quote);
+    escape_make_visible(document);
+    if (as_html) {
+        char *html = cmark_render_html(document, CMARK_OPT_HARDBREAKS);
+        buffer_append(out, html, strlen(html));
+        free(html);
+    } else {
+        escape_document(out, document);
+    }
+    cmark_node_free(document);
+}

@@ -17,4 +17,11 @@ void escape_markdown(struct buffer *out, const char *text);
  * also on GitHub. Changes the document's nodes. */
 void escape_document(struct buffer *out, cmark_node *document);
 
+/* Replaces the nodes that a viewer of Markdown would hide or obey by visible text: HTML, links,
+ * images, the words after a code fence, and invisible characters. */
+void escape_make_visible(cmark_node *block);
+
+/* Appends a member's Markdown as a block quote, so that it cannot imitate the text around it. */
+void escape_quoted(struct buffer *out, const char *markdown, bool as_html);
+
 #endif

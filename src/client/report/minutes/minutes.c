@@ -15,6 +15,7 @@
 #define BUSINESS_MAX  500u
 #define NOTES_MAX     200u
 #define TASKS_MAX     200u
+#define POLLS_MAX     200u
 #define QUOTE_BYTES   2000u
 
 /* --- Shared parts --- */
@@ -89,6 +90,28 @@ static struct answer list_of_sitting(struct minute_taker *taker, const char *met
 
 /* --- The heading --- */
 
+/* Says who presided, and how they ended the meeting. */
+static const char *presiding_of(const struct minute_taker *taker)
+{
+    struct scope *scope = taker->scope;
+    struct answer sitting = taker->sitting;
+    struct answer names = words_list(scope);
+    const char *time = minute_taker_time(taker, answer_u64(sitting, "closed"));
+    const char *end = answer_has(sitting, "resumes")
+                          ? words_say(scope, "minutes.adjourned", "time", time, "next",
+                                      minute_taker_time(taker, answer_u64(sitting, "resumes.at")))
+                      : answer_has(sitting, "closed")
+                          ? words_say(scope, "minutes.closed", "time", time)
+                          : "";
+    answer_foreach (id, sitting, "presided_by") {
+        words_add(names, words_name(scope, WORDS_MEMBER, answer_text(id, "")));
+    }
+    return answer_count(names, "") == 0
+               ? end
+               : words_commas(scope,
+                              words_say(scope, "minutes.presided", "names", words_and(names)), end);
+}
+
 static struct answer facts_of(const struct minute_taker *taker)
 {
     struct scope *scope = taker->scope;
@@ -107,7 +130,38 @@ static struct answer facts_of(const struct minute_taker *taker)
                                               ? words_say(scope, "minutes.of_members")
                                               : words_say(scope, "minutes.of_group", "group",
                                                           words_name(scope, WORDS_GROUP, group))));
+    words_add(facts, words_capital(scope, presiding_of(taker)));
     return facts;
+}
+
+/* Adds the officer's text, if the cluster can have one. */
+static void add_written(struct minute_taker *taker, uint64_t revision, struct answer minutes)
+{
+    struct scope *scope = taker->scope;
+    if (taker->has_failed || !answer_has(taker->sitting, "minutes_by")) {
+        return;
+    }
+    struct answer page = source_ask(
+        taker->source, "meeting.revisions",
+        PARAMS(compose_text_at("id", taker->sitting, "meeting"),
+               param_number("at", answer_u64(taker->sitting, "at")), param_number("limit", 1),
+               param_if(revision > 0, param_text("after", scope_number(scope, revision + 1)))),
+        .may_be_archived = true);
+    struct answer found = answer_at(page, "items.0");
+    struct answer written = answer_borrow(scope, json_null());
+    taker->is_cut = taker->is_cut || page.json == NULL;
+    taker->has_failed = page.json == NULL && taker->source->code != CONCLAVE_ARCHIVED;
+    if (found.json != NULL) {
+        const char *signature =
+            words_say(scope, "minutes.signed", "number", answer_text(found, "id"), "name",
+                      words_name(scope, WORDS_MEMBER, answer_text(found, "author")), "time",
+                      words_date_of(scope, timezone_clock(taker->zone, answer_u64(found, "time"))));
+        written = compose_object(scope,
+                                 PARAMS(compose_number_at("revision", found, "id"),
+                                        compose_text_at("text", found, "text"),
+                                        param_text("signature", words_sentence(scope, signature))));
+    }
+    compose_set(minutes, PARAMS(compose_value("written", written)));
 }
 
 /* --- The sections --- */
@@ -149,9 +203,11 @@ static void add_attendance(struct minute_taker *taker, struct answer sections)
         words_add(names, attendee_of(taker, attendee));
     }
     add_section(sections, "attendance", "minutes.attendance",
-                words_say(scope, "minutes.attended", "have",
-                          words_number(taker->sitting, "attended"), "of",
-                          words_number(taker->sitting, "invited")),
+                answer_u64(taker->sitting, "attended") == 0
+                    ? words_say(scope, "minutes.nobody")
+                    : words_say(scope, "minutes.attended", "have",
+                                words_number(taker->sitting, "attended"), "of",
+                                words_number(taker->sitting, "invited")),
                 compose_value("names", names));
 }
 
@@ -183,9 +239,17 @@ static void add_motions(struct minute_taker *taker, struct answer sections)
         minute_taker_motions(taker, list_of_sitting(taker, "meeting.business", BUSINESS_MAX));
     const char *text = answer_count(motions, "") > 0 ? "" : words_say(scope, "minutes.no_motions");
     add_section(sections, "motions", "minutes.motions", text, compose_value("motions", motions));
+    struct answer carried = words_list(scope);
+    answer_foreach (item, taker->sitting, "carried_over") {
+        words_add(carried, answer_text(item, "title"));
+    }
+    if (answer_count(carried, "") > 0) {
+        add_section(sections, "carried", "minutes.carried", "", compose_value("topics", carried));
+    }
 }
 
-/* The notes are the comments on the meeting that were written during the occurrence. */
+/* The notes are the comments on the meeting that were written during the occurrence. Where an
+ * officer can write minutes, only the JSON has them. */
 static void add_notes(struct minute_taker *taker, struct answer sections)
 {
     struct scope *scope = taker->scope;
@@ -207,6 +271,7 @@ static void add_notes(struct minute_taker *taker, struct answer sections)
                                      ? answer_text(note, "body")
                                      : words_say(scope, "minutes.hidden_note"));
     }
+    taker->is_cut = answer_has(taker->sitting, "minutes_by") ? was_cut : taker->is_cut;
     if (answer_count(entries, "") > 0) {
         add_section(sections, "notes", "minutes.notes", "", compose_value("entries", entries));
     }
@@ -224,8 +289,10 @@ static void add_task(const struct minute_taker *taker, struct answer entries, st
 }
 
 /* Reads the events of the occurrence, so that later changes of a task leave the minutes alone. */
-static void add_tasks(struct minute_taker *taker, struct answer sections)
+static void add_polls_and_tasks(struct minute_taker *taker, struct answer sections)
 {
+    struct answer polls = compose_array(taker->scope);
+    uint32_t opened = 0;
     struct answer entries = compose_array(taker->scope);
     const char *subject = answer_format(taker->sitting, "meeting/{meeting}");
     uint64_t until_ms = answer_u64(taker->sitting, "until");
@@ -237,6 +304,9 @@ static void add_tasks(struct minute_taker *taker, struct answer sections)
         return;
     }
     pager_foreach (event, &events) {
+        if (answer_is(event, "type", "poll.opened") && ++opened <= POLLS_MAX) {
+            minute_taker_straw_poll(taker, polls, event);
+        }
         if (answer_is(event, "type", "task.added") && answer_is(event, "on", subject)) {
             if (answer_count(entries, "") == TASKS_MAX) {
                 taker->is_cut = true;
@@ -245,7 +315,11 @@ static void add_tasks(struct minute_taker *taker, struct answer sections)
             add_task(taker, entries, event);
         }
     }
-    taker->has_failed = events.code != CONCLAVE_OK;
+    taker->is_cut = taker->is_cut || opened > POLLS_MAX;
+    taker->has_failed = taker->has_failed || events.code != CONCLAVE_OK;
+    if (answer_count(polls, "") > 0) {
+        add_section(sections, "polls", "minutes.polls", "", compose_value("entries", polls));
+    }
     if (answer_count(entries, "") > 0) {
         add_section(sections, "tasks", "minutes.tasks", "", compose_value("entries", entries));
     }
@@ -290,20 +364,22 @@ struct answer meeting_minutes_make(struct source *source,
     add_agenda(&taker, sections);
     add_motions(&taker, sections);
     add_notes(&taker, sections);
-    add_tasks(&taker, sections);
+    add_polls_and_tasks(&taker, sections);
     bool is_over = answer_is(taker.sitting, "state", "over");
-    const char *foot = words_sentences(
-        scope, taker.is_cut ? words_say(scope, "minutes.cut") : "",
-        words_say(scope, "minutes.source", "meeting", answer_text(taker.sitting, "meeting")));
     struct answer minutes = compose_object(
-        scope, PARAMS(compose_text_at("meeting", taker.sitting, "meeting"),
-                      compose_number_at("at", taker.sitting, "at"), param_flag("final", is_over),
-                      param_text("language", catalogue_find("language")),
-                      param_text("kind",
-                                 words_capital(scope, words_say(scope, is_over ? "minutes.kind"
-                                                                               : "minutes.draft"))),
-                      compose_text_at("title", taker.sitting, "title"),
-                      compose_value("facts", facts_of(&taker)), compose_value("sections", sections),
-                      param_text("foot", foot)));
+        scope,
+        PARAMS(compose_text_at("meeting", taker.sitting, "meeting"),
+               compose_number_at("at", taker.sitting, "at"), param_flag("final", is_over),
+               param_text("language", catalogue_find("language")),
+               param_text("kind",
+                          words_capital(
+                              scope, words_say(scope, is_over ? "minutes.kind" : "minutes.draft"))),
+               compose_text_at("title", taker.sitting, "title"),
+               compose_value("facts", facts_of(&taker)), compose_value("sections", sections),
+               param_text("record", words_capital(scope, words_say(scope, "minutes.record")))));
+    add_written(&taker, request->revision, minutes);
+    const char *foot = words_sentences(scope, taker.is_cut ? words_say(scope, "minutes.cut") : "",
+                                       words_say(scope, "minutes.source"));
+    compose_set(minutes, PARAMS(param_text("foot", foot)));
     return taker.has_failed || scope->failed ? answer_borrow(scope, NULL) : minutes;
 }

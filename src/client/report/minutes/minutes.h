@@ -4,8 +4,8 @@
  * Markdown, HTML and the web page only lay that object out, so all three have the same contents.
  * common/schema/answers/reports.c describes it. The texts that members wrote are not escaped in it.
  *
- * minutes.c           the heading, the attendance, the agenda, the notes and the tasks
- * minutes_motion.c    each motion with its amendments, votes and result
+ * minutes.c           the heading, the written text, and all sections but the motions
+ * minutes_motion.c    each motion with its amendments, votes and result, and each straw poll
  * minutes_write.c     Markdown and HTML
  */
 #ifndef REPORT_MINUTES_H
@@ -18,6 +18,7 @@ struct meeting_minutes_request {
     uint64_t at_ms; /* when the occurrence began; 0: the latest recorded occurrence */
     /* The reader's time zone (timezone.h). It is used only if the meeting has no zone. */
     const char *zone;
+    uint64_t revision; /* of the written text; 0: the latest */
 };
 
 /* Makes the minutes, in the scope of the source. Returns a missing answer if a query failed, which

@@ -105,10 +105,9 @@ static struct answer add_entry(struct motion *motion, uint64_t time_ms, const ch
 /* --- Votes --- */
 
 /* Adds the figures and the conditions of a vote. Omits them while they can still change. */
-static void add_figures(struct answer lines, struct answer poll)
+static void add_tally(struct answer lines, struct answer poll, struct answer tally)
 {
     struct scope *scope = lines.scope;
-    struct answer tally = answer_at(poll, "questions.0");
     if (!answer_is(poll, "state", "closed")) {
         return;
     }
@@ -128,6 +127,11 @@ static void add_figures(struct answer lines, struct answer poll)
     answer_foreach (line, texts, "") {
         words_add(lines, words_sentence(scope, answer_text(line, "")));
     }
+}
+
+static void add_figures(struct answer lines, struct answer poll)
+{
+    add_tally(lines, poll, answer_at(poll, "questions.0"));
 }
 
 static struct answer ask_poll(struct minute_taker *taker, struct answer item)
@@ -150,12 +154,39 @@ static struct answer follow_poll(struct motion *motion, struct answer item)
     return poll;
 }
 
-static const char *verdict_of(struct answer poll)
+static const char *verdict_on(struct answer poll, struct answer tally)
 {
-    const char *outcome = answer_text(poll, "questions.0.verdict.outcome");
+    const char *outcome = answer_text(tally, "verdict.outcome");
     return answer_is(poll, "state", "open") || outcome[0] == '\0'
                ? words_say(poll.scope, "minutes.vote_open")
-               : words_verdict(answer_at(poll, "questions.0"), outcome);
+               : words_verdict(tally, outcome);
+}
+
+static const char *verdict_of(struct answer poll)
+{
+    return verdict_on(poll, answer_at(poll, "questions.0"));
+}
+
+void minute_taker_straw_poll(struct minute_taker *taker, struct answer entries, struct answer event)
+{
+    struct scope *scope = taker->scope;
+    struct answer poll = ask_poll(taker, event);
+    bool is_theirs = answer_has(taker->sitting, "group")
+                         ? answer_contains(poll, "electorate", answer_text(taker->sitting, "group"))
+                         : answer_count(poll, "electorate") == 0;
+    if (!answer_has(poll, "straw") || !is_theirs) {
+        return;
+    }
+    answer_foreach (tally, poll, "questions") {
+        const char *text =
+            words_say(scope, "minutes.asked", "name",
+                      words_name(scope, WORDS_MEMBER, answer_text(poll, "author")), "title",
+                      answer_text(answer_is(tally, "title", "") ? poll : tally, "title"), "verdict",
+                      verdict_on(poll, tally));
+        add_tally(minute_taker_entry(taker, entries, answer_u64(event, "time"),
+                                     words_sentence(scope, text), ""),
+                  poll, tally);
+    }
 }
 
 /* --- Entries --- */

@@ -32,4 +32,9 @@ struct answer minute_taker_entry(const struct minute_taker *taker, struct answer
  * of meeting.business. */
 struct answer minute_taker_motions(struct minute_taker *taker, struct answer business) MUST_USE;
 
+/* Appends an entry for each question of the poll that this event has opened, if it is a straw poll
+ * of those who meet. */
+void minute_taker_straw_poll(struct minute_taker *taker, struct answer entries,
+                             struct answer event);
+
 #endif

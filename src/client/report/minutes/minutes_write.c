@@ -19,7 +19,7 @@ struct list_markup {
 /* Markdown or HTML. The same functions write both, so their contents cannot differ. */
 struct format {
     void (*escape)(struct buffer *out, const char *text);
-    struct markup kind, title, section, heading, paragraph, foot;
+    struct markup kind, title, written, record, section, heading, paragraph, foot;
     struct markup motion, motion_title, entries, entry, clock, entry_text, result;
     struct list_markup facts, names, topics, quote, lines, entry_quote, entry_lines;
 };
@@ -28,6 +28,8 @@ static const struct format markdown = {
     .escape = escape_markdown,
     .kind = {"# ", ": "},
     .title = {"", "\n"},
+    .written = {"\n", ""},
+    .record = {"\n# ", "\n"},
     .heading = {"\n## ", "\n"},
     .paragraph = {"\n", "\n"},
     .foot = {"\n---\n\n", "\n"},
@@ -49,6 +51,8 @@ static const struct format html = {
     .escape = escape_html,
     .kind = {"<p class=\"kind\">", "</p>\n"},
     .title = {"<h1 dir=\"auto\">", "</h1>\n"},
+    .written = {"<div dir=\"auto\">", "</div>\n"},
+    .record = {"<h2 class=\"record\">", "</h2>\n"},
     .section = {"<section>\n", "</section>\n"},
     .heading = {"<h2>", "</h2>\n"},
     .paragraph = {"<p>", "</p>\n"},
@@ -75,10 +79,11 @@ static const char style[] =
     "h1{font-size:2rem;line-height:1.2;margin:0 0 .5rem}\n"
     "h2{font-size:1.25rem;margin:1.75rem 0 .5rem;border-bottom:1px solid #8290a2}\n"
     "h3{font-size:1.0625rem;margin:1.25rem 0 .25rem}\n"
-    "section{counter-reset:motion}h3::before{counter-increment:motion;"
+    "section{counter-reset:motion}article h3::before{counter-increment:motion;"
     "content:counter(motion) \". \"}\n"
     "p{margin:0 0 .25rem}ul{list-style:none;margin:0;padding:0}ol{margin:0}\n"
     ".kind{font-weight:600}.kind,.facts,.clock,.detail,.foot{color:#49525f}\n"
+    "div ul{list-style:disc;padding-inline-start:2rem}.record{font-size:1.5rem;border:0}\n"
     ".names{columns:13rem}.names li{break-inside:avoid}\n"
     "blockquote{margin:.375rem 0;padding-inline-start:.75rem;"
     "border-inline-start:2px solid #8290a2}\n"
@@ -166,7 +171,17 @@ static void put_minutes(const struct writer *writer, struct answer minutes)
     put_field(writer, format->kind, minutes, "kind");
     put_field(writer, format->title, minutes, "title");
     put_list(writer, &format->facts, minutes, "facts");
+    if (answer_has(minutes, "written")) {
+        put(writer, format->written.before);
+        escape_quoted(writer->out, answer_text(minutes, "written.text"), format == &html);
+        put(writer, format->written.after);
+        put_field(writer, format->paragraph, minutes, "written.signature");
+        put_field(writer, format->record, minutes, "record");
+    }
     answer_foreach (section, minutes, "sections") {
+        if (answer_is(section, "id", "notes") && answer_at(minutes, "written").json != NULL) {
+            continue;
+        }
         put(writer, format->section.before);
         put_field(writer, format->heading, section, "heading");
         put_field(writer, format->paragraph, section, "text");

@@ -345,6 +345,7 @@ static const struct kind {
     {.prefix = "meeting.set-occurrence", "other"},
     {.prefix = "meeting.take-up", "other"},
     {.prefix = "meeting.update", "other"},
+    {.prefix = "meeting.write-minutes", "other"},
     {.prefix = "member.admit",
      "members",
      describe_member,
@@ -404,6 +405,10 @@ static struct answer short_effect(const struct act *act)
     /* These fail harmlessly if a field is missing. */
     (void)json_object_del(body.json, "zone");
     (void)json_object_del(body.json, "local");
+    if (strcmp(act->command, "meeting.write-minutes") == 0) {
+        (void)json_object_del(body.json, "text");
+        (void)json_object_del(body.json, "base");
+    }
     if (strcmp(act->command, "member.admit") == 0) {
         (void)json_object_del(body.json, "key");
     }

@@ -1,5 +1,6 @@
 /* Answers about constitutions, and the form of their files. See rows.h. */
 #include "common/schema/answers/rows.h"
+#include "common/schema/meeting.h"
 
 /* clang-format off */
 const struct shape shapes_of_constitutions[] = {
@@ -50,11 +51,12 @@ const struct shape shapes_of_constitutions[] = {
         F("title", TEXT, ""),
         F("at", TIME, ""),
         F("for_ms", NUMBER, ""),
-        MAY("repeat", WORD("weekly, monthly, quarterly, yearly or never"), ""),
+        MAY("repeat", WORD(MEETING_REPEATS), ""),
         MAY("place", TEXT, ""),
         MAY("agenda", LIST(TEXT), ""),
         MAY("zone", AS_SENT("zone"), ""),
         MAY("local", TIME, ""),
+        MAY("movable", NUMBER, "How far `meetings` can move an occurrence. Needs version 6"),
         MAY("skippable", FLAG, "`meetings` can cancel and restore occurrences. Needs version 6"),
         MAY("group", TEXT, "")),
     SHAPE("file_group", "",

@@ -1,5 +1,6 @@
 /* Comments, tasks, meetings and the to-do list, in commands and in answers. See rows.h. */
 #include "common/schema/answers/rows.h"
+#include "common/schema/meeting.h"
 
 /* clang-format off */
 #define TASK_STATUS  WORD("open, doing, done or dropped")
@@ -95,7 +96,7 @@ const struct shape shapes_of_teamwork[] = {
         F("title", TEXT, ""),
         F("at", TIME, "The first occurrence"),
         F("for_ms", NUMBER, ""),
-        F("repeat", NULLABLE(WORD("weekly, monthly, quarterly or yearly")), ""),
+        F("repeat", NULLABLE(WORD(MEETING_OFTEN " or yearly")), ""),
         F("place", NULLABLE(TEXT), ""),
         F("agenda", LIST(TEXT), ""),
         F("author", ID, ""),
@@ -112,6 +113,7 @@ const struct shape shapes_of_teamwork[] = {
         MAY("exceptions", LIST(NAMED("occurrence")), "Cancelled or moved ones"),
         MAY("group", NULLABLE(TEXT), "The group that meets; nil: all members"),
         MAY("origin", WORD("hand, effect or constitution"), "What has set its time"),
+        MAY("movable", NUMBER, "As in the constitution"),
         MAY("skippable", FLAG, "As in the constitution")),
     ANSWER("meeting.occurrences", PAGE(NAMED("occurrence"))),
     SHAPE("occurrence", "",
@@ -126,6 +128,13 @@ const struct shape shapes_of_teamwork[] = {
     SHAPE("attendee", "", ITEM_OF("meeting.attendance")),
     ANSWER("meeting.business", PAGE(NAMED("business"))),
     SHAPE("business", "", ITEM_OF("meeting.business")),
+    RESULT("meeting.write-minutes", F("revision", NUMBER, "")),
+    ANSWER("meeting.revisions", PAGE(NAMED("minutes_revision"))),
+    SHAPE("minutes_revision", "",
+        F("id", TEXT, "The number of the revision, from 1"),
+        F("author", ID, ""),
+        F("time", TIME, ""),
+        F("text", NULLABLE(TEXT), "Markdown")),
     ANSWER("meeting.sittings", PAGE(NAMED("sitting_summary"))),
     SHAPE("sitting_summary", "", ITEM_OF("meeting.sittings")),
     ANSWER("meeting.sitting", STATE_INDEX, ALL_OF("sitting")),
@@ -139,6 +148,7 @@ const struct shape shapes_of_teamwork[] = {
         F("place", NULLABLE(TEXT), ""),
         F("group", NULLABLE(TEXT), "nil: all members"),
         F("agenda", LIST(TEXT), ""),
+        MAY("minutes_by", WORD("minutes or meetings"), "The power that writes its minutes, if any"),
         F("invited", NUMBER, "The holders of the group, or all active members"),
         F("attended", NUMBER, "The members who have arrived"),
         F("present", NUMBER, "Those of them who have not left"),

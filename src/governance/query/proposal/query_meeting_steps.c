@@ -129,7 +129,7 @@ static enum conclave_code add_track(struct kv_transaction *transaction, struct s
     for (uint32_t i = 0; code == CONCLAVE_OK && i < version.track.step_count; i++) {
         const struct track_step *step = &version.track.steps[i];
         if (step->kind != STEP_VOTE || !step->at_meeting || step->classes.count > 1 ||
-            !slice_equal(workflow_meeting_need(&version.track, i).group, quorums->sitting->group)) {
+            !slice_equal(meeting_need_of(&version.track, i).group, quorums->sitting->group)) {
             continue;
         }
         code = policy_load(transaction, step->policy, 0, &found);

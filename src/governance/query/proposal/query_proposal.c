@@ -57,32 +57,16 @@ static enum conclave_code write_pairs(const struct query *query, struct reviewer
 static enum conclave_code write_body(const struct query *query,
                                      const struct proposal_revision *revision, bool brief)
 {
-    codec_write_text(query->answer, "body");
     if (brief || query->log == NULL) {
-        codec_write_nil(query->answer);
+        pair_string_or_nil(query->answer, "body", (struct slice){0});
         return CONCLAVE_OK;
     }
     if (revision->author.size == 0) { /* an election has no author and no body */
-        codec_write_text(query->answer, "");
+        pair_text(query->answer, "body", "");
         return CONCLAVE_OK;
     }
-    struct buffer bytes;
-    struct envelope envelope;
-    buffer_init(&bytes, LIMIT_FRAME_BYTES);
-    enum conclave_code code =
-        query_command(query, revision->body_index, revision->body_position, &bytes, &envelope);
-    if (code == CONCLAVE_OK) {
-        struct slice body;
-        const msgpack_object *value = query_map_value(envelope.body, "body");
-        if (value != NULL && codec_get_string(value, &body) == CONCLAVE_OK) {
-            codec_write_string(query->answer, body);
-        } else {
-            code = CONCLAVE_CORRUPT;
-        }
-        envelope_close(&envelope);
-    }
-    buffer_close(&bytes);
-    return code;
+    return query_pair_logged(query, query->answer, "body", "body", revision->body_index,
+                             revision->body_position);
 }
 
 static enum conclave_code write_history(const struct query *query, const struct proposal *proposal)

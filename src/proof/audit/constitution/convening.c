@@ -20,7 +20,8 @@ static bool is_same_zone(const struct audit_zone *one, const struct audit_zone *
 void audit_convening_keep_skips(const struct audit_meeting *was, struct audit_meeting *meeting)
 {
     const struct audit_series *now = &meeting->series;
-    if (was != NULL && was->skippable && meeting->skippable && !was->cancelled &&
+    if (was != NULL && was->origin == AUDIT_BY_FILE && (meeting->skippable || !was->skippable) &&
+        meeting->movable_ms >= was->movable_ms && !was->cancelled &&
         now->at_ms == was->series.at_ms && now->local_ms == was->series.local_ms &&
         now->repeat == was->series.repeat && now->for_ms == was->series.for_ms &&
         is_same_zone(&now->zone, &was->series.zone)) {
@@ -119,15 +120,15 @@ enum conclave_code audit_convening_attend(const struct audit_action *action,
 
 /* --- Steps --- */
 
-/* Returns the group that must meet for the present step, or an empty name for all members. */
-static struct slice group_of(const struct audit_authorship *proposal)
+/* Returns the group that must meet for a step of a track, or an empty name for all members. */
+static struct slice group_of(const msgpack_object *map, uint32_t place)
 {
     struct audit_track_steps track;
     const msgpack_object *by = NULL;
-    bool is_read = audit_file_steps(audit_steps_track(proposal), &track);
+    bool is_read = audit_file_steps(map, &track);
     for (uint32_t i = is_read ? track.count : 0; i > 0; i--) {
         const struct audit_step *step = &track.all[i - 1];
-        if (step->kind == AUDIT_STEP_VOTE && (by == NULL || i > proposal->run.place)) {
+        if (step->kind == AUDIT_STEP_VOTE && (by == NULL || i > place)) {
             by = audit_file_by(step);
         }
     }
@@ -158,8 +159,28 @@ bool audit_convening_suits(const struct audit *audit, const struct audit_sitting
     return audit_convening_running(audit, meeting) == sitting &&
            has_notice(&audit->rights, meeting, sitting->key.at_ms,
                       (int64_t)value_u64(value_get(need, "notice"), 0)) &&
-           (proposal == NULL || (need != NULL && has_name(meeting, &proposal->run.item) &&
-                                 slice_is_text(group_of(proposal), meeting->group)));
+           (proposal == NULL ||
+            (need != NULL && has_name(meeting, &proposal->run.item) &&
+             slice_is_text(group_of(audit_steps_track(proposal), proposal->run.place),
+                           meeting->group)));
+}
+
+bool audit_convening_suffices(const struct audit_rights *rights,
+                              const struct audit_meeting *meeting, int64_t notice_ms)
+{
+    const msgpack_object *tracks = value_get(rights->constitution->file->map, "tracks");
+    for (uint32_t i = 0; i < value_pairs(tracks); i++) {
+        struct audit_track_steps steps;
+        bool is_read = audit_file_steps(value_at(tracks, i), &steps);
+        for (uint32_t j = 0; is_read && j < steps.count; j++) {
+            const msgpack_object *need = value_get(steps.all[j].map, "meeting");
+            if ((int64_t)value_u64(value_get(need, "notice"), 0) > notice_ms &&
+                slice_is_text(group_of(value_at(tracks, i), j), meeting->group)) {
+                return false;
+            }
+        }
+    }
+    return notice_ms >= 0;
 }
 
 /* Returns the running meeting that the present step can use, or NULL. */
@@ -169,7 +190,7 @@ static const struct audit_meeting *find(const struct audit *audit,
     const msgpack_object *need = value_get(proposal->run.step.map, "meeting");
     int64_t notice_ms = (int64_t)value_u64(value_get(need, "notice"), 0);
     int64_t now_ms = (int64_t)audit->times.now_ms;
-    struct slice group = group_of(proposal);
+    struct slice group = group_of(audit_steps_track(proposal), proposal->run.place);
     const struct audit_meeting *found = NULL;
     if (audit_floor_in_force(audit)) {
         const struct audit_sitting *sitting = audit_floor_find(audit, proposal);

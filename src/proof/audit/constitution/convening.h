@@ -53,8 +53,11 @@ enum conclave_code audit_convening_compare(struct audit *audit,
                                            const struct audit_authorship *proposal, bool waits)
     MUST_USE;
 
-/* Keeps the skipped occurrences of a meeting that a new file leaves skippable, at the same times.
- */
+/* Returns whether this notice is enough for all steps of the file that the meeting takes. */
+bool audit_convening_suffices(const struct audit_rights *rights,
+                              const struct audit_meeting *meeting, int64_t notice_ms);
+
+/* Keeps the exceptions of a meeting if a new file has the same times, and still allows them. */
 void audit_convening_keep_skips(const struct audit_meeting *was, struct audit_meeting *meeting);
 
 #endif

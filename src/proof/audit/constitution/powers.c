@@ -311,9 +311,13 @@ static void check_meeting(struct use *use)
 {
     const struct audit_meeting *meeting =
         audit_meeting_find(&use->audit->rights, value_bytes(value_get(use->body, "id")));
-    need(use, "meetings",
-         is(use, "meeting.call") || meeting == NULL ? value_bytes(value_get(use->body, "group"))
-                                                    : slice_of_text(meeting->group));
+    const struct audit_file *file = use->audit->constitution.file;
+    struct slice group = is(use, "meeting.call") || meeting == NULL
+                             ? value_bytes(value_get(use->body, "group"))
+                             : slice_of_text(meeting->group);
+    bool has_secretary = value_names(audit_file_power(file, "minutes", group)) > 0 ||
+                         value_names(audit_file_power(file, "minutes", NO_GROUP)) > 0;
+    need(use, is(use, "meeting.write-minutes") && has_secretary ? "minutes" : "meetings", group);
 }
 
 /* --- Commands --- */

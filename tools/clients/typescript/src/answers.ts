@@ -28,6 +28,7 @@ export interface Paths {
   'meetings/{id}/occurrences': MeetingOccurrencesAnswer;
   'meetings/{id}/attendance': MeetingAttendanceAnswer;
   'meetings/{id}/business': MeetingBusinessAnswer;
+  'meetings/{id}/revisions': MeetingRevisionsAnswer;
   'meetings/{id}/sitting': MeetingSittingAnswer;
   'meetings/{id}/sittings': MeetingSittingsAnswer;
   'member-counts': MemberCountAnswer;
@@ -274,6 +275,16 @@ export interface Queries {
     /** The maximum number of items */
     limit?: number | Integer;
   };
+  'meetings/{id}/revisions': {
+    /** The meeting */
+    id: string;
+    /** When the occurrence begins (default: the current or last one) */
+    at?: number | Integer;
+    /** Start after the item with this number */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
   'meetings/{id}/sitting': {
     /** The meeting */
     id: string;
@@ -285,6 +296,8 @@ export interface Queries {
   'meetings/{id}/sittings': {
     /** The meeting */
     id: string;
+    /** All that have begun, also those without a record */
+    held?: boolean;
     /** Start after the item with this id */
     after?: string;
     /** The maximum number of items */
@@ -780,6 +793,7 @@ export interface Bodies {
   'meeting.close': MeetingCloseBody;
   'meeting.open-vote': MeetingOpenVoteBody;
   'meeting.take-up': MeetingTakeUpBody;
+  'meeting.write-minutes': MeetingWriteMinutesBody;
   'member.add-key': MemberAddKeyBody;
   'member.admit': MemberAdmitBody;
   'member.affiliate': MemberAffiliateBody;
@@ -883,6 +897,7 @@ export interface Results {
   'meeting.close': EmptyResult;
   'meeting.open-vote': EmptyResult;
   'meeting.take-up': EmptyResult;
+  'meeting.write-minutes': MeetingWriteMinutesResult;
   'member.add-key': EmptyResult;
   'member.admit': MemberAdmitResult;
   'member.affiliate': EmptyResult;
@@ -1402,7 +1417,14 @@ export type MeetingGetAnswer = {
   /** The first occurrence */
   at: Time;
   for_ms: Integer;
-  repeat: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | null;
+  repeat: 
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly' | null;
   place: string | null;
   agenda: Array<string>;
   author: string;
@@ -1426,6 +1448,8 @@ export type MeetingGetAnswer = {
   group?: string | null;
   /** What has set its time */
   origin?: 'hand' | 'effect' | 'constitution';
+  /** As in the constitution */
+  movable?: Integer;
   /** As in the constitution */
   skippable?: boolean;
 };
@@ -1478,6 +1502,18 @@ export type MeetingBusinessAnswer = {
   recent?: boolean;
 };
 
+export type MeetingRevisionsAnswer = {
+  items: Array<MinutesRevision>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
 export type MeetingSittingAnswer = {
   /** The log index of the state that is shown */
   index: Integer;
@@ -1492,6 +1528,8 @@ export type MeetingSittingAnswer = {
   /** nil: all members */
   group: string | null;
   agenda: Array<string>;
+  /** The power that writes its minutes, if any */
+  minutes_by?: 'minutes' | 'meetings';
   /** The holders of the group, or all active members */
   invited: Integer;
   /** The members who have arrived */
@@ -2853,7 +2891,14 @@ export type MinutesMotion = {
 };
 
 export type MinutesSection = {
-  id: 'attendance' | 'agenda' | 'motions' | 'notes' | 'tasks';
+  id:
+    | 'attendance'
+    | 'agenda'
+    | 'motions'
+    | 'polls'
+    | 'carried'
+    | 'notes'
+    | 'tasks';
   heading: string;
   text: string;
   names?: Array<string>;
@@ -2875,6 +2920,15 @@ export type Minutes = {
   title: string;
   /** When, where, and who met */
   facts: Array<string>;
+  /** An officer's text. Only without this field are the `notes` part of the minutes */
+  written?: {
+    revision: number;
+    /** Markdown */
+    text: string;
+    signature: string;
+  } | null;
+  /** The heading of the sections */
+  record: string;
   sections: Array<MinutesSection>;
   foot: string;
 };
@@ -3550,7 +3604,15 @@ export type MeetingCallBody = {
   at: number;
   /** How long it lasts */
   for_ms: number;
-  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  repeat?:
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly'
+    | 'never';
   /** Where it is: an address or a link */
   place?: string;
   /** Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
@@ -3594,7 +3656,15 @@ export type MeetingUpdateBody = {
   at?: number;
   /** How long it lasts */
   for_ms?: number;
-  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  repeat?:
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly'
+    | 'never';
   /** Where it is: an address or a link */
   place?: string;
   /** All its topics, as in meeting.call */
@@ -3863,11 +3933,21 @@ export type FileMeetingInput = {
   title: string;
   at: number;
   for_ms: number;
-  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  repeat?:
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly'
+    | 'never';
   place?: string;
   agenda?: Array<string>;
   zone?: ZoneInput;
   local?: number;
+  /** How far `meetings` can move an occurrence. Needs version 6 */
+  movable?: number;
   /** `meetings` can cancel and restore occurrences. Needs version 6 */
   skippable?: boolean;
   group?: string;
@@ -3999,6 +4079,18 @@ export type MeetingTakeUpBody = {
   id: string;
   /** The item */
   proposal: string;
+};
+
+/** Write or correct the minutes of an occurrence that has begun */
+export type MeetingWriteMinutesBody = {
+  /** The meeting */
+  id: string;
+  /** When the occurrence began */
+  at: number;
+  /** The whole text, in Markdown */
+  text: string;
+  /** The latest revision, if there is one */
+  base?: number;
 };
 
 /** Add a key of your own: for another device, or a spare key */
@@ -4839,6 +4931,10 @@ export type MeetingAttendResult = {
   at: Time;
 };
 
+export type MeetingWriteMinutesResult = {
+  revision: Integer;
+};
+
 export type MemberAdmitResult = {
   number: Integer;
 };
@@ -5255,7 +5351,15 @@ export type MeetingCallQuoted = {
   at: Time;
   /** How long it lasts */
   for_ms: Integer;
-  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  repeat?:
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly'
+    | 'never';
   /** Where it is: an address or a link */
   place?: string;
   /** Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
@@ -5296,7 +5400,15 @@ export type MeetingUpdateQuoted = {
   at?: Time;
   /** How long it lasts */
   for_ms?: Integer;
-  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  repeat?:
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly'
+    | 'never';
   /** Where it is: an address or a link */
   place?: string;
   /** All its topics, as in meeting.call */
@@ -5555,11 +5667,21 @@ export type FileMeeting = {
   title: string;
   at: Time;
   for_ms: Integer;
-  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  repeat?:
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly'
+    | 'never';
   place?: string;
   agenda?: Array<string>;
   zone?: ZoneQuoted;
   local?: Time;
+  /** How far `meetings` can move an occurrence. Needs version 6 */
+  movable?: Integer;
   /** `meetings` can cancel and restore occurrences. Needs version 6 */
   skippable?: boolean;
   group?: string;
@@ -5938,7 +6060,15 @@ export type MeetingCalledEvent = {
   at: Time;
   /** How long it lasts */
   for_ms: Integer;
-  repeat: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  repeat:
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly'
+    | 'never';
   /** The member who called it */
   author: string;
 };
@@ -5960,7 +6090,15 @@ export type MeetingChangedEvent = {
   at: Time;
   /** How long it lasts */
   for_ms: Integer;
-  repeat: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  repeat:
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly'
+    | 'never';
   /** The member who changed it */
   author: string;
   /** The number of its changes */
@@ -6010,6 +6148,27 @@ export type MeetingOccurrenceEvent = {
   author: string;
   /** The number of the meeting's changes */
   sequence: Integer;
+};
+
+/** the minutes of a meeting were written or corrected */
+export type MeetingMinutesEvent = {
+  type: 'meeting.minutes';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The meeting */
+  meeting: string;
+  /** Its title */
+  title: string;
+  /** When the occurrence began */
+  at: Time;
+  /** The revision, from 1 */
+  revision: Integer;
+  /** The member who wrote it */
+  author: string;
 };
 
 /** a member arrived at a meeting, or left it */
@@ -6961,6 +7120,7 @@ export type Event =
   | MeetingChangedEvent
   | MeetingCancelledEvent
   | MeetingOccurrenceEvent
+  | MeetingMinutesEvent
   | MeetingAttendanceEvent
   | MeetingClosedEvent
   | MeetingFloorEvent
@@ -7103,7 +7263,14 @@ export type Meeting = {
   /** The first occurrence */
   at: Time;
   for_ms: Integer;
-  repeat: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | null;
+  repeat: 
+    | 'weekly'
+    | 'fortnightly'
+    | 'monthly'
+    | 'monthly-weekday'
+    | 'monthly-last-weekday'
+    | 'quarterly'
+    | 'yearly' | null;
   place: string | null;
   agenda: Array<string>;
   author: string;
@@ -7127,6 +7294,8 @@ export type Meeting = {
   group?: string | null;
   /** What has set its time */
   origin?: 'hand' | 'effect' | 'constitution';
+  /** As in the constitution */
+  movable?: Integer;
   /** As in the constitution */
   skippable?: boolean;
 };
@@ -7157,6 +7326,15 @@ export type Business = {
   poll: string;
   /** The title of that revision */
   title: string;
+};
+
+export type MinutesRevision = {
+  /** The number of the revision, from 1 */
+  id: string;
+  author: string;
+  time: Time;
+  /** Markdown */
+  text: string | null;
 };
 
 /** A proposal whose step waits for a meeting. */
@@ -8775,6 +8953,7 @@ export type Reply = {
     | CommentEditResult
     | ConstitutionApplyResult
     | MeetingAttendResult
+    | MeetingWriteMinutesResult
     | MemberAdmitResult
     | MemberRotateKeyResult
     | MemberJoinResult
@@ -9377,6 +9556,8 @@ export type Sitting = {
   /** nil: all members */
   group: string | null;
   agenda: Array<string>;
+  /** The power that writes its minutes, if any */
+  minutes_by?: 'minutes' | 'meetings';
   /** The holders of the group, or all active members */
   invited: Integer;
   /** The members who have arrived */

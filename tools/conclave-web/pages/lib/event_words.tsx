@@ -320,6 +320,11 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
       ? tx('The meeting took up {title}.', values)
       : tx('{title} was put to the vote.', values);
   },
+  'meeting.minutes': (event) =>
+    tx('{name} published minutes of {title}.', {
+      name: person(event.author),
+      title: meeting(event),
+    }),
   'meeting.occurrence': occurrenceChanged,
   'member.changed': (event) => <MemberChanged event={event} />,
   'member.key-added': ({ member }) => tx('{name} added a device.', { name: person(member) }),

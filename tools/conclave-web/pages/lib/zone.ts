@@ -69,6 +69,48 @@ export function isKnownZone(name: string) {
   }
 }
 
+/** Returns the day in a zone, as "2027-01-12", of a time that was typed in the browser's zone. */
+export const dayIn = (zone: string, typed: string) =>
+  typed && isKnownZone(zone)
+    ? new Date(typed).toLocaleDateString('sv', { timeZone: zone })
+    : typed.slice(0, 10);
+
+export type Repetition = NonNullable<Api.Meeting['repeat']> | 'never';
+
+/** Names a day in each month. `date` has the local day as its day in UTC. */
+function weekdayOfMonth(date: Date, isLast: boolean) {
+  const day = { weekday: date.toLocaleString(locale, { weekday: 'long', timeZone: 'UTC' }) };
+  return [
+    t('every month on the first {weekday}', day),
+    t('every month on the second {weekday}', day),
+    t('every month on the third {weekday}', day),
+    t('every month on the fourth {weekday}', day),
+    t('every month on the last {weekday}', day),
+  ][isLast ? 4 : Math.floor((date.getUTCDate() - 1) / 7)];
+}
+
+/**
+ * Returns the repetitions that a meeting can have, with their names.
+ * @param local its first day, such as "2027-01-12T19:00"; '' if that is not chosen yet
+ * @param rules the state machine version
+ */
+export function repetitionsOn(local: string, rules = Infinity) {
+  const date = new Date(local.slice(0, 10));
+  const day = date.getUTCDate();
+  const isLast = new Date(date.getTime() + 7000 * DAY_S).getUTCDate() < day;
+  const all: [Repetition, string | false][] = [
+    ['never', t('never')],
+    ['weekly', t('every week')],
+    ['fortnightly', rules >= 6 && t('every two weeks')],
+    ['monthly', !(day > 28) && t('every month')],
+    ['monthly-weekday', rules >= 6 && day <= 28 && weekdayOfMonth(date, false)],
+    ['monthly-last-weekday', rules >= 6 && isLast && weekdayOfMonth(date, true)],
+    ['quarterly', rules >= 5 && !(day > 28) && t('every three months')],
+    ['yearly', rules >= 5 && !local.includes('-02-29') && t('every year')],
+  ];
+  return all.filter((each): each is [Repetition, string] => each[1] !== false);
+}
+
 /** Describes the repetition of a meeting: "Every Monday at 17:00 in Europe/Berlin". */
 export function repetitionOf({ repeat, at, local = at, zone }: Api.Meeting) {
   const first = new Date(Number(local));
@@ -77,13 +119,15 @@ export function repetitionOf({ repeat, at, local = at, zone }: Api.Meeting) {
   const when = {
     time: format({ timeStyle: 'short', hourCycle: 'h23' }),
     zone: zone?.name ?? 'UTC',
+    weekday: format({ weekday: 'long' }),
   };
   const day = first.getUTCDate();
-  if (repeat === 'weekly')
-    return t('Every {weekday} at {time} in {zone}', {
-      ...when,
-      weekday: format({ weekday: 'long' }),
-    });
+  if (repeat === 'weekly') return t('Every {weekday} at {time} in {zone}', when);
+  if (repeat === 'fortnightly') return t('Every other {weekday} at {time} in {zone}', when);
+  if (repeat === 'monthly-weekday' || repeat === 'monthly-last-weekday') {
+    const days = weekdayOfMonth(first, repeat === 'monthly-last-weekday');
+    return t('Takes place {days} at {time} in {zone}', { ...when, days });
+  }
   if (repeat === 'yearly')
     return t('Every year on {date} at {time} in {zone}', {
       ...when,

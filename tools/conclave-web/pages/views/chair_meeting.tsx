@@ -11,13 +11,13 @@ import { idFrom } from '../lib/people.ts';
 import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { timeZone, toLocalInput } from '../lib/time.tsx';
-import { zoneOf } from '../lib/zone.ts';
+import { dayIn, repetitionsOn, zoneOf, type Repetition } from '../lib/zone.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Choice, Input } from '../parts/input.tsx';
 import { Heading, Loaded, Section } from '../parts/parts.tsx';
 import { AgendaInput } from './chair_meeting_agenda.tsx';
-import { ChangeOccurrence, ChangeZone } from './chair_meeting_series.tsx';
+import { ChangeOccurrence, ChangeZone, ShortNotice } from './chair_meeting_series.tsx';
 
 const MINUTE_MS = 60_000;
 /**
@@ -25,16 +25,6 @@ const MINUTE_MS = 60_000;
  * changed.
  */
 const ZONES_FROM = 5;
-type Repetition = NonNullable<Api.Meeting['repeat']> | 'never';
-const repetitions = (): [Repetition, string][] => [
-  ['never', t('never')],
-  ['weekly', t('every week')],
-  ['monthly', t('every month')],
-];
-const longRepetitions = (): [Repetition, string][] => [
-  ['quarterly', t('every three months')],
-  ['yearly', t('every year')],
-];
 
 const hasZones = (cluster?: Api.Paths['cluster']) => Number(cluster?.rules) >= ZONES_FROM;
 const useCluster = () =>
@@ -130,6 +120,15 @@ async function freeId(title: string, at: number) {
   }
 }
 
+const PlaceInput = (field: { value: string; change: (place: string) => void }) => (
+  <Input
+    label={t('Place')}
+    help={t('An address or a link. Can stay empty.')}
+    maxlength={200}
+    {...field}
+  />
+);
+
 /** Shows the fields of a meeting. `zone` is the time zone in which it will repeat. */
 function Fields({
   draft,
@@ -144,6 +143,9 @@ function Fields({
   const repeats = hasZones(cluster)
     ? t('It keeps its day and time in {zone}.', { zone })
     : t('It keeps its day and time in UTC, until our servers are upgraded.');
+  const options = repetitionsOn(dayIn(zone, draft.at), Number(cluster?.rules));
+  if (!options.some(([repeat]) => repeat === draft.repeat))
+    options.push([draft.repeat, t('Choose again for this day')]);
   const field = (name: keyof Draft) => ({
     value: draft[name],
     change: (value: string) => change({ [name]: value }),
@@ -167,16 +169,11 @@ function Fields({
       <Choice
         label={t('Repeat')}
         help={cluster && draft.repeat !== 'never' && repeats}
-        options={hasZones(cluster) ? [...repetitions(), ...longRepetitions()] : repetitions()}
+        options={options}
         value={draft.repeat}
         change={(repeat) => change({ repeat })}
       />
-      <Input
-        label={t('Place')}
-        help={t('An address or a link. Can stay empty.')}
-        maxlength={200}
-        {...field('place')}
-      />
+      <PlaceInput {...field('place')} />
       <AgendaInput {...field('agenda')} />
     </>
   );
@@ -255,6 +252,7 @@ function Call() {
             options={groups}
           />
         )}
+        <ShortNotice at={draft.at} group={group} />
         <Act
           key={JSON.stringify([draft, group])}
           label={t('Call the meeting')}
@@ -288,11 +286,16 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
   const [reason, setReason] = useState('');
   const { id, repeat, sequence } = meeting;
   const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
+  const was = draftOf(before);
+  const restartsNotice =
+    draft.at !== was.at ||
+    draft.repeat !== was.repeat ||
+    Number(draft.minutes) > Number(was.minutes);
   const isSeries = hasZones(useCluster()) && repeat;
   const command = async (): Promise<Command<'meeting.update'>> => {
     if (sequence !== before.sequence)
       throw new Error(t('Another member has changed this meeting meanwhile. Load the page again.'));
-    const names = DRAFT_FIELDS.filter((name) => draft[name] !== draftOf(before)[name]);
+    const names = DRAFT_FIELDS.filter((name) => draft[name] !== was[name]);
     if (names.length === 0) throw new Error(t('You have not changed anything yet.'));
     const fields = fieldsOf(draft, names.includes('at'));
     const changed = names
@@ -313,8 +316,9 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
         <Fields
           draft={draft}
           change={change}
-          zone={meeting.zone?.name ?? (draft.at === draftOf(before).at ? 'UTC' : timeZone())}
+          zone={meeting.zone?.name ?? (draft.at === was.at ? 'UTC' : timeZone())}
         />
+        {restartsNotice && <ShortNotice at={draft.at} group={meeting.group} />}
         <Act
           key={JSON.stringify(draft)}
           label={t('Change the meeting')}
@@ -376,25 +380,35 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
   );
 }
 
-/** Sets the agenda of a meeting whose time and place cannot be changed by hand. */
-function SetAgenda({ meeting }: { meeting: Api.Meeting }) {
-  const { id, agenda, repeat, skippable } = meeting;
+/** Offers the changes that officers can make if the rules or a vote have fixed a meeting. */
+function ChangeFixed({ meeting }: { meeting: Api.Meeting }) {
+  const { id, agenda, repeat, origin, skippable, movable } = meeting;
+  const hasPlace = Number(useCluster()?.rules) >= 6 && origin === 'constitution';
+  const [place, setPlace] = useState<string>(); // undefined: it stays
   const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
   const [typed, setTyped] = useState(agenda.join('\n'));
   return (
     <div class="narrow stack wide">
-      <Section title={t('Set the agenda')}>
-        <p>{t('Only an enacted proposal can move or cancel this meeting.')}</p>
+      <Section title={hasPlace ? t('Place and agenda') : t('Set the agenda')}>
+        {!skippable && !movable && (
+          <p>{t('Only an enacted proposal can move or cancel this meeting.')}</p>
+        )}
+        {hasPlace && <PlaceInput value={place ?? meeting.place ?? ''} change={setPlace} />}
         <AgendaInput value={typed} change={setTyped} />
         <Act
-          key={typed}
-          label={t('Save the agenda')}
+          key={JSON.stringify([typed, place])}
+          label={hasPlace ? t('Save place and agenda') : t('Save the agenda')}
           main
-          command={() => ({ kind: 'meeting.update', body: { id, agenda: topicsOf(typed) } })}
+          command={() => ({
+            kind: 'meeting.update',
+            body: { id, agenda: topicsOf(typed), place: place?.trim() },
+          })}
           onDone={toMeeting}
         />
       </Section>
-      {skippable && repeat && <ChangeOccurrence meeting={meeting} onDone={toMeeting} />}
+      {(skippable || movable) && repeat && (
+        <ChangeOccurrence meeting={meeting} onDone={toMeeting} />
+      )}
     </div>
   );
 }
@@ -419,7 +433,7 @@ export function ChangeMeeting({ id }: { id: string }) {
       <Heading
         title={
           answer.value
-            ? tx('Change or cancel: {title}', { title: answer.value.title })
+            ? tx('Change: {title}', { title: answer.value.title })
             : t('Change or cancel a meeting')
         }
         actions={
@@ -435,7 +449,7 @@ export function ChangeMeeting({ id }: { id: string }) {
               (meeting.origin ?? 'hand') === 'hand' ? (
                 <Change meeting={meeting} />
               ) : (
-                <SetAgenda meeting={meeting} />
+                <ChangeFixed meeting={meeting} />
               )
             ) : (
               <p class="note" role="status">

@@ -4,13 +4,49 @@ import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { t } from '../lib/language.tsx';
-import { dateTime, timeZone } from '../lib/time.tsx';
-import { isKnownZone, repetitionOf, zoneOf } from '../lib/zone.ts';
+import { useReader } from '../lib/reader.ts';
+import { dateTime, lengthOf, timeZone } from '../lib/time.tsx';
+import { dayIn, isKnownZone, repetitionOf, zoneOf } from '../lib/zone.ts';
 import { Act } from '../parts/act.tsx';
 import { Choice, Input } from '../parts/input.tsx';
 import { Loaded, Section } from '../parts/parts.tsx';
 
 const OFFERED = 60;
+/** Members can arrive this long before a meeting. A fixed one cannot be moved from then on. */
+const ARRIVAL_MS = 30 * 60_000;
+
+/** Returns the longest notice of the steps that a meeting of this group takes. */
+function useNotice(group?: string | null, withNamed = false) {
+  const file = useAnswer(useReader().bound ? 'constitution' : null, { words: undefined }).value
+    ?.file;
+  const notices = Object.values(file?.tracks ?? {}).flatMap(({ steps }) =>
+    steps.map(({ meeting }, at) => {
+      const { by = [] } =
+        [...steps.slice(at), ...steps.toReversed()].find(({ kind }) => kind === 'vote') ?? {};
+      const meets = (by.length === 1 ? by[0] : 'members') === (group || 'members');
+      return meets && (withNamed || !meeting?.name) ? Number(meeting?.notice ?? 0) : 0;
+    }),
+  );
+  return Math.max(0, ...notices);
+}
+
+const tooSoon = (notice: number) =>
+  t(
+    'This is too soon for motions that need {length} of notice. To decide them, choose a time after {time}.',
+    { length: lengthOf(notice), time: dateTime(Date.now() + notice) },
+  );
+
+export function ShortNotice({ at, group }: { at: string; group?: string | null }) {
+  const notice = useNotice(group);
+  return (
+    notice > 0 &&
+    Date.parse(at) < Date.now() + notice && (
+      <p class="note warn" role="status">
+        {tooSoon(notice)}
+      </p>
+    )
+  );
+}
 
 function optionOf({ day, status, at, regular }: Api.Occurrence): [string, string] {
   const time = dateTime(Number(regular));
@@ -23,7 +59,7 @@ function optionOf({ day, status, at, regular }: Api.Occurrence): [string, string
 }
 
 function OccurrenceForm({
-  meeting: { id, skippable },
+  meeting: { id, group, skippable, movable, zone },
   occurrences,
   onDone,
 }: {
@@ -34,8 +70,19 @@ function OccurrenceForm({
   const [chosen, choose] = useState(occurrences[0].day);
   const [at, setAt] = useState('');
   const [reason, setReason] = useState('');
-  const { day, status, regular } =
-    occurrences.find((each) => each.day === chosen) ?? occurrences[0];
+  const {
+    day,
+    status,
+    regular,
+    at: begins,
+  } = occurrences.find((each) => each.day === chosen) ?? occurrences[0];
+  const notice = useNotice(group, true);
+  const maySkip = skippable || !movable;
+  const mayMove = movable ? Number(begins) > Date.now() + ARRIVAL_MS : !skippable;
+  const mayRestore = maySkip || (mayMove && Number(regular) > Date.now() + notice);
+  const leeway =
+    movable &&
+    t('It can move by up to {length} from its regular day.', { length: lengthOf(Number(movable)) });
   const commandOf = (
     fields: Omit<Api.MeetingSetOccurrenceBody, 'id' | 'day'>,
   ): Command<'meeting.set-occurrence'> => ({
@@ -46,11 +93,15 @@ function OccurrenceForm({
   const move = () => {
     if (!(Date.parse(at) > Date.now()))
       throw new Error(t('Choose a new beginning that is not over.'));
+    const distance = Math.abs(Date.parse(dayIn(zone?.name ?? 'UTC', at)) - Date.parse(day));
+    if (leeway && distance > Number(movable)) throw new Error(leeway);
+    if (leeway && Date.parse(at) < Date.now() + notice) throw new Error(tooSoon(notice));
     return commandOf({ status: 'moved', at: Date.parse(at), reason: why });
   };
   const time = dateTime(Number(regular));
   return (
     <>
+      {leeway && <p>{leeway}</p>}
       <Choice
         label={t('Occurrence')}
         options={occurrences.map(optionOf)}
@@ -64,7 +115,7 @@ function OccurrenceForm({
         value={reason}
         change={setReason}
       />
-      {!skippable && (
+      {mayMove && (
         <Input
           type="datetime-local"
           label={t('New beginning')}
@@ -73,8 +124,9 @@ function OccurrenceForm({
           change={setAt}
         />
       )}
+      {!movable && <ShortNotice at={at} group={group} />}
       <div class="stack" key={JSON.stringify([day, at, reason])}>
-        {!skippable && (
+        {mayMove && (
           <Act label={t('Move this occurrence')} command={move} onDone={onDone}>
             <p>
               <strong>{t('Only the meeting of {time} is moved.', { time })}</strong>{' '}
@@ -82,7 +134,7 @@ function OccurrenceForm({
             </p>
           </Act>
         )}
-        {status !== 'cancelled' && (
+        {maySkip && status !== 'cancelled' && (
           <Act
             label={t('Cancel this occurrence')}
             danger
@@ -95,7 +147,7 @@ function OccurrenceForm({
             </p>
           </Act>
         )}
-        {status !== 'regular' && (
+        {mayRestore && status !== 'regular' && (
           <Act
             label={t('Restore this occurrence')}
             command={() => commandOf({ status: 'regular' })}
@@ -118,14 +170,14 @@ export function ChangeOccurrence({
   meeting: Api.Meeting;
   onDone: () => void;
 }) {
-  const { id, skippable } = meeting;
+  const { id } = meeting;
   const answer = useAnswer(
     'meetings/{id}/occurrences',
     { id, limit: OFFERED },
     (event) => event.type.startsWith('meeting.') && event.meeting === id,
   );
   return (
-    <Section title={skippable ? t('Cancel this occurrence') : t('Cancel or move one occurrence')}>
+    <Section title={t('Change a single date')}>
       <Loaded from={answer}>
         {({ items }) =>
           items.length > 0 && (

@@ -15,14 +15,8 @@ import { Subject } from '../parts/subject.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Withhold } from '../parts/withhold.tsx';
 import { Agenda, Attendance, heldSpan } from './meeting_record.tsx';
-import {
-  Awaiting,
-  Business,
-  isOpen,
-  PastMinutes,
-  Presence,
-  useSitting,
-} from './meeting_sitting.tsx';
+import { Awaiting, Business, isOpen, Presence, useSitting } from './meeting_sitting.tsx';
+import { PastMinutes } from './meeting_written.tsx';
 
 const DAY_MS = 86_400_000;
 const CLOCK_MARGIN_MS = 1000;
@@ -138,7 +132,7 @@ function About({ meeting }: { meeting: Api.Meeting }) {
           {sitting && <Awaiting sitting={sitting} />}
           <Withhold texts={[title, meeting.place, ...meeting.agenda, meeting.reason]} />
           {span && <Attendance meeting={meeting} span={span} />}
-          {sitting && <PastMinutes id={id} />}
+          {sitting && <PastMinutes sitting={sitting} />}
           <Thread on={`meeting/${id}`} title={t('Notes and discussion')} />
         </div>
       </div>

@@ -1,13 +1,14 @@
 // The minutes of one occurrence of a meeting. The gateway writes all their sentences, and this page
 // lays them out for the screen and for paper.
 import type * as Api from 'conclave-client/answers.ts';
-import { useLoaded } from '../lib/answer.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { language, t } from '../lib/language.tsx';
 import { saveAnswer } from '../lib/save.ts';
 import { toLocalInput, timeZone } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Action, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Written } from './meeting_written.tsx';
 
 const Quote = ({ lines }: { lines: string[] }) =>
   lines.length === 0 ? null : (
@@ -90,7 +91,10 @@ const Part = ({ section }: { section: Api.MinutesSection }) => {
 };
 
 function Document({ minutes }: { minutes: Api.Minutes }) {
-  const { meeting, at, kind, title, facts, sections, foot } = minutes;
+  const { meeting, at, kind, title, facts, written, record, foot } = minutes;
+  const takesText = written !== undefined;
+  const sections = minutes.sections.filter(({ id }) => id !== 'notes' || !takesText);
+  const sitting = useAnswer(takesText ? 'meetings/{id}/sitting' : null, { id: meeting, at }).value;
   const query = { meeting, at: String(at), format: 'markdown', zone: timeZone(), language };
   const file = `${meeting}-${toLocalInput(at).slice(0, 10)}.md`;
   const actions = (
@@ -120,6 +124,8 @@ function Document({ minutes }: { minutes: Api.Minutes }) {
       <ul class="circumstances">
         <Texts texts={facts} />
       </ul>
+      {sitting && <Written sitting={sitting} />}
+      {takesText && <h2>{record}</h2>}
       {sections.map((section) => (
         <Part key={section.id} section={section} />
       ))}
@@ -133,7 +139,8 @@ export function Minutes({ id, search }: { id: string; search: URLSearchParams })
   const minutes = useLoaded(
     `minutes ${id} ${at}`,
     () => get('minutes', { meeting: id, at, zone: timeZone() }),
-    (event) => event.meeting === id || ['poll.closed', 'proposal.step'].includes(event.type),
+    (event) =>
+      event.meeting === id || ['poll.opened', 'poll.closed', 'proposal.step'].includes(event.type),
   );
   return (
     <>

@@ -10,8 +10,8 @@ import { readList, usePages } from '../lib/pages.ts';
 import { isAmong, useReader } from '../lib/reader.ts';
 import { nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
-import { exactLength, fullTime, Time } from '../lib/time.tsx';
-import { Glyph, Icon } from '../parts/icon.tsx';
+import { exactLength, Time } from '../lib/time.tsx';
+import { Glyph } from '../parts/icon.tsx';
 import { DecisionItem } from '../parts/outcome.tsx';
 import { Action, Badge, Empty, Item, Loaded, More, Section } from '../parts/parts.tsx';
 import { Name, Person } from '../parts/person.tsx';
@@ -286,34 +286,3 @@ export const Awaiting = ({ sitting: { waiting, more_waiting: more } }: Props) =>
   );
 
 // --- Minutes ---
-
-export function PastMinutes({ id }: { id: string }) {
-  const { loaded: sittings, showMore } = usePages(
-    'meetings/{id}/sittings',
-    { id },
-    'id',
-    (event) => event.meeting === id || event.type === 'proposal.step',
-  );
-  if (!sittings.value?.items.length) return null;
-  return (
-    <Section title={t('Minutes')}>
-      <ul class="list">
-        {sittings.value.items.map(({ at, attended }) => (
-          <Item
-            key={at}
-            lead={<Glyph name="rules" />}
-            end={<Icon name="next" />}
-            href={`/${pathOf('meetings', id)}/minutes?at=${at}`}
-            title={fullTime(Number(at))}
-          >
-            {t(
-              { one: '{count} member took part.', other: '{count} members took part.' },
-              { count: Number(attended) },
-            )}
-          </Item>
-        ))}
-      </ul>
-      {sittings.value.more && <More show={showMore} />}
-    </Section>
-  );
-}

@@ -14,7 +14,7 @@ static const char scissors[] = "------------------------ >8 --------------------
 /* Opens the editor. The text ends at the scissors line, as in git. */
 static int edit(struct cli *cli, const char *before, const char *about, struct buffer *text)
 {
-    static const char note[] = "Write your comment above this line. The line and everything below "
+    static const char note[] = "Write your text above this line. The line and everything below "
                                "it are ignored.\n";
     const char *problem;
     if (isatty(STDIN_FILENO) != 1) {
@@ -47,26 +47,27 @@ static void trim(struct buffer *text)
     }
 }
 
-static int check(struct cli *cli, const struct buffer *text)
+static int check(struct cli *cli, const struct text_kind *kind, const struct buffer *text)
 {
     if (text->size == 0) {
-        return cli_usage(cli, "the comment is empty");
+        return cli_usage(cli, "the %s is empty", kind->name);
     }
-    if (text->size > LIMIT_COMMENT_BYTES) {
+    if (text->size > kind->most_bytes) {
         return cli_error(cli, CONCLAVE_TOO_LARGE, "",
-                         "the comment has %zu bytes, at most %u are allowed", text->size,
-                         LIMIT_COMMENT_BYTES);
+                         "the %s has %zu bytes, at most %u are allowed", kind->name, text->size,
+                         kind->most_bytes);
     }
     if (!codec_utf8_valid(buffer_slice(text))) {
-        return cli_usage(cli, "the comment is not valid UTF-8");
+        return cli_usage(cli, "the %s is not valid UTF-8", kind->name);
     }
     if (memchr(text->data, '\0', text->size) != NULL) {
-        return cli_usage(cli, "the comment has a NUL character, which is not allowed");
+        return cli_usage(cli, "the %s has a NUL character, which is not allowed", kind->name);
     }
     return 0;
 }
 
-int comment_text_read(struct cli *cli, const char *before, const char *about, const char **text)
+int comment_text_read_as(struct cli *cli, const struct text_kind *kind, const char *before,
+                         const char *about, const char **text)
 {
     ASSERT(cli != NULL && before != NULL && about != NULL && text != NULL);
     const char *word = args_word(&cli->args, 1);
@@ -81,20 +82,26 @@ int comment_text_read(struct cli *cli, const char *before, const char *about, co
     if (word != NULL) {
         buffer_append(contents, word, strlen(word));
     } else if (file != NULL) {
-        TRY(input_file_read(cli, file, LIMIT_COMMENT_BYTES, contents));
+        TRY(input_file_read(cli, file, kind->most_bytes, contents));
         TRY(input_file_decode(cli, file, contents));
         saved_text_use_line_feeds(contents);
     } else {
         TRY(edit(cli, before, about, contents));
     }
     trim(contents);
-    int status = check(cli, contents);
+    int status = check(cli, kind, contents);
     if (status != 0) {
         comment_text_keep(cli, buffer_slice(contents));
         return status;
     }
     *text = scope_copy(&cli->scope, buffer_slice(contents));
     return contents->status == CONCLAVE_OK && !cli->scope.failed ? 0 : cli_no_memory(cli);
+}
+
+int comment_text_read(struct cli *cli, const char *before, const char *about, const char **text)
+{
+    static const struct text_kind comment = {"comment", LIMIT_COMMENT_BYTES};
+    return comment_text_read_as(cli, &comment, before, about, text);
 }
 
 void comment_text_keep(const struct cli *cli, struct slice text)

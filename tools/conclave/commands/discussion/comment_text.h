@@ -11,6 +11,14 @@
 int comment_text_read(struct cli *cli, const char *before, const char *about, const char **text)
     MUST_USE;
 
+/* Likewise for another kind of text. */
+struct text_kind {
+    const char *name;
+    unsigned most_bytes;
+};
+int comment_text_read_as(struct cli *cli, const struct text_kind *kind, const char *before,
+                         const char *about, const char **text) MUST_USE;
+
 /* Saves a text from the editor that could not be sent, and says where. Does nothing if the text
  * came from the command line or a file. */
 void comment_text_keep(const struct cli *cli, struct slice text);

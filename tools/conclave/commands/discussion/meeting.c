@@ -1,6 +1,7 @@
 /* conclave meeting: calls, changes and shows meetings. `meeting cancel` is implemented by
  * commands/plain.h. */
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 
 #include "client/words/time.h"
@@ -21,6 +22,8 @@
 /* --- Calling and changing --- */
 
 #define MONTHLY_LAST_DAY 28
+#define REPEAT_HELP \
+    "weekly, fortnightly, monthly, quarterly, yearly, never, 'second tuesday', 'last friday' etc."
 
 static int day_of_month(int64_t time_s)
 {
@@ -52,11 +55,34 @@ static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock,
 
 static bool repeats(const char *repeat)
 {
-    return strcmp(repeat, "weekly") == 0 || strcmp(repeat, "monthly") == 0 ||
-           strcmp(repeat, "quarterly") == 0 || strcmp(repeat, "yearly") == 0;
+    return repeat[0] != '\0' && strcmp(repeat, "never") != 0;
 }
 
-/* Writes the fields for --at and --zone, and sets `at_ms`. Returns 0 or the exit status. */
+/* Writes --repeat. A day such as "second tuesday" must be that of --at in the meeting's zone. */
+static int write_repeat(struct cli *cli, uint64_t at_ms, const struct zone *zone, struct body *body)
+{
+    const char *text = args_text(&cli->args, "repeat");
+    if (text == NULL || strchr(text, ' ') == NULL) {
+        body_text(body, "repeat", text);
+        return 0;
+    }
+    if (at_ms == 0) {
+        return cli_usage(cli, "--repeat '%s': give the first such day with --at", text);
+    }
+    int64_t at_s = (int64_t)(at_ms / 1000u);
+    bool from_end = strncasecmp(text, "last ", 5) == 0;
+    const char *day =
+        meeting_clock_weekday(&cli->scope, at_s + zone_offset_at(zone, at_s), from_end);
+    body_text(body, "repeat", from_end ? "monthly-last-weekday" : "monthly-weekday");
+    return strcasecmp(text, day) == 0 ? 0
+                                      : cli_usage(cli,
+                                                  "--repeat '%s': --at is the %s of its month. "
+                                                  "Change --at, or repeat it " REPEAT_HELP,
+                                                  text, day);
+}
+
+/* Writes the fields for --at, --zone and --repeat, and sets `at_ms`. Returns 0 or the exit status.
+ */
 static int write_times(struct cli *cli, struct answer before, struct body *body, uint64_t *at_ms)
 {
     struct meeting_clock clock;
@@ -69,14 +95,19 @@ static int write_times(struct cli *cli, struct answer before, struct body *body,
     }
     if (sends_zone(cli, &clock, before, repeat)) {
         meeting_clock_write_zone(&clock, body);
-    } else if (repeats(repeat) && !answer_has(before, "zone") && !zone_is_utc(&clock.zone)) {
+        return write_repeat(cli, clock.at_ms, &clock.zone, body);
+    }
+    if (repeats(repeat) && !answer_has(before, "zone") && !zone_is_utc(&clock.zone)) {
         warnings_now(
             cli, "the meeting repeats by the day and time in UTC, not in your time zone %s: %s",
             clock.zone.name,
             clock.has_zones ? "--zone gives it a time zone"
                             : "time zones need state machine version 5 (conclave cluster upgrade)");
     }
-    return 0;
+    if (!zone_of_meeting(before, &clock.zone)) {
+        clock.zone = (struct zone){0};
+    }
+    return write_repeat(cli, clock.at_ms, &clock.zone, body);
 }
 
 static int write_duration(struct cli *cli, struct body *body)
@@ -203,7 +234,6 @@ static int submit(struct cli *cli, const char *kind, const char *done, struct an
     }
     TRY(write_duration(cli, body));
     TRY(make_agenda(cli, &agenda));
-    body_text(body, "repeat", args_text(&cli->args, "repeat"));
     body_text(body, "place", args_text(&cli->args, "place"));
     body_json(body, "agenda", agenda.json);
     if (body->count < 2) {
@@ -331,12 +361,15 @@ static void print_meeting(struct cli *cli, struct answer meeting, uint64_t now_m
     output_field(output, "place", answer_text(meeting, "place"));
     output_field(output, "group", answer_text(meeting, "group"));
     output_field(output, "called", answer_format(meeting, "{time:time} by {author}"));
-    output_field(output, "set by",
-                 answer_is(meeting, "origin", "constitution")
-                     ? "the constitution: only an amendment can move or cancel it"
-                 : answer_is(meeting, "origin", "effect")
-                     ? "a vote: only another vote can move or cancel it"
-                     : "");
+    output_field(
+        output, "set by",
+        answer_has(meeting, "movable")
+            ? scope_format(meeting.scope, "the constitution: officers can move it by up to %s",
+                           words_length(meeting.scope, answer_u64(meeting, "movable")))
+        : answer_is(meeting, "origin", "constitution")
+            ? "the constitution: only an amendment can move or cancel it"
+        : answer_is(meeting, "origin", "effect") ? "a vote: only another vote can move or cancel it"
+                                                 : "");
 }
 
 /* Prints the meeting without its notes. */
@@ -417,10 +450,9 @@ static int run_show(struct cli *cli)
     {                                                                              \
         .name = "reason", .argument = "TEXT", .help = "Why; everybody can read it" \
     }
-#define REPEAT_OPTION                                         \
-    {                                                         \
-        .name = "repeat", .argument = "WORD",                 \
-        .help = "weekly, monthly, quarterly, yearly or never" \
+#define REPEAT_OPTION                                             \
+    {                                                             \
+        .name = "repeat", .argument = "WORD", .help = REPEAT_HELP \
     }
 #define PLACE_OPTION                                                                     \
     {                                                                                    \
@@ -480,6 +512,15 @@ static const struct args_option minutes_options[] = {
      .argument = "FORM",
      .help = "markdown or html (default: html if FILE ends with .html)"},
     {.name = "out", .argument = "FILE", .help = "Write to this file, and replace it as a whole"},
+    {.name = "revision", .argument = "N", .help = "With this earlier revision of the written text"},
+    ARGS_END};
+
+static const struct args_option write_options[] = {
+    {.name = "day", .argument = "DAY", .help = "When it began (default: the latest occurrence)"},
+    {.name = "file",
+     .argument = "FILE",
+     .help = "Read the text from this file (- for standard input)"},
+    {.name = "base", .argument = "N", .help = "The latest revision, which TEXT or FILE corrects"},
     ARGS_END};
 
 static const struct args_option skip_options[] = {REASON_OPTION, ARGS_END};
@@ -615,8 +656,8 @@ static const struct command meeting_commands[] = {
      .words_max = 1,
      .run = meeting_adjourn_run},
     {.verb = "minutes",
-     .summary = "Write the minutes of a meeting from the record",
-     .usage = "ID [DAY] [--format FORM] [--out FILE]",
+     .summary = "Show the minutes of a meeting: the written text, and the record",
+     .usage = "ID [DAY] [--format FORM] [--out FILE] [--revision N]",
      .details =
          "Lists the attendance, agenda, motions, amendments and results of the meeting on DAY, "
          "or of the latest one. The HTML is a single file, styled for printing.",
@@ -626,6 +667,16 @@ static const struct command meeting_commands[] = {
      .words_min = 1,
      .words_max = 2,
      .run = meeting_minutes_run},
+    {.verb = "write-minutes",
+     .summary = "Write or correct the minutes (power minutes, or else meetings)",
+     .usage = "ID [TEXT | --file FILE] [--day DAY] [--base N]",
+     .details = "Without a text, opens the latest revision in your editor. Name guests and members "
+                "without a device in it, because nobody can record another's attendance.",
+     .examples = "conclave meeting write-minutes weekly --day 2027-01-12 --file minutes.md\n",
+     .options = write_options,
+     .words_min = 1,
+     .words_max = 2,
+     .run = meeting_write_minutes_run},
     {.verb = "list",
      .summary = "List the coming meetings, the soonest first",
      .usage = "[--all | --since TIME] [--limit N]",

@@ -11,6 +11,8 @@
 #include "client/words/name.h"
 #include "client/words/time.h"
 #include "commands/discussion/meeting_preside.h"
+#include "commands/discussion/comment_text.h"
+#include "common/base/state_version.h"
 #include "shell/files/out_file.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"
@@ -85,18 +87,19 @@ void meeting_sitting_print(struct cli *cli, const char *id)
 /* --- Minutes --- */
 
 /* Finds the occurrence that began on the day that the user has typed, in the user's time zone.
- * Returns 0 or the exit status. */
-static int find_occurrence(struct cli *cli, const char *zone, uint64_t *at_ms)
+ * With `held`, it need not have a record. Returns 0 or the exit status. */
+static int find_occurrence(struct cli *cli, const char *text, bool held, uint64_t *at_ms)
 {
     const char *id = args_word(&cli->args, 0);
-    const char *text = args_word(&cli->args, 1);
+    char zone[TIMEZONE_BYTES];
     struct until until;
+    own_clock_zone(zone);
     if (!until_parse(text, own_clock_cluster_ms(cli), &until) || !until.whole_day) {
         return cli_usage(cli, "%s: not a day such as 2027-01-14 or 14.1.2027", text);
     }
     uint64_t day = timezone_day(zone, until.ms - TIMEZONE_DAY_MS / 2);
-    struct pager sittings =
-        pager_open(cli_source(cli), "id", "meeting.sittings", PARAMS(param_text("id", id)));
+    struct pager sittings = pager_open(cli_source(cli), "id", "meeting.sittings",
+                                       PARAMS(param_text("id", id), param_flag("held", held)));
     sittings.after = scope_number(&cli->scope, timezone_day_start(zone, day + 1));
     sittings.wanted = 1;
     pager_foreach (sitting, &sittings) {
@@ -107,8 +110,9 @@ static int find_occurrence(struct cli *cli, const char *zone, uint64_t *at_ms)
         return cli->status;
     }
     return cli_error(cli, CONCLAVE_NOT_FOUND,
-                     scope_format(&cli->scope, "`conclave meeting sittings %s` lists the days", id),
-                     "meeting %s has no minutes of %s", id, text);
+                     scope_format(&cli->scope, "`conclave meeting sittings %s%s` lists the days",
+                                  id, held ? " --held" : ""),
+                     "meeting %s %s %s", id, held ? "did not begin on" : "has no minutes of", text);
 }
 
 /* Chooses the format by --format, or by the name of the file. Returns 0 or the exit status. */
@@ -153,14 +157,65 @@ int meeting_minutes_run(struct cli *cli)
     bool is_html = false;
     own_clock_zone(zone);
     TRY(choose_format(cli, &is_html));
+    TRY(cli_number(cli, "revision", 1, UINT32_MAX, 0, &request.revision));
     TRY(session_connect(cli));
     if (args_word(&cli->args, 1) != NULL) {
-        TRY(find_occurrence(cli, zone, &request.at_ms));
+        TRY(find_occurrence(cli, args_word(&cli->args, 1), false, &request.at_ms));
     }
     words_use_names(&cli->scope, cli_source(cli));
     struct answer minutes = meeting_minutes_make(cli_source(cli), &request);
     if (minutes.json == NULL && cli->status == 0) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot make the minutes");
     }
+    if (minutes.json != NULL && request.revision > answer_u64(minutes, "written.revision")) {
+        return cli_error(cli, CONCLAVE_NOT_FOUND, "without --revision you get the latest",
+                         "these minutes have no revision %s", args_text(&cli->args, "revision"));
+    }
     return cli_printed(cli, "minutes", minutes) ? cli->status : put_minutes(cli, minutes, is_html);
+}
+
+/* Finds the occurrence of --day, or else the last that has begun. Returns 0 or the exit status. */
+static int find_held(struct cli *cli, const char *id, uint64_t *at_ms)
+{
+    if (args_given(&cli->args, "day")) {
+        return find_occurrence(cli, args_text(&cli->args, "day"), true, at_ms);
+    }
+    struct answer page =
+        cli_ask(cli, "meeting.sittings",
+                PARAMS(param_text("id", id), param_flag("held", true), param_number("limit", 1)));
+    *at_ms = answer_u64(page, "items.0.at");
+    return page.json == NULL || *at_ms != 0
+               ? cli->status
+               : cli_error(cli, CONCLAVE_NOT_FOUND, "", "meeting %s has not begun yet", id);
+}
+
+int meeting_write_minutes_run(struct cli *cli)
+{
+    static const struct text_kind kind = {"text", LIMIT_PROPOSAL_BODY_BYTES};
+    const char *id = args_word(&cli->args, 0);
+    struct answer shown = answer_borrow(&cli->scope, NULL); /* the revision in the editor */
+    const char *text;
+    uint64_t at_ms = 0;
+    uint64_t base;
+    TRY(cli_check_rules(cli, "writing minutes", STATE_VERSION_6));
+    TRY(find_held(cli, id, &at_ms));
+    if (args_word(&cli->args, 1) == NULL && !args_given(&cli->args, "file")) {
+        shown = cli_ask(
+            cli, "meeting.revisions",
+            PARAMS(param_text("id", id), param_number("at", at_ms), param_number("limit", 1)));
+        TRY(cli->status);
+    }
+    const char *about = scope_format(&cli->scope, "the minutes of %s of %s", id,
+                                     until_both_time(&cli->scope, at_ms));
+    TRY(cli_number(cli, "base", 0, UINT32_MAX, answer_u64(shown, "items.0.id"), &base));
+    TRY(comment_text_read_as(cli, &kind, answer_text(shown, "items.0.text"), about, &text));
+    struct answer reply = cli_submit(cli, "meeting.write-minutes",
+                                     PARAMS(param_text("id", id), param_number("at", at_ms),
+                                            param_text("text", text), param_number("base", base)));
+    if (reply.json == NULL) {
+        comment_text_keep(cli, slice_of_text(text));
+    }
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "wrote revision %s of %s",
+                                 answer_text(reply, "result.revision"), about));
 }

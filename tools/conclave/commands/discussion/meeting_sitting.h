@@ -7,6 +7,7 @@
 int meeting_attend_run(struct cli *cli);
 int meeting_leave_run(struct cli *cli);
 int meeting_minutes_run(struct cli *cli);
+int meeting_write_minutes_run(struct cli *cli);
 
 /* Prints who is present at the current occurrence of a meeting, and the proposals that wait for it.
  * Prints nothing without a constitution. */

@@ -112,7 +112,12 @@ static void read_minutes(struct agent *agent, const char *meeting, struct mcp_re
     struct answer minutes = meeting_minutes_make(agent_source(agent, result), &request);
     if (minutes.json != NULL) {
         result->value = quote_minutes(minutes, false);
-        if (answer_count(minutes, "facts") > 2) { /* the second fact is then the place */
+        if (answer_has(minutes, "written")) {
+            json_t *written = json_object();
+            quote_texts(written, answer_at(minutes, "written"), "text signature", QUOTE_SOMEBODY);
+            (void)json_object_set_new(result->value, "written", written);
+        }
+        if (answer_count(minutes, "facts") > 2) { /* the second fact may then be the place */
             (void)json_array_set_new(json_object_get(result->value, "facts"), 1,
                                      quote_minutes(answer_at(minutes, "facts.1"), false));
         }

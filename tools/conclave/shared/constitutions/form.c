@@ -59,7 +59,7 @@ static const struct form track = MAP("",
 static const struct form meeting = MAP("",
     KEY("title", TEXT), KEY("at", TIME), RENAMED("for", DURATION, "for_ms"), KEY("repeat", TEXT),
     KEY("place", TEXT), TEXTS("agenda"), KEY("group", TEXT), KEY("zone", ZONE),
-    KEY("skippable", FLAG));
+    KEY("skippable", FLAG), KEY("movable", DURATION));
 
 const struct form form_of_file = MAP("",
     KEY("title", TEXT), KEY("text", TEXT), KEY("reads", TEXT), KEY("confirm_joins", FLAG),

@@ -9,6 +9,7 @@
 #include "client/words/time.h"
 #include "common/base/state_version.h"
 #include "shared/constitutions/rules_file.h"
+#include "common/schema/meeting.h"
 #include "shared/session/session.h"
 
 /* The known name that is most similar to a typed one. */
@@ -75,18 +76,17 @@ static void offer_categories(struct suggestion *suggestion, struct answer file)
 /* Returns the words that a key can have as its value, or NULL if they are not fixed. */
 static const char *choices_of(const char *key)
 {
-    static const char *const choices[][2] = {
-        {"kind", "review, discussion, vote, work, enact"},
-        {"late", "remind, escalate, return, next, reject"},
-        {"method", "yesno, score, approval, ranked, stv"},
-        {"base", "decisive, cast, eligible"},
-        {"unranked", "last, skip"},
-        {"tie", "said, listed"},
-        {"share_of", "roll, answered"},
-        {"mode", "none, optional, required"},
-        {"revote", "final, allowed"},
-        {"repeat", "weekly, monthly, quarterly, yearly, never"},
-        {"reads", "public, members"}};
+    static const char *const choices[][2] = {{"kind", "review, discussion, vote, work, enact"},
+                                             {"late", "remind, escalate, return, next, reject"},
+                                             {"method", "yesno, score, approval, ranked, stv"},
+                                             {"base", "decisive, cast, eligible"},
+                                             {"unranked", "last, skip"},
+                                             {"tie", "said, listed"},
+                                             {"share_of", "roll, answered"},
+                                             {"mode", "none, optional, required"},
+                                             {"revote", "final, allowed"},
+                                             {"repeat", MEETING_OFTEN ", yearly, never"},
+                                             {"reads", "public, members"}};
     for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
         if (strcmp(key, choices[i][0]) == 0) {
             return choices[i][1];
@@ -186,10 +186,22 @@ static const char *message_of(struct answer refusal, const char *key, const char
  * added, and the cluster runs an earlier one. Returns 0, or the exit status. */
 static int check_version(struct cli *cli, const char *key, const char *typed)
 {
-    static const char *const added[] = {"depart",     "preside",  "minutes",
-                                        "requires",   "excludes", "max_terms",
-                                        "member_for", "vacancy",  "group.call-election",
-                                        "skippable"};
+    static const char *const added[] = {
+        "depart",
+        "preside",
+        "minutes",
+        "requires",
+        "excludes",
+        "max_terms",
+        "member_for",
+        "vacancy",
+        "group.call-election",
+        "skippable",
+        "movable",
+        "fortnightly",
+        "monthly-weekday",
+        "monthly-last-weekday",
+    };
     for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
         if (strcmp(key, added[i]) == 0 || strcmp(typed, added[i]) == 0) {
             return cli_check_rules(cli, scope_format(&cli->scope, "`%s` in this file", added[i]),

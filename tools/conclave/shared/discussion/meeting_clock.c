@@ -180,6 +180,9 @@ static int parse_beginning(struct cli *cli, const char *text, uint64_t now_ms,
         return cli_usage(cli, "--at %s: the time of day is missing, as in '%s 16:00'", text,
                          has_dashes ? "31.12.2026" : text);
     }
+    if (until.assumes_utc && args_given(&cli->args, "zone")) {
+        until = (struct until){.kind = UNTIL_LOCAL_TIME, .ms = until.ms};
+    }
     int status = own_clock_check_zone(cli, &until);
     clock->is_local = until.kind == UNTIL_LOCAL_TIME;
     clock->at_ms = until.kind == UNTIL_DURATION ? now_ms + until.ms : until.ms;
@@ -312,17 +315,40 @@ void meeting_clock_warn_outdated(struct cli *cli, struct answer meeting, uint64_
     }
 }
 
+const char *meeting_clock_weekday(struct scope *scope, int64_t local_s, bool from_end)
+{
+    static const char *const numbers[] = {"first", "second", "third", "fourth", "fifth"};
+    struct tm day = {0};
+    struct tm week_later = {0};
+    char name[32] = "";
+    (void)gmtime_r(&(time_t){local_s}, &day);
+    (void)gmtime_r(&(time_t){local_s + 7 * DAY_S}, &week_later);
+    (void)strftime(name, sizeof name, "%A", &day);
+    bool is_last = from_end && week_later.tm_mon != day.tm_mon;
+    return scope_format(scope, "%s %s", is_last ? "last" : numbers[(day.tm_mday - 1) / 7], name);
+}
+
 const char *meeting_clock_text(struct answer meeting)
 {
     time_t seconds = (time_t)(answer_u64(meeting, "local") / 1000u);
     struct tm local;
     char time[64];
-    if (answer_is(meeting, "zone.name", "") || gmtime_r(&seconds, &local) == NULL) {
+    const char *zone = answer_text(meeting, "zone.name");
+    bool from_end = answer_is(meeting, "repeat", "monthly-last-weekday");
+    bool by_weekday = from_end || answer_is(meeting, "repeat", "monthly-weekday");
+    if ((zone[0] == '\0' && !by_weekday) || gmtime_r(&seconds, &local) == NULL) {
         return "";
+    }
+    if (by_weekday) {
+        return scope_format(meeting.scope, "on the %s of each month at %02d:%02d in %s",
+                            meeting_clock_weekday(meeting.scope, seconds, from_end), local.tm_hour,
+                            local.tm_min, zone[0] == '\0' ? "UTC" : zone);
     }
     size_t size =
         answer_is(meeting, "repeat", "weekly")
             ? strftime(time, sizeof time, "on %As at %H:%M", &local)
+        : answer_is(meeting, "repeat", "fortnightly")
+            ? strftime(time, sizeof time, "every other %A at %H:%M", &local)
         : answer_is(meeting, "repeat", "monthly")
             ? strftime(time, sizeof time, "on day %-d of each month at %H:%M", &local)
         : answer_is(meeting, "repeat", "quarterly")
@@ -330,6 +356,5 @@ const char *meeting_clock_text(struct answer meeting)
         : answer_is(meeting, "repeat", "yearly")
             ? strftime(time, sizeof time, "on %-d %B at %H:%M", &local)
             : strftime(time, sizeof time, "on %F at %H:%M", &local);
-    return scope_format(meeting.scope, "%.*s in %s", (int)size, time,
-                        answer_text(meeting, "zone.name"));
+    return scope_format(meeting.scope, "%.*s in %s", (int)size, time, zone);
 }

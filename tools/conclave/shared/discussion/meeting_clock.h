@@ -37,8 +37,11 @@ void meeting_clock_pack_zone(const struct zone *zone, struct buffer *pairs);
 /* Warns if this machine has other offsets for the meeting's zone in the year from `now_ms` on. */
 void meeting_clock_warn_outdated(struct cli *cli, struct answer meeting, uint64_t now_ms);
 
+/* Names the day of a local time: "second Tuesday", or with `from_end` perhaps "last Friday". */
+const char *meeting_clock_weekday(struct scope *scope, int64_t local_s, bool from_end);
+
 /* Returns when a meeting takes place in its own zone: "on Mondays at 17:00 in Europe/Berlin".
- * Returns "" if it has no zone. */
+ * Returns "" if it has no zone, unless it is on a weekday of each month. */
 const char *meeting_clock_text(struct answer meeting);
 
 #endif

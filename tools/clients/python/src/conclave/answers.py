@@ -214,17 +214,19 @@ GroupCallElectionQuoted = TypedDict("GroupCallElectionQuoted", {"group": str,
 ZoneQuoted = TypedDict("ZoneQuoted", {"name": str, "offset": Integer,
     "changes": NotRequired[list[tuple[Time, Integer]]]})
 MeetingCallQuoted = TypedDict("MeetingCallQuoted", {"id": str, "title": str, "at": Time,
-    "for_ms": Integer, "repeat": NotRequired[Literal["weekly", "monthly", "quarterly", "yearly",
-    "never"]], "place": NotRequired[str], "agenda": NotRequired[list[str]],
-    "zone": NotRequired[ZoneQuoted], "local": NotRequired[Time], "group": NotRequired[str]})
+    "for_ms": Integer, "repeat": NotRequired[Literal["weekly", "fortnightly", "monthly",
+    "monthly-weekday", "monthly-last-weekday", "quarterly", "yearly", "never"]],
+    "place": NotRequired[str], "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneQuoted],
+    "local": NotRequired[Time], "group": NotRequired[str]})
 MeetingCancelQuoted = TypedDict("MeetingCancelQuoted", {"id": str, "reason": NotRequired[str]})
 MeetingSetOccurrenceQuoted = TypedDict("MeetingSetOccurrenceQuoted", {"id": str, "day": str,
     "status": Literal["cancelled", "moved", "regular"], "at": NotRequired[Time],
     "reason": NotRequired[str]})
 MeetingUpdateQuoted = TypedDict("MeetingUpdateQuoted", {"id": str, "title": NotRequired[str],
     "at": NotRequired[Time], "for_ms": NotRequired[Integer], "repeat": NotRequired[Literal["weekly",
-    "monthly", "quarterly", "yearly", "never"]], "place": NotRequired[str],
-    "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneQuoted], "local": NotRequired[Time]})
+    "fortnightly", "monthly", "monthly-weekday", "monthly-last-weekday", "quarterly", "yearly",
+    "never"]], "place": NotRequired[str], "agenda": NotRequired[list[str]],
+    "zone": NotRequired[ZoneQuoted], "local": NotRequired[Time]})
 MemberAdmitQuoted = TypedDict("MemberAdmitQuoted", {"id": str, "key": Hex, "name": NotRequired[str],
     "kind": NotRequired[Literal["model", "person", "service"]], "weight": NotRequired[Integer],
     "classes": NotRequired[list[str]], "roles": NotRequired[list[str]],
@@ -306,9 +308,10 @@ FileTrack = TypedDict("FileTrack", {"title": NotRequired[str], "for": NotRequire
     "min_weight": NotRequired[Integer], "elects": NotRequired[FileTrack_Elects],
     "conditions": NotRequired[list[str]], "steps": list[FileStep]})
 FileMeeting = TypedDict("FileMeeting", {"title": str, "at": Time, "for_ms": Integer,
-    "repeat": NotRequired[Literal["weekly", "monthly", "quarterly", "yearly", "never"]],
-    "place": NotRequired[str], "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneQuoted],
-    "local": NotRequired[Time], "skippable": NotRequired[bool], "group": NotRequired[str]})
+    "repeat": NotRequired[Literal["weekly", "fortnightly", "monthly", "monthly-weekday",
+    "monthly-last-weekday", "quarterly", "yearly", "never"]], "place": NotRequired[str],
+    "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneQuoted], "local": NotRequired[Time],
+    "movable": NotRequired[Integer], "skippable": NotRequired[bool], "group": NotRequired[str]})
 ConstitutionFile = TypedDict("ConstitutionFile", {"title": str, "text": NotRequired[str],
     "reads": NotRequired[Literal["public", "members"]], "confirm_joins": NotRequired[bool],
     "trustees": NotRequired[list[str]], "default_category": NotRequired[str],
@@ -391,12 +394,13 @@ GroupChangedEvent = TypedDict("GroupChangedEvent", {"type": Literal["group.chang
     "paused", "absent", "returned"], "until": Time})
 MeetingCalledEvent = TypedDict("MeetingCalledEvent", {"type": Literal["meeting.called"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "title": str,
-    "at": Time, "for_ms": Integer, "repeat": Literal["weekly", "monthly", "quarterly", "yearly",
-    "never"], "author": str})
+    "at": Time, "for_ms": Integer, "repeat": Literal["weekly", "fortnightly", "monthly",
+    "monthly-weekday", "monthly-last-weekday", "quarterly", "yearly", "never"], "author": str})
 MeetingChangedEvent = TypedDict("MeetingChangedEvent", {"type": Literal["meeting.changed"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "title": str,
-    "at": Time, "for_ms": Integer, "repeat": Literal["weekly", "monthly", "quarterly", "yearly",
-    "never"], "author": str, "sequence": Integer})
+    "at": Time, "for_ms": Integer, "repeat": Literal["weekly", "fortnightly", "monthly",
+    "monthly-weekday", "monthly-last-weekday", "quarterly", "yearly", "never"], "author": str,
+    "sequence": Integer})
 MeetingCancelledEvent = TypedDict("MeetingCancelledEvent", {"type": Literal["meeting.cancelled"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "title": str,
     "reason": str, "author": str})
@@ -404,6 +408,9 @@ MeetingOccurrenceEvent = TypedDict("MeetingOccurrenceEvent", {"type": Literal["m
     "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "title": str,
     "day": str, "status": Literal["cancelled", "moved", "regular"], "at": Time, "reason": str,
     "author": str, "sequence": Integer})
+MeetingMinutesEvent = TypedDict("MeetingMinutesEvent", {"type": Literal["meeting.minutes"],
+    "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "title": str,
+    "at": Time, "revision": Integer, "author": str})
 MeetingAttendanceEvent = TypedDict("MeetingAttendanceEvent", {"type": Literal["meeting.attendance"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "meeting": str, "at": Time,
     "member": str, "left": bool, "present": Integer})
@@ -568,19 +575,19 @@ Event = Union[BallotInEvent, ArchiveAllowedEvent, ChecksChangedEvent, ClusterCha
     ClusterDescribedEvent, ClusterRepairedEvent, ClusterUpgradedEvent, TimeSetEvent,
     CommentAddedEvent, CommentChangedEvent, ConstitutionAdoptedEvent, DelegationChangedEvent,
     DepartureChangedEvent, GroupChangedEvent, MeetingCalledEvent, MeetingChangedEvent,
-    MeetingCancelledEvent, MeetingOccurrenceEvent, MeetingAttendanceEvent, MeetingClosedEvent,
-    MeetingFloorEvent, MemberDescribedEvent, MemberAffiliatedEvent, MemberRenamedEvent,
-    MemberChangedEvent, MemberKeyAddedEvent, MemberKeyRemovedEvent, JoiningChangedEvent,
-    MemberDisputedEvent, MemberInvitedEvent, MemberJoinedEvent, MemberSignedInEvent,
-    MemberSpareAddedEvent, MemberSpareRemovedEvent, LeaderChangedEvent, NodeChangedEvent,
-    SeatTakenEvent, TokenChangedEvent, NoticeAddedEvent, AskChangedEvent, LinkChangedEvent,
-    PolicyChangedEvent, DecisionStatedEvent, OptionWithdrawnEvent, PollExtendedEvent,
-    PollClosedEvent, PollOpenedEvent, PollOpeningEvent, PollReadyEvent, PollRevealedEvent,
-    TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent, ProposalReplacedEvent,
-    ProposalSharedEvent, ProposalTransferredEvent, RecoveryChangedEvent, TaskAddedEvent,
-    TaskChangedEvent, TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent, TextWithheldEvent,
-    ProposalLateEvent, ProposalReadyEvent, ProposalReportDueEvent, ProposalReviewedEvent,
-    ProposalStepEvent, ProposalStuckEvent, TrackChangedEvent]
+    MeetingCancelledEvent, MeetingOccurrenceEvent, MeetingMinutesEvent, MeetingAttendanceEvent,
+    MeetingClosedEvent, MeetingFloorEvent, MemberDescribedEvent, MemberAffiliatedEvent,
+    MemberRenamedEvent, MemberChangedEvent, MemberKeyAddedEvent, MemberKeyRemovedEvent,
+    JoiningChangedEvent, MemberDisputedEvent, MemberInvitedEvent, MemberJoinedEvent,
+    MemberSignedInEvent, MemberSpareAddedEvent, MemberSpareRemovedEvent, LeaderChangedEvent,
+    NodeChangedEvent, SeatTakenEvent, TokenChangedEvent, NoticeAddedEvent, AskChangedEvent,
+    LinkChangedEvent, PolicyChangedEvent, DecisionStatedEvent, OptionWithdrawnEvent,
+    PollExtendedEvent, PollClosedEvent, PollOpenedEvent, PollOpeningEvent, PollReadyEvent,
+    PollRevealedEvent, TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent,
+    ProposalReplacedEvent, ProposalSharedEvent, ProposalTransferredEvent, RecoveryChangedEvent,
+    TaskAddedEvent, TaskChangedEvent, TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent,
+    TextWithheldEvent, ProposalLateEvent, ProposalReadyEvent, ProposalReportDueEvent,
+    ProposalReviewedEvent, ProposalStepEvent, ProposalStuckEvent, TrackChangedEvent]
 EventListAnswer = TypedDict("EventListAnswer", {"index": Integer, "items": list[Event],
     "more": bool, "next": tuple[Integer, Integer], "stored_since": Time,
     "repairs_since": Optional[Time]})
@@ -616,23 +623,24 @@ Zone = TypedDict("Zone", {"name": str, "offset": Integer, "changes": list[tuple[
 Occurrence = TypedDict("Occurrence", {"day": str, "status": Literal["regular", "cancelled",
     "moved"], "at": Time, "regular": Time, "reason": Optional[str]})
 MeetingGetAnswer = TypedDict("MeetingGetAnswer", {"applied": Integer, "id": str, "title": str,
-    "at": Time, "for_ms": Integer, "repeat": Optional[Literal["weekly", "monthly", "quarterly",
-    "yearly"]], "place": Optional[str], "agenda": list[str], "author": str,
-    "status": Literal["called", "cancelled"], "reason": Optional[str], "next": Optional[Time],
-    "sequence": Integer, "index": Integer, "time": Time, "changed": Time,
-    "previous": NotRequired[Optional[Time]], "zone": NotRequired[Optional[Zone]],
-    "local": NotRequired[Time], "exceptions": NotRequired[list[Occurrence]],
-    "group": NotRequired[Optional[str]], "origin": NotRequired[Literal["hand", "effect",
-    "constitution"]], "skippable": NotRequired[bool]})
-Meeting = TypedDict("Meeting", {"id": str, "title": str, "at": Time, "for_ms": Integer,
-    "repeat": Optional[Literal["weekly", "monthly", "quarterly", "yearly"]], "place": Optional[str],
+    "at": Time, "for_ms": Integer, "repeat": Optional[Literal["weekly", "fortnightly", "monthly",
+    "monthly-weekday", "monthly-last-weekday", "quarterly", "yearly"]], "place": Optional[str],
     "agenda": list[str], "author": str, "status": Literal["called", "cancelled"],
     "reason": Optional[str], "next": Optional[Time], "sequence": Integer, "index": Integer,
     "time": Time, "changed": Time, "previous": NotRequired[Optional[Time]],
     "zone": NotRequired[Optional[Zone]], "local": NotRequired[Time],
     "exceptions": NotRequired[list[Occurrence]], "group": NotRequired[Optional[str]],
     "origin": NotRequired[Literal["hand", "effect", "constitution"]],
-    "skippable": NotRequired[bool]})
+    "movable": NotRequired[Integer], "skippable": NotRequired[bool]})
+Meeting = TypedDict("Meeting", {"id": str, "title": str, "at": Time, "for_ms": Integer,
+    "repeat": Optional[Literal["weekly", "fortnightly", "monthly", "monthly-weekday",
+    "monthly-last-weekday", "quarterly", "yearly"]], "place": Optional[str], "agenda": list[str],
+    "author": str, "status": Literal["called", "cancelled"], "reason": Optional[str],
+    "next": Optional[Time], "sequence": Integer, "index": Integer, "time": Time, "changed": Time,
+    "previous": NotRequired[Optional[Time]], "zone": NotRequired[Optional[Zone]],
+    "local": NotRequired[Time], "exceptions": NotRequired[list[Occurrence]],
+    "group": NotRequired[Optional[str]], "origin": NotRequired[Literal["hand", "effect",
+    "constitution"]], "movable": NotRequired[Integer], "skippable": NotRequired[bool]})
 MeetingListAnswer = TypedDict("MeetingListAnswer", {"items": list[Meeting], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 MeetingOccurrencesAnswer = TypedDict("MeetingOccurrencesAnswer", {"items": list[Occurrence],
@@ -643,6 +651,10 @@ MeetingAttendanceAnswer = TypedDict("MeetingAttendanceAnswer", {"items": list[At
 Business = TypedDict("Business", {"id": str, "time": Time, "proposal": str, "revision": Integer,
     "step": Integer, "poll": str, "title": str})
 MeetingBusinessAnswer = TypedDict("MeetingBusinessAnswer", {"items": list[Business],
+    "index": Integer, "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
+MinutesRevision = TypedDict("MinutesRevision", {"id": str, "author": str, "time": Time,
+    "text": Optional[str]})
+MeetingRevisionsAnswer = TypedDict("MeetingRevisionsAnswer", {"items": list[MinutesRevision],
     "index": Integer, "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Awaiting = TypedDict("Awaiting", {"proposal": str, "title": str, "author": str, "step": str,
     "kind": Literal["discussion", "vote"], "notice_ms": Integer, "has_notice": bool,
@@ -657,11 +669,12 @@ SittingWords = TypedDict("SittingWords", {"present": str, "quorum": list[str]})
 MeetingSittingAnswer = TypedDict("MeetingSittingAnswer", {"index": Integer, "meeting": str,
     "title": str, "at": Time, "until": Time, "state": Literal["coming", "running", "over"],
     "arrival": Optional[Time], "place": Optional[str], "group": Optional[str], "agenda": list[str],
-    "invited": Integer, "attended": Integer, "present": Integer, "business": Integer,
-    "waiting": list[Awaiting], "more_waiting": bool, "presiding": NotRequired[list[str]],
-    "floor": NotRequired[Floor], "may_close": NotRequired[bool],
-    "resume_notice_ms": NotRequired[Integer], "presided_by": NotRequired[list[str]],
-    "closed": NotRequired[Time], "resumes": NotRequired[MeetingSittingAnswer_Resumes],
+    "minutes_by": NotRequired[Literal["minutes", "meetings"]], "invited": Integer,
+    "attended": Integer, "present": Integer, "business": Integer, "waiting": list[Awaiting],
+    "more_waiting": bool, "presiding": NotRequired[list[str]], "floor": NotRequired[Floor],
+    "may_close": NotRequired[bool], "resume_notice_ms": NotRequired[Integer],
+    "presided_by": NotRequired[list[str]], "closed": NotRequired[Time],
+    "resumes": NotRequired[MeetingSittingAnswer_Resumes],
     "carried_over": NotRequired[list[MeetingSittingAnswer_CarriedOver]], "quorum": list[Condition],
     "words": NotRequired[SittingWords]})
 SittingSummary = TypedDict("SittingSummary", {"id": str, "at": Time, "attended": Integer,
@@ -1370,17 +1383,20 @@ Insight = TypedDict("Insight", {"poll": str, "title": str, "state": Literal["ope
     "independence": Report_Insight_Independence, "findings": list[Report_Insight_Findings],
     "more": int, "reasons": Insight_Reasons, "reading": Insight_Reading, "changes": Insight_Changes,
     "rounds": NotRequired[Optional[list[Insight_Rounds]]], "forecast": Optional[Insight_Forecast]})
+Minutes_Written = TypedDict("Minutes_Written", {"revision": int, "text": str, "signature": str})
 MinutesEntry = TypedDict("MinutesEntry", {"time": int, "clock": str, "text": str,
     "quote": list[str], "lines": list[str]})
 MinutesMotion = TypedDict("MinutesMotion", {"proposal": str, "title": str, "movers": str,
     "quote": list[str], "lines": list[str], "entries": list[MinutesEntry], "result": str,
     "tone": Literal["good", "bad", "warn", "plain"]})
 MinutesSection = TypedDict("MinutesSection", {"id": Literal["attendance", "agenda", "motions",
-    "notes", "tasks"], "heading": str, "text": str, "names": NotRequired[list[str]],
-    "topics": NotRequired[list[str]], "motions": NotRequired[list[MinutesMotion]],
-    "entries": NotRequired[list[MinutesEntry]]})
+    "polls", "carried", "notes", "tasks"], "heading": str, "text": str,
+    "names": NotRequired[list[str]], "topics": NotRequired[list[str]],
+    "motions": NotRequired[list[MinutesMotion]], "entries": NotRequired[list[MinutesEntry]]})
 Minutes = TypedDict("Minutes", {"meeting": str, "at": int, "final": bool, "language": str,
-    "kind": str, "title": str, "facts": list[str], "sections": list[MinutesSection], "foot": str})
+    "kind": str, "title": str, "facts": list[str],
+    "written": NotRequired[Optional[Minutes_Written]], "record": str,
+    "sections": list[MinutesSection], "foot": str})
 Plan_Rules = TypedDict("Plan_Rules", {"place": str, "old": str, "new": str})
 Plan = TypedDict("Plan", {"rules": list[Plan_Rules], "changes": list[str], "dangers": list[str],
     "lines": list[str]})
@@ -1507,17 +1523,19 @@ GroupCallElectionBody = TypedDict("GroupCallElectionBody", {"group": str, "seats
 ZoneInput = TypedDict("ZoneInput", {"name": str, "offset": int,
     "changes": NotRequired[list[tuple[int, int]]]})
 MeetingCallBody = TypedDict("MeetingCallBody", {"id": str, "title": str, "at": int, "for_ms": int,
-    "repeat": NotRequired[Literal["weekly", "monthly", "quarterly", "yearly", "never"]],
-    "place": NotRequired[str], "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneInput],
-    "local": NotRequired[int], "group": NotRequired[str]})
+    "repeat": NotRequired[Literal["weekly", "fortnightly", "monthly", "monthly-weekday",
+    "monthly-last-weekday", "quarterly", "yearly", "never"]], "place": NotRequired[str],
+    "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneInput], "local": NotRequired[int],
+    "group": NotRequired[str]})
 MeetingCancelBody = TypedDict("MeetingCancelBody", {"id": str, "reason": NotRequired[str]})
 MeetingSetOccurrenceBody = TypedDict("MeetingSetOccurrenceBody", {"id": str, "day": str,
     "status": Literal["cancelled", "moved", "regular"], "at": NotRequired[int],
     "reason": NotRequired[str]})
 MeetingUpdateBody = TypedDict("MeetingUpdateBody", {"id": str, "title": NotRequired[str],
     "at": NotRequired[int], "for_ms": NotRequired[int], "repeat": NotRequired[Literal["weekly",
-    "monthly", "quarterly", "yearly", "never"]], "place": NotRequired[str],
-    "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneInput], "local": NotRequired[int]})
+    "fortnightly", "monthly", "monthly-weekday", "monthly-last-weekday", "quarterly", "yearly",
+    "never"]], "place": NotRequired[str], "agenda": NotRequired[list[str]],
+    "zone": NotRequired[ZoneInput], "local": NotRequired[int]})
 MemberAdmitBody = TypedDict("MemberAdmitBody", {"id": str, "key": bytes, "name": NotRequired[str],
     "kind": NotRequired[Literal["model", "person", "service"]], "weight": NotRequired[int],
     "classes": NotRequired[list[str]], "roles": NotRequired[list[str]],
@@ -1593,9 +1611,10 @@ FileTrackInput = TypedDict("FileTrackInput", {"title": NotRequired[str], "for": 
     "min_weight": NotRequired[int], "elects": NotRequired[FileTrackInput_Elects],
     "conditions": NotRequired[list[str]], "steps": list[FileStepInput]})
 FileMeetingInput = TypedDict("FileMeetingInput", {"title": str, "at": int, "for_ms": int,
-    "repeat": NotRequired[Literal["weekly", "monthly", "quarterly", "yearly", "never"]],
-    "place": NotRequired[str], "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneInput],
-    "local": NotRequired[int], "skippable": NotRequired[bool], "group": NotRequired[str]})
+    "repeat": NotRequired[Literal["weekly", "fortnightly", "monthly", "monthly-weekday",
+    "monthly-last-weekday", "quarterly", "yearly", "never"]], "place": NotRequired[str],
+    "agenda": NotRequired[list[str]], "zone": NotRequired[ZoneInput], "local": NotRequired[int],
+    "movable": NotRequired[int], "skippable": NotRequired[bool], "group": NotRequired[str]})
 ConstitutionFileInput = TypedDict("ConstitutionFileInput", {"title": str, "text": NotRequired[str],
     "reads": NotRequired[Literal["public", "members"]], "confirm_joins": NotRequired[bool],
     "trustees": NotRequired[list[str]], "default_category": NotRequired[str],
@@ -1621,6 +1640,9 @@ MeetingAttendResult = TypedDict("MeetingAttendResult", {"at": Time})
 MeetingCloseBody = TypedDict("MeetingCloseBody", {"id": str, "resume_at": NotRequired[int]})
 MeetingOpenVoteBody = TypedDict("MeetingOpenVoteBody", {"id": str, "proposal": str})
 MeetingTakeUpBody = TypedDict("MeetingTakeUpBody", {"id": str, "proposal": str})
+MeetingWriteMinutesBody = TypedDict("MeetingWriteMinutesBody", {"id": str, "at": int, "text": str,
+    "base": NotRequired[int]})
+MeetingWriteMinutesResult = TypedDict("MeetingWriteMinutesResult", {"revision": Integer})
 MemberAddKeyBody = TypedDict("MemberAddKeyBody", {"key": bytes, "proof": bytes,
     "name": NotRequired[str], "spare": NotRequired[Literal["passkey", "code", "link"]],
     "hands_over": NotRequired[bool]})
@@ -1850,6 +1872,8 @@ class Get(Protocol):
     @overload
     def __call__(self, route: Literal["meetings/{id}/business"], params: Params = None) -> MeetingBusinessAnswer: ...
     @overload
+    def __call__(self, route: Literal["meetings/{id}/revisions"], params: Params = None) -> MeetingRevisionsAnswer: ...
+    @overload
     def __call__(self, route: Literal["meetings/{id}/sitting"], params: Params = None) -> MeetingSittingAnswer: ...
     @overload
     def __call__(self, route: Literal["meetings/{id}/sittings"], params: Params = None) -> MeetingSittingsAnswer: ...
@@ -1992,6 +2016,8 @@ class List(Protocol):
     @overload
     def __call__(self, route: Literal["meetings/{id}/business"], params: Params = None) -> Iterator[Business]: ...
     @overload
+    def __call__(self, route: Literal["meetings/{id}/revisions"], params: Params = None) -> Iterator[MinutesRevision]: ...
+    @overload
     def __call__(self, route: Literal["meetings/{id}/sittings"], params: Params = None) -> Iterator[SittingSummary]: ...
     @overload
     def __call__(self, route: Literal["member-counts"], params: Params = None) -> Iterator[MemberTotal]: ...
@@ -2125,6 +2151,8 @@ class Sign(Protocol):
     def __call__(self, kind: Literal["meeting.open-vote"], body: MeetingOpenVoteBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["meeting.take-up"], body: MeetingTakeUpBody) -> bytes: ...
+    @overload
+    def __call__(self, kind: Literal["meeting.write-minutes"], body: MeetingWriteMinutesBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["member.add-key"], body: MemberAddKeyBody) -> bytes: ...
     @overload
@@ -2325,6 +2353,8 @@ class Submit(Protocol):
     def __call__(self, kind: Literal["meeting.open-vote"], body: MeetingOpenVoteBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["meeting.take-up"], body: MeetingTakeUpBody) -> Reply[EmptyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["meeting.write-minutes"], body: MeetingWriteMinutesBody) -> Reply[MeetingWriteMinutesResult]: ...
     @overload
     def __call__(self, kind: Literal["member.add-key"], body: MemberAddKeyBody) -> Reply[EmptyResult]: ...
     @overload

@@ -214,8 +214,8 @@ tracks:
       - {name: notice, kind: discussion, at_least: 30d, at_most: 30d, late: next}
       - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 14d}
 
-# EDIT: only an amendment can move or cancel these meetings. `at` is the start of any occurrence.
+# EDIT: officers move a meeting only within `movable`. `at` is the start of any occurrence.
 # Z means UTC. For a local time, write `at: 2027-01-12 18:00, zone: Europe/Berlin`.
 meetings:
   regular: {title: Regular meeting, at: 2027-01-12 18:00Z, for: 3h, repeat: monthly}
-  annual: {title: Annual meeting, at: 2027-03-20 14:00Z, for: 4h, repeat: yearly}
+  annual: {title: Annual meeting, at: 2027-03-20 14:00Z, for: 4h, repeat: yearly, movable: 30d}

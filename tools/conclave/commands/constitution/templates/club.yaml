@@ -159,7 +159,7 @@ tracks:
       - {name: discussion, kind: discussion, at_least: 14d, at_most: 14d, late: next}
       - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}
 
-# EDIT: only a change of the rules can move or cancel this meeting. Z means UTC. For a local time,
+# EDIT: officers set the place, and move it within `movable`. Z means UTC. For a local time,
 # write `at: 2027-03-20 14:00, zone: Europe/Berlin`.
 meetings:
-  annual: {title: Annual meeting, at: 2027-03-20 14:00Z, for: 4h, repeat: yearly}
+  annual: {title: Annual meeting, at: 2027-03-20 14:00Z, for: 4h, repeat: yearly, movable: 30d}
