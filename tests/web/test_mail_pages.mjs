@@ -1,6 +1,7 @@
 // What members and officers do about mail in a browser: give an address, choose, remind, correct an invitee's address, and unsubscribe.
 // CONCLAVE_SCREENSHOTS=DIR saves pictures there.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
@@ -95,6 +96,7 @@ test('mail in the pages', async (t) => {
     await sees(page, 'We’ll email 2 people.');
   });
 
+  let invitation;
   await t.test('the inviter corrects an address that was refused', async () => {
     relay.replyTo = (address) => (address === 'mria@example.org' ? 550 : 250);
     await cluster.json(['invite', '--name', 'Mira Primer', '--mail', 'mria@example.org', '--site', site], { key: team.keyFile('ada') });
@@ -108,7 +110,23 @@ test('mail in the pages', async (t) => {
     await fillIn(page, 'Email address', 'mira@example.org');
     await press(page, 'Send the invitation again');
     await sees(page, 'The invitation is on its way.');
-    await relay.next('mira@example.org', /^Ada Lind invites you/);
+    invitation = await relay.next('mira@example.org', /^Ada Lind invites you/);
+  });
+
+  await t.test('mails follow the language of the pages, from the join on', async () => {
+    const phone = await open(await browser.createBrowserContext(), site);
+    await phone.evaluateOnNewDocument(() => Object.defineProperty(navigator, 'languages', { value: ['de'] }));
+    await phone.goto(invitation.links[0]);
+    await press(phone, 'Als Mira Primer beitreten');
+    const language = () => JSON.parse(fs.readFileSync(path.join(cluster.data, 'mailer/mailbox', `${id}.json`), 'utf8')).language;
+    const { id } = (await askMailer(site, team, 'ada', 'addresses')).items.find(({ address }) => address === 'mira@example.org');
+    await until('German', () => language() === 'de');
+    await phone.goto(site);
+    await phone.locator('select:has(option[lang=pt])').fill('pt');
+    await until('Portuguese', () => language() === 'pt');
+    await team.submit('ada', 'meeting.call', { id: 'spring', title: 'Spring', at: Date.now() + 21 * DAY_MS, for_ms: 3_600_000 });
+    await relay.next('mira@example.org', /^Convocação: Spring/);
+    await phone.close();
   });
 
   await t.test('a list may have international domains', async () => {

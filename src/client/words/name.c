@@ -151,7 +151,16 @@ const char *words_name(struct scope *scope, enum words_object object, const char
     if (name[0] == '\0') {
         return words_label(id);
     }
-    return lookup->is_quoted ? words_say(scope, "text.title", "title", name) : name;
+    return lookup->is_quoted ? words_say(scope, "text.title", "title", words_of_title(scope, name))
+                             : name;
+}
+
+const char *words_of_title(struct scope *scope, const char *title)
+{
+    static const char election[] = "Election: ";
+    return strncmp(title, election, strlen(election)) == 0
+               ? words_say(scope, "text.election", "group", title + strlen(election))
+               : title;
 }
 
 const char *words_of_name(struct scope *scope, const char *name)

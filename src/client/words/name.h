@@ -32,6 +32,9 @@ bool words_have_names(void);
  * none, or if words_use_names is not in force. */
 const char *words_name(struct scope *scope, enum words_object object, const char *id);
 
+/* Translates the title that the state machine gives to an election. Returns others as they are. */
+const char *words_of_title(struct scope *scope, const char *title);
+
 /* Returns the name of a step, a policy or a track in words: "technical review". The names of the
  * presets and of the club's template are translated. */
 const char *words_of_name(struct scope *scope, const char *name);

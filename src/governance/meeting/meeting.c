@@ -232,8 +232,10 @@ static uint64_t find_missed(const struct machine_context *context, const struct 
     if (was == NULL || context->head.state_version < STATE_VERSION_5) {
         return 0;
     }
-    bool was_told = was->status == MEETING_CALLED && meeting_next(&was->times, now_ms, &told_ms) &&
-                    told_ms > now_ms && told_ms - now_ms <= MEETING_NOTICE_MS;
+    bool was_told =
+        was->status == MEETING_CALLED && meeting_next(&was->times, now_ms, &told_ms) &&
+        told_ms > now_ms &&
+        (told_ms - now_ms <= MEETING_NOTICE_MS || context->head.state_version >= STATE_VERSION_6);
     if (meeting->status == MEETING_CALLED) {
         (void)meeting_next(&meeting->times, now_ms, &next_ms);
     }

@@ -7,6 +7,7 @@ import { useArrival } from './lib/arrival.ts';
 import { identity } from './lib/keys.ts';
 import { loadSentences, t } from './lib/language.tsx';
 import { follow, watchState } from './lib/live.ts';
+import { useMailLanguage } from './lib/mail_language.ts';
 import { ROOT } from './lib/root.ts';
 import { followLinks, match, navigate, useLocation } from './lib/router.ts';
 import { showInvisible } from './lib/visible.ts';
@@ -149,6 +150,7 @@ function App() {
     wordsLoaded.then(() => show((present) => present && { ...present }));
     return watchState((state) => state === 'live' && loadWords());
   }, []);
+  useMailLanguage();
   useArrival(shown?.path);
   return (
     <Frame path={shown?.path ?? path}>

@@ -201,6 +201,7 @@ const struct shape shapes_of_teamwork[] = {
     SHAPE("todo_item", "", ITEM_OF("todo"),
         MAY("state", TEXT, "For `meeting`: expected or attended. For `task`: doing, unless it is "
             "late. For `stuck`: author, or for a manager repeatable or orphaned"),
+        MAY("later", LIST(TIME), "For `meeting`: further occurrences whose notice is due"),
         MAY("lost_from", TIME, "For `restored`"), MAY("lost_until", TIME, ""), WORDS("todo_words")),
 
     END_OF_SHAPES

@@ -211,6 +211,13 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
         codec_write_text(&list->items, "state");
         codec_write_text(&list->items, item->state);
     }
+    if (item->later_count > 0) {
+        codec_write_text(&list->items, "later");
+        codec_write_array(&list->items, item->later_count);
+        for (uint32_t i = 0; i < item->later_count; i++) {
+            codec_write_u64(&list->items, item->later_ms[i]);
+        }
+    }
     if (item->outage != NULL) {
         TRY(outage_write(todo->query, item->outage, &list->items));
     }

@@ -29,7 +29,7 @@
     S(todo_departures)      /* likewise for departures */                                  \
     S(todo_restorer)        /* for officers: nobody could restore a backup */              \
     S(todo_notices)         /* one item for all unread notices, one for a restore */       \
-    S(todo_meetings)        /* meetings within a week, also if moved or cancelled */
+    S(todo_meetings)        /* meetings that are near, new or changed */
 
 struct member;
 struct outage;
@@ -58,6 +58,8 @@ struct todo_waiting {
     uint64_t since_ms;           /* when the item became pending */
     uint64_t due_ms;             /* its deadline; 0: none */
     const struct outage *outage; /* only for `restored` */
+    const uint64_t *later_ms;    /* only for `meeting`: the beginnings of further occurrences */
+    uint32_t later_count;
 };
 
 /* Adds an item to the to-do list, and copies its texts. If the list gets too long, it keeps the

@@ -9106,6 +9106,8 @@ export type TodoItem = {
   due: Time;
   /** For `meeting`: expected or attended. For `task`: doing, unless it is late. For `stuck`: author, or for a manager repeatable or orphaned */
   state?: string;
+  /** For `meeting`: further occurrences whose notice is due */
+  later?: Array<Time>;
   /** For `restored` */
   lost_from?: Time;
   lost_until?: Time;

@@ -18,6 +18,7 @@ export type Choices = {
   receipts: When;
   results: When;
   questions: When;
+  meetings: 'now' | 'off';
   deadlines: 'now' | 'off';
   reminders: 'now' | 'off';
   digest: 'daily' | 'weekly' | 'off';

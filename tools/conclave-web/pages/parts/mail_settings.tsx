@@ -1,7 +1,7 @@
 // The member's address, and which emails they get.
 import { Problem } from 'conclave-client/problem.ts';
 import { useState } from 'preact/hooks';
-import { LANGUAGES, t, tx } from '../lib/language.tsx';
+import { t, tx } from '../lib/language.tsx';
 import {
   changeMail,
   ownPlace,
@@ -101,7 +101,8 @@ function WhichEmails({ settings, reload }: Props) {
       {choice('votes', t('A vote opens or changes'), whens)}
       {choice('receipts', t('Your vote is recorded'), whens)}
       {choice('results', t('A vote has a result'), whens)}
-      {choice('questions', t('Somebody needs your answer'), whens)}
+      {choice('questions', t('Something concerns you personally'), whens)}
+      {choice('meetings', t('A meeting is called or changes'), onOff)}
       {choice('deadlines', t('A deadline is a day away'), onOff)}
       {choice('reminders', t('Somebody reminds you to vote'), onOff)}
       {choice('digest', t('The digest of discussions and tasks'), [
@@ -116,12 +117,6 @@ function WhichEmails({ settings, reload }: Props) {
         ['quarterly', t('Quarterly')],
         never,
       ])}
-      <Choice
-        label={t('Language of emails')}
-        options={Object.entries(LANGUAGES)}
-        value={settings.language}
-        change={(language) => save({ language })}
-      />
       <Choice
         label={t('Time zone of emails')}
         options={[...zones].map((zone) => [zone, zone])}

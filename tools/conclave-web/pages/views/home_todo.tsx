@@ -1,7 +1,7 @@
 // The to-do list on Home. The most urgent vote comes first, as a card.
 import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import { t, tx } from '../lib/language.tsx';
+import { locale, t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { dateTime, dayAndMonth, dayAndTime, fullTime, timeLeft } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
@@ -167,9 +167,14 @@ function titleOf({ kind, title, words }: Api.TodoItem) {
 }
 
 /** Returns the line below the title of an item. It must not repeat the title. */
-function detailOf({ kind, due, words, lost_from, lost_until }: Api.TodoItem) {
+function detailOf({ kind, due, later, words, lost_from, lost_until }: Api.TodoItem) {
   if (kind === 'notices') return t('What officers have done');
   if (UNTITLED.includes(kind)) return null;
+  if (later) {
+    const days = later.map((time) => dayAndMonth(Number(time)));
+    const dates = new Intl.ListFormat(locale).format(days);
+    return `${capital(words?.what ?? '')} · ${t('We also meet on {dates}', { dates })}`;
+  }
   if (kind === 'restored') {
     const [from, until] = [lost_from, lost_until].map((time) => dateTime(Number(time)));
     return t('All that was done between {from} and {until} is lost. Check your votes.', {

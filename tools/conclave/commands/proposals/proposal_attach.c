@@ -6,6 +6,7 @@
 
 #include "client/words/attached.h"
 #include "client/words/step.h"
+#include "common/codec/utf8.h"
 #include "shared/session/listing.h"
 #include "shared/proposals/consent.h"
 #include "commands/proposals/effect_options.h"
@@ -128,19 +129,23 @@ static const char *new_id(struct cli *cli, const char *main_id, const char *memb
     return id;
 }
 
-/* Minutes and pages put "Amendment" or "Nomination" before a title, so it must not repeat them. */
-static const char *default_title(struct answer taken, const struct submission *submission)
+/* Minutes and pages put "Amendment" or "Nomination" before a title, so it must not repeat them.
+ * Members read it there and in mails, so it has no ids. */
+static const char *default_title(struct cli *cli, struct answer taken, struct answer proposal,
+                                 const char *member)
 {
     struct scope *scope = taken.scope;
-    if (answer_is(taken, "kind", "amendment")) {
-        return words_say(scope, "attached.title.amendment", "main", submission->main);
+    const char *about = answer_text(proposal, "title");
+    const char *title = answer_is(taken, "kind", "amendment")
+                            ? words_say(scope, "attached.title.amendment", "main", about)
+                            : scope_format(scope, "%s: %s",
+                                           words_capital(scope, words_attached_kind(taken)), about);
+    if (member != NULL) {
+        title = answer_text(
+            cli_ask(cli, "member.get", PARAMS(param_text("id", member)), .is_quiet = true), "name");
+        title = title[0] == '\0' ? member : title;
     }
-    if (submission->member != NULL) {
-        return words_say(scope, "attached.title.candidacy", "member", submission->member, "main",
-                         submission->main);
-    }
-    return scope_format(scope, "%s: %s", words_capital(scope, words_attached_kind(taken)),
-                        submission->main);
+    return scope_copy(scope, codec_utf8_whole(slice_of(title, strnlen(title, LIMIT_TITLE_BYTES))));
 }
 
 static int attach(struct cli *cli, const char *kind, const char *to, struct submission submission)
@@ -160,7 +165,7 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
                                submission.member != NULL ? submission.member : cli->author);
     }
     if (strcmp(kind, "option") != 0) { /* voters tell rival texts apart by their titles */
-        submission.title = default_title(taken, &submission);
+        submission.title = default_title(cli, taken, proposal, submission.member);
     }
     submission.member = answer_is(taken, "kind", "candidacy") ? NULL : submission.member;
     return submission_send(cli, &submission);

@@ -12,6 +12,7 @@
 
 #define CACHE_MS      300000u /* the cache expires, because events can be missed after a restore */
 #define LAG_MS        2000u   /* the wait for a node whose clock has not reached a meeting yet */
+#define MEETING_MS    604800000u /* a meeting that is more than a week away is not worth a run */
 #define SUMMARY_ITEMS 5u
 #define TASK_ITEMS    20u /* the most items of one kind that the task names, except votes */
 
@@ -120,7 +121,8 @@ struct answer items_read(struct cli *cli, struct items_source *source, struct an
         source->cache_end_ms = now_ms + CACHE_MS;
     }
     answer_foreach (item, todo, "items") {
-        if (!is_wanted(source, item)) {
+        if (!is_wanted(source, item) ||
+            (todo_is_meeting(item) && answer_u64(item, "due") > now_ms + MEETING_MS)) {
             continue;
         }
         struct answer poll = todo_is_vote(item) ? find_poll(cli, source, item)

@@ -12,50 +12,17 @@
 #include "client/words/todo.h"
 #include "services/mailer/alarms.h"
 #include "services/mailer/allowance.h"
+#include "services/mailer/draft.h"
+#include "services/mailer/letters.h"
 #include "services/mailer/reports.h"
 #include "shared/todo/delegate.h"
 #include "services/notify/message.h"
 #include "shared/todo/notices.h"
+#include "shared/todo/todo_item.h"
 
-struct draft {
-    struct mailer *mailer;
-    struct scope *scope;
-    struct answer fields, letter;
-    struct answer member;   /* the answer of member.get */
-    struct answer todo;     /* the member's list, once it was needed */
-    struct answer restored; /* that field of cluster.get */
-    const char *group;      /* the cluster's name */
-    uint64_t now_ms;
-    bool has_failed; /* a query was not answered */
-    struct mime_mail *mail;
-    struct builder text; /* stays empty if there is nothing to say */
-    const char *token;   /* for unsubscribing; "": the mail is a warning */
-};
-
-/* Returns the answer to the last query, and records if the cluster did not give one. */
-static struct answer checked(struct draft *draft, struct answer answer)
+static const char *title_of(struct answer object)
 {
-    if (answer.json == NULL && !mailer_found_nothing(draft->mailer)) {
-        draft->has_failed = true;
-    }
-    return answer;
-}
-
-#define ask(draft_, ...) checked(draft_, mailer_ask((draft_)->mailer, (draft_)->scope, __VA_ARGS__))
-
-static const char *safe(struct answer answer, const char *path)
-{
-    return scope_safe(answer.scope, answer_text(answer, path));
-}
-
-/* Adds a paragraph. Links stand on lines of their own, where mail programs find their ends. */
-static void say(struct draft *draft, const char *text, const char *page)
-{
-    builder_format(&draft->text, "%s\n", text);
-    if (page != NULL) {
-        builder_format(&draft->text, "%s%s\n", draft->mailer->site, page);
-    }
-    builder_add(&draft->text, "\n");
+    return words_of_title(object.scope, safe(object, "title"));
 }
 
 /* Returns a text for the query of a URL. */
@@ -136,15 +103,20 @@ static const char *say_result(struct draft *draft, struct answer item)
 {
     struct scope *scope = draft->scope;
     const char *id = answer_text(item, "id");
-    if (ask_voter(draft, item).json == NULL) {
+    struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", id)));
+    bool has_asked = answer_is(poll, "author", answer_text(draft->member, "id")) &&
+                     answer_is(draft->member, "status", "active");
+    /* The poll is open if a restore has undone its close. */
+    if (answer_is(poll, "state", "open") || (!has_asked && ask_voter(draft, item).json == NULL)) {
         return NULL;
     }
-    struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", id)));
-    if (answer_is(poll, "state", "open")) { /* a restore has undone its close */
-        return NULL;
+    if (answer_is(poll, "state", "cancelled")) {
+        const char *text = words_say(scope, "mail.result.cancelled", "title", title_of(poll));
+        say(draft, text, answer_format(item, "/polls/{id}"));
+        return text;
     }
     struct builder lines = builder_begin(scope);
-    builder_add(&lines, words_say(scope, "mail.result.text", "title", safe(poll, "title")));
+    builder_add(&lines, words_say(scope, "mail.result.text", "title", title_of(poll)));
     answer_foreach (outcome, words_poll_outcomes(poll), "") {
         builder_format(&lines, "\n  %s", answer_text(outcome, ""));
     }
@@ -152,7 +124,7 @@ static const char *say_result(struct draft *draft, struct answer item)
         builder_format(&lines, "\n%s", words_sentence(scope, words_poll_kind(poll)));
     }
     say(draft, lines.text, answer_format(item, "/polls/{id}"));
-    return words_say(scope, "mail.result.subject", "title", safe(poll, "title"));
+    return words_say(scope, "mail.result.subject", "title", title_of(poll));
 }
 
 /* Tells the roll of a later deadline, and those who have voted of an option that was withdrawn. */
@@ -166,7 +138,7 @@ static const char *say_change(struct draft *draft, struct answer item)
         answer_is(poll, "hidden.phase", "opening")) {
         return NULL;
     }
-    const char *title = safe(poll, "title");
+    const char *title = title_of(poll);
     say(draft,
         words_say(scope, is_extended ? "mail.vote.extended" : "mail.vote.withdrawn", "title", title,
                   "time", words_date(scope, answer_u64(poll, "closes_at"))),
@@ -184,10 +156,10 @@ static const char *say_receipt(struct draft *draft, struct answer item)
         return NULL;
     }
     say(draft,
-        words_say(scope, "mail.receipt.text", "title", safe(poll, "title"), "time",
+        words_say(scope, "mail.receipt.text", "title", title_of(poll), "time",
                   words_date(scope, answer_u64(item, "time")), "entry", answer_text(item, "on")),
         answer_format(item, "/polls/{id}"));
-    return words_say(scope, "mail.receipt.subject", "title", safe(poll, "title"));
+    return words_say(scope, "mail.receipt.subject", "title", title_of(poll));
 }
 
 /* Returns the item as the member's to-do list has it now. It is missing if it is settled. */
@@ -199,7 +171,8 @@ static struct answer find_todo(struct draft *draft, struct answer wanted)
                                  param_number("limit", LIMIT_PAGE_ITEMS)));
     }
     answer_foreach (item, draft->todo, "items") {
-        if (answer_is(item, "kind", answer_text(wanted, "kind")) &&
+        if ((answer_is(item, "kind", answer_text(wanted, "kind")) ||
+             (todo_is_meeting(item) && todo_is_meeting(wanted))) &&
             (answer_is(item, "kind", "notices") || answer_is(item, "kind", "vote") ||
              answer_is(item, "on", answer_text(wanted, "on"))) &&
             (answer_is(item, "kind", "notices") ||
@@ -221,13 +194,34 @@ static void say_vote(struct draft *draft, struct answer item, bool is_reminder)
     const char *text = scope_join(
         scope, "\n",
         words_say(scope, is_reminder ? "mail.vote.missing" : "mail.vote.opened", "title",
-                  safe(item, "title")),
+                  title_of(item)),
         words_say(scope, "mail.vote.closes", "time", words_date(scope, answer_u64(item, "due"))),
         words_sentence(scope, safe(item, "detail")));
     say(draft, text, is_invitee ? NULL : page_of_todo(item));
     if (is_invitee) {
         say_link(draft, whose);
     }
+}
+
+static const char *say_meeting(struct draft *draft, struct answer wanted, struct answer item)
+{
+    if (answer_has(draft->fields, "inviter") &&
+        allowance_is_blocked(draft->mailer, draft->scope, "invitation", draft->mail->to)) {
+        return NULL;
+    }
+    const char *subject = compose_meeting(draft, wanted, item);
+    struct answer whose = ask_link(draft);
+    if (subject != NULL && whose.json != NULL) {
+        say_link(draft, whose);
+    }
+    return subject;
+}
+
+/* Returns whether the title of a to-do item is an English text of the cluster. */
+static bool is_untitled(struct answer item)
+{
+    return answer_is(item, "kind", "notices") || answer_is(item, "kind", "asks") ||
+           answer_is(item, "kind", "apply") || answer_is(item, "kind", "restorer");
 }
 
 static const char *say_todo(struct draft *draft, struct answer wanted)
@@ -237,22 +231,38 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
     if (item.json == NULL) {
         return NULL;
     }
+    if (todo_is_meeting(item)) {
+        return say_meeting(draft, wanted, item);
+    }
     const char *member = answer_text(draft->member, "id");
     struct answer alone = answer_own(scope, json_pack("[O]", item.json));
     bool is_reminder = answer_is(wanted, "topic", "deadlines") ||
                        answer_is(wanted, "topic", "reminders");
-    const char *title = safe(item, "title");
+    const char *title = title_of(item);
     if (answer_is(item, "kind", "vote")) {
         delegate_add(draft->mailer->cli, member, alone);
         say_vote(draft, item, is_reminder);
     } else {
         notices_add(draft->mailer->cli, member, alone, answer_u64(wanted, "told"));
+        mailer_set(item, "title", json_string(is_untitled(item) ? "" : title));
         /* The details of other items are English, and have ids. */
-        say(draft, message_item(item, draft->mailer->site, false), NULL);
-        title = words_say(scope, "todo.item", "what", words_capital(scope, words_todo(item)),
-                          "title", title);
+        const char *text = message_item(item, draft->mailer->site, false);
+        say(draft, text, NULL);
+        title = scope_copy(scope, slice_of(text, strcspn(text, "\n")));
     }
     return is_reminder ? words_say(scope, "todo.reminder", "text", title) : title;
+}
+
+/* Returns whether the member would have to wait for a recovery after losing their devices. */
+static bool has_no_way_back(struct answer member)
+{
+    answer_foreach (spare, member, "spares") {
+        if (!answer_is(spare, "purpose", "link")) {
+            return false;
+        }
+    }
+    return answer_is(member, "kind", "person") && answer_has(member, "joined") &&
+           !answer_is(member, "status", "suspended");
 }
 
 static void write_news(struct draft *draft)
@@ -263,11 +273,16 @@ static void write_news(struct draft *draft)
             strcmp(mailbox_choice(draft->fields, answer_text(item, "topic")), "off") != 0) {
             bool is_change = answer_is(item, "kind", "extended") ||
                              answer_is(item, "kind", "withdrawn");
-            subject = is_change                            ? say_change(draft, item)
+            bool is_event = strchr(answer_text(item, "kind"), '.') != NULL;
+            subject = is_event                             ? compose_event(draft, item)
+                      : is_change                          ? say_change(draft, item)
                       : answer_is(item, "kind", "result")  ? say_result(draft, item)
                       : answer_is(item, "kind", "receipt") ? say_receipt(draft, item)
                                                            : say_todo(draft, item);
         }
+    }
+    if (draft->text.size > 0 && has_no_way_back(draft->member)) {
+        say(draft, words_say(draft->scope, "mail.way_back"), "/account");
     }
     bool is_summary = answer_is(draft->letter, "kind", "digest") ||
                       answer_count(draft->letter, "items") > 1;
@@ -369,7 +384,7 @@ static void say_reopened(struct draft *draft, struct answer poll)
 {
     struct scope *scope = draft->scope;
     say(draft,
-        words_say(scope, "mail.restored.vote", "title", safe(poll, "title"), "time",
+        words_say(scope, "mail.restored.vote", "title", title_of(poll), "time",
                   words_date(scope, answer_u64(poll, "closes_at"))),
         answer_format(poll, "/polls/{id}"));
     if (answer_has(poll, "hidden")) {
@@ -466,7 +481,7 @@ enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct 
         {"warning", write_warning}, {"invitation", write_invitation},
         {"lost", write_lost},       {"confirmation", write_confirmation},
         {"request", write_request}, {"restored", write_restored},
-        {"report", write_report},
+        {"report", write_report},   {"status", compose_status},
     };
     struct scope *scope = letter.scope;
     struct answer fields = mailbox_fields(scope, box);
@@ -499,8 +514,17 @@ enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct 
     if (draft.has_failed) {
         return COMPOSE_LATER;
     }
-    if (draft.member.json == NULL || mailer_has_left(draft.member)) {
-        return draft.member.json == NULL ? COMPOSE_NEEDLESS : COMPOSE_LEFT;
+    if (draft.member.json == NULL) {
+        return COMPOSE_NEEDLESS;
+    }
+    bool has_left = mailer_has_left(draft.member);
+    bool tells_status = answer_is(letter, "kind", "status");
+    if (has_left && !tells_status) {
+        letters_check_status(mailer, scope, box);
+        return COMPOSE_NEEDLESS;
+    }
+    if (!tells_status && !answer_has(fields, "status")) {
+        mailer_set(fields, "status", json_string(answer_text(draft.member, "status")));
     }
     words_use_names(scope, cli_source(mailer->cli));
     for (size_t i = 0; i < sizeof writers / sizeof writers[0]; i++) {
@@ -508,5 +532,6 @@ enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct 
             writers[i].write(&draft);
         }
     }
-    return draft.has_failed ? COMPOSE_LATER : finish(&draft);
+    enum compose_outcome outcome = draft.has_failed ? COMPOSE_LATER : finish(&draft);
+    return has_left && outcome == COMPOSE_NEEDLESS ? COMPOSE_LEFT : outcome;
 }

@@ -7,7 +7,7 @@
 enum compose_outcome {
     COMPOSE_DONE,
     COMPOSE_NEEDLESS, /* nothing is left to say, or the member no longer wants it */
-    COMPOSE_LEFT,     /* the member has left */
+    COMPOSE_LEFT,     /* the member has left, and was told so */
     COMPOSE_LATER     /* the cluster did not answer */
 };
 

@@ -9,6 +9,7 @@
 #include "client/library/identity.h"
 #include "services/mailer/allowance.h"
 #include "services/mailer/stamps.h"
+#include "shared/todo/todo_item.h"
 
 /* The limits count each sort of news by itself: see sort_of. */
 #define NEWS_PER_DAY    20u
@@ -23,8 +24,12 @@
 #define OLD_ALIKE_MAX   20u
 #define OLD_NEWS_KEY    "old news"
 #define HOUR_MS         UINT64_C(3600000)
+#define MEETINGS_GAP_MS                                                      \
+    (4u * HOUR_MS) /* beyond the limit, meetings are collected for this long \
+                    */
 /* A warning waits for the other events of its command, which may say more. */
 #define WARNING_DELAY_MS 500u
+#define JOINED_DELAY_MS  3000u /* the pages send their language after the join */
 
 /* Two hosts that are both active give the same letter the same id, so that mail programs show it
  * once. The token keeps others from guessing the id, and from sending a mail with it first. */
@@ -104,6 +109,11 @@ bool letter_is_urgent(struct answer letter)
            !answer_is(letter, "kind", "invitation") && !answer_is(letter, "kind", "report");
 }
 
+void letters_check_status(struct mailer *mailer, struct scope *scope, struct mailbox *box)
+{
+    (void)letter_add(mailer, scope, box, "status", "status", mailer_now_ms(mailer));
+}
+
 /* --- Warnings --- */
 
 static struct answer add_warning(struct mailer *mailer, struct scope *scope, struct mailbox *box,
@@ -124,7 +134,12 @@ void letters_warn(struct mailer *mailer, struct scope *scope, struct mailbox *bo
     uint64_t now_ms = mailer_now_ms(mailer);
     if (allowance_take(answer_at(mailbox_fields(scope, box), "counts"), what, WARNING_PER_DAY,
                        now_ms)) {
-        (void)add_warning(mailer, scope, box, what, about, now_ms + WARNING_DELAY_MS);
+        struct answer letter =
+            add_warning(mailer, scope, box, what, about, now_ms + WARNING_DELAY_MS);
+        if (strcmp(what, "joined") == 0) {
+            mailer_set_number(letter, "at", now_ms + JOINED_DELAY_MS);
+            mailbox_changed(mailer, box);
+        }
     }
 }
 
@@ -163,8 +178,7 @@ void letters_address_warning(struct mailer *mailer, struct mailbox *box, struct 
     letters_remove(mailer, box, "id", answer_text(warning, "id"));
 }
 
-/* Warns of a recovery or departure when its wait begins, halfway, and a day before its end. */
-static void follow_wait(struct mailer *mailer, struct mailbox *box, struct answer event)
+void letters_follow_wait(struct mailer *mailer, struct mailbox *box, struct answer event)
 {
     if (answer_is(event, "change", "confirmed") || answer_is(event, "change", "withdrawn")) {
         return;
@@ -262,10 +276,8 @@ static void add_item(struct answer letter, struct answer item)
     }
 }
 
-/* Puts an item into a mail of its own or into the digest, as the member has chosen. An item does
- * not wait for a digest that comes after its deadline `due_ms` (0: none). */
-static void add_news(struct mailer *mailer, struct mailbox *box, struct answer item,
-                     uint64_t due_ms)
+void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer item,
+                      uint64_t due_ms)
 {
     struct scope *scope = item.scope;
     struct answer fields = mailbox_fields(scope, box);
@@ -273,8 +285,11 @@ static void add_news(struct mailer *mailer, struct mailbox *box, struct answer i
     const char *topic = answer_text(item, "topic");
     const char *choice = mailbox_choice(fields, topic);
     bool is_invitee = answer_has(fields, "inviter");
-    if (strcmp(choice, "off") == 0 || !mailbox_is_reachable(fields, now_ms) ||
-        (is_invitee && !answer_is(item, "kind", "vote"))) {
+    bool is_meeting = todo_is_meeting(item) && strcmp(topic, "meetings") == 0;
+    /* A member has a right to the notice of a meeting, even if their invitation has expired. */
+    if (strcmp(choice, "off") == 0 ||
+        (!is_meeting && (!mailbox_is_reachable(fields, now_ms) ||
+                         (is_invitee && !answer_is(item, "kind", "vote"))))) {
         return;
     }
     uint64_t digest_ms = is_invitee ? 0 : digest_time(mailer, fields);
@@ -285,13 +300,16 @@ static void add_news(struct mailer *mailer, struct mailbox *box, struct answer i
     if (is_now && allowance_take(answer_at(fields, "counts"), sort_of(item), most, now_ms)) {
         const char *key = scope_format(scope, "%s %s", topic, key_of(item));
         add_item(letter_add(mailer, scope, box, "news", key, now_ms), item);
+    } else if (is_meeting) {
+        add_item(letter_add(mailer, scope, box, "news", "meetings", now_ms + MEETINGS_GAP_MS),
+                 item);
     } else if (digest_ms != 0) {
         add_item(letter_add(mailer, scope, box, "digest", "digest", digest_ms), item);
     }
 }
 
-static struct answer make_item(struct scope *scope, const char *topic, const char *kind,
-                               const char *on, const char *id)
+struct answer letters_make_item(struct scope *scope, const char *topic, const char *kind,
+                                const char *on, const char *id)
 {
     return answer_own(
         scope, json_pack("{s:s, s:s, s:s, s:s}", "topic", topic, "kind", kind, "on", on, "id", id));
@@ -300,7 +318,7 @@ static struct answer make_item(struct scope *scope, const char *topic, const cha
 static struct answer make_poll_item(struct scope *scope, const char *topic, const char *kind,
                                     const char *poll, bool is_straw)
 {
-    struct answer item = make_item(scope, topic, kind, "", poll);
+    struct answer item = letters_make_item(scope, topic, kind, "", poll);
     mailer_set(item, "is_straw", json_boolean(is_straw));
     return item;
 }
@@ -324,7 +342,7 @@ static const char *topic_of(struct answer item)
             return "questions";
         }
     }
-    return is_about_ballot(item) ? "votes" : "digest";
+    return is_about_ballot(item) ? "votes" : todo_is_meeting(item) ? "meetings" : "digest";
 }
 
 static void add_todo(struct mailer *mailer, struct mailbox *box, struct answer item,
@@ -338,15 +356,15 @@ static void add_todo(struct mailer *mailer, struct mailbox *box, struct answer i
          answer_is(item, "kind", "departure"))) {
         return;
     }
-    struct answer news = make_item(item.scope, topic_of(item), answer_text(item, "kind"),
-                                   answer_text(item, "on"), answer_text(item, "id"));
+    struct answer news = letters_make_item(item.scope, topic_of(item), answer_text(item, "kind"),
+                                           answer_text(item, "on"), answer_text(item, "id"));
     if (answer_is(item, "kind", "notices")) {
         mailer_set_number(news, "told", notice);
     } else if (is_about_ballot(item)) {
         mailer_set(news, "is_straw",
                    json_boolean(mailer_is_straw(mailer, answer_text(item, "id"))));
     }
-    add_news(mailer, box, news, due_ms);
+    letters_add_news(mailer, box, news, due_ms);
 }
 
 /* After a restore, `told` is missing or describes the lost log. Items from before the backup's end
@@ -376,7 +394,7 @@ void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer i
 void letters_remind(struct mailer *mailer, struct scope *scope, struct mailbox *box,
                     const char *poll, bool is_straw)
 {
-    add_news(mailer, box, make_poll_item(scope, "reminders", "vote", poll, is_straw), 0);
+    letters_add_news(mailer, box, make_poll_item(scope, "reminders", "vote", poll, is_straw), 0);
 }
 
 static bool has_reminder(struct answer fields, bool is_straw, uint64_t now_ms)
@@ -439,107 +457,4 @@ bool letters_merge_old(struct mailer *mailer, struct mailbox *box, struct answer
     }
     letters_remove(mailer, box, "id", answer_text(letter, "id"));
     return true;
-}
-
-/* --- Events --- */
-
-/* Returns whether an event is new to a mailbox, and records it. After a restore from a backup, new
- * events have smaller indexes but later times. */
-static bool see(struct mailer *mailer, struct mailbox *box, struct answer event,
-                const struct conclave_place *after)
-{
-    struct answer fields = mailbox_fields(event.scope, box);
-    uint64_t time_ms = answer_u64(event, "time");
-    uint64_t index = answer_u64(fields, "seen.1");
-    if (time_ms <= answer_u64(fields, "seen.0") &&
-        (after->index < index ||
-         (after->index == index && after->position <= answer_u64(fields, "seen.2")))) {
-        return false;
-    }
-    mailer_set(fields, "seen",
-               json_pack("[I, I, I]", (json_int_t)time_ms, (json_int_t)after->index,
-                         (json_int_t)after->position));
-    mailbox_changed(mailer, box);
-    return true;
-}
-
-/* Adds news of a poll for everybody. compose.c leaves out those whom it does not concern. */
-static void tell_all(struct mailer *mailer, struct answer event, const struct conclave_place *after,
-                     const char *topic, const char *kind)
-{
-    const char *poll = answer_text(event, "poll");
-    bool is_straw = mailer_is_straw(mailer, poll);
-    for (size_t i = 0; i < mailer->count; i++) {
-        struct scope scope = {.parent = event.scope};
-        struct mailbox *box = mailer->mailboxes[i];
-        if (box->is_served && see(mailer, box, event, after)) {
-            add_news(mailer, box, make_poll_item(&scope, topic, kind, poll, is_straw), 0);
-        }
-        scope_clear(&scope);
-    }
-}
-
-static void add_receipt(struct mailer *mailer, struct mailbox *box, struct answer event)
-{
-    const char *entry = answer_text(event, "index");
-    struct answer item =
-        make_item(event.scope, "receipts", "receipt", entry, answer_text(event, "poll"));
-    mailer_set_number(item, "time", answer_u64(event, "time"));
-    add_news(mailer, box, item, 0);
-}
-
-static void warn_joined(struct mailer *mailer, struct mailbox *box, struct answer event)
-{
-    /* A member who has joined long ago signs in by a link with the same event. */
-    if (json_object_del(box->json, "inviter") == 0) {
-        (void)json_object_del(box->json, "link");
-        letters_remove(mailer, box, "kind", "invitation");
-        letters_warn(mailer, event.scope, box, "joined", answer_text(event, "key"));
-    }
-}
-
-static void warn_key(struct mailer *mailer, struct mailbox *box, struct answer event)
-{
-    letters_warn(mailer, event.scope, box, "key", answer_text(event, "key"));
-}
-
-static void warn_spare(struct mailer *mailer, struct mailbox *box, struct answer event)
-{
-    /* A link for signing in gets its warning when it is used. */
-    if (!answer_is(event, "purpose", "link")) {
-        letters_warn(mailer, event.scope, box,
-                     answer_is(event, "purpose", "code") ? "code" : "passkey",
-                     answer_text(event, "key"));
-    }
-}
-
-void letters_of_event(struct mailer *mailer, struct answer event,
-                      const struct conclave_place *after)
-{
-    static const struct {
-        const char *type;
-        void (*handle)(struct mailer *mailer, struct mailbox *box, struct answer event);
-    } handlers[] = {
-        {"ballot.in", add_receipt},        {"member.joined", warn_joined},
-        {"member.key-added", warn_key},    {"member.spare-added", warn_spare},
-        {"recovery.changed", follow_wait}, {"departure.changed", follow_wait},
-    };
-    struct mailbox *box = mailbox_find(mailer, answer_text(event, "member"));
-    if (answer_is(event, "type", "poll.closed")) {
-        tell_all(mailer, event, after, "results", "result");
-    } else if (answer_is(event, "type", "poll.extended")) {
-        tell_all(mailer, event, after, "votes", "extended");
-    } else if (answer_is(event, "type", "option.withdrawn")) {
-        tell_all(mailer, event, after, "votes", "withdrawn");
-    } else if (box != NULL && answer_is(event, "type", "member.changed")) {
-        if (mailer_has_left(event) && see(mailer, box, event, after)) {
-            mailbox_delete(mailer, box);
-        }
-    } else if (box != NULL) {
-        for (size_t i = 0; i < sizeof handlers / sizeof handlers[0]; i++) {
-            if (answer_is(event, "type", handlers[i].type) && see(mailer, box, event, after)) {
-                handlers[i].handle(mailer, box, event);
-            }
-        }
-    }
 }

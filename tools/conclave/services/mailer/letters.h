@@ -2,14 +2,15 @@
  *
  *     id                for the Message-ID
  *     kind              "news", "digest", "invitation", "confirmation", "lost", "request" (to an
- *                       officer, for a recovery), "warning", "alarm", "restored" or "report"
+ *                       officer, for a recovery), "warning", "alarm", "restored", "report" or
+ *                       "status"
  *     key               a second letter with this key is not added while this one waits
  *     since, at         when it was first due, and when its next attempt is
  *     attempts          how often the relay has deferred it
  *     is_sealed         its text was made, so it may have arrived and must not change
  *     items             of news and digests: [{kind, on, id, topic, is_straw}]. `topic` is one of
  *                       mailbox_choices. Besides the kinds of the to-do list, there are "result",
- *                       "receipt", "extended" and "withdrawn"
+ *                       "receipt", "extended", "withdrawn" and those of events.c
  *     what, to, about   of warnings. One without `to` becomes a copy for each address when it
  *                       is due
  *     news              of an alarm: what its last attempt said (alarms.h)
@@ -62,9 +63,19 @@ void letters_remind(struct mailer *mailer, struct scope *scope, struct mailbox *
  * poll does not count for a binding vote, or any member could block those. */
 bool letters_have_reminded(struct answer fields, bool is_straw, uint64_t now_ms);
 
-/* Adds the letters for an event, and deletes the mailbox of a member who has left. */
-void letters_of_event(struct mailer *mailer, struct answer event,
-                      const struct conclave_place *after);
+struct answer letters_make_item(struct scope *scope, const char *topic, const char *kind,
+                                const char *on, const char *id);
+
+/* Puts an item into a mail of its own or into the digest, as the member has chosen. An item does
+ * not wait for a digest that comes after its deadline `due_ms` (0: none). */
+void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer item,
+                      uint64_t due_ms);
+
+/* Warns of a recovery or departure when its wait begins, halfway, and a day before its end. */
+void letters_follow_wait(struct mailer *mailer, struct mailbox *box, struct answer event);
+
+/* Adds a letter that tells the member's status if it has changed. */
+void letters_check_status(struct mailer *mailer, struct scope *scope, struct mailbox *box);
 
 /* Returns whether the letter, or the news in it, has been offered to the relay. */
 bool letter_was_tried(struct answer letter);

@@ -24,6 +24,7 @@ const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES] = {
     {"receipts", {"now", "digest", "off"}},
     {"results", {"now", "digest", "off"}},
     {"questions", {"now", "digest", "off"}},
+    {"meetings", {"now", "off"}},
     {"deadlines", {"now", "off"}},
     {"reminders", {"now", "off"}},
     {"digest", {"daily", "weekly", "off"}},
@@ -212,6 +213,7 @@ static bool tidy(struct answer fields, uint64_t now_ms)
     static const char *const expiring[] = {"pending", "link", "ticket"};
     struct answer former = answer_at(fields, "former");
     bool has_changed = allowance_tidy(answer_at(fields, "counts"), now_ms);
+    has_changed = allowance_tidy(answer_at(fields, "meetings"), now_ms) || has_changed;
     for (size_t i = 0; i < sizeof expiring / sizeof expiring[0]; i++) {
         if (answer_u64(answer_at(fields, expiring[i]), "until") <= now_ms) {
             has_changed = json_object_del(fields.json, expiring[i]) == 0 || has_changed;
@@ -406,6 +408,11 @@ void mailbox_tidy_all(struct mailer *mailer)
 const char *mailbox_choice(struct answer fields, const char *name)
 {
     const char *chosen = answer_text(answer_at(fields, "choices"), name);
+    /* Earlier releases lack this choice, so their link for unsubscribing has not set it. */
+    if (chosen[0] == '\0' && strcmp(name, "meetings") == 0 &&
+        answer_is(fields, "choices.votes", "off") && answer_is(fields, "choices.digest", "off")) {
+        return "off";
+    }
     for (size_t i = 0; i < MAILBOX_CHOICES && chosen[0] == '\0'; i++) {
         if (strcmp(mailbox_choices[i].name, name) == 0) {
             chosen = mailbox_choices[i].values[0];

@@ -11,6 +11,9 @@
  *     language, zone, choices
  *     counts, nonces    see allowance.h
  *     seen              [time, index, position] of the last event that changed the mailbox
+ *     status            the member's status, as last told
+ *     meetings          by id: [until, 1, what was told], which expires as in allowance.h
+ *     proxies           the delegations to this member, by "MEMBER SCOPE"
  *     letters           see letters.h
  *
  * With --follow-settings, only the host that was given a link has its `secret`, and there are:
@@ -42,7 +45,7 @@ struct mailbox_choice {
     const char *values[6]; /* NULL after the last */
 };
 
-#define MAILBOX_CHOICES 8u
+#define MAILBOX_CHOICES 9u
 extern const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES];
 
 /* After a failure, these functions have reported it and set mailer->status. */

@@ -11,6 +11,7 @@
 #include "common/auth/statement.h"
 #include "common/json/bounds.h"
 #include "services/mailer/alarms.h"
+#include "services/mailer/events.h"
 #include "services/mailer/setup.h"
 #include "services/mailer/siblings.h"
 #include "services/mailer/watch.h"
@@ -208,7 +209,7 @@ static bool goes_on(void *context)
 static int handle_event(void *context, struct answer event, const struct conclave_place *after)
 {
     struct mailer *mailer = &((struct running *)context)->mailer;
-    letters_of_event(mailer, event, after);
+    events_tell(mailer, event, after);
     return mailer->status;
 }
 

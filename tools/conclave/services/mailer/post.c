@@ -45,6 +45,9 @@ static void settle(struct mailer *mailer, struct mailbox *box, struct answer let
     uint64_t next_day = answer_u64(letter, "next_day");
     letters_remove(mailer, box, "id", answer_text(letter, "id"));
     reports_plan(mailer, box, next_day);
+    if (mailer_has_left(mailbox_fields(letter.scope, box))) {
+        letters_check_status(mailer, letter.scope, box); /* which ends with COMPOSE_LEFT */
+    }
 }
 
 static void record_letter(struct mailer *mailer, struct mailbox *box, struct answer letter,

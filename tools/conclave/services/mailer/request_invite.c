@@ -52,6 +52,7 @@ static void store_invitation(struct request *request, struct mailbox *box, struc
     if (mailbox_set_address(fields, address, request->now_ms)) {
         letters_warn_invited(mailer, scope, box, old);
     }
+    mailbox_set_place(fields, mailbox_fields(scope, request->box)); /* the inviter's */
     mailbox_set_place(fields, request->body);
     mailer_set(fields, "inviter", json_string(answer_text(request->author, "id")));
     mailer_set(

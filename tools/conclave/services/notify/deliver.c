@@ -18,6 +18,7 @@
 #include "shared/todo/delegate.h"
 #include "services/notify/message.h"
 #include "services/notify/news.h"
+#include "shared/todo/meetings.h"
 #include "shared/todo/notices.h"
 #include "services/notify/refresh.h"
 #include "services/notify/send.h"
@@ -341,6 +342,9 @@ static int plan_next(struct delivery *delivery, struct served *member, struct an
         struct answer told =
             answer_borrow(answer.scope, stored->message == NULL ? stored->told.items : NULL);
         notices_add(delivery->cli, member->recipient->member, items, notices_told(told));
+        answer_foreach (item, items, "") {
+            meetings_add(delivery->cli, item);
+        }
         done = renew_message(delivery, member, answer, items, now_ms);
     }
     if (!done) {

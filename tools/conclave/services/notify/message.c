@@ -69,7 +69,8 @@ const char *message_item(struct answer item, const char *site, bool with_detail)
     const char *what = words_capital(scope, words_todo(item));
     const char *title =
         words_note(scope, safe_text(item, "title"), with_detail ? safe_text(item, "detail") : "");
-    const char *line = words_say(scope, "todo.item", "what", what, "title", title);
+    const char *line =
+        title[0] == '\0' ? what : words_say(scope, "todo.item", "what", what, "title", title);
     if (answer_is(item, "change", "reminder")) {
         line = words_say(scope, "todo.reminder", "text", line);
     }
@@ -79,7 +80,7 @@ const char *message_item(struct answer item, const char *site, bool with_detail)
     answer_foreach (notice, item, "notices") {
         line = scope_format(scope, "%s\n  - %s", line, safe_text(notice, ""));
     }
-    return scope_join(scope, "\n  ", line, due,
+    return scope_join(scope, "\n  ", line, due, words_list_join(answer_at(item, "lines"), "\n  "),
                       site[0] == '\0' ? safe_text(item, "command")
                                       : scope_format(scope, "%s%s", site, page_of_todo(item)));
 }

@@ -6,6 +6,11 @@
 #define HOUR_MS UINT64_C(3600000)
 #define DAY_MS  (24 * HOUR_MS)
 
+/* A meeting and its first change are told at once. Each further change waits twice as long. */
+#define CHANGES_AT_ONCE  2u
+#define CHANGE_PAUSE_MS  (HOUR_MS / 4)
+#define CHANGE_DOUBLINGS 4u
+
 /* How long before a deadline a member is reminded. */
 static const uint64_t reminders_ms[] = {DAY_MS, HOUR_MS};
 
@@ -17,11 +22,14 @@ struct planning {
     struct plan *plan;
 };
 
+static uint64_t least(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
 static void wake_at(struct planning *planning, uint64_t time_ms)
 {
-    if (time_ms < planning->plan->wake_ms) {
-        planning->plan->wake_ms = time_ms;
-    }
+    planning->plan->wake_ms = least(planning->plan->wake_ms, time_ms);
 }
 
 /* Returns the time of the latest reminder that is due now and came after `told_ms`, or 0. Sets
@@ -61,7 +69,7 @@ static const char *decide(struct planning *planning, struct answer item, bool is
     if (is_known && (has_digests || reminder_ms == 0)) {
         return NULL;
     }
-    if (has_digests && end_ms > planning->digest_next_ms) {
+    if (has_digests && end_ms > planning->digest_next_ms && !todo_is_meeting(item)) {
         return NULL;
     }
     if (planning->quiet_until_ms != 0 && end_ms > planning->quiet_until_ms) {
@@ -76,28 +84,53 @@ uint64_t plan_since_ms(struct answer item)
     return answer_u64(item, todo_is_meeting(item) ? "due" : "since");
 }
 
+/* Returns when a changed meeting may be told again: at the latest halfway to its old or new time.
+ */
+static uint64_t change_time(struct answer item, struct answer former)
+{
+    uint64_t told_ms = answer_u64(former, "1");
+    uint64_t count = answer_u64(former, "3");
+    if (count < CHANGES_AT_ONCE) {
+        return 0;
+    }
+    uint64_t begins_ms = least(answer_u64(item, "due"), answer_u64(former, "0"));
+    return least(told_ms + (CHANGE_PAUSE_MS << least(count - CHANGES_AT_ONCE, CHANGE_DOUBLINGS)),
+                 (told_ms + begins_ms) / 2);
+}
+
 /* Adds an item to the message if the member should be told of it now. Also records what the member
  * was told. Returns false if there is no memory. */
 static bool plan_item(struct planning *planning, struct answer item, const struct plan_told *told)
 {
     struct plan *plan = planning->plan;
-    const char *key = answer_format(item, "{kind} {on} {id}");
+    const char *key = answer_format(item, answer_is(item, "kind", "moved") ? "meeting {on} {id}"
+                                                                           : "{kind} {on} {id}");
     uint64_t since_ms = plan_since_ms(item);
     struct answer former = answer_field(answer_borrow(item.scope, told->items), key);
-    bool is_known = former.json != NULL && answer_u64(former, "0") == since_ms;
-    uint64_t told_ms = is_known ? answer_u64(former, "1") : 0;
-    const char *change = decide(planning, item, is_known, told_ms);
-    if (change != NULL) {
-        json_t *copy = scope_json(item.scope, json_copy(item.json));
-        if (json_object_set_new(copy, "change", json_string(change)) != 0 ||
-            json_array_append(plan->items, copy) != 0) {
-            return false;
-        }
-        told_ms = planning->now_ms;
+    uint64_t told_ms = answer_u64(former, "1");
+    bool has_changed = answer_has(former, "2")
+                           ? answer_u64(former, "2") != answer_u64(item, "since")
+                           : todo_is_meeting(item) &&
+                                 answer_u64(item, "since") > told_ms; /* of an earlier release */
+    bool is_known = former.json != NULL && answer_u64(former, "0") == since_ms && !has_changed;
+    if (!is_known && change_time(item, former) > planning->now_ms) {
+        wake_at(planning, change_time(item, former));
+        return json_object_set(plan->told.items, key, former.json) == 0;
     }
-    return (change == NULL && !is_known) ||
+    const char *change = decide(planning, item, is_known, is_known ? told_ms : 0);
+    if (change == NULL) {
+        return !is_known || json_object_set(plan->told.items, key, former.json) == 0;
+    }
+    uint64_t count = !is_known && planning->now_ms < told_ms + DAY_MS ? answer_u64(former, "3") + 1
+                                                                      : 1;
+    json_t *copy = scope_json(item.scope, json_copy(item.json));
+    return json_object_set_new(copy, "change", json_string(change)) == 0 &&
+           json_array_append(plan->items, copy) == 0 &&
            json_object_set_new(plan->told.items, key,
-                               json_pack("[I, I]", (json_int_t)since_ms, (json_int_t)told_ms)) == 0;
+                               json_pack(todo_is_meeting(item) ? "[I, I, I, I]" : "[I, I]",
+                                         (json_int_t)since_ms, (json_int_t)planning->now_ms,
+                                         (json_int_t)answer_u64(item, "since"),
+                                         (json_int_t)count)) == 0;
 }
 
 bool plan_make(const struct recipient *recipient, struct answer answer,

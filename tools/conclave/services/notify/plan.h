@@ -5,7 +5,8 @@
  * The member is told of each item once when it is new, and again a day and an hour before its
  * deadline. Quiet hours delay this, except for items that end before the quiet hours do. With a
  * daily digest, the member gets the whole list once a day, and at other times only new items that
- * end before the next digest. */
+ * end before the next digest. Meetings never wait for a digest, and are new again after a change.
+ */
 #ifndef NOTIFY_PLAN_H
 #define NOTIFY_PLAN_H
 
@@ -13,7 +14,7 @@
 #include "services/notify/recipient.h"
 
 /* The items that a member was notified of. `items` maps "KIND ON ID" to the array [since, time of
- * the last notification]. For a meeting, `since` is when it begins. */
+ * the last notification]. A meeting has [beginning, that time, since, notifications in a row]. */
 struct plan_told {
     json_t *items;
     uint64_t digest_ms; /* time of the last digest; 0: none yet */

@@ -2,6 +2,7 @@
 #include "services/notify/refresh.h"
 
 #include "shared/session/session.h"
+#include "shared/todo/meetings.h"
 #include "shared/todo/notices.h"
 
 struct answer refresh_find(struct answer items, struct answer wanted)
@@ -40,6 +41,7 @@ void refresh_message(struct cli *cli, struct answer message, struct answer list)
             refresh_notices(cli, answer_text(message, "subject"), item);
             continue;
         }
+        meetings_add(cli, item);
         const char *title = answer_text(refresh_find(answer_at(list, "items"), item), "title");
         if (json_object_set_new(item.json, "title", json_string(title)) != 0) {
             scope_fail(message.scope);

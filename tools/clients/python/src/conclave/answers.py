@@ -1188,8 +1188,9 @@ TodoItem = TypedDict("TodoItem", {"kind": Literal["vote", "quorum", "question", 
     "repeat", "stuck", "apply", "applicant", "notices", "join", "recovery", "recover", "asks",
     "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed", "restored", "restorer",
     "offered", "ready", "departure", "depart"], "id": str, "on": str, "title": str, "detail": str,
-    "since": Time, "due": Time, "state": NotRequired[str], "lost_from": NotRequired[Time],
-    "lost_until": NotRequired[Time], "words": NotRequired[TodoWords]})
+    "since": Time, "due": Time, "state": NotRequired[str], "later": NotRequired[list[Time]],
+    "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
+    "words": NotRequired[TodoWords]})
 TodoAnswer = TypedDict("TodoAnswer", {"items": list[TodoItem], "index": Integer, "more": bool,
     "next": NotRequired[str], "recent": NotRequired[bool]})
 Trustee = TypedDict("Trustee", {"id": str, "key": Hex, "operator": str,

@@ -1,0 +1,131 @@
+/* Writes the items of events.c, and changes of the member's status. An item's kind, such as
+ * "own.rejected", names its message. The first word says who may read it, and which page it has. */
+#include <string.h>
+
+#include "client/words/name.h"
+#include "client/words/time.h"
+#include "services/mailer/allowance.h"
+#include "services/mailer/draft.h"
+
+#define STATUS_PER_DAY 20u
+
+static bool is_of(struct answer item, const char *family)
+{
+    return strncmp(answer_text(item, "kind"), family, strlen(family)) == 0;
+}
+
+/* Returns the id in the item's subject. */
+static const char *id_of(struct answer item)
+{
+    const char *slash = strchr(answer_text(item, "on"), '/');
+    return slash == NULL ? "" : slash + 1;
+}
+
+static const char *say_news(struct draft *draft, const char *kind, const char *title,
+                            const char *member, uint64_t time_ms, const char *page)
+{
+    struct scope *scope = draft->scope;
+    const char *id = words_id(scope, "mail.news.", kind);
+    if (id == NULL) {
+        return NULL;
+    }
+    const char *text = words_say(scope, id, "title", title == NULL ? "" : title, "name",
+                                 words_name(scope, WORDS_MEMBER, member), "group", draft->group,
+                                 "time", words_date(scope, time_ms));
+    say(draft, words_sentence(scope, text), page);
+    return words_capital(scope, text);
+}
+
+static const char *say_proposal(struct draft *draft, struct answer item)
+{
+    const char *member = answer_text(draft->member, "id");
+    const char *kind = answer_text(item, "kind");
+    struct answer proposal = ask(draft, "proposal.get",
+                                 PARAMS(param_text("id", id_of(item)), param_flag("brief", true)));
+    bool owns = answer_is(proposal, "author", member) || answer_is(proposal, "co_owner", member);
+    /* A nominee has a to-do item, and then gets the election's result and the news of the seat. */
+    bool is_nomination = answer_has(proposal, "attachment") && answer_has(proposal, "member");
+    bool is_stage = is_of(item, "about.") || is_of(item, "own.accepted") ||
+                    is_of(item, "own.rejected");
+    bool concerns = is_of(item, "own.")     ? owns && !answer_is(item, "id", member)
+                    : is_of(item, "about.") ? !owns && answer_is(proposal, "member", member)
+                                            : answer_has(proposal, "step.meeting.next") &&
+                                                  answer_is(draft->member, "status", "active");
+    if (!concerns || (is_stage && !answer_is(proposal, "stage", strchr(kind, '.') + 1))) {
+        return NULL;
+    }
+    if (is_stage && is_nomination) {
+        if (!answer_is(proposal, "member", member) || !answer_is(proposal, "stage", "rejected")) {
+            return NULL;
+        }
+        kind = "about.not_elected";
+    }
+    return say_news(draft, kind, words_name(draft->scope, WORDS_PROPOSAL, id_of(item)),
+                    answer_text(item, "id"), answer_u64(proposal, "step.meeting.next.at"),
+                    page_of_subject(draft->scope, answer_text(item, "on")));
+}
+
+/* Tells those who are invited of minutes or an adjournment. The item's id is a time, or 0. */
+static const char *say_sitting(struct draft *draft, struct answer item)
+{
+    struct scope *scope = draft->scope;
+    struct answer meeting = ask(draft, "meeting.get", PARAMS(param_text("id", id_of(item))));
+    if (answer_u64(item, "id") == 0 || !answer_is(draft->member, "status", "active") ||
+        (answer_has(meeting, "group") &&
+         !answer_contains(draft->member, "groups", answer_text(meeting, "group")))) {
+        return NULL;
+    }
+    return say_news(draft, answer_text(item, "kind"), words_name(scope, WORDS_MEETING, id_of(item)),
+                    "", answer_u64(item, "id"),
+                    scope_format(scope, "/meetings/%s%s", id_of(item),
+                                 is_of(item, "meeting.minutes")
+                                     ? answer_format(item, "/minutes?at={id}")
+                                     : ""));
+}
+
+const char *compose_event(struct draft *draft, struct answer item)
+{
+    struct scope *scope = draft->scope;
+    const char *on = answer_text(item, "on");
+    if (is_of(item, "own.") || is_of(item, "about.") || is_of(item, "all.waits")) {
+        return say_proposal(draft, item);
+    }
+    if (is_of(item, "meeting.")) {
+        return say_sitting(draft, item);
+    }
+    const char *title = is_of(item, "office.") ? words_name(scope, WORDS_GROUP, id_of(item))
+                                               : words_subject(scope, on);
+    const char *page = is_of(item, "account.")    ? "/account"
+                       : is_of(item, "withheld.") ? "/withheld"
+                       : is_of(item, "all.rules") ? "/rules"
+                                                  : page_of_subject(scope, on);
+    return say_news(draft, answer_text(item, "kind"), title, answer_text(item, "id"), 0, page);
+}
+
+void compose_status(struct draft *draft)
+{
+    struct answer letter = draft->letter;
+    const char *status = answer_text(draft->member, "status");
+    bool has_left = mailer_has_left(draft->member);
+    if (!answer_has(letter, "was")) { /* kept for further attempts */
+        const char *was = answer_format(draft->fields, "{status|active}");
+        if (strcmp(was, status) != 0 && !has_left &&
+            !allowance_take(answer_at(draft->fields, "counts"), "status", STATUS_PER_DAY,
+                            draft->now_ms)) {
+            return;
+        }
+        mailer_set(letter, "was", json_string(was));
+    }
+    mailer_set(draft->fields, "status", json_string(status));
+    if (answer_is(letter, "was", status) || answer_has(draft->fields, "inviter")) {
+        return;
+    }
+    bool has_applied = answer_is(letter, "was", "applicant");
+    const char *kind = has_left ? (has_applied ? "status.refused" : "status.left")
+                                : answer_format(draft->member, "status.{status}");
+    draft->token = "";
+    draft->mail->subject = say_news(draft, kind, "", "", 0, has_left ? NULL : "/");
+    if (has_left) {
+        say(draft, words_say(draft->scope, "mail.farewell"), NULL);
+    }
+}

@@ -1,0 +1,321 @@
+/* See events.h. The table `rows` answers for every event who would be upset not to hear of it.
+ * tests/web/test_mail_told.mjs fails if an event has no row. */
+#include "services/mailer/events.h"
+
+#include <string.h>
+
+#include "client/answer/fields.h"
+#include "client/words/words.h"
+#include "services/mailer/letters.h"
+
+/* --- Letters about the member's own account --- */
+
+static void add_receipt(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    const char *entry = answer_text(event, "index");
+    struct answer item =
+        letters_make_item(event.scope, "receipts", "receipt", entry, answer_text(event, "poll"));
+    mailer_set_number(item, "time", answer_u64(event, "time"));
+    letters_add_news(mailer, box, item, 0);
+}
+
+static void check_status(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    letters_check_status(mailer, event.scope, box);
+}
+
+static void warn_joined(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    /* A member who has joined long ago signs in by a link with the same event. */
+    if (json_object_del(box->json, "inviter") == 0) {
+        (void)json_object_del(box->json, "link");
+        letters_remove(mailer, box, "kind", "invitation");
+        letters_warn(mailer, event.scope, box, "joined", answer_text(event, "key"));
+    }
+}
+
+static void warn_key(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    letters_warn(mailer, event.scope, box, "key", answer_text(event, "key"));
+}
+
+static void warn_spare(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    /* A link for signing in gets its warning when it is used. */
+    if (!answer_is(event, "purpose", "link")) {
+        letters_warn(mailer, event.scope, box,
+                     answer_is(event, "purpose", "code") ? "code" : "passkey",
+                     answer_text(event, "key"));
+    }
+}
+
+/* --- Audiences. Each function returns ids, or a missing answer for everybody. If a proposal
+ * cannot be read, that is everybody. compose_event.c then leaves out those whom it does not
+ * concern. --- */
+
+static struct answer ask_proposal(struct mailer *mailer, struct answer event)
+{
+    return mailer_ask(
+        mailer, event.scope, "proposal.get",
+        PARAMS(param_text("id", answer_text(event, "proposal")), param_flag("brief", true)));
+}
+
+static struct answer owners(struct mailer *mailer, struct answer event)
+{
+    struct answer proposal = ask_proposal(mailer, event);
+    return proposal.json == NULL
+               ? proposal
+               : answer_own(event.scope, json_pack("[s, s]", answer_text(proposal, "author"),
+                                                   answer_text(proposal, "co_owner")));
+}
+
+/* The member whom a proposal is about: a nominee, or one who may be recused. */
+static struct answer affected(struct mailer *mailer, struct answer event)
+{
+    struct answer proposal = ask_proposal(mailer, event);
+    return proposal.json == NULL
+               ? proposal
+               : answer_own(event.scope, json_pack("[s]", answer_text(proposal, "member")));
+}
+
+static struct answer all_if_waiting(struct mailer *mailer, struct answer event)
+{
+    struct answer proposal = ask_proposal(mailer, event);
+    return proposal.json == NULL || answer_has(proposal, "step.meeting.next")
+               ? answer_borrow(event.scope, NULL)
+               : words_list(event.scope);
+}
+
+static struct answer delegators(struct mailer *mailer, struct answer event)
+{
+    struct answer ids = words_list(event.scope);
+    struct pager pager = pager_open(cli_source(mailer->cli), "place", "delegation.list",
+                                    PARAMS(param_text("to", answer_text(event, "member"))),
+                                    .scope = event.scope, .is_quiet = true);
+    pager_foreach (delegation, &pager) {
+        words_add(ids, answer_text(delegation, "member"));
+    }
+    return ids;
+}
+
+/* The event names only the new delegate, so this also records that one for the next time. */
+static struct answer former_delegate(struct mailer *mailer, struct answer event)
+{
+    struct answer ids = words_list(event.scope);
+    const char *key = answer_format(event, "{member} {scope}");
+    for (size_t i = 0; i < mailer->count; i++) {
+        struct mailbox *box = mailer->mailboxes[i];
+        if (answer_is(event, "to", box->recipient.member)) {
+            mailer_set(answer_field_object(mailbox_fields(event.scope, box), "proxies"), key,
+                       json_true());
+        } else if (json_object_del(json_object_get(box->json, "proxies"), key) == 0) {
+            words_add(ids, box->recipient.member);
+        }
+    }
+    return ids;
+}
+
+/* The cluster knows the author of withheld texts only if the command has named one. */
+static struct answer silenced(struct mailer *mailer, struct answer event)
+{
+    const char *after = scope_number(event.scope, answer_u64(event, "withholding") + 1);
+    struct answer page = mailer_ask(mailer, event.scope, "text.withholdings",
+                                    PARAMS(param_text("after", after), param_number("limit", 1)));
+    return answer_own(event.scope, json_pack("[s]", answer_text(page, "items.0.of")));
+}
+
+/* --- The table --- */
+
+struct row {
+    const char *types;          /* of events, separated by spaces */
+    const char *field, *values; /* only if this field has one of these words; NULL: always */
+    /* Who is told: the member in the field `to`, or those whom `find` returns, or else everybody.
+     */
+    const char *to;
+    struct answer (*find)(struct mailer *mailer, struct answer event);
+    /* What is told: an item (letters.h) from these templates, or the letters of `add`. */
+    const char *topic, *kind, *on, *id;
+    void (*add)(struct mailer *mailer, struct mailbox *box, struct answer event);
+};
+
+/* clang-format off */
+#define ACCOUNT(add_)              .to = "member", .add = (add_)
+#define NEWS(topic_, kind_, on_)   .topic = (topic_), .kind = (kind_), .on = (on_), .id = "{member}"
+#define PERSONAL(kind_, on_)       NEWS("questions", kind_, on_)
+#define PROPOSAL(audience_, kind_) .find = (audience_), PERSONAL(kind_, "proposal/{proposal}")
+#define ROLL(topic_, kind_)        .topic = (topic_), .kind = (kind_), .on = "", .id = "{poll}"
+#define INVITED(topic_, kind_, time_) \
+    .topic = (topic_), .kind = (kind_), .on = "meeting/{meeting}", .id = (time_)
+
+static const struct row rows[] = {
+    /* Told by the to-do lists of those who must act or are invited (letters_of_todo). A stranger
+     * who asks to join has no address, and sees the answer on the page of the request. */
+    {.types = "poll.opened poll.ready poll.revealed comment.added task.added ask.changed "
+              "proposal.late proposal.report_due proposal.stuck "
+              "meeting.called meeting.changed meeting.cancelled meeting.occurrence"},
+    /* Told by a notice to all members, which is an item of the to-do list too. */
+    {.types = "notice.added proposal.enacted member.disputed cluster.changed cluster.described "
+              "cluster.repaired cluster.upgraded checks.changed joining.changed time.set "
+              "archive.allowed node.changed token.changed trustees.changed"},
+    /* Told by another mail: the invitation, the warning of a new key, the result, or an alarm. */
+    {.types = "member.invited member.signed-in poll.opening seat.taken"},
+    /* Only shown on the pages, because they change nobody's rights and no running business. */
+    {.types = "meeting.attendance member.described member.affiliated member.renamed link.changed "
+              "decision.stated proposal.ready policy.changed track.changed leader.changed "
+              "trustee.added trustee.step"},
+
+    {"ballot.in", ACCOUNT(add_receipt)},
+    {"poll.closed", ROLL("results", "result")},
+    {"poll.extended", ROLL("votes", "extended")},
+    {"option.withdrawn", ROLL("votes", "withdrawn")},
+    {"constitution.adopted", NEWS("results", "all.rules", "")},
+
+    {"member.joined", ACCOUNT(warn_joined)},
+    {"member.key-added", ACCOUNT(warn_key)},
+    {"member.spare-added", ACCOUNT(warn_spare)},
+    {"member.key-removed", "ended", "removed", "member", NEWS("digest", "account.key", "")},
+    {"member.spare-removed", "purpose", "passkey code", "member",
+     NEWS("digest", "account.{purpose}", "")},
+    {"recovery.changed departure.changed", ACCOUNT(letters_follow_wait)},
+    {"recovery.changed", "change", "granted", "member", PERSONAL("account.recovered", "")},
+    {"recovery.changed", "change", "stopped lapsed", "member", PERSONAL("account.stopped", "")},
+    {"departure.changed", "change", "objected", "member", PERSONAL("account.stays", "")},
+    {"member.changed", ACCOUNT(check_status)},
+
+    {"delegation.changed", .to = "to", PERSONAL("account.delegate", "")},
+    {"delegation.changed", .find = former_delegate, PERSONAL("account.undelegated", "")},
+    {"member.changed", "status", "suspended retired revoked", .find = delegators,
+     PERSONAL("account.no_delegate", "")},
+
+    {"group.changed", "change", "added seated", "member", PERSONAL("office.held", "group/{group}")},
+    {"group.changed", "change", "elected removed ended absent", "member",
+     PERSONAL("office.{change}", "group/{group}")},
+
+    {"proposal.changed", "stage", "accepted rejected", PROPOSAL(owners, "own.{stage}")},
+    {"proposal.changed", "stage", "submitted voting accepted rejected withdrawn",
+     PROPOSAL(affected, "about.{stage}")},
+    {"proposal.reviewed", PROPOSAL(owners, "own.{verdict}")},
+    {"proposal.replaced", PROPOSAL(owners, "own.replaced")},
+    {"proposal.shared", "state", "joined declined", PROPOSAL(owners, "own.{state}")},
+    {"proposal.transferred", .to = "to", PERSONAL("own.received", "proposal/{proposal}")},
+    {"proposal.transferred", .to = "from", PERSONAL("text.transferred", "proposal/{proposal}")},
+    {"notice.added", "kind", "not_enacted", PROPOSAL(owners, "own.not_enacted")},
+    {"proposal.step", "due", "0", .find = all_if_waiting,
+     NEWS("digest", "all.waits", "proposal/{proposal}")},
+
+    {"meeting.floor", "state", "carried", PROPOSAL(owners, "own.carried")},
+    {"meeting.closed", INVITED("meetings", "meeting.adjourned", "{resume_at}")},
+    {"meeting.minutes", INVITED("digest", "meeting.minutes", "{at}")},
+
+    {"comment.changed", "change", "hidden unhidden", "author", PERSONAL("text.{change}", "{on}")},
+    {"text.withheld", .find = silenced, PERSONAL("withheld.begun", "")},
+    {"text.restored", .find = silenced, PERSONAL("withheld.ended", "")},
+    {"task.changed", "status", "dropped", "owner", NEWS("digest", "text.dropped", "{on}")},
+};
+/* clang-format on */
+
+#define ROWS (sizeof rows / sizeof rows[0])
+
+static bool has_word(const char *words, const char *word)
+{
+    for (size_t size; *words != '\0'; words += size + (words[size] == ' ')) {
+        size = strcspn(words, " ");
+        if (slice_is_text(slice_of(words, size), word)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* --- Telling --- */
+
+struct telling {
+    struct mailer *mailer;
+    struct answer event;
+    const struct conclave_place *after;
+    struct answer fresh; /* has the members to whom the event is new, for its further rows */
+};
+
+/* Returns whether an event is new to a mailbox, and records it. After a restore from a backup, new
+ * events have smaller indexes but later times. */
+static bool see(struct mailer *mailer, struct mailbox *box, struct answer event,
+                const struct conclave_place *after)
+{
+    struct answer fields = mailbox_fields(event.scope, box);
+    uint64_t time_ms = answer_u64(event, "time");
+    uint64_t index = answer_u64(fields, "seen.1");
+    if (time_ms <= answer_u64(fields, "seen.0") &&
+        (after->index < index ||
+         (after->index == index && after->position <= answer_u64(fields, "seen.2")))) {
+        return false;
+    }
+    mailer_set(fields, "seen",
+               json_pack("[I, I, I]", (json_int_t)time_ms, (json_int_t)after->index,
+                         (json_int_t)after->position));
+    mailbox_changed(mailer, box);
+    return true;
+}
+
+static void tell(const struct telling *telling, const struct row *row, struct mailbox *box,
+                 struct answer item)
+{
+    if (box == NULL || (row->add == NULL && !box->is_served)) {
+        return;
+    }
+    const char *member = box->recipient.member;
+    if (!see(telling->mailer, box, telling->event, telling->after) &&
+        answer_field(telling->fresh, member).json == NULL) {
+        return;
+    }
+    mailer_set(telling->fresh, member, json_true());
+    if (row->add != NULL) {
+        row->add(telling->mailer, box, telling->event);
+    } else if (row->to == NULL || !answer_is(telling->event, "by", member)) {
+        struct scope scope = {.parent = item.scope};
+        letters_add_news(telling->mailer, box, answer_own(&scope, json_copy(item.json)), 0);
+        scope_clear(&scope);
+    }
+}
+
+static struct answer item_of(struct mailer *mailer, const struct row *row, struct answer event)
+{
+    struct answer item = letters_make_item(event.scope, row->topic, answer_format(event, row->kind),
+                                           answer_format(event, row->on),
+                                           answer_format(event, row->id));
+    if (answer_has(event, "poll")) {
+        mailer_set(item, "is_straw",
+                   json_boolean(mailer_is_straw(mailer, answer_text(event, "poll"))));
+    }
+    return item;
+}
+
+static void tell_row(const struct telling *telling, const struct row *row)
+{
+    struct mailer *mailer = telling->mailer;
+    struct answer event = telling->event;
+    struct answer item = row->add == NULL ? item_of(mailer, row, event) : event;
+    if (row->to != NULL) {
+        tell(telling, row, mailbox_find(mailer, answer_text(event, row->to)), item);
+        return;
+    }
+    struct answer ids = row->find == NULL ? answer_borrow(event.scope, NULL)
+                                          : row->find(mailer, event);
+    answer_foreach (id, ids, "") {
+        tell(telling, row, mailbox_find(mailer, answer_text(id, "")), item);
+    }
+    for (size_t i = 0; ids.json == NULL && i < mailer->count; i++) {
+        tell(telling, row, mailer->mailboxes[i], item);
+    }
+}
+
+void events_tell(struct mailer *mailer, struct answer event, const struct conclave_place *after)
+{
+    const struct telling telling = {mailer, event, after, answer_own(event.scope, json_object())};
+    const char *type = answer_text(event, "type");
+    for (const struct row *row = rows; row < rows + ROWS; row++) {
+        if ((row->kind != NULL || row->add != NULL) && has_word(row->types, type) &&
+            (row->field == NULL || has_word(row->values, answer_text(event, row->field)))) {
+            tell_row(&telling, row);
+        }
+    }
+}
