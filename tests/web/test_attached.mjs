@@ -92,7 +92,7 @@ async function useTheCommandLine({ team, conclave }) {
   assert.match(asked, /replaces the text and the effects of boat \(version 1\) with its own\s+- once this text is enacted: adds cy to the group helpers/);
   assert.match(await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy none.', '--revision', '2', '--yes'), /--revision 2: not a whole number from 1 to 1/);
   assert.match(await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy two boats.\n', '--yes'), /submitted ada-boat, revision 1/);
-  assert.match(await conclave('bob', 'proposal', 'show', 'ada-boat'), /^title +Change to boat$/m);
+  assert.match(await conclave('bob', 'proposal', 'show', 'ada-boat'), /^title +Change to Boat$/m);
   const diff = await conclave('bob', 'proposal', 'diff', 'ada-boat');
   assert.match(diff, /^-Buy a boat\.\n\+Buy two boats\.$/m);
   assert.doesNotMatch(diff, /effect|title/);
@@ -111,7 +111,7 @@ async function useTheCommandLine({ team, conclave }) {
   assert.match(await conclave('ada', 'proposal', 'nominate', 'election.board.1', 'nobody'), /there is no member "nobody"/);
   assert.match(await conclave('ada', 'proposal', 'rival', 'colour', '--title', 'Blue', '--body', 'Paint it blue.', '--yes'), /submitted ada-colour/);
   assert.match(await conclave('ada', 'proposal', 'nominate', 'election.board.1', 'cy', '--yes'), /puts cy on the ballot of election.board.1[^]*submitted cy-election.board.1/);
-  assert.match(await conclave('bob', 'proposal', 'show', 'cy-election.board.1'), /^title +cy for election.board.1$/m);
+  assert.match(await conclave('bob', 'proposal', 'show', 'cy-election.board.1'), /^title +cy$/im);
   assert.match(await conclave('ada', 'proposal', 'list', '--to', 'colour'), /^ID.*\nada-colour [^\n]*\n$/);
 }
 

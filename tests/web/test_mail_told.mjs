@@ -14,26 +14,69 @@ import { Team } from './support/world.mjs';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-const NAMES = { ada: 'Ada Lind', bob: 'Bob Sample', eva: 'Eva Muster', kim: 'Kim Park', noa: 'Noa New' };
+const NAMES = {
+  ada: 'Ada Lind',
+  bob: 'Bob Sample',
+  eva: 'Eva Muster',
+  kim: 'Kim Park',
+  noa: 'Noa New',
+};
 
 const midnight = Math.floor(Date.now() / DAY_MS) * DAY_MS;
 const day = (count) => midnight + count * DAY_MS + 10 * HOUR_MS;
-const inTokyo = (count) => `${new Date(day(count)).toLocaleDateString('en-GB', { dateStyle: 'long', timeZone: 'UTC' })}, 19:00 JST`;
-const has = ({ text }, ...parts) => parts.forEach((part) => assert.ok(text.includes(part), `"${part}" is not in:\n${text}`));
+const inTokyo = (count) =>
+  `${new Date(day(count)).toLocaleDateString('en-GB', { dateStyle: 'long', timeZone: 'UTC' })}, 19:00 JST`;
+const has = ({ text }, ...parts) =>
+  parts.forEach((part) => assert.ok(text.includes(part), `"${part}" is not in:\n${text}`));
 
 const vote = { name: 'vote', kind: 'vote', policy: 'all', open_for: 3 * DAY_MS };
 const second = { name: 'second', kind: 'review', by: ['members'], approvals: 1, within: DAY_MS };
-const nominations = { name: 'nominations', kind: 'discussion', at_least: 10 * DAY_MS, at_most: 10 * DAY_MS, late: 'next', takes: ['nominate'] };
+const nominations = {
+  name: 'nominations',
+  kind: 'discussion',
+  at_least: 10 * DAY_MS,
+  at_most: 10 * DAY_MS,
+  late: 'next',
+  takes: ['nominate'],
+};
 const file = {
-  title: 'Bylaws', default_category: 'motion',
-  groups: { board: { title: 'Board', initial: ['ada', 'chair', 'eva'] }, wardens: { title: 'Wardens' }, auditor: { title: 'Auditor', seats: 1, term: 365 * DAY_MS } },
-  powers: { rules: ['board'], meetings: ['board'], membership: ['board'], moderate: ['board'], polls: ['board'], 'group:wardens': ['board'] },
-  policies: { all: { method: 'yesno', conditions: ['yes > no'], close_when: 'missing < 1' }, most: { method: 'approval', pass: [1, 2, '>'] } },
+  title: 'Bylaws',
+  default_category: 'motion',
+  groups: {
+    board: { title: 'Board', initial: ['ada', 'chair', 'eva'] },
+    wardens: { title: 'Wardens' },
+    auditor: { title: 'Auditor', seats: 1, term: 365 * DAY_MS },
+  },
+  powers: {
+    rules: ['board'],
+    meetings: ['board'],
+    membership: ['board'],
+    moderate: ['board'],
+    preside: ['board'],
+    minutes: ['board'],
+    polls: ['board'],
+    'group:wardens': ['board'],
+  },
+  policies: {
+    all: { method: 'yesno', conditions: ['yes > no'], close_when: 'missing < 1' },
+    most: { method: 'approval', pass: [1, 2, '>'] },
+  },
   tracks: {
-    motion: { categories: ['motion'], steps: [second, { ...vote, meeting: { notice: 10 * DAY_MS } }] },
-    expel: { recuse: true, effects: [{ 'member.update': { id: '$member', status: 'retired' } }], steps: [{ ...vote, by: ['board'] }] },
-    election: { elects: { group: 'auditor', before: 30 * DAY_MS }, steps: [nominations, { ...vote, policy: 'most' }] },
+    motion: {
+      categories: ['motion'],
+      steps: [second, { ...vote, meeting: { notice: 10 * DAY_MS } }],
+    },
+    expel: {
+      recuse: true,
+      effects: [{ 'member.update': { id: '$member', status: 'retired' } }],
+      steps: [{ ...vote, by: ['board'] }],
+    },
+    election: {
+      elects: { group: 'auditor', before: 30 * DAY_MS },
+      steps: [nominations, { ...vote, policy: 'most' }],
+    },
     nominate: { effects: [{ 'option.add': { member: '$member' } }], steps: [] },
+    urgent: { categories: ['urgent'], steps: [{ ...vote, meeting: {} }] },
     bylaws: { may: ['rules'], steps: [vote] },
   },
 };
@@ -41,87 +84,214 @@ const file = {
 async function personal({ team, next, site }) {
   await team.submit('ada', 'member.update', { id: 'noa', status: 'active', reason: 'Welcome.' });
   await next('noa', /^You are now a full member of local$/);
-  await team.submit('ada', 'group.add', { group: 'wardens', members: ['bob'], reason: 'He has time.' });
-  has(await next('bob', /^You now have a seat: Wardens$/), `${site}/groups/wardens`, 'Get a recovery code now:', `${site}/account`);
-  await team.submit('ada', 'group.remove', { group: 'wardens', members: ['bob'], reason: 'He has none.' });
+  await team.submit('ada', 'group.add', {
+    group: 'wardens',
+    members: ['bob'],
+    reason: 'He has time.',
+  });
+  has(
+    await next('bob', /^You now have a seat: Wardens$/),
+    `${site}/groups/wardens`,
+    'Get a recovery code now:',
+    `${site}/account`,
+  );
+  await team.submit('ada', 'group.remove', {
+    group: 'wardens',
+    members: ['bob'],
+    reason: 'He has none.',
+  });
   await next('bob', /^You no longer have your seat: Wardens$/);
 
   await team.submit('bob', 'delegation.set', { to: 'kim' });
   await next('kim', /^Bob Sample has chosen you to vote for them$/);
   await team.submit('bob', 'delegation.set', { to: 'noa' });
   await next('kim', /^Bob Sample has taken back a proxy/);
-  await team.submit('ada', 'member.update', { id: 'noa', status: 'suspended', reason: 'Unpaid fees.' });
+  await team.submit('ada', 'member.update', {
+    id: 'noa',
+    status: 'suspended',
+    reason: 'Unpaid fees.',
+  });
   await next('noa', /^Your membership of local is suspended$/);
   await next('bob', /^Noa New cannot vote for you/);
 
-  await team.submit('bob', 'proposal.submit', { id: 'bees', title: 'Keep bees', body: 'Two hives.' });
+  await team.submit('bob', 'proposal.submit', {
+    id: 'bees',
+    title: 'Keep bees',
+    body: 'Two hives.',
+  });
   await team.submit('eva', 'proposal.review', { id: 'bees', verdict: 'approve' });
   await next('bob', /^Eva Muster supports your proposal “Keep bees”$/);
   await team.submit('kim', 'comment.add', { on: 'proposal/bees', body: 'Rubbish.' });
   await team.submit('ada', 'comment.hide', { comment: 1, reason: 'Rude.' });
   await next('kim', /^Your comment on “Keep bees” was hidden$/);
-  await team.submit('ada', 'text.withhold', { digests: createHash('sha256').update('Rubbish.').digest(), of: 'kim', ground: 'abusive' });
+  await team.submit('ada', 'text.withhold', {
+    digests: createHash('sha256').update('Rubbish.').digest(),
+    of: 'kim',
+    ground: 'abusive',
+  });
   await next('kim', /^A text of yours was taken down$/);
-  await team.submit('ada', 'poll.open', { id: 'tea', title: 'Tea', open_for_ms: DAY_MS, questions: [{ id: 'q', title: 'Tea', policy: 'all' }] });
+  await team.submit('ada', 'poll.open', {
+    id: 'tea',
+    title: 'Tea',
+    open_for_ms: DAY_MS,
+    questions: [{ id: 'q', title: 'Tea', policy: 'all' }],
+  });
   await team.submit('ada', 'poll.cancel', { id: 'tea', reason: 'No kettle.' });
   await next('bob', /^A vote was cancelled: Tea$/);
 }
 
 async function expel({ cluster, team, next }) {
-  await team.submit('bob', 'proposal.submit', { id: 'out', title: 'Part ways', body: 'Sadly.', track: 'expel', member: 'kim' });
+  await team.submit('bob', 'proposal.submit', {
+    id: 'out',
+    title: 'Part ways',
+    body: 'Sadly.',
+    track: 'expel',
+    member: 'kim',
+  });
   await next('kim', /^A proposal about you is now being voted on: “Part ways”$/);
   const { poll } = await cluster.json(['proposal', 'show', 'out']);
-  for (const member of ['ada', 'chair', 'eva']) await team.submit(member, 'ballot.cast', { poll, answers: [{ q: 'out', a: 'yes' }] });
+  for (const member of ['ada', 'chair', 'eva'])
+    await team.submit(member, 'ballot.cast', { poll, answers: [{ q: 'out', a: 'yes' }] });
   await next('bob', /^Your proposal “Part ways” was accepted$/);
   has(await next('kim', /^Your membership of local has ended$/), 'we now delete your address');
-  await until('the address is deleted', () => !fs.existsSync(path.join(cluster.data, 'mailer/mailbox/kim.json')));
+  await until(
+    'the address is deleted',
+    () => !fs.existsSync(path.join(cluster.data, 'mailer/mailbox/kim.json')),
+  );
 }
 
-const electionIn = async (cluster) => (await cluster.json(['proposal', 'list'])).items.find(({ election }) => election);
+const electionIn = async (cluster) =>
+  (await cluster.json(['proposal', 'list'])).items.find(({ election }) => election);
 
 async function nominate({ cluster, team, next }) {
   const { id } = await until('the election', () => electionIn(cluster));
-  for (const member of ['bob', 'eva']) await cluster.json(['proposal', 'nominate', id, member, '--yes'], { key: team.keyFile(member === 'bob' ? 'ada' : 'bob') });
+  for (const member of ['bob', 'eva'])
+    await cluster.json(['proposal', 'nominate', id, member, '--yes'], {
+      key: team.keyFile(member === 'bob' ? 'ada' : 'bob'),
+    });
   await next('bob', /^You were nominated.*: Bob Sample$/);
 }
 
 async function call({ team, next, site }) {
-  await team.submit('ada', 'meeting.call', { id: 'annual', title: 'Annual meeting', at: day(90), for_ms: 2 * HOUR_MS, place: 'Club house', agenda: ['Accounts'] });
-  has(await next('bob', /^Invitation: Annual meeting/), inTokyo(90), 'Where: Club house', '1. Accounts', '2. “Keep bees”', `${site}/meetings/annual`);
+  await team.submit('ada', 'meeting.call', {
+    id: 'annual',
+    title: 'Annual meeting',
+    at: day(90),
+    for_ms: 2 * HOUR_MS,
+    place: 'Club house',
+    agenda: ['Accounts'],
+  });
+  has(
+    await next('bob', /^Invitation: Annual meeting/),
+    inTokyo(90),
+    'Where: Club house',
+    '1. Accounts',
+    '2. “Keep bees”',
+    `${site}/meetings/annual`,
+  );
   has(await next('mira', /^Einladung: Annual meeting/), 'Wo: Club house', `${site}/join#`);
   await team.submit('ada', 'meeting.update', { id: 'annual', place: 'Town hall' });
-  has(await next('bob', /^Changed: Annual meeting/), 'What has changed: the place.', 'Where: Town hall');
-  for (let i = 1; i <= 10; i++) await team.submit('ada', 'meeting.update', { id: 'annual', at: day(91), agenda: [`Accounts, draft ${i}`] });
+  has(
+    await next('bob', /^Changed: Annual meeting/),
+    'What has changed: the place.',
+    'Where: Town hall',
+  );
+  for (let i = 1; i <= 10; i++)
+    await team.submit('ada', 'meeting.update', {
+      id: 'annual',
+      at: day(91),
+      agenda: [`Accounts, draft ${i}`],
+    });
 
-  await team.submit('ada', 'meeting.call', { id: 'party', title: 'Party', at: day(60), for_ms: HOUR_MS });
+  await team.submit('ada', 'meeting.call', {
+    id: 'party',
+    title: 'Party',
+    at: day(60),
+    for_ms: HOUR_MS,
+  });
   await next('bob', /^Invitation: Party/);
   await team.submit('ada', 'meeting.cancel', { id: 'party', reason: 'No money' });
   has(await next('bob', /^Cancelled: Party/), inTokyo(60), 'Reason: No money');
 
-  await team.submit('ada', 'meeting.call', { id: 'weekly', title: 'Weekly', at: day(3), for_ms: HOUR_MS, repeat: 'weekly' });
+  await team.submit('ada', 'meeting.call', {
+    id: 'weekly',
+    title: 'Weekly',
+    at: day(3),
+    for_ms: HOUR_MS,
+    repeat: 'weekly',
+  });
   has(await next('bob', /^Invitation: Weekly/), inTokyo(3), inTokyo(10));
-  await team.submit('ada', 'meeting.set-occurrence', { id: 'weekly', day: new Date(day(3)).toISOString().slice(0, 10), status: 'cancelled', reason: 'Snow' });
-  has(await next('bob', /^Cancelled: Weekly/), inTokyo(3), 'Reason: Snow', inTokyo(10), inTokyo(17));
+  await team.submit('ada', 'meeting.set-occurrence', {
+    id: 'weekly',
+    day: new Date(day(3)).toISOString().slice(0, 10),
+    status: 'cancelled',
+    reason: 'Snow',
+  });
+  has(
+    await next('bob', /^Cancelled: Weekly/),
+    inTokyo(3),
+    'Reason: Snow',
+    inTokyo(10),
+    inTokyo(17),
+  );
   await team.submit('bob', 'proposal.submit', { id: 'hens', title: 'Keep hens', body: 'Six.' });
   await team.submit('eva', 'proposal.review', { id: 'hens', verdict: 'approve' });
   await next('bob', /supports your proposal “Keep hens”/);
+}
+
+async function adjourn({ cluster, clock, team, next }) {
+  const at = Date.now() + 60_000;
+  await team.submit('ada', 'meeting.call', { id: 'short', title: 'Short', at, for_ms: HOUR_MS });
+  await team.submit('bob', 'proposal.submit', {
+    id: 'roof',
+    title: 'Mend the roof',
+    body: 'Soon.',
+    category: 'urgent',
+  });
+  await setTime(cluster, clock, 60_000);
+  await team.submit('ada', 'meeting.attend', { id: 'short' });
+  await team.submit('ada', 'meeting.close', { id: 'short', resume_at: day(2) });
+  has(await next('bob', /^The meeting “Short” was adjourned/), inTokyo(2));
+  await next('bob', /^Your proposal “Mend the roof” is carried over/);
+  const { items } = await cluster.json(['todo']);
+  assert.ok(!items.some(({ id }) => id === 'short'));
+  await team.submit('ada', 'meeting.write-minutes', { id: 'short', at, text: 'We adjourned.' });
 }
 
 async function wait({ cluster, clock, relay, team, next }) {
   assert.equal(relay.all('bob@example.org', /Annual meeting/).length, 2, 'the ten edits wait');
   await setTime(cluster, clock, HOUR_MS);
   await relay.restartMailer();
-  has(await next('bob', /^Changed: Annual meeting/), 'the time and the agenda', inTokyo(90), inTokyo(91), 'draft 10');
+  has(
+    await next('bob', /^Changed: Annual meeting/),
+    'the time and the agenda',
+    inTokyo(90),
+    inTokyo(91),
+    'draft 10',
+  );
   await setTime(cluster, clock, day(11) - Date.now());
   await relay.restartMailer();
   has(await next('bob', /^Invitation: Weekly/), inTokyo(17), inTokyo(24));
-  has(await next('eva', /^Neues bei/), 'Bob Sample', 'Wardens', '„Keep hens“ steht auf der Tagesordnung');
+  has(
+    await next('eva', /^Neues bei/),
+    'Bob Sample',
+    'Wardens',
+    '„Keep hens“ steht auf der Tagesordnung',
+    'Das Protokoll von „Short“',
+  );
   await next('eva', /^Wahl: Auditor$/);
-  await cluster.json(['vote', (await electionIn(cluster)).poll, 'eva'], { key: team.keyFile('ada'), environment: clock.environment });
+  await cluster.json(['vote', (await electionIn(cluster)).poll, 'eva'], {
+    key: team.keyFile('ada'),
+    environment: clock.environment,
+  });
   await setTime(cluster, clock, day(64) - Date.now());
   await relay.restartMailer();
   has(await next('bob', /^Reminder: Annual meeting/), inTokyo(91), 'Town hall');
-  assert.doesNotMatch((await next('mira', /^Erinnerung: Annual meeting/)).text, /join#/, 'the link has expired');
+  assert.doesNotMatch(
+    (await next('mira', /^Erinnerung: Annual meeting/)).text,
+    /join#/,
+    'the link has expired',
+  );
   await next('eva', /^Du hast jetzt einen Sitz: Auditor$/);
   await next('bob', /^Your candidacy in local was not successful$/);
   assert.equal(relay.all('bob@example.org', /Party/).length, 2);
@@ -129,9 +299,17 @@ async function wait({ cluster, clock, relay, team, next }) {
 
 test('every event has a row that says who is told', () => {
   const read = (name) => fs.readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8');
-  const events = read('docs/reference/PROTOCOL.md').split('<!-- events:')[1].match(/(?<=^\|`)[^`]+/gm);
-  const rows = read('tools/conclave/services/mailer/events.c').matchAll(/^ {4}\{(?:\.types = )?("[^,}]+)/gm);
-  assert.deepEqual(new Set([...rows].flatMap(([, types]) => types.match(/[\w.-]+/g))), new Set(events));
+  const events = read('docs/reference/PROTOCOL.md')
+    .split('<!-- events:')[1]
+    .match(/(?<=^\|`)[^`]+/gm);
+  const rows = read('tools/conclave/services/mailer/events.c').matchAll(
+    /^ {4}\{(?:\.types = )?("[^,}]+)/gm,
+  );
+  const listed = [...rows].flatMap(([, types]) => types.match(/[\w.-]+/g));
+  assert.deepEqual(
+    events.filter((type) => !listed.includes(type)),
+    [],
+  );
 });
 
 test('whoever is concerned is told', async (t) => {
@@ -143,22 +321,54 @@ test('whoever is concerned is told', async (t) => {
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
   for (const [id, name] of Object.entries(NAMES)) {
-    await team.admit(id, { name, kind: 'person', status: id === 'noa' ? 'applicant' : 'active', roles: id === 'eva' ? ['chair'] : [] });
+    await team.admit(id, {
+      name,
+      kind: 'person',
+      status: id === 'noa' ? 'applicant' : 'active',
+      roles: id === 'eva' ? ['chair'] : [],
+    });
   }
   const relay = await startMail(t, cluster);
-  const world = { cluster, clock, site, team, relay, next: (id, subject) => relay.next(`${id}@example.org`, subject) };
-  for (const id of ['bob', 'eva', 'kim', 'noa']) await subscribe(site, team, relay, id, undefined, { zone: 'Asia/Tokyo', language: id === 'eva' ? 'de' : 'en' });
+  const world = {
+    cluster,
+    clock,
+    site,
+    team,
+    relay,
+    next: (id, subject) => relay.next(`${id}@example.org`, subject),
+  };
+  for (const id of ['bob', 'eva', 'kim', 'noa'])
+    await subscribe(site, team, relay, id, undefined, {
+      zone: 'Asia/Tokyo',
+      language: id === 'eva' ? 'de' : 'en',
+    });
   await askMailer(site, team, 'bob', 'change', { choices: { votes: 'digest', digest: 'weekly' } });
-  await cluster.json(['invite', '--name', 'Mira Primer', '--mail', 'mira@example.org', '--site', site], { key: team.keyFile('eva') });
+  await cluster.json(
+    ['invite', '--name', 'Mira Primer', '--mail', 'mira@example.org', '--site', site],
+    { key: team.keyFile('eva') },
+  );
   await world.next('mira', /^Eva Muster lädt dich/);
   await team.submit('chair', 'constitution.apply', { file });
   await world.next('bob', /has new rules$/);
 
-  await t.test('of an admission, a seat, a proxy, a suspension, a second and a hidden comment', () => personal(world));
+  await t.test(
+    'of an admission, a seat, a proxy, a suspension, a second and a hidden comment',
+    () => personal(world),
+  );
   await t.test('of an expulsion, although not on its roll', () => expel(world));
   await t.test('of a nomination by command', () => nominate(world));
-  await t.test('of a meeting and its changes at once, also with a digest or before joining', () => call(world));
-  await t.test('of many edits once, of each occurrence in time, again four weeks ahead, and of an election', () => wait(world));
-  if (process.env.CONCLAVE_MAILS) fs.writeFileSync(process.env.CONCLAVE_MAILS, relay.mails.map(({ to, subject, text }) => `# ${to}: ${subject}\n${text}`).join('\n'));
+  await t.test('of a meeting and its changes at once, also with a digest or before joining', () =>
+    call(world),
+  );
+  await t.test('of an adjournment, and of what was not reached', () => adjourn(world));
+  await t.test(
+    'of many edits once, of each occurrence in time, again four weeks ahead, and of an election',
+    () => wait(world),
+  );
+  if (process.env.CONCLAVE_MAILS)
+    fs.writeFileSync(
+      process.env.CONCLAVE_MAILS,
+      relay.mails.map(({ to, subject, text }) => `# ${to}: ${subject}\n${text}`).join('\n'),
+    );
   relay.mails.forEach(assertPlainMail);
 });

@@ -170,6 +170,12 @@ static enum conclave_code add_coming(const struct todo *todo, uint64_t notice_ms
         return CONCLAVE_OK;
     }
     if (todo->has_constitution && coming->next_ms <= todo->now_ms) {
+        const struct sitting_id id = sitting_id_of(meeting.id, coming->next_ms);
+        bool is_closed = false;
+        TRY(sitting_is_closed(todo->query->transaction, &id, &is_closed));
+        if (is_closed) {
+            return CONCLAVE_OK;
+        }
         TRY(find_state(todo, &meeting, coming->next_ms, &state));
     }
     const char *detail = coming->next_ms <= todo->now_ms    ? "has begun"
