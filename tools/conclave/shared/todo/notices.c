@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
-#include "client/words/name.h"
 #include "client/words/notice.h"
 #include "common/base/decimal.h"
 #include "shared/session/session.h"
@@ -40,11 +39,9 @@ static void add_to_item(struct cli *cli, const char *member, struct answer item,
     answer_foreach (notice, page, "items") {
         if (answer_u64(notice, "number") > told) {
             (void)json_array_append_new(
-                lines,
-                json_string(notice_index < NOTICES_SHOWN
-                                ? words_notice(notice)
-                                : words_say(&scope, words_have_names() ? "mail.earlier_notices"
-                                                                       : "todo.earlier_notices")));
+                lines, json_string(notice_index < NOTICES_SHOWN
+                                       ? words_notice(notice)
+                                       : words_say(&scope, "todo.earlier_notices")));
         }
     }
     (void)json_object_set_new(item.json, "notices", lines);
