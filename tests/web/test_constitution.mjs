@@ -169,7 +169,7 @@ async function usePowers({ ada, bob, site, get }) {
   await ada.goto(`${site}/meetings/annual`);
   await press(ada, 'Change or cancel');
   await fillIn(ada, 'Agenda', 'Boats');
-  await confirm(ada, 'Save place and agenda', 'What you sign');
+  await press(ada, 'Save place and agenda');
   await sees(ada, 'Every year on March 1');
   assert.deepEqual((await get('meetings/annual')).agenda, ['Boats']);
   await press(ada, 'Change or cancel');

@@ -4,7 +4,18 @@ import path from 'node:path';
 import test from 'node:test';
 import { askAgent, call } from '../mcp/support/ask.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { choose, confirm, fieldOf, fillIn, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
+import {
+  choose,
+  confirm,
+  fieldOf,
+  fillIn,
+  inspect,
+  launch,
+  open,
+  press,
+  sees,
+  signIn,
+} from './support/browser.mjs';
 import { assertPlainPage } from './support/plain_words.mjs';
 import { Team } from './support/world.mjs';
 
@@ -17,16 +28,31 @@ const file = {
   groups: { officers: { initial: ['chair', 'ada'] } },
   powers: { meetings: ['officers'], minutes: ['officers'], moderate: ['officers'] },
   policies: { most: { method: 'yesno', pass: [1, 2, '>'] } },
-  tracks: { motion: { categories: ['motion'], steps: [{ ...vote, meeting: { notice: 10 * DAY_MS } }] }, bylaws: { may: ['rules'], steps: [vote] } },
+  tracks: {
+    motion: { categories: ['motion'], steps: [{ ...vote, meeting: { notice: 10 * DAY_MS } }] },
+    bylaws: { may: ['rules'], steps: [vote] },
+  },
   meetings: {
-    annual: { title: 'Annual meeting', at: Date.UTC(2048, 2, 20, 14), for_ms: 60_000, repeat: 'yearly', movable: 30 * DAY_MS },
-    regular: { title: 'Club night', at: Date.now() - DAY_MS, for_ms: 60_000, repeat: 'fortnightly' },
+    annual: {
+      title: 'Annual meeting',
+      at: Date.UTC(2048, 2, 20, 14),
+      for_ms: 60_000,
+      repeat: 'yearly',
+      movable: 30 * DAY_MS,
+    },
+    regular: {
+      title: 'Club night',
+      at: Date.now() - DAY_MS,
+      for_ms: 60_000,
+      repeat: 'fortnightly',
+    },
   },
 };
 const textOf = (page) => page.evaluate(() => document.body.innerText);
 
 async function check(page, name) {
-  if (pictures) await page.screenshot({ path: path.join(pictures, `secretary-${name}.png`), fullPage: true });
+  if (pictures)
+    await page.screenshot({ path: path.join(pictures, `secretary-${name}.png`), fullPage: true });
   assert.deepEqual(await inspect(page), [], name);
   await assertPlainPage(page);
 }
@@ -43,7 +69,7 @@ async function book({ page, site }) {
   await sees(page, 'Exceptions');
   await page.goto(`${site}/chair/meetings/annual`);
   await fillIn(page, 'Place', 'The old school');
-  await confirm(page, 'Save place and agenda', 'What you sign');
+  await press(page, 'Save place and agenda');
   await sees(page, 'When and where');
   await sees(page, 'The old school');
 }
@@ -84,19 +110,28 @@ async function write({ cluster, team, page, site }) {
   assert.doesNotMatch(await textOf(page), /Nora|Correct/);
   await page.emulateMediaType('screen');
 
-  assert.match((await meeting('write-minutes', 'regular', 'Late', '--base', '1')).error, /latest revision .* is 2/);
+  assert.match(
+    (await meeting('write-minutes', 'regular', 'Late', '--base', '1')).error,
+    /latest revision .* is 2/,
+  );
   assert.match((await meeting('write-minutes', 'annual', 'Early')).error, /has not begun/);
-  assert.match((await meeting('write-minutes', 'regular', 'No', '--day', '2020-01-01')).error, /did not begin on/);
+  assert.match(
+    (await meeting('write-minutes', 'regular', 'No', '--day', '2020-01-01')).error,
+    /did not begin on/,
+  );
   assert.match((await meeting('minutes', 'regular', '--revision', '1')).out, /> Nora came/);
   assert.match((await meeting('minutes', 'regular', '--revision', '3')).error, /no revision 3/);
-  const { responses } = await askAgent(cluster, team.keyFile('ada'), [call('meeting_get', { id: 'regular', minutes: true })]);
+  const { responses } = await askAgent(cluster, team.keyFile('ada'), [
+    call('meeting_get', { id: 'regular', minutes: true }),
+  ]);
   assert.match(responses[0].result.structuredContent.written.text.quote, /Noor came/);
 }
 
 async function takeDown({ cluster, page }) {
   await press(page, 'Take down');
   await press(page, 'Take it down for everybody');
-  const first = async () => (await cluster.json(['meeting', 'minutes', 'regular', '--revision', '1'])).written.text;
+  const first = async () =>
+    (await cluster.json(['meeting', 'minutes', 'regular', '--revision', '1'])).written.text;
   await until('the first version is withheld', async () => (await first()).startsWith('[withheld'));
 }
 

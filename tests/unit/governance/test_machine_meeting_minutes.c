@@ -306,6 +306,24 @@ static void minutes_list_the_straw_polls_of_those_who_meet(void **state)
     assert_null(strstr(text, "other-"));
 }
 
+static void minutes_say_who_adjourned_and_what_was_left(void **state)
+{
+    (void)state;
+    audited_adopt("'powers':{'meetings':['clerk'],'preside':['board']}," MOTION(
+        SECOND "," DEBATE("") "," CONSTITUTION_VOTE));
+    sittings_call("m", FIRST, "");
+    move("bees", "'title':'Keep bees','body':''");
+    sittings_run_until(FIRST - MINUTE);
+    sittings_arrive("ann cy dee", "m");
+    sittings_run_until(FIRST + MINUTE);
+    machine_ok(&audited, "ann", "meeting.close", "{'id':'m','resume_at':%llu}",
+               (unsigned long long)(FIRST + 14 * DAY));
+    publish(NULL, "chair", FIRST, 0, "The lights failed.");
+    write_minutes(FIRST, meeting_minutes_write_markdown);
+    EXPECT("# Minutes: ", "Chaired by ann, adjourned at 18:01 until Wednesday, 4 February 1970",
+           "> The lights failed.", "## Carried over to the next meeting\n\n1. Keep bees\n");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -318,6 +336,7 @@ int main(void)
         AUDITED_TEST(only_the_secretary_writes_if_there_is_one),
         AUDITED_TEST(forged_minutes_are_disputed),
         AUDITED_TEST(minutes_list_the_straw_polls_of_those_who_meet),
+        AUDITED_TEST(minutes_say_who_adjourned_and_what_was_left),
         AUDITED_TEST(texts_of_members_stay_texts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -10,6 +10,7 @@ import { t, tx } from '../lib/language.tsx';
 import { idFrom } from '../lib/people.ts';
 import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
+import { titleWords } from '../lib/steps.ts';
 import { timeZone, toLocalInput } from '../lib/time.tsx';
 import { dayIn, repetitionsOn, zoneOf, type Repetition } from '../lib/zone.ts';
 import { Act } from '../parts/act.tsx';
@@ -398,6 +399,7 @@ function ChangeFixed({ meeting }: { meeting: Api.Meeting }) {
         <Act
           key={JSON.stringify([typed, place])}
           label={hasPlace ? t('Save place and agenda') : t('Save the agenda')}
+          atOnce
           main
           command={() => ({
             kind: 'meeting.update',
@@ -433,7 +435,7 @@ export function ChangeMeeting({ id }: { id: string }) {
       <Heading
         title={
           answer.value
-            ? tx('Change: {title}', { title: answer.value.title })
+            ? tx('Change: {title}', { title: titleWords(id, answer.value.title) })
             : t('Change or cancel a meeting')
         }
         actions={

@@ -5,6 +5,7 @@ import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { language, t } from '../lib/language.tsx';
 import { saveAnswer } from '../lib/save.ts';
+import { titleWords } from '../lib/steps.ts';
 import { toLocalInput, timeZone } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Action, Heading, Loaded, Section } from '../parts/parts.tsx';
@@ -116,7 +117,7 @@ function Document({ minutes }: { minutes: Api.Minutes }) {
       <Heading
         title={
           <>
-            {kind}: <bdi>{title}</bdi>
+            {kind}: <bdi>{titleWords(meeting, title)}</bdi>
           </>
         }
         actions={actions}
@@ -125,11 +126,12 @@ function Document({ minutes }: { minutes: Api.Minutes }) {
         <Texts texts={facts} />
       </ul>
       {sitting && <Written sitting={sitting} />}
-      {takesText && <h2>{record}</h2>}
+      <Section title={record}>
+        <p class="small">{foot}</p>
+      </Section>
       {sections.map((section) => (
         <Part key={section.id} section={section} />
       ))}
-      <p class="small">{foot}</p>
     </div>
   );
 }

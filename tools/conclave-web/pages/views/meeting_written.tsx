@@ -116,7 +116,7 @@ function Editor({
         focus
       />
       {draft.base !== base && (
-        <div class="note stack" role="alert">
+        <div class="note warn stack" role="alert">
           <p>{t('The version above is newer than your draft. Copy what should stay from it.')}</p>
           <Action run={async () => setDraft({ text, base })}>{t('I have read it')}</Action>
         </div>
