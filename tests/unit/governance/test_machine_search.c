@@ -192,7 +192,7 @@ static void a_takedown_finds_what_readers_find_and_more(void **state)
     (void)expect_texts("'q':'mira muller'", "Müller, Mira;Mira;Ask MULLER;");
     (void)expect_texts("'q':'muller','limit':1", "Müller, Mira;Ask MULLER;Ask MULLER;");
     (void)expect_texts("'q':'mira muller','exact':true", "");
-    (void)expect_texts("'q':'mira','entry':18446744073709551614", "");
+    (void)expect_texts("'q':'mira','entry':9223372036854775807", "");
     OK("ada", "comment.add", "{'on':'proposal/A','body':'a b c d e f g h i\u200b'}");
     (void)expect_texts("'q':'A b c d e f g h i','of':'ada'", "a b c d e f g h i\u200b;");
     (void)expect_texts("'q':'\u200b','of':'ada'", "a b c d e f g h i\u200b;");

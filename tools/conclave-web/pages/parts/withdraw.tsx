@@ -24,7 +24,7 @@ const optionsOf = ({ questions }: Api.Poll): Placed[] =>
     })),
   );
 
-/** Names the candidates who have left. They stay on the ballot of a poll that was opened by hand. */
+/** Names the candidates who have left. They stay on the ballot of a poll opened by hand. */
 function Departed({ poll }: { poll: Api.Poll }) {
   const ids = optionsOf(poll).flatMap(({ member, withdrawn }) =>
     member && !withdrawn ? [member] : [],
