@@ -93,7 +93,9 @@ static void append_rules(struct buffer *text, const char *name)
 {
     for (const struct template_file *file = template_files; file->name != NULL; file++) {
         if (strcmp(file->name, name) == 0) {
-            buffer_append(text, file->text, strlen(file->text));
+            /* The stage has no trustees. */
+            const char *rules = rules_file_settled(&stage.scope, file->text, false);
+            buffer_append(text, rules, strlen(rules));
             return;
         }
     }

@@ -14,7 +14,7 @@ import { byTier } from '../process/support/tier.mjs';
 import { confirm, fillIn, inspect, launch, open, press, sees, waitFor } from './support/browser.mjs';
 import { startMail } from './support/mail.mjs';
 import { addAuthenticator, clearStorage, lettersIn, linkIn, textOf } from './support/people.mjs';
-import { editRule, tick } from './support/rules.mjs';
+import { answerClub, editRule, tick } from './support/rules.mjs';
 
 const DAY_MS = 86_400_000;
 const PHONE = { width: 390, height: 844 };
@@ -191,7 +191,7 @@ const invite = (club) => club.visit(ada, '/', async (page) => {
 const adopt = (club) => club.visit(ada, '/', async (page) => {
   await press(page, 'Choose a constitution');
   await press(page, 'A club with a board');
-  await editRule(page, 'Board', 'nobody yet', () => tick(page, ada.name)); // an election begins for the other two seats
+  await answerClub(page, [ada.name]); // an election begins for the other two seats
   await press(page, 'Review the draft');
   await sees(page, 'Whoever is invited later is an applicant, and needs a vote to become a member.');
   await sees(page, '26 of them have not joined yet');

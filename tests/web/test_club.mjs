@@ -26,7 +26,7 @@ const editFirstRule = async (page) => (await waitFor(page, 'a value to edit', ()
 const FOUNDER = [
   ['/', 'Set up your group'],
   ['/settings', 'Who may read'],
-  ['/rules/start?template=club', 'Who may do what'],
+  ['/rules/start?template=club', 'Who holds office first?'],
 ];
 const OFFICER = [
   ['/', 'Hugo Exemple has lost access'],

@@ -38,9 +38,9 @@ test('names and days are those that the reader means', { timeout: 300_000 }, asy
     await page.waitForFunction(() => document.querySelectorAll('.picks button').length === 2);
     await fillIn(page, 'Who votes for you', 'BOB');
     await press(page, 'Bob');
-    await press(page, 'Save the delegation');
+    await press(page, 'Choose this proxy');
     await sees(page, 'What you sign');
-    await press(page, 'Save the delegation');
+    await press(page, 'Choose this proxy');
     await sees(page, 'Bob votes for you.');
     await page.goto(`${site}/members/bob`);
     await page.waitForFunction(() => location.pathname === '/members/Bob');

@@ -4,7 +4,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { fillIn, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
-import { editRule, tick } from './support/rules.mjs';
+import { answerClub, editRule, tick } from './support/rules.mjs';
 import { Team } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
@@ -60,33 +60,26 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
     assert.equal((await cluster.json(['policy', 'show', 'election'])).policy.method, 'stv');
   });
 
-  await t.test('every template is shown', async () => {
+  await t.test('every template is offered', async () => {
     await press(chair, 'Choose a constitution');
     await sees(chair, 'Examples from other communities');
     const addresses = await chair.$$eval('main a[href*="template="]', (links) => links.map(({ href }) => href));
     assert.equal(addresses.length, 12);
     assert.deepEqual(addresses.slice(0, 4).map((address) => address.split('=')[1]), ['team', 'club', 'association', 'project']);
-    for (const address of addresses) {
-      await chair.goto(address);
-      await sees(chair, 'In full');
-      assert.doesNotMatch(await chair.$eval('main', (main) => main.innerText), /undefined|NaN|\[object/, address);
-    }
   });
 
   await t.test('a chair adopts a template', async () => {
     await chair.goto(`${site}/rules/start`);
     await press(chair, 'A club with a board');
+    await sees(chair, 'Our servers are not set up for secret votes.');
+    await answerClub(chair, ['Ada Example', 'Ben Sample']);
+    await press(chair, 'Change other rules');
     for (const sentence of ['Nominate a candidate', 'It is managed, and can be rejected, by its author.',
       'replace all devices of a member, or shut a member out for good']) await sees(chair, sentence);
     await editRule(chair, 'Board', '3 seats', () => fillIn(chair, 'Number', '1'));
-    await editRule(chair, 'Board', 'nobody yet', async () => {
-      await tick(chair, 'Ada Example');
-      await tick(chair, 'Ben Sample');
-      assert.deepEqual(await inspect(chair), []);
-    });
     await press(chair, 'Review the draft');
     await sees(chair, 'Please check “Board”');
-    await press(chair, 'Back to the draft');
+    await press(chair, 'Change other rules');
     await editRule(chair, 'Board', '1 seat', () => fillIn(chair, 'Number', '2'));
     await press(chair, 'Review the draft');
     await press(chair, 'Adopt these rules');

@@ -39,7 +39,7 @@ async function editValue(button) {
   await rendered();
   const form = document.querySelector('dialog form');
   const choice = form.querySelector('[type=radio]:not(:checked), [type=checkbox]:not(:checked)') ?? form.querySelector('[type=checkbox]');
-  const field = form.querySelector('input, textarea');
+  const field = form.querySelector('input:not([type^=date]), textarea');
   if (choice) {
     choice.click();
   } else {
@@ -89,16 +89,17 @@ test('the editor keeps the keys that it cannot edit', { timeout: 600_000 }, asyn
       const keys = changedKeys(file, unpack(await button.evaluate(editValue)));
       // The longest time of a discussion follows its shortest time.
       const edited = keys.filter((key) => !(key.endsWith('.at_most') && keys.includes(key.replace('at_most', 'at_least'))));
+      if (edited.length > 1 && edited.every((key) => /\.(delegation|hidden|least|open_within)\b/.test(key))) continue; // one answer for many votes
       assert.equal(edited.length, 1, `value ${at} changes: ${keys.join(', ')}`);
-      assert.doesNotMatch(edited[0], /\.(conditions|routes|takes|elects|effects|meeting|veto|holdover|least|open_within)\b|^meetings/);
+      assert.doesNotMatch(edited[0], /\.(routes|takes|elects|effects|meeting|veto|holdover|least|open_within)\b/);
     }
   });
 
   await t.test('a proposed amendment has the edited limits of groups, and all other keys', async () => {
     const expected = (await cluster.json(['constitution', 'show'])).file;
     const fraction = 'A number, or a fraction such as 1/3';
-    await editRule(ben, 'Pmc', 'At most 2 can have the same affiliation.', () => fillIn(ben, fraction, '1/3'));
-    await editRule(ben, 'Pmc', 'They can take a break, and return at will.', () => tick(ben, 'They cannot take a break.'));
+    await editRule(ben, 'Management committee', 'At most 2 can have the same affiliation.', () => fillIn(ben, fraction, '1/3'));
+    await editRule(ben, 'Management committee', 'They can take a break, and return at will.', () => tick(ben, 'They cannot take a break.'));
     await editRule(ben, 'Committee', 'Any number can have the same affiliation.', () => fillIn(ben, fraction, '2'));
     await editRule(ben, 'Committee', 'They cannot take a break.', () => tick(ben, 'They can take a break, and return at will.'));
     await editRule(ben, 'Committee', 'They stay active if they miss votes.', () => fillIn(ben, 'Number', '3'));

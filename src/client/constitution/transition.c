@@ -4,6 +4,7 @@
 #include "client/constitution/planning.h"
 #include "client/words/effect.h"
 #include "client/words/name.h"
+#include "client/words/time.h"
 
 /* --- Chairs and labels --- */
 
@@ -133,6 +134,46 @@ static void say_reads(const struct planning *planning, struct answer list)
     }
 }
 
+/* Says whose elections are secret, and whose are public. */
+static void say_elections(const struct planning *planning, struct answer list)
+{
+    static const char *const ids[] = {"plan.elections.public", "plan.elections.secret"};
+    struct answer file = planning->census.file;
+    struct answer names[] = {words_list(list.scope), words_list(list.scope)};
+    answer_foreach_field (name, track, file, "tracks") {
+        answer_foreach (step, track, "steps") {
+            struct answer policy =
+                answer_field(answer_at(file, "policies"), answer_text(step, "policy"));
+            if (answer_has(track, "elects") && policy.json != NULL) {
+                words_add(names[answer_is(step, "hidden", "secret") ||
+                                answer_is(policy, "hidden", "secret")],
+                          words_note(list.scope, answer_text(track, "elects.group"),
+                                     words_of_name(list.scope, answer_text(step, "name"))));
+            }
+        }
+    }
+    for (size_t i = 0; i < 2; i++) {
+        if (answer_count(names[i], "") > 0) {
+            words_add(list, words_say(list.scope, ids[i], "names", words_and_all(names[i])));
+        }
+    }
+}
+
+static void say_meetings(const struct planning *planning, struct answer list)
+{
+    struct scope *scope = list.scope;
+    answer_foreach_field (name, meeting, planning->census.file, "meetings") {
+        const char *repeat = answer_is(meeting, "repeat", "never") ? ""
+                                                                   : answer_text(meeting, "repeat");
+        const char *series = words_commas(scope,
+                                          words_lookup(scope, "effect.word.", repeat, repeat),
+                                          answer_text(meeting, "zone.name"));
+        const char *first = words_date(scope, answer_u64(meeting, "at"));
+        words_add(list, words_say(scope, "plan.meeting", "name", name, "time",
+                                  words_note(scope, first, series)));
+    }
+}
+
 /* --- Undecided proposals --- */
 
 enum fate {
@@ -228,6 +269,8 @@ struct answer transition_sentences(const struct planning *planning, struct sourc
         if (planning->voters.json != NULL) { /* the founder has not seen them in the file */
             say_new_groups(planning, list);
         }
+        say_elections(planning, list);
+        say_meetings(planning, list);
         *main_count = answer_count(list, "");
         is_read = say_displaced(planning, source, list, &displaced[0]) &&
                   say_displaced(planning, source, list, &displaced[1]);

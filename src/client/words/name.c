@@ -131,6 +131,22 @@ static const char *ask(struct scope *scope, const struct lookup *lookup, const c
     return name;
 }
 
+/* Returns the title of a part of the rules, translated if it is a template's. */
+static const char *translated(struct scope *scope, const char *name, const char *title)
+{
+    struct builder key = builder_begin(scope);
+    for (const char *at = words_folded(scope, title); *at != '\0'; at++) {
+        builder_add_slice(&key, slice_of(*at == ' ' ? "-" : at, *at == ':' ? 0 : 1));
+    }
+    const char *named = words_lookup(scope, "builtin.name.", name, NULL);
+    if (strcmp(words_say(scope, "language"), "en") == 0) {
+        return title;
+    }
+    return named != NULL && strcmp(key.text, name) == 0
+               ? words_capital(scope, named)
+               : words_lookup(scope, "builtin.title.", key.text, title);
+}
+
 const char *words_name(struct scope *scope, enum words_object object, const char *id)
 {
     if (current == NULL || id[0] == '\0') {
@@ -148,8 +164,15 @@ const char *words_name(struct scope *scope, enum words_object object, const char
     if (name[0] == '\0' && (object == WORDS_TRACK || object == WORDS_POLICY)) {
         name = words_capital(scope, words_of_name(scope, words_label(id)));
     }
+    if (name[0] == '\0' && object == WORDS_GROUP) {
+        name = words_capital(scope, words_lookup(scope, "builtin.name.", id, ""));
+    }
     if (name[0] == '\0') {
         return words_label(id);
+    }
+    if (object == WORDS_GROUP || object == WORDS_MEETING || object == WORDS_TRACK ||
+        object == WORDS_POLICY) {
+        name = translated(scope, id, name);
     }
     return lookup->is_quoted ? words_say(scope, "text.title", "title", words_of_title(scope, name))
                              : name;

@@ -36,7 +36,7 @@ const char *words_name(struct scope *scope, enum words_object object, const char
 const char *words_of_title(struct scope *scope, const char *title);
 
 /* Returns the name of a step, a policy or a track in words: "technical review". The names of the
- * presets and of the club's template are translated. */
+ * presets and of the offered templates are translated. */
 const char *words_of_name(struct scope *scope, const char *name);
 
 /* Returns the title of a subject such as "proposal/P-7" or "decision/POLL/QUESTION". Returns NULL

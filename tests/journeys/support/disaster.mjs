@@ -7,7 +7,7 @@ import { until } from '../../process/support/cluster.mjs';
 import { startS3 } from '../../process/support/s3.mjs';
 import { confirm, fillIn, press, sees } from '../../web/support/browser.mjs';
 import { lettersIn, textOf } from '../../web/support/people.mjs';
-import { editRule, tick } from '../../web/support/rules.mjs';
+import { answerClub, tick } from '../../web/support/rules.mjs';
 import { LAB_ADDRESS } from './internet.mjs';
 import { setUpHosts } from './manual.mjs';
 
@@ -56,7 +56,8 @@ export async function adoptRules(_, club) {
   const page = await club.visit(club.alice);
   await press(page, 'Choose a constitution');
   await press(page, 'A club with a board');
-  await editRule(page, 'Board', 'nobody yet', () => tick(page, 'alice')); // an election begins for the other seats
+  await answerClub(page, ['alice']); // an election begins for the other seats
+  await tick(page, 'Elections are public: we see who voted for whom.'); // only two will vote
   await press(page, 'Review the draft');
   await press(page, 'Adopt these rules');
   await sees(page, 'Version 1, in force');

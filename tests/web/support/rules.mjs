@@ -1,5 +1,5 @@
 // Steps on the page of the rules.
-import { fieldOf, press, waitFor } from './browser.mjs';
+import { choose, fieldOf, press, waitFor } from './browser.mjs';
 
 // Taps these words in the rule with this title, lets `fill` use the dialog, and puts the value in the draft.
 export async function editRule(page, title, words, fill) {
@@ -19,4 +19,13 @@ export async function editRule(page, title, words, fill) {
 export async function tick(page, label) {
   await (await fieldOf(page, label)).focus();
   await page.keyboard.press('Space');
+}
+
+// Answers the questions of the club's template: an annual meeting in `days`, and the names of the first board.
+export async function answerClub(page, board, days = 300) {
+  await choose(page, 'Date and time', `${new Date(await page.evaluate(() => Date.now()) + days * 86_400_000).toISOString().slice(0, 10)}T19:00`);
+  await press(page, 'nobody yet');
+  for (const name of board) await tick(page, name);
+  await press(page, 'Put it in the draft');
+  await waitFor(page, 'the end of the dialog', () => !document.querySelector('dialog'));
 }

@@ -7,6 +7,7 @@
 #include "common/codec/utf8.h"
 #include "governance/group/election_plan.h"
 #include "governance/notice/notice.h"
+#include "governance/policy/policy_store.h"
 #include "governance/run/slate.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/placement.h"
@@ -47,11 +48,26 @@ static enum conclave_code place(struct kv_transaction *transaction,
                                     &placement->policy_version);
 }
 
+/* Sets `word` to the title of the policy `election`, if any, which is in the members' language. */
+static enum conclave_code find_own_word(struct machine_context *context, struct slice *word)
+{
+    struct policy_version found;
+    enum conclave_code code =
+        policy_load(context->transaction, slice_of_text("election"), 0, &found);
+    if (code == CONCLAVE_OK && found.policy.title.size > 0) {
+        *word = found.policy.title;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code submit(struct machine_context *context, const struct group *group,
                                  const struct election_plan *plan, struct slice id)
 {
-    char text[sizeof "Election: " + LIMIT_TITLE_BYTES];
-    int size = snprintf(text, sizeof text, "Election: %s",
+    struct slice word = slice_of_text("Election");
+    TRY(context->head.state_version >= STATE_VERSION_6 ? find_own_word(context, &word)
+                                                       : CONCLAVE_OK);
+    char text[sizeof ": " + LIMIT_TITLE_BYTES + LIMIT_TITLE_BYTES];
+    int size = snprintf(text, sizeof text, "%.*s: %s", (int)word.size, (const char *)word.data,
                         group->title[0] != '\0' ? group->title : group->name);
     struct proposal proposal = {
         .id = id,

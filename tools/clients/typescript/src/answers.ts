@@ -5717,6 +5717,8 @@ export type ConstitutionFile = {
 
 export type PolicyWords = {
   rule: Array<string>;
+  /** In a file: words for each, and for `close_when` */
+  conditions?: Record<string, string>;
 };
 
 /** A step of a track, also an `enact` that the file leaves out. */

@@ -3,6 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from './answer.ts';
 import type { ClusterEvent } from './live.ts';
 import { labelWords } from './people.ts';
+import { titleWords } from './steps.ts';
 
 export const concernsGroups = ({ type }: ClusterEvent) =>
   type === 'group.changed' ||
@@ -14,7 +15,8 @@ export const concernsGroups = ({ type }: ClusterEvent) =>
 export const concernsGroup = (event: ClusterEvent) =>
   concernsGroups(event) || event.type === 'notice.added';
 
-export const titleOf = ({ id, title }: Pick<Api.Group, 'id' | 'title'>) => title || labelWords(id);
+export const titleOf = ({ id, title }: Pick<Api.Group, 'id' | 'title'>) =>
+  title ? titleWords(id, title) : labelWords(id);
 
 /** Returns the groups, without those that consist of all members or applicants. */
 export const useGroups = () =>

@@ -3,6 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { t } from './language.tsx';
 import type { ClusterEvent } from './live.ts';
 import type { Tone } from './tone.ts';
+import { nameWords } from './steps.ts';
 
 /** Matches valid ids of members, polls and meetings, as src/common/codec/envelope.c does. */
 const ID = /^[A-Za-z0-9][\w.:+-]{0,63}$/;
@@ -108,9 +109,7 @@ export function storedGroups(groups: string[], now: Stored = { classes: [], role
 export function labelWords(label: string) {
   if (label === 'chair') return t('Chairs');
   if (label === 'operator') return t('Operators');
-  if (label.startsWith('expert:')) return t('Experts: {field}', { field: label.slice(7) });
-  const words = label.replaceAll('-', ' ');
-  return words.slice(0, 1).toUpperCase() + words.slice(1);
+  return nameWords(label);
 }
 
 /**

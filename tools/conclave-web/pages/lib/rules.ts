@@ -46,7 +46,8 @@ export type Step = {
   policies?: Record<string, string>;
   open_for?: number;
   extend?: number;
-  delegation?: object | null;
+  delegation?: { quorum?: boolean } | null;
+  meeting?: { name?: string };
   after?: number;
   hidden?: string;
   least?: number;
@@ -62,7 +63,7 @@ export type Track = {
   managers?: string[];
   may?: string[];
   effects?: object[];
-  elects?: object;
+  elects?: { group: string; before?: number };
   admits?: boolean;
   steps: Step[];
 };
@@ -70,6 +71,7 @@ export type Group = {
   title?: string;
   seats?: number;
   term?: number;
+  holdover?: number;
   cap?: number | string;
   pause?: boolean;
   inactive_after?: number;
@@ -77,7 +79,21 @@ export type Group = {
   excludes?: string[];
   max_terms?: number;
   member_for?: number;
-  initial?: (string | { id: string })[];
+  initial?: (string | { id: string; until?: number })[];
+};
+export type Meeting = {
+  title: string;
+  /** Missing until the founder has chosen it. */
+  at?: number;
+  for_ms: number;
+  repeat?: Api.FileMeeting['repeat'];
+  zone?: { name: string; offset: number; changes: [number, number][] };
+  local?: number;
+  place?: string;
+  group?: string;
+  agenda?: string[];
+  skippable?: boolean;
+  movable?: number;
 };
 /** The file of a constitution. A group without one has only policies and tracks. */
 export type Rules = {
@@ -88,6 +104,8 @@ export type Rules = {
   powers?: Record<string, string[]>;
   policies?: Record<string, Policy>;
   tracks?: Record<string, Track>;
+  meetings?: Record<string, Meeting>;
+  second_call?: number;
   recovery?: { officers?: number; wait?: number };
   confirm_joins?: boolean;
   trustees?: string[];

@@ -55,16 +55,20 @@ const plainWords = (name: string) => capital(name.replaceAll(/[-_]+/g, ' '));
  * Returns the name of a step, a rule or a track in words: "Technical review" for
  * "technical-review". The names of Conclave's own rules and templates are translated.
  */
-export const nameWords = (name: string) =>
-  capital(message(`builtin.name.${name}`) ?? plainWords(name));
+export const nameWords = (name: string): string =>
+  name.startsWith('expert:')
+    ? t('Experts: {field}', { field: message(`builtin.name.${name.slice(7)}`) ?? name.slice(7) })
+    : capital(message(`builtin.name.${name}`) ?? plainWords(name));
 
 /** The titles of preset rules that do more than repeat their names. */
 const PRESET_TITLES = ['Super majority of 80 in 100', 'Simple majority with expert review'];
 
-/** Returns the title of a rule or a track, or else its name. Translates built-in titles. */
+/** Returns the title of a part of the rules, or else its name. Translates the templates' titles. */
 export function titleWords(name: string, title = '') {
   const isBuiltIn = title === plainWords(name) || PRESET_TITLES.includes(title);
-  return title === '' || (isBuiltIn && language !== 'en') ? nameWords(name) : title;
+  if (language === 'en' || title === '') return title || nameWords(name);
+  const key = title.toLowerCase().replaceAll(/[ :]+/g, '-');
+  return message(`builtin.title.${key}`) ?? (isBuiltIn ? nameWords(name) : title);
 }
 
 /** Returns the phase of a proposal, which is one of `phases`. */

@@ -112,7 +112,12 @@ export function repetitionsOn(local: string, rules = Infinity) {
 }
 
 /** Describes the repetition of a meeting: "Every Monday at 17:00 in Europe/Berlin". */
-export function repetitionOf({ repeat, at, local = at, zone }: Api.Meeting) {
+export function repetitionOf({
+  repeat,
+  at,
+  local = at,
+  zone,
+}: Pick<Api.Meeting, 'repeat' | 'at' | 'local'> & { zone?: { name: string } | null }) {
   const first = new Date(Number(local));
   const format = (options: Intl.DateTimeFormatOptions) =>
     first.toLocaleString(locale, { ...options, timeZone: 'UTC' });

@@ -9,7 +9,7 @@ import { useNames } from '../lib/names.ts';
 import { newId } from '../lib/new_id.ts';
 import { useFields, usePages } from '../lib/pages.ts';
 import { isAmong, type Reader } from '../lib/reader.ts';
-import { isCandidacy, nameWords, phaseOf, stageOf } from '../lib/steps.ts';
+import { isCandidacy, nameWords, phaseOf, stageOf, titleWords } from '../lib/steps.ts';
 import { Act } from './act.tsx';
 import { Amended } from './amended.tsx';
 import { amends, EffectsOf } from './effects.tsx';
@@ -52,7 +52,7 @@ const attaching = ({ main, taken }: Offer, title: string, member?: string) =>
 
 function Motion(offer: Offer) {
   const { taken } = offer;
-  const title = taken.title || kindWords(taken);
+  const title = taken.title ? titleWords(taken.track, taken.title) : kindWords(taken);
   return (
     <Act label={title} confirm={t('Make this motion')} command={() => attaching(offer, title)}>
       <p>
@@ -97,7 +97,7 @@ function Offered(offer: Offer) {
   const isOnlyOne = main.debate?.takes.filter(({ kind }) => kind === taken.kind).length === 1;
   return (
     <a class="button" href={`${page}?${new URLSearchParams({ track: taken.track })}`}>
-      {isOnlyOne ? label : `${label} (${taken.title || nameWords(taken.track)})`}
+      {isOnlyOne ? label : `${label} (${titleWords(taken.track, taken.title)})`}
     </a>
   );
 }

@@ -4,19 +4,23 @@ import type * as Api from 'conclave-client/answers.ts';
 import type { Params } from 'conclave-client/gateway.ts';
 import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { aboutMember } from '../lib/people.ts';
+import { useReader } from '../lib/reader.ts';
+import { nameWords, titleWords } from '../lib/steps.ts';
 import { dateTime, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from './act.tsx';
 import { Choice, IdInput, Input } from './input.tsx';
 import { PollLink } from './links.tsx';
+import { Listed } from './listed.tsx';
 import { MemberPicker } from './member_picker.tsx';
 import { Empty, Loaded, Section } from './parts.tsx';
 import { Name } from './person.tsx';
 
 const LISTED_MAX = 1000;
+const CHECKED_MAX = 16;
 
 const useDelegations = (params: Params, member: string) =>
   useAnswer(
@@ -31,8 +35,8 @@ const Scope = ({ delegation: { poll, category, until } }: { delegation: Api.Dele
     {poll
       ? tx('In the vote {link}', { link: <PollLink id={poll} /> })
       : category
-        ? tx('In votes about {category}', { category })
-        : t('In all votes')}
+        ? tx('In votes about {category}', { category: nameWords(category) })
+        : t('In all votes that allow proxies')}
     {until !== '0' && ` · ${t('Until {date}', { date: dateTime(Number(until)) })}`}
   </small>
 );
@@ -144,15 +148,53 @@ async function checkDelegate(id: string, poll: string | undefined, member: strin
 
 const BLANK: Draft = { to: '', scope: 'all', category: '', poll: '', until: '' };
 
-function NewDelegation({ member }: { member: string }) {
-  const [draft, setDraft] = useState(BLANK);
+/** The list does not say whether a poll allows proxies, so this asks for the first ones. */
+async function loadOpen(member: string) {
+  const { items } = await get('polls', { state: 'open', member, limit: LISTED_MAX, words: false });
+  const first = items
+    .slice(0, CHECKED_MAX)
+    .map(({ id }) => get('polls/{id}', { id, words: false }));
+  const polls = (await Promise.all(first)).filter(({ delegation }) => delegation);
+  return { polls, unchecked: items.slice(CHECKED_MAX) };
+}
 
-  const polls = useAnswer(
-    draft.scope === 'poll' ? 'polls' : null,
-    { state: 'open', member, limit: LISTED_MAX },
-    (event) => event.type.startsWith('poll.'),
+/** Returns the tracks and the member's open polls in which proxies count. */
+function useReach(member: string) {
+  const { bound } = useReader();
+  const all = useAnswer(
+    'tracks',
+    { limit: LISTED_MAX, words: false },
+    ({ type }) => type === 'constitution.adopted',
   );
-  const open = (polls.value?.items ?? []).map(({ id, title }): [string, string] => [id, title]);
+  const open = useLoaded(
+    `proxies of ${member}`,
+    () => loadOpen(member),
+    ({ type }) => ['poll.opened', 'poll.closed', 'poll.cancelled'].includes(type),
+  );
+  const tracks =
+    all.value?.items.filter(({ track }) =>
+      track.steps.some((it) => it.kind === 'vote' && it.delegation),
+    ) ?? [];
+  const { polls = [], unchecked = [] } = open.value ?? {};
+  // Without a constitution, a chair can allow proxies in any new poll.
+  const canCount = !bound || tracks.length + polls.length + unchecked.length > 0;
+  const hasGiven = Boolean(useDelegations({ member }, member).value?.items.length);
+  return { bound, tracks, polls, unchecked, canCount, isShown: canCount || hasGiven };
+}
+
+function NewDelegation({
+  member,
+  bound,
+  tracks,
+  polls,
+  unchecked,
+}: { member: string } & ReturnType<typeof useReach>) {
+  const [draft, setDraft] = useState(BLANK);
+  const open = [...polls, ...unchecked].map(({ id, title }): [string, string] => [id, title]);
+  const categories = tracks.flatMap(({ track }) => track.categories);
+  const scopes: [string, string][] = [['all', t('All votes that allow proxies')]];
+  if (!bound || categories.length > 0) scopes.push(['category', t('Votes of a category')]);
+  if (open.length > 0) scopes.push(['poll', t('One vote')]);
   const put = (name: keyof Draft) => (value: string) =>
     setDraft((old) => ({ ...old, [name]: value }));
 
@@ -169,13 +211,17 @@ function NewDelegation({ member }: { member: string }) {
           label={t('In which votes')}
           value={draft.scope}
           change={put('scope')}
-          options={[
-            ['all', t('All votes')],
-            ['category', t('Votes of a category')],
-            ['poll', t('One vote')],
-          ]}
+          options={scopes}
         />
-        {draft.scope === 'category' && (
+        {draft.scope === 'category' && bound && (
+          <Choice
+            label={t('Category')}
+            value={draft.category}
+            change={put('category')}
+            options={['', ...categories].map((name) => [name, nameWords(name)])}
+          />
+        )}
+        {draft.scope === 'category' && !bound && (
           <IdInput label={t('Category')} value={draft.category} change={put('category')} />
         )}
         {draft.scope === 'poll' && (
@@ -206,7 +252,7 @@ function NewDelegation({ member }: { member: string }) {
         />
         <Act
           key={JSON.stringify(draft)}
-          label={t('Save the delegation')}
+          label={t('Choose this proxy')}
           main
           command={command}
           onDone={() => setDraft(BLANK)}
@@ -228,20 +274,39 @@ function NewDelegation({ member }: { member: string }) {
   );
 }
 
-/** Shows the delegations of a member. */
-export const Delegations = ({ member }: { member: Api.Member }) => (
-  <Section title={t('Delegations')}>
-    <Lists member={member.id} />
-  </Section>
-);
+/** Shows the delegations of a member, if there are any. */
+export function Delegations({ member: { id } }: { member: Api.Member }) {
+  const lists = [useDelegations({ member: id }, id), useDelegations({ to: id }, id)];
+  if (!lists.some(({ value }) => value?.items.length)) return null;
+  return (
+    <Section title={t('Delegations')}>
+      <Lists member={id} />
+    </Section>
+  );
+}
 
-/** Shows the reader's own delegations, with a form for a new one. */
-export const OwnDelegations = ({ member }: { member: Api.Member }) => (
-  <Section title={t('When you are away')}>
-    <Lists member={member.id} isOwn />
-    {member.status === 'active' && <NewDelegation member={member.id} />}
-  </Section>
-);
+/** Shows the reader's own delegations and where they count, with a form for a new one. */
+export function OwnDelegations({ member }: { member: Api.Member }) {
+  const reach = useReach(member.id);
+  if (!reach.isShown) return null;
+  const titles = [
+    ...reach.tracks.map(({ id, track }) => titleWords(id, track.title)),
+    ...reach.polls.map(({ title }) => title),
+  ];
+  return (
+    <Section title={t('When you are away')}>
+      <p class="small">
+        {titles.length > 0
+          ? tx('Proxies count in these votes: {kinds}.', { kinds: <Listed items={titles} /> })
+          : t('At present, proxies count in none of our votes.')}
+      </p>
+      <Lists member={member.id} isOwn />
+      {member.status === 'active' && reach.canCount && (
+        <NewDelegation member={member.id} {...reach} />
+      )}
+    </Section>
+  );
+}
 
 /**
  * Says whose vote counts for the reader in an open poll if they do not vote. Only the delegation

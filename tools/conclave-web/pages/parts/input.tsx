@@ -9,7 +9,7 @@ type InputProps = {
   value: string;
   change: (value: string) => void;
   as?: 'textarea';
-  type?: 'number' | 'datetime-local';
+  type?: 'number' | 'date' | 'datetime-local';
 } & Pick<
   InputHTMLAttributes,
   | 'autocapitalize'

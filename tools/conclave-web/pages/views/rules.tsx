@@ -13,6 +13,7 @@ import {
   useRulesDraft,
   type InForce,
 } from '../lib/rules.ts';
+import { titleWords } from '../lib/steps.ts';
 import { Icon } from '../parts/icon.tsx';
 import { Heading, Loaded, Status } from '../parts/parts.tsx';
 import { Dangers, Hurdle, Versions } from '../parts/rules/aside.tsx';
@@ -120,7 +121,9 @@ function Bound({
           isReview={isReview}
           mayEdit={active && !outdated}
           words={words}
-          lead={tx('{title}: these rules bind our officers too.', { title: inForce.file.title })}
+          lead={tx('{title}: these rules bind our officers too.', {
+            title: titleWords('', inForce.file.title),
+          })}
           status={outdated || <Dangers />}
           aside={
             <>

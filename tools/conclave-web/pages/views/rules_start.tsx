@@ -1,47 +1,48 @@
-// The first constitution: a chair chooses a template, edits its sentences, and adopts it.
-import { useMemo, useState } from 'preact/hooks';
+// The first constitution: a chair chooses a template, answers its questions, and adopts it.
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import { t } from '../lib/language.tsx';
+import { language, t } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
-import { checkRules, rulesOfText, useRulesDraft, type Rules } from '../lib/rules.ts';
+import { navigate } from '../lib/router.ts';
+import { withSecrecy } from '../lib/rule_votes.ts';
+import { checkRules, packedText, rulesOfText, useRulesDraft, type Rules } from '../lib/rules.ts';
 import { titleWords } from '../lib/steps.ts';
 import templates from '../lib/templates.json';
-import { Heading, Item, Section } from '../parts/parts.tsx';
+import { Heading, Item, Loaded, Section } from '../parts/parts.tsx';
 import { DraftBar } from '../parts/rules/draft_bar.tsx';
 import { InviteFirst } from '../parts/rules/newcomers.tsx';
+import { awaitedMeetings, Questions } from '../parts/rules/questions.tsx';
 import { ReviewAdoption } from '../parts/rules/review.tsx';
 import { Sheet } from '../parts/rules/sheet.tsx';
 import { EditingContext } from '../parts/rules/value.tsx';
+import { useSecrecyObstacle } from '../parts/rules/voting.tsx';
 
 const FILES = new Map(Object.entries(templates).map(([name, text]) => [name, rulesOfText(text)]));
 
-/** Returns the club's template with its titles in the reader's language. */
-function translated(club: Rules): Rules {
-  const titles = new Map([
-    ['admit', t('Admit an applicant')],
-    ['election', t('Election##of a group')],
-    ['nominate', t('Nominate a candidate')],
-    ['vacancy', t('Fill a vacant seat')],
-    ['recall', t('Recall from the board')],
-    ['early-election', t('Elect a new board early')],
-    ['membership', t('Change a membership')],
-    ['amend', t('Change the rules##the title of a track')],
-  ]);
-  const retitled = <Part extends { title?: string }>(parts: Record<string, Part> = {}) =>
-    Object.fromEntries(
-      Object.entries(parts).map(([name, part]) => [
-        name,
-        { ...part, title: titles.get(name) ?? titleWords(name, part.title) },
-      ]),
-    );
-  return {
-    ...club,
-    title: t('Rules of the club'),
-    groups: retitled(club.groups),
-    policies: retitled(club.policies),
-    tracks: retitled(club.tracks),
-  };
-}
+const mapParts = <Part,>(
+  parts: Record<string, Part> = {},
+  change: (part: Part, name: string) => Part,
+) => Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, change(part, name)]));
+
+const retitled = <Part extends { title?: string }>(parts?: Record<string, Part>) =>
+  mapParts(parts, (part, name) =>
+    language === 'en' ? part : { ...part, title: titleWords(name, part.title) },
+  );
+
+/** Returns a template with its titles in the reader's language, and with secret elections. */
+const prepared = (file: Rules) =>
+  withSecrecy(
+    {
+      ...file,
+      title: titleWords('', file.title),
+      groups: retitled(file.groups),
+      policies: retitled(file.policies),
+      tracks: retitled(file.tracks),
+      meetings: retitled(file.meetings),
+    },
+    true,
+  );
 
 /** The communities on whose rules the templates are modelled. */
 const MODELS = new Map([
@@ -119,23 +120,68 @@ function UpgradeFirst({ rules }: { rules: Rules }) {
   );
 }
 
-function Adapting({ name, isReview }: { name: string; isReview: boolean }) {
+/** Shows all of the draft, with the gateway's sentences if a node accepts `checked`. */
+function WordedSheet({ checked }: { checked: Rules }) {
   const { id } = useReader();
-  const base = useMemo(() => {
-    const file = FILES.get(name) ?? {};
-    return name === 'club' ? translated(file) : file;
+  const loaded = useLoaded(`words of ${packedText(checked)}`, () => checkRules(id, checked));
+  return <Loaded from={loaded}>{({ words }) => <Sheet words={words} existing={[]} />}</Loaded>;
+}
+
+function Asking({ name, children }: { name: string; children: ComponentChildren }) {
+  // The form is not a <form>, because its dialogs have their own.
+  const fields = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // A link to a later stage leads here while a date is missing.
+    if (location.search.includes('&')) navigate(addressOf(name), { replace: true });
   }, [name]);
-  const [rules, change] = useRulesDraft(`${id} ${name}`, base);
+  const go = (stage: string) => {
+    const inputs = [...(fields.current?.querySelectorAll('input') ?? [])];
+    if (inputs.every((input) => input.reportValidity())) navigate(`${addressOf(name)}&${stage}`);
+  };
+  return (
+    <div class="stack wide narrow-rules" ref={fields}>
+      <Heading title={t('A few questions')}>
+        {t('You will see all the rules before they bind anybody.')}
+      </Heading>
+      {children}
+      <div class="row wrap">
+        <button class="button main" onClick={() => go('review')}>
+          {t('Review the draft')}
+        </button>
+        <button class="button" onClick={() => go('draft')}>
+          {t('Change other rules')}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+function Adapting({ name, search }: { name: string; search: URLSearchParams }) {
+  const template = useMemo(() => prepared(FILES.get(name) ?? {}), [name]);
+  const offered = mapParts(template.meetings, (meeting) => ({ ...meeting, at: undefined }));
+  const start = { ...template, meetings: awaitedMeetings(template).length > 0 ? offered : {} };
+  const [draft, keep] = useRulesDraft(`${useReader().id} ${name}`, start);
   const [isRestructuring, restructure] = useState(false);
-  const words = useLoaded(`template ${name}`, () => checkRules(id, base)).value?.words;
-  if (isReview)
+  const obstacle = useSecrecyObstacle(draft);
+  if (obstacle === undefined) return null;
+  // The kept draft stays secret, in case the founder invites more members and comes back.
+  const possible = (file: Rules) => (obstacle ? withSecrecy(file, false) : file);
+  const change = (next: Rules) => keep(obstacle ? withSecrecy(next, true) : next);
+  const rules = possible(draft);
+  const isDated = Object.values(rules.meetings ?? {}).every(({ at }) => at);
+  const back = <a href={addressOf(name)}>{t('Back to the questions')}</a>;
+  if (isDated && search.has('review'))
     return (
       <div class="stack wide narrow-rules">
         <Heading title={t('Adopt the constitution')}>
-          <a href={addressOf(name)}>{t('Back to the draft')}</a>
+          {back} · <a href={`${addressOf(name)}&draft`}>{t('Change other rules')}</a>
         </Heading>
         <UpgradeFirst rules={rules} />
-        <ReviewAdoption rules={rules} done={() => change(null)} />
+        <ReviewAdoption rules={rules} done={() => keep(null)}>
+          <EditingContext.Provider value={{ rules, base: rules, isFile: true }}>
+            <WordedSheet checked={rules} />
+          </EditingContext.Provider>
+        </ReviewAdoption>
       </div>
     );
   const more = !isRestructuring && (
@@ -143,16 +189,25 @@ function Adapting({ name, isReview }: { name: string; isReview: boolean }) {
       {t('Add or remove parts')}
     </button>
   );
+  const editing = { rules, base: possible(start), change, isFile: true, isRestructuring };
   return (
-    <EditingContext.Provider value={{ rules, base, change, isFile: true, isRestructuring }}>
-      <Heading title={t('Make it yours')} actions={more}>
-        {t('Tap a marked word to change it. First say who holds each office.')}
-      </Heading>
-      <div class="narrow-rules">
-        <UpgradeFirst rules={rules} />
-        <Sheet words={words} existing={[]} />
-      </div>
-      <DraftBar review={`${addressOf(name)}&review`} />
+    <EditingContext.Provider value={editing}>
+      <UpgradeFirst rules={rules} />
+      {isDated && search.has('draft') ? (
+        <>
+          <Heading title={t('Make it yours')} actions={more}>
+            {t('Tap a marked word to change it.')} {back}
+          </Heading>
+          <div class="narrow-rules">
+            <WordedSheet checked={possible(template)} />
+          </div>
+          <DraftBar review={`${addressOf(name)}&review`} />
+        </>
+      ) : (
+        <Asking name={name}>
+          <Questions meetings={offered} />
+        </Asking>
+      )}
     </EditingContext.Provider>
   );
 }
@@ -168,5 +223,5 @@ export function RulesStart({ search }: { search: URLSearchParams }) {
         <a href="/rules">{t('Read the rules in force')}</a>
       </Heading>
     );
-  return FILES.has(name) ? <Adapting name={name} isReview={search.has('review')} /> : <Templates />;
+  return FILES.has(name) ? <Adapting key={name} name={name} search={search} /> : <Templates />;
 }

@@ -203,7 +203,17 @@ static void describe_power(struct answer words, const char *name, struct answer 
 static void describe_policy(struct answer words, const char *name, struct answer policy)
 {
     (void)name;
+    struct answer sentences = answer_own(words.scope, json_object());
+    answer_foreach (condition, policy, "conditions") {
+        set_text(sentences, answer_text(condition, ""), words_condition_sentence(condition));
+    }
+    if (answer_has(policy, "close_when") && !answer_has(policy, "hidden")) {
+        set_sentence(sentences, answer_text(policy, "close_when"),
+                     words_say(words.scope, "rule.close_when", "rule",
+                               words_condition_rule(answer_at(policy, "close_when"))));
+    }
     set(words, "rule", words_policy(policy, WORDS_TITLES));
+    set(words, "conditions", sentences);
 }
 
 static void describe_track(struct answer words, const char *name, struct answer track)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/constitution/planner.h"
+#include "commands/constitution/defaults.h"
 #include "common/base/state_version.h"
 #include "shared/constitutions/rules_file.h"
 #include "shared/constitutions/plan_print.h"
@@ -63,16 +64,20 @@ static int prepare(struct cli *cli, struct adoption *adoption, bool signs)
     if (signs) {
         TRY(check_replaces(cli, adoption->in_force));
     }
+    struct answer before = answer_at(adoption->in_force, "file");
     if (has_file) {
+        TRY(defaults_settle_secrecy(cli, &adoption->draft, before));
         TRY(rules_file_check(cli, &adoption->draft));
     }
-    struct answer before = answer_at(adoption->in_force, "file");
     if (!has_file && before.json == NULL) {
         return cli_usage(cli, "name a file, because the cluster has no constitution");
     }
     const char *revised = args_text(&cli->args, "revise");
     adoption->plan = planner_make(cli_source(cli), before, has_file ? adoption->draft.file : before,
                                   revised == NULL ? "" : revised);
+    if (has_file && adoption->plan.json != NULL) {
+        defaults_warn_of_dates(adoption->plan, before, adoption->draft.file);
+    }
     return adoption->plan.json != NULL ? 0 : cli->scope.failed ? cli_no_memory(cli) : cli->status;
 }
 

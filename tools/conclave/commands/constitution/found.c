@@ -26,17 +26,6 @@ struct founding {
     bool leaves; /* the founder is still active, but not on the list */
 };
 
-static int parse(struct cli *cli, struct rules_file *draft, const char *text)
-{
-    struct problems problems = {.file = draft->path};
-    buffer_append(&draft->text, text, strlen(text));
-    int status = rules_file_parse(draft, &cli->scope, &problems)
-                     ? 0
-                     : problems_report(cli, &problems, "nothing was changed");
-    problems_close(&problems);
-    return status;
-}
-
 /* Collects who has each class and role. The first adoption makes them holders of that group. */
 static int read_labels(struct cli *cli, struct answer held)
 {
@@ -64,7 +53,7 @@ static int read_rules(struct cli *cli, struct founding *founding, struct answer 
     text = scope_format(&cli->scope, "%.*s\nreads: %s%s", (int)(reads - text), text,
                         answer_text(cluster, "reads"), reads + strlen("\nreads: public"));
     TRY(args_given(&cli->args, "file") ? rules_file_read(cli, &founding->blank)
-                                       : parse(cli, &founding->blank, text));
+                                       : rules_file_take(cli, &founding->blank, text));
     struct answer held = answer_own(&cli->scope, json_object());
     bool is_adopted = founding->in_force.json != NULL; /* then offices may have changed hands */
     TRY(is_adopted ? 0 : read_labels(cli, held));
@@ -75,7 +64,7 @@ static int read_rules(struct cli *cli, struct founding *founding, struct answer 
     }
     int status = problems_report(cli, &problems, "nothing was changed");
     problems_close(&problems);
-    return status == 0 ? parse(cli, &founding->filled, text) : status;
+    return status == 0 ? rules_file_take(cli, &founding->filled, text) : status;
 }
 
 /* Adopts the file, or only checks that the founder could. */

@@ -321,7 +321,8 @@ ConstitutionFile = TypedDict("ConstitutionFile", {"title": str, "text": NotRequi
     FileTrack]], "meetings": NotRequired[dict[str, FileMeeting]]})
 ConstitutionWords_Groups = TypedDict("ConstitutionWords_Groups", {"size": str})
 ConstitutionWords_Powers = TypedDict("ConstitutionWords_Powers", {"allows": str, "holders": str})
-PolicyWords = TypedDict("PolicyWords", {"rule": list[str]})
+PolicyWords = TypedDict("PolicyWords", {"rule": list[str], "conditions": NotRequired[dict[str,
+    str]]})
 FlowStep_Exits = TypedDict("FlowStep_Exits", {"to": str, "text": str})
 FlowStep = TypedDict("FlowStep", {"name": str, "text": str, "terms": str, "goes_on": bool,
     "exits": list[FlowStep_Exits]})

@@ -17,10 +17,10 @@ import { Choice, Input } from '../input.tsx';
 import { useEditing, Value } from './value.tsx';
 import { anyOf, groupWords, passWords, quorumWords, titleOf } from './words.ts';
 
-type Place = { path: Path; question: string };
+type Place = { path: Path; question: string; isChanged?: boolean };
 
 /** Shows radio buttons for values of any type. */
-function OneOf<T>({
+export function OneOf<T>({
   label,
   options,
   value,
@@ -91,15 +91,18 @@ export function NumberValue({
   value,
   words,
   empty,
+  apply,
   ...place
-}: Place & { value?: number; words: string; empty?: string }) {
+}: Place & { value?: number; words: string; empty?: string; apply?: (value: number) => Rules }) {
   const { rules } = useEditing();
   return (
     <Value
       {...place}
       words={words}
       start={String(value ?? '')}
-      apply={(text) => withValue(rules, place.path, text ? Number(text) : undefined)}
+      apply={(text) =>
+        apply?.(Number(text)) ?? withValue(rules, place.path, text ? Number(text) : undefined)
+      }
       editor={(text, set) => (
         <Input
           type="number"
@@ -175,33 +178,31 @@ const PASSES: Share[] = [
   [3, 4, '>='],
   [1, 1, '>='],
 ];
-const QUORUMS: (Share | undefined)[] = [
+export const usualQuorums = (of: string) => [
   undefined,
-  [1, 10, 'heads'],
-  [1, 5, 'heads'],
-  [1, 4, 'heads'],
-  [1, 2, 'heads'],
-  [1, 1, 'heads'],
+  ...[10, 5, 4, 3, 2, 1].map((part): Share => [1, part, of]),
 ];
 
 /** The share that must agree, or with `isQuorum` take part: a usual one, or any percentage. */
 export function ShareValue({
   value,
   isQuorum = false,
+  apply,
   ...place
-}: Place & { value?: Share; isQuorum?: boolean }) {
+}: Place & { value?: Share; isQuorum?: boolean; apply?: (share?: Share) => Rules }) {
   const { rules } = useEditing();
   const wordsOf = (share?: Share) => (isQuorum || !share ? quorumWords(share) : passWords(share));
-  const usual = (isQuorum ? QUORUMS : PASSES).filter((each) => wordsOf(each) !== wordsOf(value));
   const third = isQuorum ? (value?.[2] ?? 'heads') : '>=';
+  const usual = (isQuorum ? usualQuorums(third) : PASSES).filter(
+    (each) => wordsOf(each) !== wordsOf(value),
+  );
+  const put = apply ?? ((share?: Share) => withValue(rules, place.path, share));
   return (
     <Value
       {...place}
       words={wordsOf(value)}
       start={{ share: value, percent: '' }}
-      apply={({ share, percent }) =>
-        withValue(rules, place.path, percent ? [Number(percent), 100, third] : share)
-      }
+      apply={({ share, percent }) => put(percent ? [Number(percent), 100, third] : share)}
       editor={({ share, percent }, set) => (
         <>
           <OneOf<Share | undefined | 'typed'>

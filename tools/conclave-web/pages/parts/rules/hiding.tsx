@@ -9,7 +9,6 @@ import { OneOperator, useTrustees } from '../trustees.tsx';
 import { ChoiceValue, DurationValue, Several } from './editors.tsx';
 import { Rule, RuleSection } from './row.tsx';
 import { useEditing, Value } from './value.tsx';
-import { allOf } from './words.ts';
 
 const TRUSTEES_MIN = 3;
 const TRUSTEES_MAX = 7;
@@ -145,7 +144,10 @@ export function TrusteeRules() {
   const named = useNamed();
   if (all.length === 0) return null;
   const trustees = all.filter(({ id }) => named.includes(id));
-  const words = allOf(named) || t('nobody');
+  const words =
+    named.length > 0
+      ? t({ one: '{count} trustee', other: '{count} trustees' }, { count: named.length })
+      : t('nobody');
   const list = isFile ? (
     <Value
       path={['trustees']}
@@ -169,11 +171,16 @@ export function TrusteeRules() {
             )}{' '}
           <OneOperator trustees={trustees} />
         </div>
-        <ul class="bullets small">
-          {trustees.map(({ id, operator }) => (
-            <li>{tx('{trustee}, run by {name}', { trustee: id, name: <Name id={operator} /> })}</li>
-          ))}
-        </ul>
+        <details>
+          <summary>{t('Who are the trustees?')}</summary>
+          <ul class="bullets small">
+            {trustees.map(({ id, operator }) => (
+              <li>
+                {tx('{trustee}, run by {name}', { trustee: id, name: <Name id={operator} /> })}
+              </li>
+            ))}
+          </ul>
+        </details>
         {!isFile && change && <Naming key={named.join()} named={named} />}
       </Rule>
     </RuleSection>

@@ -1,14 +1,18 @@
-// Choosing who holds a new group's seats first.
+// Choosing who holds a new group's seats first, and until when.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../../lib/answer.ts';
 import { get } from '../../lib/api.ts';
+import { useGroups } from '../../lib/groups.ts';
 import { t, tx } from '../../lib/language.tsx';
 import { useNames } from '../../lib/names.ts';
-import type { Group } from '../../lib/rules.ts';
+import { electionsOf } from '../../lib/rule_votes.ts';
+import { DAY_MS, withValue, type Group, type Rules } from '../../lib/rules.ts';
+import { longDate, toLocalInput } from '../../lib/time.tsx';
+import { Tick } from '../choices.tsx';
 import { Input } from '../input.tsx';
 import { Failure } from '../parts.tsx';
 import { Several } from './editors.tsx';
-import { Value } from './value.tsx';
+import { useEditing, Value } from './value.tsx';
 import { allOf } from './words.ts';
 
 const SHOWN = 12;
@@ -55,17 +59,100 @@ function Picker({ chosen, set }: { chosen: string[]; set: (ids: string[]) => voi
   );
 }
 
-export function FirstHolders({ name, group }: { name: string; group: Group }) {
-  const ids = (group.initial ?? []).map((each) => (typeof each === 'string' ? each : each.id));
+const idsOf = ({ initial = [] }: Group) =>
+  initial.map((each) => (typeof each === 'string' ? each : each.id));
+const endOf = ({ initial: [first] = [] }: Group) =>
+  typeof first === 'object' ? first.until : undefined;
+const seated = (group: Group, ids: string[], until?: number): Group => ({
+  ...group,
+  initial: ids.map((id) => (until ? { id, until } : id)),
+});
+
+type Office = { name: string; group: Group };
+
+export function FirstHolders({ name, group }: Office) {
+  const { rules } = useEditing();
+  const ids = idsOf(group);
   const nameOf = useNames(ids);
+  // The first constitution keeps the members of a group that has the same name.
+  const isKept = useGroups().some(({ id }) => id === name);
+  const people = [...(isKept ? [t('those who are in it today')] : []), ...ids.map(nameOf)];
   return tx('It starts with {people}.', {
     people: (
       <Value
         path={['groups', name, 'initial']}
         question={t('Who is in it first?')}
-        words={allOf(ids.map(nameOf)) || t('nobody yet')}
+        words={allOf(people) || t('nobody yet')}
         start={ids}
+        apply={(chosen) => withValue(rules, ['groups', name], seated(group, chosen, endOf(group)))}
         editor={(chosen, set) => <Picker chosen={chosen} set={set} />}
+      />
+    ),
+  });
+}
+
+const dayOf = (ms?: number) => (ms ? toLocalInput(ms).slice(0, 10) : '');
+
+/**
+ * Returns the last day of a term whose election closes the day after the annual meeting, or '' if
+ * it is too late for that. The spare day allows for a leap year in the next term.
+ */
+function dayAfterElection(rules: Rules, name: string) {
+  const at = rules.meetings?.annual?.at;
+  const vote = electionsOf(rules).find(({ track }) => track.elects?.group === name);
+  if (!at || !vote) return '';
+  const { steps, elects } = vote.track;
+  const length = steps
+    .slice(0, steps.indexOf(vote.step) + 1)
+    .reduce((sum, step) => sum + (step.open_for ?? step.at_most ?? 0), 0);
+  const begins = at + DAY_MS - length;
+  return begins > Date.now() ? dayOf(begins + (elects?.before ?? 0)) : '';
+}
+
+export function FirstTermFields({ name, group, set }: Office & { set: (group: Group) => void }) {
+  const annual = dayAfterElection(useEditing().rules, name);
+  const isAnnual = annual !== '' && annual === dayOf(endOf(group));
+  const [typed, setTyped] = useState(dayOf(endOf(group)));
+  const end = (day: string) => {
+    setTyped(day);
+    set(seated(group, idsOf(group), Math.max(0, Date.parse(`${day}T23:59`))));
+  };
+  return (
+    <>
+      {annual && (
+        <Tick isOn={isAnnual} change={(isOn) => end(isOn ? annual : '')}>
+          {t('Elect at the annual meeting')}
+        </Tick>
+      )}
+      <Input
+        type="date"
+        label={t('When does the first term end?')}
+        help={
+          isAnnual
+            ? t(
+                'Voting is open during the meeting, and closes the day after. The winners take over after {date}.',
+                { date: longDate(endOf(group) ?? 0) },
+              )
+            : t('Leave it empty for a whole term. An election takes place in the weeks before.')
+        }
+        min={dayOf(Date.now())}
+        value={typed}
+        change={end}
+      />
+    </>
+  );
+}
+
+export function FirstTerm({ name, group }: Office) {
+  if (!group.term || !group.initial?.length) return null;
+  return tx('Their term ends on {date}.', {
+    date: (
+      <Value
+        path={['groups', name]}
+        question={t('When does the first term end?')}
+        words={longDate(endOf(group) ?? Date.now() + group.term)}
+        start={group}
+        editor={(edited, set) => <FirstTermFields name={name} group={edited} set={set} />}
       />
     ),
   });

@@ -9,11 +9,12 @@ import {
   type Path,
   type Rules,
 } from '../../lib/rules.ts';
+import { exactLength } from '../../lib/time.tsx';
 import { Input } from '../input.tsx';
 import { Listed } from '../listed.tsx';
 import { ChoiceValue, DurationValue, GroupsValue, NumberValue, Several } from './editors.tsx';
 import { Eligibility } from './eligibility.tsx';
-import { FirstHolders } from './holders.tsx';
+import { FirstHolders, FirstTerm } from './holders.tsx';
 import { Add, Rule, RuleSection } from './row.tsx';
 import { useEditing, Value } from './value.tsx';
 import { anyOf, powersOf, powerWords, titleOf } from './words.ts';
@@ -38,7 +39,7 @@ function Powers({ name }: { name: string }) {
   const question = t('What can each of them do alone?');
   const words = held.map((power) => powerWords(rules, power));
   // A button cannot run over several lines of a sentence, so each power has its own.
-  const buttons = (words.length > 0 ? words : [t('do nothing for the group')]).map((each) => (
+  const buttons = (words.length > 0 ? words : [t('do what any member can')]).map((each) => (
     <Value
       path={['powers']}
       isChanged={!isSame(held, heldBy(base, name))}
@@ -153,8 +154,14 @@ function Office({ name, group, isNew }: { name: string; group: Group; isNew: boo
     <Rule title={titleOf(name, group)} path={path}>
       <div class="rule-text">
         {tx('It has {seats}, held for {term}.', { seats, term })}{' '}
+        {group.holdover
+          ? t('Without a successor, they stay for up to {length} more.', {
+              length: exactLength(group.holdover),
+            })
+          : ''}{' '}
         <Eligibility group={group} path={path} /> <Limits group={group} path={path} />{' '}
-        <Powers name={name} /> {isNew && <FirstHolders name={name} group={group} />}
+        <Powers name={name} /> {isNew && <FirstHolders name={name} group={group} />}{' '}
+        {isNew && <FirstTerm name={name} group={group} />}
       </div>
     </Rule>
   );
@@ -216,7 +223,7 @@ function Openness({ reads }: { reads: string }) {
           question={t('Does somebody check who joins?')}
           value={rules.confirm_joins ?? false}
           options={[
-            [false, t('An invitation is enough to join.')],
+            [false, t('Nobody checks who uses an invitation.')],
             [true, t('A second officer checks who joins.')],
           ]}
         />

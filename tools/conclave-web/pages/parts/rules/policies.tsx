@@ -2,12 +2,15 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { t, tx } from '../../lib/language.tsx';
 import { own } from '../../lib/own.ts';
+import { quorumsOf, withQuorum, type Quorum } from '../../lib/rule_votes.ts';
 import { freeName, withValue, type Path, type Policy } from '../../lib/rules.ts';
-import { ChoiceValue, ShareValue } from './editors.tsx';
+import { ChoiceValue, NumberValue, ShareValue } from './editors.tsx';
 import { PolicyHiding } from './hiding.tsx';
 import { Add, Rule, RuleSection } from './row.tsx';
 import { useEditing } from './value.tsx';
 import { groupWords, titleOf } from './words.ts';
+
+type Shown = { name: string; policy: Policy; words?: Api.PolicyWords };
 
 function Passing({ path, policy }: { path: Path; policy: Policy }) {
   const share = policy.pass && (
@@ -49,19 +52,42 @@ function Passing({ path, policy }: { path: Path; policy: Policy }) {
   );
 }
 
-/** Shows the conditions as they are written in the file. "In full" explains them in words. */
-function Conditions({ policy: { conditions, close_when } }: { policy: Policy }) {
-  // Just after an adoption, the page may still show listed policies, whose conditions are maps.
-  if (!useEditing().isFile) return null;
+function QuorumSentence({ quorum }: { quorum: Quorum }) {
+  const { rules } = useEditing();
+  const { path, needs, isStrict, measure } = quorum;
+  const place = {
+    path,
+    question: t('How many must take part?'),
+    apply: (next: Quorum['needs']) => withQuorum(rules, quorum, next),
+  };
+  const value =
+    typeof needs === 'number' ? (
+      <NumberValue {...place} value={needs} words={t('{share} of us', { share: needs })} />
+    ) : (
+      <ShareValue {...place} isQuorum value={needs} />
+    );
   return (
     <>
-      {conditions?.map((text) => (
-        <>{tx('It needs {condition}.', { condition: <code dir="ltr">{text}</code> })} </>
+      {isStrict && [needs].flat()[0]
+        ? tx('It counts if more than {quorum} take part.', { quorum: value })
+        : tx('It counts if {quorum} take part.', { quorum: value })}{' '}
+      {measure === 'yes + abstain' && t('Votes against do not count for that.')}{' '}
+    </>
+  );
+}
+
+/** Shows the quorums, and the gateway's sentences for the other conditions. */
+function Conditions({ name, policy, words }: Shown) {
+  // Just after an adoption, the page may still show listed policies, whose conditions are maps.
+  const texts = (policy.conditions ?? []).filter((each) => typeof each === 'string');
+  const quorums = quorumsOf(name, { ...policy, conditions: texts });
+  const others = texts.filter((_, at) => !quorums.some(({ path }) => path[3] === at));
+  return (
+    <>
+      {[...others, policy.close_when ?? ''].map((text) => own(words?.conditions, text)).join(' ')}{' '}
+      {quorums.map((quorum) => (
+        <QuorumSentence quorum={quorum} />
       ))}
-      {close_when &&
-        tx('It can end early when {condition}.', {
-          condition: <code dir="ltr">{close_when}</code>,
-        })}
     </>
   );
 }
@@ -94,25 +120,17 @@ function Method({ path, policy: { title, method, quorum } }: { path: Path; polic
   });
 }
 
-function PolicyRule({ name, policy, full }: { name: string; policy: Policy; full?: string[] }) {
+function PolicyRule({ name, policy, words }: Shown) {
   const { rules, base } = useEditing();
   const path = ['policies', name];
-  const quorum = (
-    <ShareValue
-      isQuorum
-      path={[...path, 'quorum']}
-      question={t('How many must take part?')}
-      value={policy.quorum}
-    />
-  );
   return (
-    <Rule title={titleOf(name, policy)} path={path} full={full}>
+    <Rule title={titleOf(name, policy)} path={path} full={words?.rule}>
       <div class="rule-text">
         {!own(base.policies, name) && <Method path={path} policy={policy} />}{' '}
-        <Passing path={path} policy={policy} /> <Conditions policy={policy} />{' '}
-        {(policy.quorum ?? !policy.conditions) &&
-          tx('It counts if {quorum} take part.', { quorum })}{' '}
-        {policy.veto && tx('{group} can veto.', { group: groupWords(rules, policy.veto.class) })}{' '}
+        <Passing path={path} policy={policy} />{' '}
+        <Conditions name={name} policy={policy} words={words} />
+        {policy.veto &&
+          tx('{group} can veto.', { group: groupWords(rules, policy.veto.class) })}{' '}
         {policy.experts && t('Experts must approve too.')}{' '}
         <ChoiceValue
           path={[...path, 'revote']}
@@ -154,7 +172,7 @@ export function Policies({ words }: { words?: Record<string, Api.PolicyWords | u
       add={<Add label={t('Add a way of counting')} apply={add} />}
     >
       {Object.entries(rules.policies ?? {}).map(([name, policy]) => (
-        <PolicyRule key={name} name={name} policy={policy} full={own(words, name)?.rule} />
+        <PolicyRule key={name} name={name} policy={policy} words={own(words, name)} />
       ))}
     </RuleSection>
   );

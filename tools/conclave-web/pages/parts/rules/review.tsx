@@ -74,7 +74,7 @@ function Planned({
   return <Loaded from={checked}>{show}</Loaded>;
 }
 
-export function ReviewAdoption({ rules, done }: Draft) {
+export function ReviewAdoption({ rules, done, children }: Draft & { children: ComponentChildren }) {
   const adopt = async () => {
     await send('constitution.apply', { file: rules });
     done();
@@ -82,6 +82,7 @@ export function ReviewAdoption({ rules, done }: Draft) {
   };
   return (
     <Planned rules={rules}>
+      {children}
       <Newcomers rules={rules} />
       <p class="note warn">
         {t(

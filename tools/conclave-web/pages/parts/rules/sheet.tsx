@@ -6,10 +6,12 @@ import { Markdown } from '../markdown.tsx';
 import { Section } from '../parts.tsx';
 import { TextValue } from './editors.tsx';
 import { TrusteeRules } from './hiding.tsx';
+import { Meetings } from './meetings.tsx';
 import { Offices } from './offices.tsx';
 import { Policies } from './policies.tsx';
 import { Tracks } from './tracks.tsx';
 import { useEditing } from './value.tsx';
+import { Voting } from './voting.tsx';
 import { WholeRules } from './whole.tsx';
 
 /** The gateway's sentences about the rules before the draft. */
@@ -47,6 +49,8 @@ export function Sheet({ words, existing }: { words?: SheetWords; existing: strin
   return (
     <div class="stack wide">
       {isFile && <Offices existing={existing} reads={reads} />}
+      {isFile && <Meetings />}
+      {isFile && <Voting />}
       <Policies words={words?.policies} />
       <Tracks words={words?.tracks} />
       <TrusteeRules />

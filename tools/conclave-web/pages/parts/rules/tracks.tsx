@@ -3,8 +3,18 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useGroups } from '../../lib/groups.ts';
 import { t, tx } from '../../lib/language.tsx';
 import { own } from '../../lib/own.ts';
-import { DAY_MS, freeName, withValue, type Path, type Step, type Track } from '../../lib/rules.ts';
+import { proxiesOf, votesOf } from '../../lib/rule_votes.ts';
+import {
+  DAY_MS,
+  freeName,
+  isSame,
+  withValue,
+  type Path,
+  type Step,
+  type Track,
+} from '../../lib/rules.ts';
 import { nameWords } from '../../lib/steps.ts';
+import { exactLength } from '../../lib/time.tsx';
 import {
   ChoiceValue,
   DurationValue,
@@ -64,7 +74,7 @@ function Extension({ step, path }: StepAt) {
 }
 
 const Review = ({ step, path }: StepAt) =>
-  tx('It needs {approvals} from {groups}, {time}.', {
+  tx('It needs {approvals} from among {groups}, {time}.', {
     approvals: (
       <NumberValue
         path={[...path, 'approvals']}
@@ -127,6 +137,28 @@ function Discussion({ step, path }: StepAt) {
   );
 }
 
+/** A constitution says this once for all votes, so a step repeats it only if they differ. */
+function StepProxies({ step: { delegation }, path }: StepAt) {
+  const { rules, isFile, isRestructuring } = useEditing();
+  const isSecret = votesOf(rules).some((it) => it.hidden === 'secret' && isSame(it.path, path));
+  if (isSecret && !delegation) return null;
+  if (isFile && !isRestructuring && proxiesOf(rules) !== 'some') return null;
+  const counting = (quorum: boolean) =>
+    delegation && Boolean(delegation.quorum) === quorum ? delegation : { ...delegation, quorum };
+  return (
+    <ChoiceValue
+      path={[...path, 'delegation']}
+      question={t('Can members hand their vote to somebody?')}
+      value={delegation ?? undefined}
+      options={[
+        [undefined, t('Nobody can vote for somebody else.')],
+        [counting(true), t('Proxies count, also towards the quorum.')],
+        [counting(false), t('Proxies count, but not towards the quorum.')],
+      ]}
+    />
+  );
+}
+
 const Vote = ({ step, path }: StepAt) => (
   <>
     {tx('The vote is open to {groups} for {length}, and is counted by {policy}.', {
@@ -148,16 +180,8 @@ const Vote = ({ step, path }: StepAt) => (
         })}{' '}
       </>
     ))}
-    <ChoiceValue
-      path={[...path, 'delegation']}
-      question={t('Can members hand their vote to somebody?')}
-      value={step.delegation ?? undefined}
-      options={[
-        [undefined, t('Everybody votes in person.')],
-        [step.delegation ?? {}, t('Votes can be delegated.')],
-      ]}
-    />{' '}
-    <StepHiding step={step} path={path} /> <Extension step={step} path={path} />
+    <StepProxies step={step} path={path} /> <StepHiding step={step} path={path} />{' '}
+    <Extension step={step} path={path} />
   </>
 );
 
@@ -340,6 +364,14 @@ function TrackRule({ name, track, words }: { name: string; track: Track; words?:
           );
         })}
       </ol>
+      {track.may?.includes('rules') && (
+        <p class="small">
+          {t(
+            'If it fails only because too few vote, its author can repeat the vote for {length}. Then fewer are needed.',
+            { length: exactLength(rules.second_call ?? 90 * DAY_MS) },
+          )}
+        </p>
+      )}
       {isRestructuring && <AddSteps track={track} path={path} />}
     </Rule>
   );

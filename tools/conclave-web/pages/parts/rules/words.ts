@@ -30,6 +30,7 @@ export function quorumWords(quorum?: Share) {
   const share = withoutMarks(percent.format(numerator / denominator));
   if (of === 'weight') return t('voters with {share} of the weight', { share });
   if (numerator === denominator) return t('all of us');
+  if (numerator * 3 === denominator) return t('a third of us');
   return numerator * 2 === denominator ? t('half of us') : t('{share} of us', { share });
 }
 

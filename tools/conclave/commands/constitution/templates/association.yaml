@@ -1,8 +1,6 @@
 # The bylaws of an association that decides at meetings, under Robert's Rules of Order.
 # Left out: the order of speakers, most of the precedence among motions, amending an amendment, and
 # a limit on the proxies that one member holds.
-# For secret elections, add `hidden: secret` to the policies `election` and `second-vote`. The
-# cluster then needs trustees: see docs/guides/HIDDEN_VOTES.md.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -15,8 +13,9 @@ default_category: motion # for proposals that name no category
 groups:
   # `holdover` lets an officer stay for up to 90 days after the term, until a successor is elected.
   # If you leave an office empty, its election begins right after the adoption.
-  president: {seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
-  secretary: {seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
+  # To elect at a meeting, end the term 23 days later: `initial: [{id: ada, until: 2028-04-12}]`.
+  president: {title: President, seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
+  secretary: {title: Secretary, seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
   committee: {initial: []} # reviews the motions that are referred to it; needs two members
 
 # A power lets an officer act alone. Nobody has the power `membership`, because an officer who can
@@ -38,6 +37,7 @@ powers:
 # The other policies are for votes between meetings ("by mail"), in which a fifth of the voters must
 # cast a ballot. These votes change members and rules, so their conditions keep a few members from
 # deciding while the others abstain.
+# EDIT: the quorum is each `1/5 of roll` and `[1, 5, heads]`.
 policies:
   majority:
     method: yesno
@@ -50,8 +50,12 @@ policies:
   two-thirds-by-mail: {method: yesno, pass: [2, 3, ">="], quorum: [1, 5, heads],
                        conditions: ["yes > abstain", "yes >= 1/10 of roll", "yes >= 2"]}
   # Each voter chooses one candidate, and the winner needs more than half of the ballots.
-  election: {method: approval, most: 1, pass: [1, 2, ">"], quorum: [1, 5, heads]}
-  second-vote: {method: approval, most: 1, pass: [1, 2, ">"]} # after an election without a quorum
+  # EDIT: an election is secret if its policy has `hidden`. Without trustees, or three members of
+  # equal weight, the adoption warns you and removes that key.
+  election: {method: approval, most: 1, pass: [1, 2, ">"],
+             hidden: secret-if-possible, quorum: [1, 5, heads]}
+  # This follows an election without a quorum.
+  second-vote: {method: approval, most: 1, hidden: secret-if-possible, pass: [1, 2, ">"]}
 
 # A track lists the steps of a proposal. In most tracks, another member must first second the
 # proposal. That step is a review which needs one approval and ignores objections. A step with
@@ -156,6 +160,7 @@ tracks:
   # The votes of the tracks below are "by mail", so they need no meeting.
 
   join: # an applicant applies, and becomes a member if the vote passes
+    title: Admit an applicant
     from: [applicants]
     effects: [{member.update: {id: $author, status: active}}]
     steps:
@@ -167,6 +172,7 @@ tracks:
   # vacated term. If no candidate has a majority, `routes` repeats the vote. After three failed
   # votes, a new election begins.
   elect-president:
+    title: Elect the president
     elects: {group: president, before: 42d, vacancy: rest}
     steps:
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
@@ -176,6 +182,7 @@ tracks:
       - {name: second-vote, kind: vote, by: [members], policy: second-vote, open_for: 14d}
 
   elect-secretary:
+    title: Elect the secretary
     elects: {group: secretary, before: 42d, vacancy: rest}
     steps:
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
@@ -187,10 +194,12 @@ tracks:
   # Puts a member on the ballot at once:
   #   conclave proposal nominate election.president.1 bob
   nominate:
+    title: Nominate a candidate
     effects: [{option.add: {member: $member}}]
     steps: []
 
   remove-officer: # the member whom the author names with `--member` loses either office
+    title: Remove an officer
     effects:
       - group.remove: {group: president, members: [$member]}
       - group.remove: {group: secretary, members: [$member]}
@@ -200,6 +209,7 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 7d}
 
   membership: # suspends or expels members, or replaces lost keys if the officers cannot
+    title: Change a membership
     may: [membership, recover]
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
@@ -207,6 +217,7 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 14d}
 
   amend: # changes these bylaws. It needs no meeting, so no officer can block it
+    title: Change the rules
     may: [rules]
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,

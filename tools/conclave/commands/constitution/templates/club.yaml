@@ -13,6 +13,7 @@ default_category: proposal
 groups:
   # If `initial` names fewer than two members, an election begins right after the adoption.
   # To limit who may serve, add `max_terms: 2` (in a row) or `member_for: 180d`.
+  # To elect at a meeting, end the term 23 days later: `initial: [{id: ada, until: 2028-04-12}]`.
   board: {title: Board, seats: 3, term: 730d, holdover: 90d, initial: []} # EDIT
 
 powers:
@@ -28,6 +29,7 @@ powers:
 
 recovery: {officers: 2, wait: 7d} # two board members confirm, and the key works a week later
 
+# EDIT: the quorum is each `[1, 4, heads]` and `1/4 of roll`.
 policies:
   majority: {title: Majority, method: yesno, pass: [1, 2, ">"], quorum: [1, 4, heads]}
   # The `conditions` keep a few members from deciding while the others abstain.
@@ -43,11 +45,16 @@ policies:
                        conditions: ["present >= 1/4 of roll else no_quorum",
                                     "yes >= 2/3 of yes + no"]}
   # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
-  election: {title: Election, method: approval, pass: [1, 2, ">"], quorum: [1, 4, heads]}
-  second-vote: {title: Second vote, method: approval, pass: [1, 2, ">"]}
+  # EDIT: an election is secret if its policy has `hidden`. Without trustees, or three members of
+  # equal weight, the adoption warns you and removes that key.
+  election: {title: Election, method: approval, pass: [1, 2, ">"],
+             hidden: secret-if-possible, quorum: [1, 4, heads]}
+  second-vote: {title: Second vote, method: approval, hidden: secret-if-possible, pass: [1, 2, ">"]}
   choice: {title: Choice, method: approval, pass: [0, 1, ">="]} # for straw polls
   ranking: {title: Ranking, method: stv, tie: listed} # for straw polls
 
+# EDIT: no proxies count. To allow them, add `delegation: {quorum: true}` to the steps of the kind
+# `vote`, except in a secret election.
 tracks:
   proposal:
     title: Proposal
@@ -115,7 +122,7 @@ tracks:
 
   # The cluster begins an election six weeks before the terms end, or when two seats are vacant.
   # After a tie, the members vote again on the tied candidates. If too few vote, a second vote
-  # needs no quorum, so that silence cannot leave the club without a board.
+  # needs no quorum, only three ballots if it is secret.
   election:
     title: Election
     elects: {group: board, before: 42d}

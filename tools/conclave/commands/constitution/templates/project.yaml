@@ -76,6 +76,7 @@ tracks:
   # member whom the author names:
   #   conclave proposal submit ID --track new-committer --member gus --title "Gus as a committer"
   new-committer: # also makes an applicant a member
+    title: Add a committer
     from: [pmc]
     effects:
       - member.update: {id: $member, status: active}
@@ -83,11 +84,13 @@ tracks:
     steps: [{name: vote, kind: vote, by: [pmc], policy: invitation, open_for: 7d}]
 
   new-pmc-member: # a PMC of fewer than three uses `amend` instead:  --add pmc=gus
+    title: Add a member to the committee
     from: [pmc]
     effects: [{group.add: {group: pmc, members: [$member]}}]
     steps: [{name: vote, kind: vote, by: [pmc], policy: invitation, open_for: 7d}]
 
   new-chair: # replaces the present chair
+    title: Replace the chair
     from: [pmc]
     effects:
       - group.remove: {group: pmc-chair, members: all}
@@ -95,12 +98,14 @@ tracks:
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 7d}]
 
   remove: # expels a member, who thereby leaves all groups
+    title: Expel a member
     from: [pmc]
     effects: [{member.revoke: {id: $member}}]
     recuse: true # the member in question does not vote
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]
 
   membership: # expels several members at once, or replaces lost or stolen keys
+    title: Change a membership
     from: [pmc]
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]
@@ -108,5 +113,6 @@ tracks:
   # Any member may propose, because a silent PMC could otherwise freeze this file.
   # So vote an unwanted amendment down: if its second call gets no ballot, all members decide.
   amend: # the only way to change this file:  conclave constitution propose FILE
+    title: Change the rules
     may: [rules]
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]

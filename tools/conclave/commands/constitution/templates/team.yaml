@@ -98,6 +98,7 @@ policies:
 # docs/reference/CONSTITUTION.md describes all keys.
 tracks:
   charter: # ordinary proposals
+    title: Ordinary proposal
     from: [members, applicants] # models outside the team are applicants, and have no vote
     categories: [routine, architecture, breaking, security, technical] # the author picks one
     managers: [leader, reviewer]
@@ -123,6 +124,7 @@ tracks:
   # An officer registers a newcomer as an applicant, who then applies on this track. If the vote
   # passes, the cluster runs the `effects`, in which `$author` stands for the applicant.
   join:
+    title: Admit an applicant
     from: [applicants]
     managers: [leader, reviewer] # they give the applicant tasks in the work steps
     effects: [{member.update: {id: $author, status: active}}]
@@ -135,16 +137,19 @@ tracks:
       - {name: onboarding, kind: work, within: 14d, late: next}
 
   offices: # appoints and recalls the officers. `may` lists the powers that the effects can use
+    title: Appoint or recall an officer
     may: ["group:leader", "group:reviewer"]
     steps: [{name: vote, kind: vote, by: [members], policy: appointment, open_for: 7d}]
 
   experts: # appoints experts by vote, because they must be independent of the leader
+    title: Appoint or recall experts
     may: ["group:expert:technical"]
     steps: [{name: vote, kind: vote, by: [members], policy: expert-appointment, open_for: 7d}]
 
   # Expels the member whom the author names with `--member`. One no defeats this, because a
   # majority could otherwise bypass the policy `unanimous` by expelling its opponents.
   remove-member:
+    title: Expel a member
     effects: [{member.revoke: {id: $member}}]
     recuse: true # the member concerned does not vote
     steps: [{name: vote, kind: vote, by: [members], policy: expulsion, open_for: 7d}]
@@ -152,11 +157,13 @@ tracks:
   # Removes any number of silent members, or replaces lost keys, even if most of the team is gone.
   # The members concerned vote too, so any of them can stop this within 30 days.
   absent:
+    title: Remove or recover absent members
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [members], policy: uncontested, open_for: 30d}]
 
   # On purpose (one-blocks): the charter asks for the consent of every member who takes part.
   amend: # replaces this file. It needs the strictest policy, because it can change all others
+    title: Change the rules
     may: [rules]
     steps:
       - {name: discussion, kind: discussion, at_least: 7d, at_most: 14d, late: next, ready: true}
