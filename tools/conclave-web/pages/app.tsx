@@ -12,6 +12,7 @@ import { ROOT } from './lib/root.ts';
 import { followLinks, match, navigate, useLocation } from './lib/router.ts';
 import { showInvisible } from './lib/visible.ts';
 import { loadWords, wordsLoaded } from './lib/words.ts';
+import { BackToMeeting } from './parts/back_to_meeting.tsx';
 import { Boundary, Frame, isDoor } from './parts/frame.tsx';
 import { NewKeys } from './parts/new_keys.tsx';
 import { Heading } from './parts/parts.tsx';
@@ -45,6 +46,7 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/calendar', async () => (await import('./views/calendar.tsx')).Calendar],
   ['/meetings/:id', async () => (await import('./views/meeting.tsx')).Meeting],
   ['/meetings/:id/minutes', async () => (await import('./views/meeting_minutes.tsx')).Minutes],
+  ['/meetings/:id/screen', async () => (await import('./views/meeting_screen.tsx')).Screen],
   ['/history', async () => (await import('./views/history.tsx')).History],
   ['/cluster', async () => (await import('./views/cluster.tsx')).Cluster],
   ['/proposals', async () => (await import('./views/proposals.tsx')).Proposals],
@@ -155,6 +157,7 @@ function App() {
   return (
     <Frame path={shown?.path ?? path}>
       {!isDoor(shown?.path ?? path) && <NewKeys />}
+      <BackToMeeting path={shown?.path ?? path} />
       {shown && (
         <Boundary key={shown.path}>
           <shown.View {...NO_VALUES} {...shown.values} search={search} />

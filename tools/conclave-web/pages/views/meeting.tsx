@@ -1,12 +1,15 @@
 // A meeting: its time and place, its agenda with the results, who took part, and its notes.
 import type * as Api from 'conclave-client/answers.ts';
 import { useEffect } from 'preact/hooks';
-import { useAnswer, type Loading } from '../lib/answer.ts';
+import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { may, useConstitution, useReader } from '../lib/reader.ts';
+import { isOpen, useReloadAt, useSitting } from '../lib/sitting.ts';
+import { titleWords } from '../lib/steps.ts';
 import { fullTime, lengthOf, Time } from '../lib/time.tsx';
 import { repetitionOf } from '../lib/zone.ts';
+import { rememberMeeting } from '../parts/back_to_meeting.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { OccurrenceLine } from '../parts/occurrence.tsx';
 import { Badge, Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
@@ -14,12 +17,11 @@ import { Name } from '../parts/person.tsx';
 import { Subject } from '../parts/subject.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Withhold } from '../parts/withhold.tsx';
+import { Awaiting, Business } from './meeting_business.tsx';
+import { Closed, EndMeeting } from './meeting_presiding.tsx';
 import { Agenda, Attendance, heldSpan } from './meeting_record.tsx';
-import { Awaiting, Business, isOpen, Presence, useSitting } from './meeting_sitting.tsx';
+import { Presence } from './meeting_sitting.tsx';
 import { PastMinutes } from './meeting_written.tsx';
-
-const DAY_MS = 86_400_000;
-const CLOCK_MARGIN_MS = 1000;
 
 function Place({ place }: { place: string }) {
   const isLink = /^https?:\/\//.test(place) && URL.canParse(place);
@@ -87,29 +89,28 @@ function Circumstances({ meeting }: { meeting: Api.Meeting }) {
   );
 }
 
-/** Reloads an answer at the next of these times, because no event announces them. */
-function useReloadAt(loading: Loading<unknown>, times: number[]) {
-  useEffect(() => {
-    const waits = times.map((time) => time - Date.now() + CLOCK_MARGIN_MS).filter((ms) => ms > 0);
-    if (waits.length === 0) return undefined;
-    const timer = setTimeout(loading.reload, Math.min(...waits, DAY_MS));
-    return () => clearTimeout(timer);
-  }, [loading.value]);
-}
-
 function About({ meeting }: { meeting: Api.Meeting }) {
   const reader = useReader();
   const { id, title, next, group, origin = 'hand' } = meeting;
   const cluster = useConstitution().value;
-  const loading = useSitting(cluster?.constitution ? id : null);
-  const sitting = loading.value;
-  useReloadAt(loading, sitting ? [sitting.arrival, sitting.at, sitting.until].map(Number) : []);
+  const sitting = useSitting(cluster?.constitution ? id : null).value;
+  const page = `/${pathOf('meetings', id)}`;
+  const isAtWork = sitting && (sitting.state === 'running' || sitting.floor !== undefined);
+  useEffect(
+    () => rememberMeeting(isAtWork ? { page, untilMs: Number(sitting.until) } : null),
+    [sitting],
+  );
   const span = cluster && !cluster.constitution && heldSpan(meeting);
   const actions = (
     <>
       {may(reader, 'meetings', group) && next && (
         <a class="button" href={`/chair/${pathOf('meetings', id)}`}>
-          {origin === 'hand' || meeting.skippable ? t('Change or cancel') : t('Set the agenda')}
+          {origin === 'hand' || meeting.skippable ? t('Change or cancel') : t('Change the meeting')}
+        </a>
+      )}
+      {sitting && isOpen(sitting) && (
+        <a class="button" href={`${page}/screen`}>
+          {t('Show on a big screen')}
         </a>
       )}
       <button type="button" onClick={() => print()}>
@@ -120,16 +121,18 @@ function About({ meeting }: { meeting: Api.Meeting }) {
   );
   return (
     <>
-      <Heading title={<bdi>{title}</bdi>} actions={actions}>
-        <State meeting={meeting} />
+      <Heading title={<bdi>{titleWords(id, title)}</bdi>} actions={actions}>
+        {!sitting?.closed && <State meeting={meeting} />}
       </Heading>
+      {sitting?.closed && <Closed sitting={sitting} />}
       {sitting && isOpen(sitting) && <Presence sitting={sitting} />}
-      {sitting?.state === 'running' && <Business sitting={sitting} />}
+      {isAtWork && <Business sitting={sitting} />}
+      {sitting?.may_close && <EndMeeting sitting={sitting} />}
       <div class="columns facts-first">
         <Circumstances meeting={meeting} />
         <div class="stack wide">
           <Agenda meeting={meeting} />
-          {sitting && <Awaiting sitting={sitting} />}
+          {sitting && !isAtWork && <Awaiting sitting={sitting} />}
           <Withhold texts={[title, meeting.place, ...meeting.agenda, meeting.reason]} />
           {span && <Attendance meeting={meeting} span={span} />}
           {sitting && <PastMinutes sitting={sitting} />}

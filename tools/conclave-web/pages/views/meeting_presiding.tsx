@@ -1,0 +1,118 @@
+// The buttons of the member who presides over a meeting. The answer says who may press which.
+import type * as Api from 'conclave-client/answers.ts';
+import { useState } from 'preact/hooks';
+import { pathOf } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
+import { submitOnce } from '../lib/submit_once.ts';
+import { fullTime, Time, toLocalInput } from '../lib/time.tsx';
+import { Act } from '../parts/act.tsx';
+import { Input } from '../parts/input.tsx';
+import { Action, Section, Status } from '../parts/parts.tsx';
+
+type Props = { sitting: Api.Sitting };
+
+export function CallItem({ sitting: { meeting: id, waiting } }: Props) {
+  const [next, ...others] = waiting
+    .filter((item) => item.may_take_up)
+    .map(({ proposal, title }, place) => (
+      <Action
+        key={proposal}
+        kind={place === 0 ? 'main' : ''}
+        run={() => submitOnce('meeting.take-up', { id, proposal })}
+      >
+        <span>{tx('Call “{title}”', { title: <bdi>{title}</bdi> })}</span>
+      </Action>
+    ));
+  return (
+    <>
+      {next}
+      {others.length > 0 && (
+        <details>
+          <summary>{t('Call another item')}</summary>
+          <div class="stack tight">{others}</div>
+        </details>
+      )}
+    </>
+  );
+}
+
+export function OpenVote({ meeting: id, floor }: { meeting: string; floor: Api.Floor }) {
+  if (floor.state === 'voting') return null;
+  if (floor.state === 'motion') return <p>{t('The motion about it is decided first.')}</p>;
+  if (!floor.may_open_vote) return <p>{t('The member who presides will open the vote.')}</p>;
+  if (Number(floor.vote_from) > Date.now())
+    return <p>{tx('You can open the vote {time}.', { time: <Time at={floor.vote_from} /> })}</p>;
+  return (
+    <Act
+      main
+      label={t('Open the vote')}
+      command={() => ({ kind: 'meeting.open-vote', body: { id, proposal: floor.proposal } })}
+    >
+      {t('This ends the debate, and the text can no longer be amended.')}
+    </Act>
+  );
+}
+
+export function EndMeeting({ sitting }: Props) {
+  const { meeting: id, floor, waiting } = sitting;
+  const [time, setTime] = useState('');
+  const resumeMs = new Date(time).getTime();
+  const earliestMs = Date.now() + Number(sitting.resume_notice_ms ?? 0);
+  const advice = t('Choose a time after {time}.', { time: fullTime(earliestMs) });
+  const consequences = (
+    <>
+      <p>{t('Nothing more can begin in this meeting. An open vote runs its full time.')}</p>
+      {(waiting.length > 0 || (floor && floor.state !== 'voting')) && (
+        <p>{t('What is unfinished comes first at the next meeting.')}</p>
+      )}
+    </>
+  );
+  return (
+    <Section title={t('End the meeting')} card>
+      <Act label={t('Close the meeting')} command={() => ({ kind: 'meeting.close', body: { id } })}>
+        {consequences}
+      </Act>
+      <details>
+        <summary>{t('Go on another day')}</summary>
+        <div class="stack">
+          <Input
+            label={t('When we go on')}
+            help={advice}
+            type="datetime-local"
+            min={toLocalInput(earliestMs)}
+            value={time}
+            change={setTime}
+          />
+          <Act
+            label={t('Adjourn the meeting')}
+            command={() => {
+              if (!(resumeMs > earliestMs)) throw new Error(advice);
+              return { kind: 'meeting.close', body: { id, resume_at: resumeMs } };
+            }}
+          >
+            {consequences}
+          </Act>
+        </div>
+      </details>
+    </Section>
+  );
+}
+
+/** Says that the meeting was closed, or when it goes on. */
+export const Closed = ({ sitting: { resumes, carried_over: left = [] } }: Props) => (
+  <Status
+    icon="info"
+    action={
+      resumes && (
+        <a class="button" href={`/${pathOf('meetings', resumes.id)}`}>
+          {t('Go to the meeting')}
+        </a>
+      )
+    }
+  >
+    {resumes
+      ? t('The meeting is adjourned until {time}.', { time: fullTime(Number(resumes.at)) })
+      : t('The meeting is closed.')}{' '}
+    {left.length > 0 && t('What is unfinished comes first at the next meeting.')}
+  </Status>
+);

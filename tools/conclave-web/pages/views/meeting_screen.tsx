@@ -1,0 +1,111 @@
+// A meeting in large type, for a projector. It shows no running count, and nobody's own ballot.
+import type * as Api from 'conclave-client/answers.ts';
+import { useAnswer } from '../lib/answer.ts';
+import { pathOf } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
+import { urlOf } from '../lib/root.ts';
+import { useBusiness, useSitting, type Motion } from '../lib/sitting.ts';
+import { titleWords } from '../lib/steps.ts';
+import { Time } from '../lib/time.tsx';
+import { Markdown } from '../parts/markdown.tsx';
+import { outcomeOf } from '../parts/outcome.tsx';
+import { Heading, Loaded } from '../parts/parts.tsx';
+import { Code } from '../parts/qr_code.tsx';
+import { MotionTitle, Mover } from './meeting_business.tsx';
+import { Closed } from './meeting_presiding.tsx';
+import { Quorum } from './meeting_sitting.tsx';
+
+type Props = { sitting: Api.Sitting };
+
+const LISTED_MAX = 3;
+
+function Turnout({ id }: { id: string }) {
+  const poll = useAnswer('polls/{id}', { id }, (event) => event.poll === id).value;
+  if (!poll) return null;
+  return (
+    <p class="vote-open">
+      <b>{t('Vote now')}</b> ·{' '}
+      {t('{count} of {of} voted', { count: Number(poll.voted), of: Number(poll.roll.heads) })} ·{' '}
+      {tx('Closes {time}', { time: <Time at={poll.closes_at} /> })}
+    </p>
+  );
+}
+
+/** Shows the question before the room: a motion about the item while it is voted on, or the item. */
+function Question({ proposal, attached }: Motion) {
+  const shown = attached.find(({ step }) => step?.poll) ?? proposal;
+  const { id, step } = shown;
+  const body = useAnswer('proposals/{id}', { id }, (event) => event.proposal === id).value?.body;
+  return (
+    <section class="stack tight">
+      {shown !== proposal && <MotionTitle proposal={proposal} />}
+      <h2>
+        <MotionTitle proposal={shown} />
+      </h2>
+      {step?.poll ? <Turnout id={step.poll} /> : <Mover proposal={shown} />}
+      {body && <Markdown text={body} />}
+    </section>
+  );
+}
+
+function Running({ sitting }: Props) {
+  const { current = [], polls = [], decisions = [] } = useBusiness(sitting).value ?? {};
+  const [latest] = decisions;
+  if (current.length > 0)
+    return current.map((motion) => <Question key={motion.proposal.id} {...motion} />);
+  return (
+    <>
+      {latest && (
+        <section>
+          <bdi>{latest.tally.title}</bdi>
+          <h2>{outcomeOf(latest)}</h2>
+        </section>
+      )}
+      {polls.slice(0, LISTED_MAX).map(({ id, title }) => (
+        <section key={id}>
+          <bdi>{title}</bdi>
+          <Turnout id={id} />
+        </section>
+      ))}
+    </>
+  );
+}
+
+function Room({ sitting }: Props) {
+  const page = `/${pathOf('meetings', sitting.meeting)}`;
+  const coming = sitting.waiting.filter((item) => item.has_notice).slice(0, LISTED_MAX);
+  return (
+    <div class="room">
+      <div class="stack wide">
+        <Heading title={<bdi>{titleWords(sitting.meeting, sitting.title)}</bdi>}>
+          {Number(sitting.at) > Date.now() &&
+            tx('Begins {time}', { time: <Time at={sitting.at} /> })}
+        </Heading>
+        {sitting.closed && <Closed sitting={sitting} />}
+        {(sitting.state === 'running' || sitting.floor) && <Running sitting={sitting} />}
+        {coming.length > 0 && (
+          <section class="coming">
+            <b>{t('Motions to come')}</b>
+            <ol>
+              {coming.map(({ proposal, title }) => (
+                <li key={proposal}>
+                  <bdi>{title}</bdi>
+                </li>
+              ))}
+            </ol>
+          </section>
+        )}
+      </div>
+      <div class="stack attendance">
+        <Quorum sitting={sitting} />
+        <Code text={urlOf(page)} label={t('Scan to take part')} />
+        <p>{t('Scan to take part')}</p>
+        <a href={page}>{t('Back to the meeting')}</a>
+      </div>
+    </div>
+  );
+}
+
+export const Screen = ({ id }: { id: string }) => (
+  <Loaded from={useSitting(id)}>{(sitting) => <Room sitting={sitting} />}</Loaded>
+);
