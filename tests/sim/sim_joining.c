@@ -173,7 +173,12 @@ static const char *dispute(struct sim *sim, const struct sim_member *member, str
 static const char *enter(struct sim *sim, struct sim_member *member, struct sim_access *key,
                          struct slice device)
 {
-    if (!is_valid(sim, key)) {
+    /* The powers of the constitution decide whether a voter may join late. The auditor checks it.
+     */
+    bool may_be_late = key->purpose == SIM_INVITATION && !key->ended && member->active &&
+                       sim_is_bound(sim) && sim->model->rules > JOINING_FROM &&
+                       strcmp(sim_constitution_code(sim), "key_revoked") != 0;
+    if (!is_valid(sim, key) && !may_be_late) {
         sim_count(sim, key->ended ? SIM_access_key_ended : SIM_link_expired);
         return "key_revoked";
     }

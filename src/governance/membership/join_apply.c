@@ -3,6 +3,7 @@
 #include "common/base/mutant.h"
 #include "common/schema/invitation.h"
 #include "governance/group/group.h"
+#include "governance/group/power.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_key.h"
 #include "governance/membership/member_key_apply.h"
@@ -64,7 +65,12 @@ static enum conclave_code check_entrance(struct machine_context *context,
                                          struct slice proof)
 {
     const struct member *member = &entrance->member;
-    if (!MUTANT(ended_access_key_accepted)) {
+    bool may_be_late = false;
+    if (entrance->by.inviter != 0 && entrance->by.ended == MEMBER_KEY_IN_FORCE) {
+        TRY(invitation_left_to_recover(context->transaction, context->head.state_version, member,
+                                       &may_be_late));
+    }
+    if (!may_be_late && !MUTANT(ended_access_key_accepted)) {
         TRY(access_key_check_valid(context, &entrance->by));
     }
     role_set allowed = entrance->by.inviter != 0 ? ROLES_CONTRIBUTORS : ROLES_KEY_HOLDERS;
@@ -184,7 +190,7 @@ static enum conclave_code must_wait(struct machine_context *context, const struc
 {
     struct joining joining;
     enum conclave_code code = joining_load(context->transaction, &joining);
-    *waits = joining.confirm ||
+    *waits = joining.confirm || context->head.time_ms > invitation->until_ms ||
              (joining_needs_second_chair(&joining, &context->head) &&
               member->number <= joining.off_members) ||
              (invitation->by_register && member->status != MEMBER_APPLICANT);
@@ -269,7 +275,11 @@ static enum conclave_code check_confirmer(struct machine_context *context,
                                           struct invitation *invitation)
 {
     bool registers = member->status == MEMBER_APPLICANT;
-    TRY(invitation_require_power(context, command, &registers));
+    bool recovers;
+    TRY(invitation_left_to_recover(context->transaction, context->head.state_version, member,
+                                   &recovers));
+    TRY(recovers ? power_require(context, command, POWER_RECOVER, slice_of("", 0))
+                 : invitation_require_power(context, command, &registers));
     enum conclave_code code = invitation_load(context->transaction, member->number, invitation);
     if (store_failed(code)) {
         return code;

@@ -364,6 +364,18 @@ enum conclave_code member_keys_require(struct machine_context *context,
                : refuse(context, REFUSAL_KEYS_ONLY_BY_EFFECT, .member = owner);
 }
 
+enum conclave_code invitation_left_to_recover(struct kv_transaction *transaction,
+                                              uint32_t state_version, const struct member *member,
+                                              bool *admits)
+{
+    struct labels renewers, officers;
+    TRY(power_groups(transaction, POWER_MEMBERSHIP, slice_of("", 0), &renewers));
+    TRY(power_groups(transaction, POWER_RECOVER, slice_of("", 0), &officers));
+    *admits = state_version >= STATE_VERSION_6 && member->status == MEMBER_ACTIVE &&
+              !member_has_joined(member) && renewers.count == 0 && officers.count > 0;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code invitation_require_power(struct machine_context *context,
                                             const struct command *command, bool *registers)
 {

@@ -38,4 +38,11 @@ enum conclave_code invitation_require_power(struct machine_context *context,
                                             const struct command *command, bool *registers)
     MUST_USE;
 
+/* Sets `admits` if holders of `recover` confirm the join of this invitee, whose link then also
+ * works after it has expired. That is so for a voter if no group has `membership`, because nobody
+ * can send a new link. It exists from version 6 on. */
+enum conclave_code invitation_left_to_recover(struct kv_transaction *transaction,
+                                              uint32_t state_version, const struct member *member,
+                                              bool *admits) MUST_USE;
+
 #endif

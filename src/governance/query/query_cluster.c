@@ -6,6 +6,8 @@
 #include "governance/cluster/node.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/hosting.h"
+#include "governance/group/group_record.h"
+#include "governance/group/power.h"
 #include "governance/member/author.h"
 #include "governance/member/invitation.h"
 #include "governance/query/query_member.h"
@@ -80,6 +82,34 @@ static enum conclave_code write_restored(const struct query *query,
     return CONCLAVE_OK;
 }
 
+/* `hello` repeats this for members who have no key to read with, so it names no person. */
+static enum conclave_code write_way_back(const struct query *query,
+                                         const struct constitution *constitution)
+{
+    struct labels officers, renewers;
+    TRY(power_groups(query->transaction, POWER_RECOVER, slice_of("", 0), &officers));
+    TRY(power_groups(query->transaction, POWER_MEMBERSHIP, slice_of("", 0), &renewers));
+    codec_write_text(query->answer, "way_back");
+    struct codec_map map = codec_map_begin(query->answer);
+    codec_write_text(query->answer, "groups");
+    codec_write_array(query->answer, officers.count);
+    for (uint32_t i = 0; i < officers.count; i++) {
+        struct group group;
+        enum conclave_code code = group_load(query->transaction, officers.items[i], &group);
+        if (store_failed(code)) {
+            return code;
+        }
+        bool has_title = code == CONCLAVE_OK && group.title[0] != '\0';
+        codec_write_string(query->answer,
+                           has_title ? slice_of_text(group.title) : officers.items[i]);
+    }
+    pair_u64(query->answer, "officers", constitution->recovery_officers);
+    pair_u64(query->answer, "wait_ms", constitution->recovery_wait_ms);
+    pair_bool(query->answer, "renews", renewers.count > 0);
+    codec_map_end(map);
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code write_constitution(const struct query *query)
 {
     struct constitution constitution;
@@ -94,7 +124,7 @@ static enum conclave_code write_constitution(const struct query *query)
     pair_bytes(query->answer, "sha256", slice_of(constitution.sha256, sizeof constitution.sha256));
     pair_string(query->answer, "title", constitution.title);
     codec_map_end(map);
-    return CONCLAVE_OK;
+    return write_way_back(query, &constitution);
 }
 
 enum conclave_code query_cluster_get(const struct query *query)

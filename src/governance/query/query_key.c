@@ -6,6 +6,7 @@
 #include "governance/cluster/cluster.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_table.h"
+#include "governance/membership/member_power.h"
 #include "governance/open_link/open_link.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/roll.h"
@@ -253,6 +254,18 @@ static enum conclave_code write_answer(const struct query *query, const struct w
     pair_time_or_nil(answer, "until", whose->until_ms);
     pair_time_or_nil(answer, "since", whose->since_ms);
     pair_bool(answer, "disputed", whose->disputed);
+    if (whose->inviter != 0 && strcmp(whose->state, "expired") == 0) {
+        struct machine_head head;
+        bool admits;
+        TRY(head_load(query->transaction, &head));
+        TRY(invitation_left_to_recover(query->transaction, head.state_version, &member, &admits));
+        pair_bool(answer, "joins_late", admits);
+    }
+    if (strcmp(whose->purpose, "code") == 0 && strcmp(whose->state, "valid") == 0) {
+        struct member_keys keys;
+        TRY(member_keys_load(query->transaction, &member, &keys));
+        pair_bool(answer, "displaces", keys.count == LIMIT_KEYS_IN_FORCE);
+    }
     return write_poll(query, whose, &member, now_ms);
 }
 

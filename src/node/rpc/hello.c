@@ -37,6 +37,18 @@ static void write_restored(struct buffer *answer, const msgpack_object *restored
     codec_map_end(map);
 }
 
+static void write_settings(struct buffer *answer, const struct view_cluster *cluster)
+{
+    if (cluster->acme.size > 0) {
+        codec_write_text(answer, "acme");
+        codec_write_bool(answer, true);
+    }
+    if (cluster->way_back != NULL) {
+        codec_write_text(answer, "way_back");
+        codec_write_object(answer, cluster->way_back);
+    }
+}
+
 void hello_handle(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->params != NULL);
@@ -101,10 +113,7 @@ void hello_handle(struct rpc_request *request)
                       slice_of(status.epoch, status.epoch_until_ms > 0 ? sizeof status.epoch : 0));
     codec_write_text(answer, "clock");
     codec_write_u64(answer, status.has_clock ? status.clock_ms : 0);
-    if (cluster.acme.size > 0) {
-        codec_write_text(answer, "acme");
-        codec_write_bool(answer, true);
-    }
+    write_settings(answer, &cluster);
     if (!slice_equal(cluster.id, slice_of(own, AUTH_CLUSTER_ID_BYTES))) {
         codec_write_text(answer, "replaying");
         codec_write_bool(answer, true);

@@ -58,6 +58,17 @@ bool audit_joining_registers(const struct audit_people *people, const msgpack_ob
     return registers;
 }
 
+bool audit_joining_recovers(const struct audit *audit, const struct audit_person *person)
+{
+    if (audit->links.rules < AUDIT_RULES_LIFE || audit->constitution.file == NULL) {
+        return false;
+    }
+    const msgpack_object *powers = value_get(audit->constitution.file->map, "powers");
+    return person != NULL && person->active && person->key_count == 0 &&
+           value_count(value_get(powers, "membership")) == 0 &&
+           value_count(value_get(powers, "recover")) > 0;
+}
+
 static bool has_two_chairs(const struct audit_people *people)
 {
     uint32_t chairs = 0;
@@ -182,7 +193,7 @@ static enum conclave_code add_first_key(struct audit_case *command, struct audit
                                    value_bytes(field(command, "key")));
 }
 
-static enum conclave_code join(struct audit_case *command)
+static enum conclave_code join(struct audit_case *command, bool is_late)
 {
     struct audit *audit = command->audit;
     struct audit_person *person = command->author;
@@ -190,7 +201,7 @@ static enum conclave_code join(struct audit_case *command)
         return object(command, "the member was neither active nor an applicant");
     }
     bool is_strict =
-        audit->people.confirm_joins ||
+        is_late || audit->people.confirm_joins ||
         (person->number < audit->people.still_confirmed && has_two_chairs(&audit->people));
     if (!is_strict && !holds_office(audit, person) &&
         (person->applies || !person->invitation.by_register)) {
@@ -277,12 +288,14 @@ static enum conclave_code use_key(struct audit_case *command)
         return dispute(command, key, valid);
     }
     bool is_link = key->purpose == AUDIT_INVITATION || key->purpose == AUDIT_SIGN_IN_LINK;
-    if (!valid || person->historic || is_link != is(command, "member.join")) {
+    bool is_late = !valid && !key->ended && key->purpose == AUDIT_INVITATION &&
+                   audit_joining_recovers(command->audit, person);
+    if (!(valid || is_late) || person->historic || is_link != is(command, "member.join")) {
         return object(command, "its key had ended, or had another purpose");
     }
     key->ended = is_link;
     if (key->purpose == AUDIT_INVITATION) {
-        return join(command);
+        return join(command, is_late);
     }
     enum conclave_code code = audit_people_add_device(&command->audit->people, person,
                                                       value_bytes(field(command, "key")));

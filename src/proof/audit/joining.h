@@ -21,6 +21,9 @@ bool audit_joining_is_office(const struct audit *audit, struct slice group);
 enum conclave_code audit_joining_check_chair(struct audit_case *command,
                                              const struct audit_person *person) MUST_USE;
 
+/* Returns true if `recover` confirms the join of this person, who may be NULL. */
+bool audit_joining_recovers(const struct audit *audit, const struct audit_person *person);
+
 /* Takes `confirm_joins`, if it is there, from the body of a cluster.set by `chair`, or from a
  * constitution if `chair` is NULL. */
 void audit_joining_set(struct audit_people *people, const struct audit_person *chair,

@@ -488,6 +488,48 @@ static void register_reaches_no_seat_of_a_voter(void **state)
     }
 }
 
+#define RECOVERERS OFFICES ",'recover':['clerk','board']}"
+
+static void let_links_expire(const char *file)
+{
+    invite("mira", "first");
+    invite("mira", "link");
+    audited_adopt(file);
+    audited.time_ms += UINT64_C(31) * 86400000;
+    JOIN("signer_ended", "mira", "first", "thief");
+}
+
+static void a_late_join_needs_the_link_and_a_second_officer(void **state)
+{
+    (void)state;
+    let_links_expire(RECOVERERS);
+    keys_expect_whose("link", "joins_late", "true");
+    assert_string_equal(invite_as("bob", "mira", "own", ""), "power_only_by_effect");
+    JOIN("ok", "mira", "link", "phone");
+    JOIN("signer_ended", "mira", "link", "thief");
+    keys_expect_whose("phone", "state", "'waiting'");
+    assert_string_equal(confirm("chair", "phone"), "join_own_invitation");
+    assert_string_equal(confirm("cy", "phone"), "power_missing");
+    assert_string_equal(confirm("bob", "phone"), "ok");
+    keys_expect_whose("phone", "state", "'valid'");
+}
+
+static void a_link_that_can_be_renewed_expires(void **state)
+{
+    (void)state;
+    let_links_expire(OFFICES ",'recover':['board'],'membership':['clerk']}");
+    keys_expect_whose("link", "joins_late", "false");
+    JOIN("link_expired", "mira", "link", "phone");
+}
+
+static void version_5_knows_no_late_join(void **state)
+{
+    audited_set_up_at(5);
+    let_links_expire(RECOVERERS);
+    JOIN("link_expired", "mira", "link", "phone");
+    assert_int_equal(keys_finish(state), 0);
+}
+
 static void notices_count_on_under_a_constitution(void **state)
 {
     (void)state;
@@ -614,6 +656,9 @@ int main(void)
         KEYS_TEST(an_invitee_keeps_nobody_from_restoring),
         KEYS_TEST(that_restore_verifies_without_the_second_opinion),
         KEYS_TEST(register_reaches_no_seat_of_a_voter),
+        KEYS_TEST(a_late_join_needs_the_link_and_a_second_officer),
+        KEYS_TEST(a_link_that_can_be_renewed_expires),
+        cmocka_unit_test(version_5_knows_no_late_join),
         KEYS_TEST(notices_count_on_under_a_constitution),
         KEYS_TEST(only_the_file_decides_who_invites_and_how),
         KEYS_TEST(only_the_holder_learns_whose_a_key_is),

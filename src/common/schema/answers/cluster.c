@@ -43,6 +43,7 @@ const struct shape shapes_of_cluster[] = {
         F("confirm_joins", FLAG, "A second officer must confirm each join"),
         MAY("confirm_joins_off_by", ID,
             "The one chair who has turned it off. Joins of earlier invitees still wait"),
+        MAY("way_back", NAMED("way_back"), ""),
         F("constitution", NULLABLE(OBJECT(
             F("version", NUMBER, ""), F("sha256", BYTES(32), ""), F("title", TEXT, ""))),
           "The one in force. Nil: the chairs hold all powers"),

@@ -49,6 +49,11 @@ const struct shape shapes_of_members[] = {
         F("invitation", NULLABLE(OBJECT(
             F("by", ID, ""), F("until", TIME, ""), F("waiting", NULLABLE(BYTES(32)), ""))),
           "Until the join. `waiting` is the device key that waits for `member.confirm`")),
+    SHAPE("way_back", "What a recovery takes under the constitution.",
+        F("groups", LIST(TEXT), "The titles of the groups that have `recover`"),
+        F("officers", NUMBER, ""),
+        F("wait_ms", NUMBER, ""),
+        F("renews", FLAG, "A group has `membership`, and so can renew a voter's invitation")),
     SHAPE("spare_key", "",
         F("key", BYTES(32), ""),
         F("purpose", WORD("passkey, code or link"), ""),
@@ -105,6 +110,8 @@ const struct shape shapes_of_members[] = {
         F("until", NULLABLE(TIME), "When a link or a request expires, or a recovery is granted"),
         F("since", NULLABLE(TIME), "When the key got its state; nil while it is valid"),
         F("disputed", FLAG, "This link has signed a `member.dispute`"),
+        MAY("joins_late", FLAG, "This expired invitation still allows a join that waits"),
+        MAY("displaces", FLAG, "A sign-in with this code would end the oldest device key"),
         F("poll", NULLABLE(OBJECT(F("id", ID, ""), F("title", TEXT, ""), F("closes_at", TIME, ""))),
           "The next poll with the member on its roll. Only for a valid key of an active member")),
 

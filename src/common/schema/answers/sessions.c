@@ -42,6 +42,7 @@ const struct shape shapes_of_sessions[] = {
                                F("lost_from", TIME, ""), MAY("lost_until", TIME, ""),
                                MAY("by", ID, "Only if reads are public")),
             "As in `cluster.get`"),
+        MAY("way_back", NAMED("way_back"), ""),
         MAY("replaying", FLAG, "The node is starting, and does not know `restored` yet"),
         MAY("gateway_key", FLAG, "Only over HTTP: the gateway can read if only members may"),
         WORDS("catalogue")),

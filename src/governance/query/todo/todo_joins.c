@@ -1,10 +1,17 @@
 /* Adds the joins that wait for confirmation to the to-do lists of the officers who can give it. */
 #include "governance/group/power.h"
 #include "governance/member/invitation.h"
+#include "governance/membership/member_power.h"
 #include "governance/query/todo/todo.h"
+#include "governance/state/head.h"
 
-/* `decides`: the officer has `membership`, and not only `register`. Counts the item in `added`. */
-static enum conclave_code add_join(const struct todo *todo, uint32_t number, bool decides,
+/* Whether the member has `membership`, `register` and `recover`. */
+struct officer {
+    bool decides, registers, recovers;
+};
+
+/* Counts the item in `added`. */
+static enum conclave_code add_join(const struct todo *todo, uint32_t number, struct officer officer,
                                    uint32_t *added)
 {
     struct kv_transaction *transaction = todo->query->transaction;
@@ -17,7 +24,13 @@ static enum conclave_code add_join(const struct todo *todo, uint32_t number, boo
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    bool may = decides ? member_contributes(&member) : member.status == MEMBER_APPLICANT;
+    struct machine_head head;
+    bool by_recover;
+    TRY(head_load(transaction, &head));
+    TRY(invitation_left_to_recover(transaction, head.state_version, &member, &by_recover));
+    bool may = by_recover        ? officer.recovers
+               : officer.decides ? member_contributes(&member)
+                                 : officer.registers && member.status == MEMBER_APPLICANT;
     if (!may || invitation.inviter == todo->member->number) {
         return CONCLAVE_OK;
     }
@@ -37,24 +50,24 @@ enum conclave_code todo_joins(const struct todo *todo)
     struct key prefix;
     struct scan scan;
     struct slice number;
-    bool decides = false;
-    bool registers = false;
+    struct officer officer = {0};
     key_begin(&prefix, KEY_JOIN_WAITING);
     scan_begin(&scan, &prefix);
     enum conclave_code code = scan_next(transaction, &scan, &number, NULL);
     if (code == CONCLAVE_OK) {
-        code =
-            power_holds(transaction, todo->member, POWER_MEMBERSHIP, all, todo->now_ms, &decides);
-    }
-    if (code == CONCLAVE_OK) {
-        code =
-            power_holds(transaction, todo->member, POWER_REGISTER, all, todo->now_ms, &registers);
+        TRY(power_holds(transaction, todo->member, POWER_MEMBERSHIP, all, todo->now_ms,
+                        &officer.decides));
+        TRY(power_holds(transaction, todo->member, POWER_REGISTER, all, todo->now_ms,
+                        &officer.registers));
+        TRY(power_holds(transaction, todo->member, POWER_RECOVER, all, todo->now_ms,
+                        &officer.recovers));
     }
     /* One more than fits into an answer, so that the answer can say that there are more. */
     uint32_t added = 0;
-    while (code == CONCLAVE_OK && (decides || registers) && added <= LIMIT_PAGE_ITEMS) {
+    while (code == CONCLAVE_OK && (officer.decides || officer.registers || officer.recovers) &&
+           added <= LIMIT_PAGE_ITEMS) {
         code = number.size == sizeof(uint32_t)
-                   ? add_join(todo, load_be32(number.data), decides, &added)
+                   ? add_join(todo, load_be32(number.data), officer, &added)
                    : CONCLAVE_CORRUPT;
         code = code == CONCLAVE_OK ? scan_next(transaction, &scan, &number, NULL) : code;
     }

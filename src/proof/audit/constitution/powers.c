@@ -148,6 +148,19 @@ static void need_membership(struct use *use, bool registers)
     need(use, only_registers ? "register" : "membership", NO_GROUP);
 }
 
+/* Checks member.invite and member.confirm. */
+static void check_invitation(struct use *use)
+{
+    const struct audit_people *people = &use->audit->people;
+    if (is(use, "member.confirm") &&
+        audit_joining_recovers(
+            use->audit, audit_people_find(people, value_bytes(value_get(use->body, "id"))))) {
+        need(use, "recover", NO_GROUP);
+    } else {
+        need_membership(use, audit_joining_registers(people, use->body));
+    }
+}
+
 /* Checks link.open, link.close and member.answer. Only the gift of a vote is a notice. */
 static void check_open_link(struct use *use)
 {
@@ -335,7 +348,7 @@ static void check(struct use *use)
         forbid(use, value_get(use->body, "trustees") != NULL, "only the file names trustees");
         need(use, "nodes", NO_GROUP);
     } else if (!is_effect(use) && (is(use, "member.invite") || is(use, "member.confirm"))) {
-        need_membership(use, audit_joining_registers(&use->audit->people, use->body));
+        check_invitation(use);
     } else if (!is_effect(use) && (is_about(use, "link.") || is(use, "member.answer"))) {
         check_open_link(use);
     } else if (is_effect(use) ? is(use, "member.replace-keys")

@@ -97,6 +97,17 @@ static void a_link_works_once_and_until_it_ends(void **state)
     FORGE("its key had ended", join("link", "phone"));
 
     invite_mira("link");
+    audited_adopt(POWERS);
+    pass(30 * DAY + 1);
+    FORGE("its key had ended", join("link", "phone"));
+
+    invite_mira("link");
+    audited_adopt("'powers':{'recover':['board']}");
+    pass(30 * DAY + 1);
+    JOIN("ok", "mira", "link", "phone");
+    FORGE("did not hold the power `recover`", confirm_join("cy", "phone"));
+
+    invite_mira("link");
     OK(SEND("chair", "member.update", "{'id':'mira','status':'suspended'}"));
     FORGE("neither active nor an applicant", join("link", "phone"));
 

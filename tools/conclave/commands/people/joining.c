@@ -39,9 +39,14 @@ int joining_begin(struct cli *cli, struct joining *joining)
                                                            : cli->status;
 }
 
+static bool is_usable(const struct joining *joining)
+{
+    return answer_is(joining->whose, "state", "valid") || answer_has(joining->whose, "joins_late");
+}
+
 int joining_check(struct cli *cli, const struct joining *joining)
 {
-    if (access(cli->key_path, F_OK) != 0 && !answer_is(joining->whose, "state", "valid")) {
+    if (access(cli->key_path, F_OK) != 0 && !is_usable(joining)) {
         return refuse_secret(cli, joining);
     }
     if (answer_is(joining->whose, "purpose", "open") && joining->name == NULL) {
@@ -91,9 +96,8 @@ int joining_finish(struct cli *cli, const struct joining *joining, struct auth_k
     TRY(key_device_open(cli, member, device));
     *own = enrol_whose(cli, device);
     if (own->json == NULL && cli->status == 0) {
-        cli->status = answer_is(joining->whose, "state", "valid")
-                          ? submit(cli, joining, member, device)
-                          : refuse_secret(cli, joining);
+        cli->status = is_usable(joining) ? submit(cli, joining, member, device)
+                                         : refuse_secret(cli, joining);
         *own = cli->status == 0 ? enrol_whose(cli, device) : *own;
     }
     if (cli->status != 0) {
