@@ -338,7 +338,7 @@ async function askOfficers(club) {
 async function replaceLostInvitation(club) {
   const link = await club.visit(ada, '/people', async (page) => {
     await press(page, absent.name);
-    await sees(page, 'Our rules don’t let you renew it.');
+    await sees(page, 'If they need another way in');
     await press(page, 'Has lost access');
     await look(page, 'invitee');
     return linkIn(page, 'Link to get back in');
@@ -361,7 +361,12 @@ async function stopThief(club) {
 async function endWait(club, thief, confirmedMs) {
   await club.pass(7, confirmedMs);
   await club.relay.next(finn.address, /^A new device can vote for you/);
-  for (const person of [finn, absent]) await club.visit(person, '/sign-in', (page) => sees(page, `, ${person.name}.`));
+  for (const person of [finn, absent]) await club.visit(person, '/', async (page) => {
+    await sees(page, `, ${person.name}.`);
+    await sees(page, 'Get back in next time');
+    await look(page, 'recovered');
+    assert.doesNotMatch(await textOf(page), /Somebody is recovering/);
+  });
   await club.visit(thief, '/sign-in', (page) => sees(page, 'Your request was turned down or stopped.'));
   await club.visit(eva, '/history', async (page) => {
     for (const text of [`${ben.name} confirmed that ${finn.name} has lost access.`, `${finn.name} gets access again on`,

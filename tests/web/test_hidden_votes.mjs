@@ -13,7 +13,7 @@ import { startGateway } from './support/gateway.mjs';
 import { HiddenPolls } from './support/hidden.mjs';
 import { faultsOf, keyboardFaultsOf, settled } from './support/looks.mjs';
 import { clientModule } from './support/page_module.mjs';
-import { textOf } from './support/people.mjs';
+import { storedIn, textOf } from './support/people.mjs';
 import { editRule } from './support/rules.mjs';
 import { Team } from './support/world.mjs';
 
@@ -34,21 +34,6 @@ async function looks(page, name, ...texts) {
   for (const text of texts) await sees(page, text);
   await settled(page);
   assert.deepEqual(await faultsOf(page, name, VIEWS), []);
-}
-
-// Returns all that the page has stored, as one text. The commands in receipts and unsent ballots are decoded.
-async function storedIn(page) {
-  const text = await page.evaluate(async () => {
-    const finished = (request) => new Promise((resolve) => { request.onsuccess = () => resolve(request.result); });
-    const stored = [{ ...localStorage }, { ...sessionStorage }, history.state, location.href, document.cookie];
-    for (const { name } of await indexedDB.databases()) {
-      const database = await finished(indexedDB.open(name));
-      for (const store of database.objectStoreNames) stored.push(await finished(database.transaction(store).objectStore(store).getAll()));
-      database.close();
-    }
-    return JSON.stringify(stored);
-  });
-  return [text, ...text.match(/[\w+/-]{100,}/g)?.map((coded) => Buffer.from(coded, 'base64').toString('latin1')) ?? []].join('\n');
 }
 
 // Answers the requests for which `answer` returns a response, until the returned function is called.

@@ -11,15 +11,15 @@ const stored = new Map();
 let tokensMade = 0;
 
 // A read sees the value at its start, and returns a new copy of it, as in IndexedDB.
-function get(name) {
-  const request = { result: structuredClone(stored.get(name)) };
+function getAll() {
+  const request = { result: structuredClone([...stored.values()]) };
   reads.push(() => request.onsuccess());
   return request;
 }
 
 globalThis.indexedDB = {
   open() {
-    const request = { result: { transaction: () => ({ objectStore: () => ({ get }) }), close() {} } };
+    const request = { result: { transaction: () => ({ objectStore: () => ({ getAll }) }), close() {} } };
     queueMicrotask(() => request.onsuccess());
     return request;
   },

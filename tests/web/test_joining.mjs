@@ -96,7 +96,7 @@ async function refuseOldBrowser({ device, links, named }) {
   });
   await page.goto(links['王示例']);
   await sees(page, 'This browser is too old to vote with.');
-  await sees(page, 'Chrome or Edge 137, Firefox 129, Safari 17');
+  await sees(page, 'Chrome or Edge 137, Firefox 129, Safari 17.4');
   assert.doesNotMatch(await textOf(page), /Unrecognized|Join as/);
   assert.equal((await named('王示例'))[0].joined, false);
 }
@@ -134,7 +134,7 @@ async function joinStrictly({ chair, site, team, device, named }) {
   await sees(chair, 'Stop checking joins');
   const page = await device(await invite(chair, site, 'Kaisa Esimerkki'));
   await press(page, 'Join as Kaisa Esimerkki');
-  await sees(page, 'This group checks everyone who joins.');
+  await sees(page, 'An officer must confirm that it’s you.');
   await page.reload();
   const letters = await lettersIn(page);
   const ben = await device('/account');

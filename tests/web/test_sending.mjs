@@ -16,7 +16,7 @@ const answerWith = (result) => {
   queueMicrotask(() => request.onsuccess?.());
   return request;
 };
-const store = { get: (name) => answerWith(stored.get(name)), put: (value, name) => answerWith(stored.set(name, value)), delete: (name) => answerWith(stored.delete(name)) };
+const store = { getAll: () => answerWith([...stored.values()]), get: (name) => answerWith(stored.get(name)), put: (value, name) => answerWith(stored.set(name, value)), delete: (name) => answerWith(stored.delete(name)) };
 function transaction() {
   const made = { objectStore: () => store };
   queueMicrotask(() => made.oncomplete?.());

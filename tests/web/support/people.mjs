@@ -53,6 +53,21 @@ export async function addAuthenticator(page, { hasPrf = true } = {}) {
     hasResidentKey: true, hasUserVerification: true, isUserVerified: true, hasPrf } });
 }
 
+// Returns all that the page has stored, as one text. The commands in receipts and unsent ballots are decoded.
+export async function storedIn(page) {
+  const text = await page.evaluate(async () => {
+    const finished = (request) => new Promise((resolve) => { request.onsuccess = () => resolve(request.result); });
+    const stored = [{ ...localStorage }, { ...sessionStorage }, history.state, location.href, document.cookie];
+    for (const { name } of await indexedDB.databases()) {
+      const database = await finished(indexedDB.open(name));
+      for (const store of database.objectStoreNames) stored.push(await finished(database.transaction(store).objectStore(store).getAll()));
+      database.close();
+    }
+    return JSON.stringify(stored);
+  });
+  return [text, ...text.match(/[\w+/-]{100,}/g)?.map((coded) => Buffer.from(coded, 'base64').toString('latin1')) ?? []].join('\n');
+}
+
 // Deletes all that the site has stored in Chromium, as Safari does after a week. The page keeps its authenticator.
 export async function clearStorage(page) {
   const { origin } = new URL(page.url());

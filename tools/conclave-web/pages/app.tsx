@@ -137,7 +137,7 @@ function App() {
   useEffect(() => {
     const { load, values } = find(path) ?? { load: async () => NotFound, values: {} };
     let left = false;
-    Promise.all([load().catch(() => NotLoaded), loadWords(), loadSentences(path)]).then(
+    Promise.all([load().catch(() => NotLoaded), loadWords(), loadSentences(path), identity()]).then(
       ([View]) => {
         if (!left) show({ path, View, values });
       },

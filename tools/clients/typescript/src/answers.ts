@@ -991,6 +991,7 @@ export type HelloAnswer = {
     /** Only if reads are public */
     by?: string;
   };
+  way_back?: WayBack;
   /** The node is starting, and does not know `restored` yet */
   replaying?: boolean;
   /** Only over HTTP: the gateway can read if only members may */
@@ -1037,6 +1038,10 @@ export type KeyWhoseAnswer = {
   since: Time | null;
   /** This link has signed a `member.dispute` */
   disputed: boolean;
+  /** This expired invitation still allows a join that waits */
+  joins_late?: boolean;
+  /** A sign-in with this code would end the oldest device key */
+  displaces?: boolean;
   /** The next poll with the member on its roll. Only for a valid key of an active member */
   poll: {
     id: string;
@@ -1158,6 +1163,7 @@ export type ClusterGetAnswer = {
   confirm_joins: boolean;
   /** The one chair who has turned it off. Joins of earlier invitees still wait */
   confirm_joins_off_by?: string;
+  way_back?: WayBack;
   /** The one in force. Nil: the chairs hold all powers */
   constitution: {
     version: Integer;
@@ -5006,6 +5012,16 @@ export type ProposalReviewResult = {
 
 export type TrackPutResult = {
   version: Integer;
+};
+
+/** What a recovery takes under the constitution. */
+export type WayBack = {
+  /** The titles of the groups that have `recover` */
+  groups: Array<string>;
+  officers: Integer;
+  wait_ms: Integer;
+  /** A group has `membership`, and so can renew a voter's invitation */
+  renews: boolean;
 };
 
 /** The messages with which a client words times and events. */

@@ -32,7 +32,7 @@ export async function keyOfSeed(seed: Uint8Array): Promise<KeyPair> {
 }
 
 /** Derives the key of a link, a passkey or a recovery code from its secret (RFC 5869). */
-export async function keyOfSecret(kind: 'link' | 'passkey' | 'code', secret: Uint8Array) {
+export async function keyOfSecret(kind: 'link' | 'passkey' | 'code' | 'first', secret: Uint8Array) {
   const material = await crypto.subtle.importKey('raw', Uint8Array.from(secret), 'HKDF', false, [
     'deriveBits',
   ]);

@@ -10,12 +10,13 @@ import {
   dropPending,
   keepPending,
   readPending,
+  unconfirmed,
   type Entries,
   type Pending,
 } from './draft.ts';
 import { answersOf } from './entries.ts';
 import { errorOf } from './problem.ts';
-import { sign, submitSigned } from './sign.ts';
+import { signFor, submitSigned } from './sign.ts';
 
 /**
  * `encrypting`: a hidden ballot is being made, or waits for the poll's key. `waiting`: the cluster
@@ -34,7 +35,10 @@ const listeners = new Set<() => void>();
 const keyOf = (member: string, poll: string) => `${member} ${poll}`;
 
 function become(cast: Cast) {
-  casts.set(keyOf(cast.pending.member, cast.pending.poll), cast);
+  const key = keyOf(cast.pending.member, cast.pending.poll);
+  casts.set(key, cast);
+  if (cast.state === 'counted' || cast.state === 'refused') unconfirmed.delete(key);
+  else unconfirmed.add(key);
   for (const listener of [...listeners]) listener();
 }
 
@@ -78,7 +82,7 @@ async function castHidden(poll: Api.Poll, member: string, entries: Entries) {
   try {
     const { encryptFor } = await import('./poll_key.ts');
     const body = await encryptFor(poll, member, answersOf(poll.questions, entries));
-    deliver({ ...keepPending(ballot, await sign('ballot.cast', body)), entries: shown });
+    deliver({ ...keepPending(ballot, await signFor(member, 'ballot.cast', body)), entries: shown });
   } catch (error) {
     const problem =
       error instanceof Problem ? error : new Problem({ code: '', detail: errorOf(error).message });
@@ -92,13 +96,14 @@ async function castHidden(poll: Api.Poll, member: string, entries: Entries) {
 export async function cast(poll: Api.Poll, member: string, entries: Entries) {
   if (poll.hidden) return castHidden(poll, member, entries);
   const answers = answersOf(poll.questions, entries);
-  const command = await sign('ballot.cast', { poll: poll.id, answers });
+  const command = await signFor(member, 'ballot.cast', { poll: poll.id, answers });
   deliver(keepPending({ member, poll: poll.id, title: poll.title, entries }, command));
 }
 
 /** Forgets the outcome of the last ballot, so that the form appears again. */
 export function dismiss(member: string, poll: string) {
   casts.delete(keyOf(member, poll));
+  unconfirmed.delete(keyOf(member, poll));
   for (const listener of [...listeners]) listener();
 }
 

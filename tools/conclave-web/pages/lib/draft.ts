@@ -6,6 +6,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { fromBase64, toBase64 } from 'conclave-client/bytes.ts';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { storedName } from './root.ts';
+import { browserStore } from './storage.ts';
 
 /**
  * The answer to one question, as the ballot form holds it. It is '' if the question is not
@@ -49,7 +50,7 @@ const nameOf = (kind: string, member: string, poll: string) =>
 
 function read<T>(name: string): T | null {
   try {
-    return JSON.parse(localStorage.getItem(name) ?? 'null') as T | null;
+    return JSON.parse(browserStore().getItem(name) ?? 'null') as T | null;
   } catch {
     return null; // the browser forbids storage, or the text is not from this module
   }
@@ -64,7 +65,7 @@ const readDraft = (name: string) => unstored.get(name) ?? read<Entries>(name);
 export function dropDraft(member: string, poll: string) {
   unstored.delete(nameOf(DRAFT, member, poll));
   try {
-    localStorage.removeItem(nameOf(DRAFT, member, poll));
+    browserStore().removeItem(nameOf(DRAFT, member, poll));
     return true;
   } catch {
     return false;
@@ -76,12 +77,15 @@ export function saveDraft(member: string, poll: Api.PollSummary, entries: Entrie
   const name = nameOf(DRAFT, member, poll.id);
   try {
     if (poll.hidden) unstored.set(name, entries);
-    else localStorage.setItem(name, JSON.stringify(entries));
+    else browserStore().setItem(name, JSON.stringify(entries));
     return true;
   } catch {
     return false;
   }
 }
+
+/** The ballots of this window that are neither counted nor refused, by member and poll. */
+export const unconfirmed = new Set<string>();
 
 export const readPending = (member: string, poll: string): Pending | null =>
   read(nameOf(PENDING, member, poll));
@@ -95,14 +99,14 @@ export function keepPending(
   command: Uint8Array<ArrayBuffer>,
 ): Pending {
   const pending = { ...ballot, command: toBase64(command) };
-  localStorage.setItem(nameOf(PENDING, ballot.member, ballot.poll), JSON.stringify(pending));
+  browserStore().setItem(nameOf(PENDING, ballot.member, ballot.poll), JSON.stringify(pending));
   return pending;
 }
 
 /** Removes a signed ballot, unless another window has signed a later one for the poll. */
 export function dropPending(pending: Pending) {
   const name = nameOf(PENDING, pending.member, pending.poll);
-  if (read<Pending>(name)?.command === pending.command) localStorage.removeItem(name);
+  if (read<Pending>(name)?.command === pending.command) browserStore().removeItem(name);
 }
 
 export const commandOf = (pending: Pending) => fromBase64(pending.command);

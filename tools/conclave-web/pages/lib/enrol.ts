@@ -3,16 +3,26 @@
 // The new key is stored before anything is sent. So if the answer is lost or the tab is closed, the
 // next visit asks the cluster about that key, and goes on.
 import type * as Api from 'conclave-client/answers.ts';
-import { toBase64 } from 'conclave-client/bytes.ts';
+import { fromHex, toBase64, toHex } from 'conclave-client/bytes.ts';
 import { addKey, whose as askWhose, type NewKey, type Whose } from 'conclave-client/enrol.ts';
-import { newDeviceKey } from 'conclave-client/key_seed.ts';
-import { newMemberId } from 'conclave-client/letters.ts';
+import { keyOfSecret, newDeviceKey } from 'conclave-client/key_seed.ts';
+import { checkLetters, newMemberId } from 'conclave-client/letters.ts';
 import type { Kind } from 'conclave-client/sign.ts';
 import type { KeyPair } from 'conclave-client/signer.ts';
-import { gateway } from './api.ts';
+import { gateway, get } from './api.ts';
 import { deviceName, proofOf } from './device.ts';
-import { identityOf, keepWaiting, signWith, waitingKey, type Waiting, type Way } from './keys.ts';
+import {
+  BORROWED,
+  identityOf,
+  keepWaiting,
+  signWith,
+  waitingKeys,
+  type Identity,
+  type Waiting,
+  type Way,
+} from './keys.ts';
 import { t } from './language.tsx';
+import { keysInForce } from './people.ts';
 import { urlOf } from './root.ts';
 import { sign, submitSigned } from './sign.ts';
 
@@ -32,12 +42,22 @@ export const submitBy = async <K extends Kind>(
 
 /** Returns the stored key of an earlier attempt that has had no effect, or else a new key. */
 async function unusedKey(way: Way, member: string | null, name: string): Promise<Waiting> {
-  const earlier = await waitingKey();
-  const fits = earlier?.way === way && (member === null || earlier.member === member);
-  const state = fits ? (await whose(earlier))?.state : 'ended';
+  const earlier = (await waitingKeys()).find(
+    (each) => each.way === way && (member === null ? each.name === name : each.member === member),
+  );
+  const state = earlier && (await whose(earlier))?.state;
   if (earlier && (state === undefined || state === 'valid' || state === 'waiting'))
     return { ...earlier, name };
   return { ...identityOf(member ?? newMemberId(), await newDeviceKey()), way, name, request: '' };
+}
+
+/** Lets `submit` add the key, unless an earlier attempt has. Returns true if it is valid now. */
+export async function enter(added: Identity, submit: (key: NewKey) => Promise<unknown>) {
+  const key = { key: added.publicKey, proof: await proofOf(added) };
+  return addKey(
+    () => submit(key),
+    () => whose(added),
+  );
 }
 
 /**
@@ -46,11 +66,7 @@ async function unusedKey(way: Way, member: string | null, name: string): Promise
  */
 async function add(device: Waiting, submit: (key: NewKey) => Promise<unknown>) {
   await keepWaiting(device);
-  const key = { key: device.publicKey, proof: await proofOf(device) };
-  const isValid = await addKey(
-    () => submit(key),
-    () => whose(device),
-  );
+  const isValid = await enter(device, submit);
   if (isValid) await signWith(device);
   return isValid;
 }
@@ -69,8 +85,40 @@ export async function askToJoin(link: KeyPair, found: Whose, name: string) {
   );
 }
 
-/** Signs in with a passkey or a recovery code. */
-export async function signInWith(kind: 'passkey' | 'code', spare: KeyPair) {
+/**
+ * Returns the key of a recovery code. A member who joins on a borrowed device derives the first
+ * device key from the code too, and that key adds the code here. So the code works even if the page
+ * was closed right after the join, or while the join waited for an officer.
+ */
+export async function keyOfCode(secret: Uint8Array) {
+  const code = await keyOfSecret('code', secret);
+  const first = await keyOfSecret('first', secret);
+  const found = (await whose(code)) ? null : await whose(first);
+  if (found?.state === 'waiting')
+    throw new Error(
+      t(
+        'Call an officer who did not invite you, and read these letters: {letters}. Then try again.',
+        { letters: await checkLetters(first.publicKey) },
+      ),
+    );
+  if (found?.state === 'valid')
+    await enter(identityOf(found.member, code), async (key) =>
+      submitSigned(
+        await sign('member.add-key', { ...key, spare: 'code' }, identityOf(found.member, first)),
+      ),
+    );
+  return code;
+}
+
+/** Removes the keys of borrowed devices that were left without "Done". */
+export async function removeBorrowed(own: Identity) {
+  for (const { key, name } of keysInForce(await get('members/{id}', { id: own.member })))
+    if (name === BORROWED && key !== toHex(own.publicKey))
+      await submitSigned(await sign('member.remove-key', { key: fromHex(key) }, own));
+}
+
+/** Returns whose passkey or recovery code this is. Throws if it does not work. */
+export async function ownerOf(kind: 'passkey' | 'code', spare: KeyPair) {
   const found = await whose(spare);
   if (!found)
     throw new Error(
@@ -84,7 +132,15 @@ export async function signInWith(kind: 'passkey' | 'code', spare: KeyPair) {
         ? t('This code was replaced or removed. Use your newest code, or a passkey.')
         : t('This passkey was removed. Use another, or a recovery code.'),
     );
-  await add(await unusedKey('enrol', found.member, found.name), (key) =>
-    submitBy(spare, found.member, 'member.sign-in', { ...key, device: deviceName() }),
+  return found;
+}
+
+/** Signs in with a passkey or a recovery code. */
+export async function signInWith(kind: 'passkey' | 'code', spare: KeyPair) {
+  const { member, name } = await ownerOf(kind, spare);
+  const device = await unusedKey('enrol', member, name);
+  await add(device, (key) =>
+    submitBy(spare, member, 'member.sign-in', { ...key, device: deviceName() }),
   );
+  await removeBorrowed(device).catch(console.warn);
 }

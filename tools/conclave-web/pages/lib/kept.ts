@@ -1,14 +1,19 @@
 // Stores values in this browser that must survive a reload: unsent texts, and marks of the items
-// that the reader has seen.
+// that the reader has seen. Each member has their own.
 import { useEffect, useState } from 'preact/hooks';
 import { storedName } from './root.ts';
+import { browserStore, personal } from './storage.ts';
 
-const keyOf = (name: string) => storedName(`conclave-${name}`);
+/** What this browser has verified about the cluster holds for all who use it, also for guests. */
+const isCommon = (name: string) => /^(anchor|trustees|round) /.test(name);
+
+const keyOf = (name: string) => storedName(`conclave-${isCommon(name) ? name : personal(name)}`);
 
 /** Returns the stored value, or null if there is none. */
 export function readKept<T>(name: string): T | null {
   try {
-    return JSON.parse(localStorage.getItem(keyOf(name)) ?? 'null') as T | null;
+    const common = isCommon(name) ? localStorage.getItem(keyOf(name)) : null;
+    return JSON.parse(browserStore().getItem(keyOf(name)) ?? common ?? 'null') as T | null;
   } catch {
     return null; // the browser forbids storage, or the text is not from this module
   }
@@ -20,8 +25,8 @@ export function readKept<T>(name: string): T | null {
  */
 export function keep(name: string, value: unknown) {
   try {
-    if (value === null) localStorage.removeItem(keyOf(name));
-    else localStorage.setItem(keyOf(name), JSON.stringify(value));
+    if (value === null) browserStore().removeItem(keyOf(name));
+    else browserStore().setItem(keyOf(name), JSON.stringify(value));
     return true;
   } catch {
     return false;
@@ -33,20 +38,21 @@ export function keep(name: string, value: unknown) {
  * removes it.
  */
 export function useKept<T>(name: string, standard: T): [T, (value: T | null) => void] {
-  const [state, setState] = useState(() => ({ name, value: readKept<T>(name) }));
-  const current = state.name === name ? state.value : readKept<T>(name);
+  const key = keyOf(name);
+  const [state, setState] = useState(() => ({ key, value: readKept<T>(name) }));
+  const current = state.key === key ? state.value : readKept<T>(name);
   useEffect(() => {
-    const follow = ({ key }: StorageEvent) => {
-      if (key === keyOf(name)) setState({ name, value: readKept<T>(name) });
+    const follow = (event: StorageEvent) => {
+      if (event.key === key) setState({ key, value: readKept<T>(name) });
     };
     addEventListener('storage', follow);
     return () => removeEventListener('storage', follow);
-  }, [name]);
+  }, [key]);
   return [
     current ?? standard,
     (value) => {
       keep(name, value);
-      setState({ name, value });
+      setState({ key, value });
     },
   ];
 }

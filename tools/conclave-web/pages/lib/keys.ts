@@ -1,10 +1,12 @@
-// The member's key in this browser.
+// The keys of the members who use this browser. storage.ts says whose key a tab uses.
 //
 // The secret key is in IndexedDB, as a CryptoKey that cannot be exported. So no script can read it.
 // It is lost if the browser clears its storage, so the pages offer a spare key (spare.ts).
 import { keyText, type KeyPair, type Signer } from 'conclave-client/signer.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { storeAccess } from './database.ts';
+import { settleLanguage } from './language.tsx';
+import { isBorrowed, setTabMember, storeNothing, tabMember } from './storage.ts';
 
 /** A member's key, and when it was made. */
 export type Identity = Signer & { made: number };
@@ -17,6 +19,10 @@ export type Way = 'enrol' | 'ask' | 'recovery' | 'device' | 'join';
 /** A key that cannot sign yet. `request` is the text with which somebody else adds it, if any. */
 export type Waiting = Identity & { way: Way; name: string; request: string; isMailed?: boolean };
 
+/** The name of a guest's key in the member's account. It is translated only for display. */
+export const BORROWED = 'Borrowed device';
+
+// The names of records, before the member's id. Earlier releases have one of each, without an id.
 const CURRENT = 'current';
 const WAITING = 'waiting';
 const SEEN = 'seen';
@@ -37,7 +43,8 @@ const channel = new BroadcastChannel('conclave-identity');
 const listeners = new Set<() => void>();
 /** The identity, null if there is none, or undefined until it has been read. */
 let current: Identity | null | undefined;
-let waiting: Waiting | null | undefined;
+let stored: Identity[] = [];
+let waiting: Waiting[] | undefined;
 /** The promise of the latest read of the keys from IndexedDB. */
 let reading: Promise<void> | undefined;
 channel.onmessage = () => {
@@ -50,19 +57,26 @@ const isSame = (known: Identity | null | undefined, found: Identity | null | und
   known.member === found.member &&
   keyText(known.publicKey) === keyText(found.publicKey);
 
+/** Returns the newest key of each member, the newest first. */
+const newestOfEach = <Key extends Identity>(keys: Key[]) =>
+  keys
+    .sort((a, b) => b.made - a.made)
+    .filter((key) => key === keys.find(({ member }) => member === key.member));
+
 /**
  * Loads the keys. IndexedDB returns a new object each time. `current` keeps its object unless the
  * key has changed, because the client signs a new token for each new object.
  */
 async function load() {
-  const get = <T>(name: string) =>
-    withStore<T | undefined>('readonly', (store) => store.get(name)).catch(() => null);
-  const [identityFound, waitingFound] = await Promise.all([
-    get<Identity>(CURRENT),
-    get<Waiting>(WAITING),
-  ]);
-  if (!isSame(current, identityFound)) current = identityFound ?? null;
-  waiting = waitingFound ?? null;
+  const all = await withStore<(Identity | Waiting | string[] | CryptoKey)[]>('readonly', (store) =>
+    store.getAll(),
+  ).catch(() => []);
+  const keys = all.filter((each): each is Identity | Waiting => 'member' in each);
+  stored = newestOfEach(keys.filter((each) => !('way' in each)));
+  waiting = newestOfEach(keys.filter((each) => 'way' in each));
+  if (tabMember() === null && stored.length === 1) setTabMember(stored[0].member);
+  const found = stored.find(({ member }) => member === tabMember());
+  if (!isBorrowed() && !isSame(current, found)) current = found ?? null;
   for (const listener of listeners) listener();
 }
 
@@ -80,16 +94,16 @@ async function changed() {
   channel.postMessage('');
 }
 
-/** Returns the identity of this browser, or null. */
+/** Returns the identity of this tab, or null. */
 export async function identity() {
   if (current === undefined) await (reading ?? read());
   return current ?? null;
 }
 
-/** Returns the key that cannot sign yet, or null. */
-export async function waitingKey() {
+/** Returns the keys that cannot sign yet. */
+export async function waitingKeys() {
   await read();
-  return waiting ?? null;
+  return waiting ?? [];
 }
 
 /** Renders the component again when a key of this browser changes. */
@@ -114,47 +128,69 @@ export function useIdentity() {
   return current;
 }
 
-/**
- * Returns the key that the cluster does not know yet, null if there is none, or undefined until it
- * has been read.
- */
+/** Returns a key for each member who is signed in on this browser. */
+export function useStoredKeys() {
+  useKeys();
+  return stored;
+}
+
+/** Returns the keys that cannot sign yet, or undefined until they have been read. */
 export function useWaiting() {
   useKeys();
   return waiting;
 }
 
-/** Stores the identity, and removes the former one and the waiting key. */
-async function keep(next: Identity) {
+/** Removes a member's record, also under the name that earlier releases gave it. */
+function remove(store: IDBObjectStore, name: string, member: string) {
+  const plain = store.get(name) as IDBRequest<Identity | undefined>;
+  plain.onsuccess = () => plain.result?.member === member && store.delete(name);
+  return store.delete(`${name} ${member}`);
+}
+
+/** Stores a key in place of the member's waiting key and former record. */
+async function put(name: string, key: Identity) {
   await withStore('readwrite', (store) => {
-    store.delete(WAITING);
-    return store.put(next, CURRENT);
+    for (const each of [WAITING, name]) remove(store, each, key.member);
+    return store.put(key, `${name} ${key.member}`);
   });
   navigator.storage?.persist?.().catch(() => false); // Firefox asks the user for permission
-  await changed();
 }
 
 /** Stores a key that the cluster does not know yet. */
-export async function keepWaiting(next: Waiting) {
-  await withStore('readwrite', (store) => store.put(next, WAITING));
-  navigator.storage?.persist?.().catch(() => false);
+export const keepWaiting = (next: Waiting) => put(WAITING, next).then(changed);
+
+/** Stores a key beside those of other members. If `takesTab`, this tab uses it from now on. */
+export async function signWith({ member, publicKey, key, made }: Identity, takesTab = true) {
+  await put(CURRENT, { member, publicKey, key, made });
+  if (takesTab) {
+    setTabMember(member);
+    settleLanguage(true);
+  }
   await changed();
 }
 
-/** Makes this key the identity of this browser. */
-export const signWith = ({ member, publicKey, key, made }: Identity) =>
-  keep({ member, publicKey, key, made });
-
-/** Removes the waiting key from this browser. */
-export async function forgetWaiting() {
-  await withStore('readwrite', (store) => store.delete(WAITING));
-  await changed();
+/** Uses a key without storing it. With null, the guest has gone, and this page signs nothing more. */
+export function signAsGuest(guest: Identity | null) {
+  settleLanguage(false);
+  storeNothing();
+  current = guest;
+  return read();
 }
 
-/** Removes the key from this browser. */
-export async function forget() {
-  await withStore('readwrite', (store) => store.delete(CURRENT));
-  await changed();
+/** Hands the tab to a member, or with '' asks who it is. The reload clears the page's memory. */
+export function switchTo(member: string) {
+  settleLanguage(false);
+  setTabMember(member);
+  location.reload();
 }
+
+/** Removes the member's waiting key from this browser. */
+export const forgetWaiting = (member: string) =>
+  withStore('readwrite', (store) => remove(store, WAITING, member)).then(changed);
+
+/** Removes the member's key from this browser. */
+export const forget = (member: string) =>
+  withStore('readwrite', (store) => remove(store, CURRENT, member)).then(changed);
 
 /** Returns true if this browser stores the key and gives it back. */
 export async function canStore(key: CryptoKey) {
@@ -178,7 +214,7 @@ export const setSeenKeys = (member: string, keys: string[]) =>
 /** Marks a key (hexadecimal) that this browser adds, so that it gives no warning about it. */
 export async function markSeen(member: string, key: string) {
   const seen = await seenKeys(member);
-  if (seen) await setSeenKeys(member, [...seen, key]);
+  if (seen && !isBorrowed()) await setSeenKeys(member, [...seen, key]);
 }
 
 /**

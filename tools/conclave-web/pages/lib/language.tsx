@@ -6,6 +6,7 @@
 import { translateWith } from 'conclave-client/words.ts';
 import type { ComponentChildren } from 'preact';
 import { ROOT } from './root.ts';
+import { firstMember, ifAllowed, personal, tabMember } from './storage.ts';
 
 /** The languages of the pages, each with its own name for itself. */
 export const LANGUAGES = { en: 'English', de: 'Deutsch', pt: 'Português', ar: 'العربية' };
@@ -15,13 +16,8 @@ const CHOICE = 'conclave-language';
 
 const isLanguage = (tag: string): tag is Language => Object.hasOwn(LANGUAGES, tag);
 
-function storedChoice() {
-  try {
-    return localStorage.getItem(CHOICE) ?? '';
-  } catch {
-    return ''; // the browser allows no storage
-  }
-}
+const storedChoice = () =>
+  ifAllowed(() => sessionStorage.getItem(CHOICE) ?? localStorage.getItem(personal(CHOICE))) ?? '';
 
 const wishes = [storedChoice(), ...(globalThis.navigator?.languages ?? [])];
 
@@ -34,9 +30,20 @@ export const locale = wishes.find((tag) => tag.startsWith(`${language}-`)) ?? la
 
 /** Stores the member's choice, and loads the page again in that language. */
 export function chooseLanguage(chosen: Language) {
-  localStorage.setItem(CHOICE, chosen);
+  // Somebody who is not in yet must not change the language of this browser's members.
+  const isNewcomer = firstMember() && (!tabMember() || /\/(join|lost)$/.test(location.pathname));
+  sessionStorage.setItem(CHOICE, chosen);
+  if (!isNewcomer) settleLanguage(true);
   location.reload();
 }
+
+/** Ends a newcomer's choice of a language. If `isKept`, it becomes that of this tab's member. */
+export const settleLanguage = (isKept: boolean) =>
+  ifAllowed(() => {
+    const chosen = sessionStorage.getItem(CHOICE);
+    sessionStorage.removeItem(CHOICE);
+    if (chosen && isKept) localStorage.setItem(personal(CHOICE), chosen);
+  });
 
 type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string };
 /** A sentence, or its plural forms, of which the value `count` chooses one. */

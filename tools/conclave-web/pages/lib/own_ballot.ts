@@ -5,6 +5,7 @@ import { orNull } from 'conclave-client/problem.ts';
 import { useAnswer, useLoaded } from './answer.ts';
 import { get } from './api.ts';
 import { shuffledFor } from './option_order.ts';
+import { isVoting } from './phase.ts';
 import { isAmong, type Reader } from './reader.ts';
 
 /** Returns the questions with their options in the order of this voter. */
@@ -38,6 +39,9 @@ async function loadOwn(poll: Api.Poll, member: string) {
     questionsFor(poll, member),
     orNull(get('polls/{poll}/ballots/{member}', { poll: poll.id, member })),
   ]);
+  // The ballot reports a failure when it is cast.
+  if (poll.hidden && isVoting(poll) && roll.items.length > 0)
+    await import('./poll_key.ts').then(({ preload }) => preload(poll, member)).catch(console.warn);
   const isSecret = poll.hidden?.mode === 'secret';
   return {
     voter: roll.items.at(0),

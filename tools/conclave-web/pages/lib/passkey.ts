@@ -2,6 +2,7 @@
 // 10.1.4). No server stores or checks anything of WebAuthn, so challenges are only random.
 import { t } from './language.tsx';
 import { IS_SELF_SIGNED } from './site.ts';
+import { isBorrowed } from './storage.ts';
 
 const PRF_INPUT = 'conclave passkey v1';
 /** Ed25519, ES256 and RS256. The passkey's own signatures are never used. */
@@ -20,7 +21,9 @@ export const canAskForPasskey = () => hasWebAuthn() && !/^[\d.]+$|^\[/.test(loca
  * certificate, except on this machine.
  */
 export const hasPasskeys = () =>
-  canAskForPasskey() && (!IS_SELF_SIGNED || /(^|\.)localhost$/.test(location.hostname));
+  !isBorrowed() &&
+  canAskForPasskey() &&
+  (!IS_SELF_SIGNED || /(^|\.)localhost$/.test(location.hostname));
 
 /** Returns true if the browser's error says that it does not trust the site's certificate. */
 const blamesCertificate = ({ name, message }: DOMException) =>

@@ -4,7 +4,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { BadAnswers, hiddenBallot } from 'conclave-client/hidden/ballot.ts';
 import { refuseKey, signedKey, voterOf } from 'conclave-client/hidden/poll_key.ts';
 import { FalseTerms, type Terms, type Trustee } from 'conclave-client/hidden/terms.ts';
-import { patiently, Problem } from 'conclave-client/problem.ts';
+import { isTemporary, patiently, Problem } from 'conclave-client/problem.ts';
 import { anchorOf } from './anchor.ts';
 import { gateway, get } from './api.ts';
 import { keep, readKept } from './kept.ts';
@@ -56,8 +56,23 @@ async function checkedKey(poll: Api.Poll): Promise<PollKey> {
   return key;
 }
 
+/** What was loaded with the ballots, for the case that the connection is lost before the vote. */
+const keys = new Map<string, PollKey>();
+const voters = new Map<string, Awaited<ReturnType<typeof voterOf>>>();
+const roundOf = ({ id, hidden }: Api.Poll) => `${id} ${hidden?.round} ${hidden?.key}`;
+
 /** Loads and checks the key of a poll whose trustees have made it. */
-export const loadKey = (poll: Api.Poll) => checkedKey(poll).catch(refuseKey);
+export async function loadKey(poll: Api.Poll) {
+  const key = await checkedKey(poll).catch(refuseKey);
+  keys.set(roundOf(poll), key);
+  return key;
+}
+
+/** Loads all that `encryptFor` needs without a connection. */
+export async function preload(poll: Api.Poll, member: string) {
+  voters.set(`${poll.id} ${member}`, await voterOf(gateway, poll.id, member));
+  if (poll.hidden?.phase === 'open' && !keys.has(roundOf(poll))) await loadKey(poll);
+}
 
 /** Returns when the poll has the key of its round. Throws if that round is over. */
 async function untilReady({ id, hidden: seen }: Api.Poll) {
@@ -83,11 +98,18 @@ async function untilReady({ id, hidden: seen }: Api.Poll) {
   }
 }
 
-/** Loads what a ballot needs besides its answers. Waits while the cluster cannot answer. */
+/** Loads what a ballot needs besides its answers. Without an answer, it uses `preload`, or waits. */
 const gather = (poll: Api.Poll, member: string) =>
   patiently(async () => {
-    await untilReady(poll);
-    return Promise.all([loadKey(poll), voterOf(gateway, poll.id, member)]);
+    try {
+      await untilReady(poll);
+      return await Promise.all([loadKey(poll), voterOf(gateway, poll.id, member)]);
+    } catch (problem) {
+      const [key, voter] = [keys.get(roundOf(poll)), voters.get(`${poll.id} ${member}`)];
+      if (!isTemporary(problem) || !key || !voter) throw problem;
+      checkRound(key.cluster, key.terms);
+      return [key, voter] as const;
+    }
   }, Infinity);
 
 /** Returns the body of a ballot.cast with these answers. `poll` is what the voter has seen. */

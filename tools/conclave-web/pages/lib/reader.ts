@@ -1,9 +1,11 @@
 // The member whose key is in this browser, and what they may do. This decides only which buttons
 // the pages show: the cluster checks every command.
 import type * as Api from 'conclave-client/answers.ts';
+import { toHex } from 'conclave-client/bytes.ts';
 import { useAnswer } from './answer.ts';
 import { useIdentity } from './keys.ts';
 import { aboutMember, isOperator } from './people.ts';
+import { isBorrowed } from './storage.ts';
 
 /** The member who is signed in. */
 export type Reader = {
@@ -42,6 +44,28 @@ export function useReader(): Reader {
     powers: value?.powers ?? (value && isOperator(value) ? ['nodes'] : []),
     chair: known ? active && !bound && value.roles.includes('chair') : undefined,
   };
+}
+
+/** Returns the recovery of the reader's account, if this device can stop it. */
+export function useStoppableRecovery() {
+  const who = useIdentity();
+  const { id, member } = useReader();
+  const recovery = useAnswer(
+    member ? 'recoveries' : null,
+    { member: id },
+    aboutMember(id),
+  ).value?.items.at(0);
+  if (!who || !recovery || recovery.state === 'stopped') return null;
+  const addedAt = (key: string) => Number(member?.keys.find((each) => each.key === key)?.from);
+  const isOlder = addedAt(toHex(who.publicKey)) < addedAt(recovery.key);
+  return recovery.state !== 'granted' || isOlder ? recovery : null;
+}
+
+/** Returns the to-do items without the warning of the recovery that has let this device in. */
+export function useOwnItems<Item extends Pick<Api.TodoItem, 'kind' | 'id'>>(items: Item[] = []) {
+  const member = useIdentity()?.member;
+  const warns = useStoppableRecovery() !== null || isBorrowed();
+  return items.filter(({ kind, id }) => warns || kind !== 'recovery' || id !== member);
 }
 
 /** Returns whether the reader is suspended, and so can read only their open votes. */

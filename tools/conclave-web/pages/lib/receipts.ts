@@ -3,6 +3,7 @@ import { receiptFile } from 'conclave-client/receipt_file.ts';
 import { get } from './api.ts';
 import { storeAccess } from './database.ts';
 import { save } from './save.ts';
+import { isBorrowed, tabMember } from './storage.ts';
 
 /** `index` and `position` are the place of the ballot in the log. */
 export type Receipt = {
@@ -22,9 +23,13 @@ export type Receipt = {
 
 const withStore = storeAccess('conclave-receipts', 'receipts', { keyPath: 'id' });
 
-/** Returns the receipts that this browser has, the newest first. */
+const ofGuest = new Map<string, Receipt>();
+
+/** Returns the receipts of this tab's member, the newest first. Without any key, it returns all. */
 export async function savedReceipts(): Promise<Receipt[]> {
-  const receipts = await withStore<Receipt[]>('readonly', (store) => store.getAll());
+  const all = await withStore<Receipt[]>('readonly', (store) => store.getAll());
+  const own = all.filter(({ member }) => member === (tabMember() ?? member));
+  const receipts = isBorrowed() ? [...ofGuest.values()] : own;
   return receipts.sort((a, b) => Number(b.time) - Number(a.time));
 }
 
@@ -43,7 +48,8 @@ export const savedReceipt = (ballot: {
 }): Promise<Receipt | undefined> => withStore('readonly', (store) => store.get(idOf(ballot)));
 
 export async function keepReceipt(receipt: Receipt) {
-  await withStore('readwrite', (store) => store.put(receipt));
+  if (isBorrowed()) ofGuest.set(receipt.id, receipt);
+  else await withStore('readwrite', (store) => store.put(receipt));
   return receipt;
 }
 
@@ -58,5 +64,6 @@ export async function fetchReceipt(ballot: Omit<Receipt, 'id' | 'text'>) {
   return keepReceipt({ ...ballot, id: idOf(ballot), text });
 }
 
+/** Ids can have colons, which Windows refuses in the name of a file. */
 export const download = (receipt: Receipt) =>
-  save(receiptFile(receipt), new Blob([receipt.text], { type: 'text/plain' }));
+  save(receiptFile(receipt).replaceAll(':', '_'), new Blob([receipt.text], { type: 'text/plain' }));

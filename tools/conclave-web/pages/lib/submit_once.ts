@@ -12,6 +12,7 @@ import { keyText } from 'conclave-client/signer.ts';
 import { identity } from './keys.ts';
 import { storedName } from './root.ts';
 import { sign, submitSigned } from './sign.ts';
+import { tabStore } from './storage.ts';
 
 /**
  * A second command of these kinds with the same contents has no further effect. So they are signed
@@ -43,15 +44,15 @@ export async function submitOnce<K extends Kind>(kind: K, body: Api.Bodies[K]) {
   const name = storedName(
     `conclave-sent ${signer && keyText(signer.publicKey)} ${kind} ${JSON.stringify(given)}`,
   );
-  const kept = REPEATABLE.has(kind) ? null : sessionStorage.getItem(name);
+  const kept = REPEATABLE.has(kind) ? null : tabStore().getItem(name);
   const command = kept ? fromBase64(kept) : await sign(kind, given);
-  sessionStorage.setItem(name, toBase64(command));
+  tabStore().setItem(name, toBase64(command));
   try {
     const reply = await submitSigned(command, { hasCopies: kept !== null });
-    sessionStorage.removeItem(name);
+    tabStore().removeItem(name);
     return reply as Api.Reply & { result: Api.Results[K] };
   } catch (error) {
-    if (!isTemporary(error)) sessionStorage.removeItem(name);
+    if (!isTemporary(error)) tabStore().removeItem(name);
     throw error;
   }
 }

@@ -18,11 +18,13 @@ import {
   problemsOf,
   type Problems,
 } from '../lib/entries.ts';
+import { switchTo } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { own } from '../lib/own.ts';
 import { isSecondRound } from '../lib/phase.ts';
 import { useProblem } from '../lib/problem.ts';
 import { useConstitution } from '../lib/reader.ts';
+import { isBorrowed } from '../lib/storage.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Answers } from './answer.tsx';
 import { QuestionEffects, useLacksPlans } from './effects.tsx';
@@ -92,6 +94,17 @@ function useSigning({ poll, voter: { member }, entries }: Props) {
   return { sign, isBusy, failure };
 }
 
+const Voter = ({ voter }: { voter: Api.Voter }) => (
+  <p class="small">
+    {tx('You vote as {name}.', { name: <Name id={voter.member} /> })}{' '}
+    {!isBorrowed() && (
+      <button type="button" class="link" onClick={() => switchTo('')}>
+        {t('Not you?')}
+      </button>
+    )}
+  </p>
+);
+
 const FinalWarning = ({ poll, entries }: Props) =>
   isFinal(poll, answersOf(poll.questions, entries)) && (
     <p class="note warn">{t('Your vote is final. You cannot change it once you have cast it.')}</p>
@@ -119,7 +132,7 @@ function Review({ back, ...props }: Props & { back: () => void }) {
         {t('Is this your ballot?')}
       </h2>
       <Answers poll={poll} answers={answersOf(poll.questions, entries)} below={below} />
-      <p class="small">{tx('You vote as {name}.', { name: <Name id={voter.member} /> })}</p>
+      <Voter voter={voter} />
       <Audience poll={poll} />
       <FinalWarning {...props} />
       {failure}
@@ -224,6 +237,7 @@ function Form({
               : t('Review my ballot')}
         </span>
       </button>
+      <Voter voter={voter} />
       {ballot && (
         <>
           <p class="small">{t('This replaces the whole ballot that you have cast.')}</p>
@@ -250,7 +264,9 @@ function stateWords({ hidden }: Api.Poll, sent: Cast | undefined) {
   if (sent?.state === 'waiting')
     return [
       t('Your ballot is not confirmed yet, so we do not know whether it counts.'),
-      t('This page keeps sending it. If you close the page, it goes on when you return.'),
+      isBorrowed()
+        ? t('This page keeps sending it. Keep it open.')
+        : t('This page keeps sending it. If you close the page, it goes on when you return.'),
     ];
   if (sent?.state === 'refused') return [t('Your ballot was refused and does not count.')];
   return sent ? [t('Your ballot is on its way. It is not counted yet.')] : [];

@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { chooseLanguage, language, LANGUAGES, t, type Language } from '../lib/language.tsx';
 import { useLogo } from '../lib/logo.ts';
+import { isBorrowed } from '../lib/storage.ts';
 import { setTitle } from '../lib/title.ts';
 
 /** Returns what everybody may know of the cluster. */
@@ -35,6 +36,7 @@ export function Brand() {
 /** Chooses the language. Translated pages always have the note that a model made them. */
 export function LanguageChoice({ hasNote = language !== 'en' }: { hasNote?: boolean }) {
   const tags = Object.keys(LANGUAGES) as Language[];
+  if (isBorrowed()) return null; // the reload would sign the guest out
   return (
     <div class="row wrap">
       <select

@@ -9,7 +9,7 @@ import { CannotSign } from './cannot_sign.tsx';
 async function obstacle() {
   if (!canSign()) return 'insecure';
   const trial = await newDeviceKey().catch(() => null);
-  if (!trial) return 'too old';
+  if (!trial || !('groupBy' in Map)) return 'too old';
   return (await canStore(trial.key)) ? 'none' : 'no storage';
 }
 
@@ -25,7 +25,7 @@ const Unfit = ({ isOld }: { isOld: boolean }) => (
       </strong>{' '}
       {!isOld && t('Allow this site to store data, or use another browser.')}
     </p>
-    <p>{t('These work: Chrome or Edge 137, Firefox 129, Safari 17, and later versions.')}</p>
+    <p>{t('These work: Chrome or Edge 137, Firefox 129, Safari 17.4, and later versions.')}</p>
   </div>
 );
 

@@ -11,6 +11,16 @@ export const mayInvite = (reader: Reader, { status }: Pick<Api.Member, 'status'>
   (status === 'active' && may(reader, 'membership')) ||
   (status === 'applicant' && (may(reader, 'membership') || may(reader, 'register')));
 
+/** The first state machine version in which an expired link can begin a join. */
+const LATE_JOINS_FROM = 6;
+
+/** Returns true if this invitee's link outlasts its date, and holders of `recover` confirm joins. */
+export const joinsLate = (cluster: Api.ClusterGetAnswer | undefined, { status }: Api.Member) =>
+  status === 'active' &&
+  cluster?.way_back?.renews === false &&
+  cluster.way_back.groups.length > 0 &&
+  Number(cluster.rules) >= LATE_JOINS_FROM;
+
 export const hasExpired = ({ invitation }: Api.Member) =>
   Boolean(invitation && !invitation.waiting && Number(invitation.until) < Date.now());
 

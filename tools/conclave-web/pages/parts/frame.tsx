@@ -3,20 +3,27 @@
 import { Component, type ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { reloadAll } from '../lib/answer.ts';
-import { useIdentity } from '../lib/keys.ts';
+import { useIdentity, useStoredKeys, useWaiting } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { watchState, type State } from '../lib/live.ts';
 import { reloadNames } from '../lib/names.ts';
 import { useFields } from '../lib/pages.ts';
 import { standingWords } from '../lib/people.ts';
-import { useReader, type Reader } from '../lib/reader.ts';
+import { useOwnItems, useReader, type Reader } from '../lib/reader.ts';
+import { isBorrowed } from '../lib/storage.ts';
 import { needsAction } from '../lib/todo.ts';
 import { Brand, LanguageChoice, useHello } from './brand.tsx';
 import { Icon, type IconName } from './icon.tsx';
+import { lazy } from './lazy.tsx';
 import { IfMoved } from './moved_lazy.tsx';
 import { Heading } from './parts.tsx';
 import { Face } from './person.tsx';
 import { IfRestored } from './restored.tsx';
+
+const GuestBar = lazy(async () => (await import('./borrowed.tsx')).GuestBar);
+const SharedBar = lazy(async () => (await import('./shared_browser.tsx')).SharedBar);
+const WhoIsIt = lazy(async () => (await import('./shared_browser.tsx')).WhoIsIt);
+const Awaited = lazy(async () => (await import('./shared_browser.tsx')).Awaited);
 
 /** The five places. Each has its own address first, and then those of the pages that lie in it. */
 const places = (): [IconName, string, string[]][] => [
@@ -182,6 +189,32 @@ function Me({ reader: { id, member, chair, applicant }, path }: { reader: Reader
   );
 }
 
+/** Shows a page to those who may see it, and says who acts if that could be in doubt. */
+function Gate({ path, children }: { path: string; children?: ComponentChildren }) {
+  const who = useIdentity();
+  const { length } = useStoredKeys();
+  const waiting = useWaiting();
+  const isPrivate = useHello()?.reads === 'members';
+  const isOpen = OPEN_PLACES.some((place) => isWithin(place, path));
+  const isAsked = who === null && length > 0 && (!isOpen || path === '/verify');
+  return (
+    <>
+      <div class="acting screen-only">
+        {who &&
+          (isBorrowed() ? (
+            <GuestBar guest={who} />
+          ) : (
+            length > 1 && <SharedBar member={who.member} />
+          ))}
+        {!isOpen &&
+          !isBorrowed() &&
+          waiting?.map((key) => <Awaited key={key.member} waiting={key} />)}
+      </div>
+      {isAsked ? <WhoIsIt /> : who === null && isPrivate && !isOpen ? <MembersOnly /> : children}
+    </>
+  );
+}
+
 export function Frame({ path, children }: { path: string; children?: ComponentChildren }) {
   const reader = useReader();
   const member = reader.id;
@@ -200,11 +233,10 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
     ['kind', 'id'],
     (event) => event.type !== 'ballot.in' || event.member === member,
   ).value;
-  const waiting = todo?.items.filter((item) => needsAction(item, member)) ?? [];
+  const waiting = useOwnItems(todo?.items).filter((item) => needsAction(item, member));
   const isIn = (pages: string[]) => pages.some((page) => isWithin(page, path));
   const current = (...pages: string[]) => (isIn(pages) ? 'page' : undefined);
   if (isDoor(path)) return <>{children}</>;
-  const isClosed = isVisitor && hello?.reads === 'members' && !isIn(OPEN_PLACES);
   return (
     <div class="app">
       <header>
@@ -245,7 +277,7 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
           <Connection leaderless={hello?.leader === '0'} />
           <IfMoved />
           <IfRestored />
-          {isClosed ? <MembersOnly /> : children}
+          <Gate path={path}>{children}</Gate>
         </main>
         <footer>
           <nav aria-label={t('More pages')}>

@@ -1,6 +1,7 @@
 // A member's devices and spare keys, by name.
 import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
+import { BORROWED } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { dateOf } from '../lib/time.tsx';
 import { Glyph } from './icon.tsx';
@@ -11,6 +12,7 @@ export type AnyKey = Pick<Api.SpareKey, 'key' | 'name'> & Partial<Api.SpareKey>;
 export function keyName({ purpose, name }: AnyKey) {
   if (purpose === 'code') return t('Recovery code');
   if (purpose === 'passkey') return name ? t('Passkey from {name}', { name }) : t('Passkey');
+  if (name === BORROWED) return t('Borrowed device');
   return name || t('Device without a name');
 }
 

@@ -7,6 +7,8 @@ import { useAnswer } from '../lib/answer.ts';
 import { seenKeys, setSeenKeys, useIdentity, type Identity } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { aboutMember, keysInForce, sparesInForce } from '../lib/people.ts';
+import { useStoppableRecovery } from '../lib/reader.ts';
+import { isBorrowed } from '../lib/storage.ts';
 import { keyName, type AnyKey } from './key_list.tsx';
 import { Status } from './parts.tsx';
 
@@ -39,14 +41,9 @@ function Added({ member, who }: Props) {
   );
 }
 
-function Recovering({ member, who }: Props) {
-  const answer = useAnswer('recoveries', { member: member.id }, aboutMember(member.id));
-  const [recovery] = answer.value?.items ?? [];
-  const addedAt = (key: Uint8Array) =>
-    Number(member.keys.find((each) => isSame(each.key, key))?.from);
-  const isOlder = recovery && addedAt(who.publicKey) < addedAt(fromHex(recovery.key));
-  if (!recovery || recovery.state === 'stopped' || (recovery.state === 'granted' && !isOlder))
-    return null;
+function Recovering() {
+  const recovery = useStoppableRecovery();
+  if (!recovery) return null;
   return (
     <Status
       tone="bad"
@@ -73,8 +70,8 @@ export function NewKeys() {
     who &&
     value && (
       <>
-        <Recovering member={value} who={who} />
-        <Added key={id} member={value} who={who} />
+        <Recovering />
+        {!isBorrowed() && <Added key={id} member={value} who={who} />}
       </>
     )
   );

@@ -5,24 +5,30 @@ import { secretOfCode } from 'conclave-client/letters.ts';
 import type { KeyPair } from 'conclave-client/signer.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
+import { keyOfCode } from '../lib/enrol.ts';
 import { t, tx } from '../lib/language.tsx';
 import { canAskForPasskey, hasPasskeys, passkeySecret } from '../lib/passkey.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { save } from '../lib/save.ts';
 import { addCode, addPasskey } from '../lib/spare.ts';
+import { isBorrowed } from '../lib/storage.ts';
 import { Icon } from './icon.tsx';
 import { IdInput } from './input.tsx';
 import { Step } from './step.tsx';
 
-/** Shows a new recovery code, this one time. Printing the page prints only the code. */
-export function NewCode({ code, name, done }: { code: string; name: string; done: () => void }) {
+/**
+ * Shows a new recovery code, this one time. Printing the page prints only the code. Without `done`,
+ * the code is that of a newcomer on somebody else's device.
+ */
+export function NewCode({ code, name, done }: { code: string; name: string; done?: () => void }) {
   const assembly = useAnswer('', {}).value?.name ?? '';
   const title = t('Recovery code of {name} for {assembly}', { name, assembly });
   const use = t('To get back in, enter it at {address}', { address: urlOf('/sign-in') });
-  const restores = may(useReader(), 'nodes')
-    ? [t('It also restores our backups, from the next one on. Keep any older code until then.')]
-    : [];
+  const restores =
+    may(useReader(), 'nodes') && done
+      ? [t('It also restores our backups, from the next one on. Keep any older code until then.')]
+      : [];
   const file = () =>
     new Blob([[title, code, use, ...restores, ''].join('\n\n')], { type: 'text/plain' });
   return (
@@ -40,10 +46,14 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
       <p>{t('You see it only now. Keep it like a house key: whoever has it can vote as you.')}</p>
       <div class="row wrap">
         <button onClick={() => print()}>{t('Print')}</button>
-        <button onClick={() => save('recovery-code.txt', file())}>{t('Save')}</button>
-        <button class="main" onClick={done}>
-          {t('I have kept it')}
-        </button>
+        {done && !isBorrowed() && (
+          <button onClick={() => save('recovery-code.txt', file())}>{t('Save')}</button>
+        )}
+        {done && (
+          <button class="main" onClick={done}>
+            {t('I have kept it')}
+          </button>
+        )}
       </div>
     </div>
   );
@@ -127,7 +137,7 @@ export function WithCode({ label, use }: UseSpare) {
   const run = async () => {
     const secret = await secretOfCode(code);
     if (!secret) throw new Error(t('This code has a typing error. Check all seven groups.'));
-    await use(await keyOfSecret('code', secret));
+    await use(await keyOfCode(secret));
   };
   return (
     <Step label={label} run={run}>

@@ -14,6 +14,7 @@ import { CheckLetters } from './check_letters.tsx';
 import { Loaded } from './parts.tsx';
 import { PassLink } from './pass_link.tsx';
 import { Code } from './qr_code.tsx';
+import { WhoConfirms } from './way_back.tsx';
 
 const ComeBack = () => (
   <p class="small">
@@ -77,6 +78,9 @@ function ForRecovery({ waiting, found }: { waiting: Waiting; found: Whose | null
       </p>
       <CheckLetters of={waiting.publicKey} />
       <p>
+        <WhoConfirms />
+      </p>
+      <p>
         {waiting.isMailed
           ? t('We have emailed the officers this link. It has no secret.')
           : t('Send the officers this link first. It has no secret.')}
@@ -121,10 +125,14 @@ function Progress({ waiting, found }: { waiting: Waiting; found: Whose | null })
       return (
         <>
           <p class="lead" role="status">
-            {t('This group checks everyone who joins. Call an officer, and read these letters:')}
+            {t('An officer must confirm that it’s you. Call one, and read these letters:')}
           </p>
           <CheckLetters of={waiting.publicKey} />
-          <p>{t('It must be another officer than the one who invited you.')}</p>
+          <p>
+            {tx('It must be somebody other than {inviter}, who invited you.', {
+              inviter: found?.inviter?.name,
+            })}
+          </p>
           <ComeBack />
         </>
       );
@@ -140,7 +148,7 @@ export function UnlessWaiting({
   children: ComponentChildren;
 }) {
   const stored = useWaiting();
-  const waiting = stored && concerns(stored) ? stored : null;
+  const waiting = stored?.find(concerns) ?? null;
   const from = useWhose(
     waiting,
     waiting?.way === 'device' ? PAUSE_FOR_DEVICE_MS : PAUSE_FOR_OFFICERS_MS,
@@ -167,12 +175,15 @@ export function UnlessWaiting({
       ) : (
         <Loaded from={from}>{(found) => <Progress waiting={waiting} found={found} />}</Loaded>
       )}
+      <a class="link" href="/sign-in?another">
+        {t('Sign in another way')}
+      </a>
       <details>
         <summary>{t('Start again')}</summary>
         <div class="stack">
           <p>{t('This browser then forgets the request, and it can never let you in.')}</p>
           <div>
-            <button class="danger" onClick={forgetWaiting}>
+            <button class="danger" onClick={() => forgetWaiting(waiting.member)}>
               {t('Forget this request')}
             </button>
           </div>

@@ -14,6 +14,7 @@ import { aboutMember, keysInForce, sparesInForce } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
 import { save } from '../lib/save.ts';
 import { addCode, addKeyFile, addPasskey, addSignInLink } from '../lib/spare.ts';
+import { isBorrowed } from '../lib/storage.ts';
 import { Act } from '../parts/act.tsx';
 import { LanguageChoice } from '../parts/brand.tsx';
 import { OwnDelegations } from '../parts/delegations.tsx';
@@ -32,7 +33,7 @@ type Own = { member: Api.MemberGetAnswer; who: Identity; reload: () => Promise<v
 
 async function signOut({ member }: Identity) {
   forgetRound(member);
-  await forget();
+  await forget(member);
 }
 
 const Remove = ({ entry, onDone }: { entry: AnyKey; onDone: () => void }) => (
@@ -107,7 +108,7 @@ function Devices({ member, who, reload }: Own) {
               entry={entry}
               note={isHere && <Badge tone="good">{t('This browser')}</Badge>}
             >
-              {keys.length > 1 && (
+              {keys.length > 1 && !(isHere && isBorrowed()) && (
                 <Remove entry={entry} onDone={isHere ? () => signOut(who) : reload} />
               )}
             </KeyRow>
@@ -213,17 +214,29 @@ function Settings(own: Own) {
         <OwnDelegations member={member} />
       </div>
       <div class="stack">
-        <Section title={t('Language')}>
-          <LanguageChoice hasNote />
-        </Section>
+        {!isBorrowed() && (
+          <Section title={t('Language')}>
+            <LanguageChoice hasNote />
+          </Section>
+        )}
         <a class="link" href={`/${pathOf('members', member.id)}`}>
           {t('Your votes and proposals')}
         </a>
         <a class="link" href="/settings">
           {t('Correct your name')}
         </a>
-        <CommandLine {...own} />
-        <SignOut who={who} isLast={keysInForce(member).length + sparesInForce(member).length < 2} />
+        {!isBorrowed() && (
+          <>
+            <a class="link" href="/sign-in?another">
+              {t('Share or lend this device')}
+            </a>
+            <CommandLine {...own} />
+            <SignOut
+              who={who}
+              isLast={keysInForce(member).length + sparesInForce(member).length < 2}
+            />
+          </>
+        )}
       </div>
     </div>
   );

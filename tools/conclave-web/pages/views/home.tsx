@@ -8,7 +8,7 @@ import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useLosses } from '../lib/own_proofs.ts';
 import { onlyOperates } from '../lib/people.ts';
-import { useReader, useReadsOnlyVotes, type Reader } from '../lib/reader.ts';
+import { useOwnItems, useReader, useReadsOnlyVotes, type Reader } from '../lib/reader.ts';
 import { needsAction } from '../lib/todo.ts';
 import { useHello } from '../parts/brand.tsx';
 import { lazy } from '../parts/lazy.tsx';
@@ -90,7 +90,7 @@ function ForMember({ member }: { member: string }) {
       import('../lib/cast.ts').then(({ resume }) => resume(member));
   }, [member]);
   const me = reader.member;
-  const items = todo.value?.items ?? [];
+  const items = useOwnItems(todo.value?.items);
   const restores = items.filter(({ kind }) => kind === 'restored');
   const waiting = items.filter((item) => needsAction(item, member) && !restores.includes(item));
   const news = items.filter((item) => !needsAction(item, member));

@@ -14,15 +14,20 @@ import { callingName, NAME_MAX } from '../lib/people.ts';
 import { navigate, useFragment } from '../lib/router.ts';
 import { leavePasskeys } from '../lib/site.ts';
 import { dateTime, deadlineOf, longDate } from '../lib/time.tsx';
+import { useHello } from '../parts/brand.tsx';
 import { Capable } from '../parts/capable.tsx';
 import { Door } from '../parts/door.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Input } from '../parts/input.tsx';
+import { lazy } from '../parts/lazy.tsx';
 import { Loaded } from '../parts/parts.tsx';
 import { Face } from '../parts/person.tsx';
 import { Seats } from '../parts/seats.tsx';
 import { Step } from '../parts/step.tsx';
 import { UnlessWaiting } from '../parts/waiting_key.tsx';
+import { WhoConfirms } from '../parts/way_back.tsx';
+
+const JoinBorrowed = lazy(async () => (await import('../parts/borrowed.tsx')).JoinBorrowed);
 
 /** `other` is the member who is signed in here, if that is somebody else. */
 type Props = { link: KeyPair; found: Whose; other: Whose | null; reload: () => Promise<void> };
@@ -50,7 +55,7 @@ function Hall({ found, children }: { found?: Whose | null; children: ComponentCh
   );
 }
 
-/** Warns of what joining in this browser would cost. */
+/** Says what joining in this browser means. */
 const Cautions = ({ other }: { other: Whose | null }) => (
   <>
     {!hasWebAuthn() && (
@@ -60,9 +65,9 @@ const Cautions = ({ other }: { other: Whose | null }) => (
       </p>
     )}
     {other && (
-      <p class="note warn">
+      <p class="note">
         <strong>{tx('{name} is signed in here.', { name: other.name || other.member })}</strong>{' '}
-        {t('Going on signs them out. They need a passkey, a code or another device to return.')}
+        {t('You can share this browser: both stay signed in, and either could vote as the other.')}
       </p>
     )}
   </>
@@ -88,7 +93,24 @@ const trying = (reload: () => Promise<void>, work: () => Promise<unknown>) => ()
     throw problem;
   });
 
-function Invitation({ link, found, other, reload }: Props) {
+const Terms = ({ found: { joins_late, until } }: { found: Whose }) =>
+  joins_late ? (
+    <p class="note">
+      {t(
+        'This invitation has expired, but you can still join. An officer then confirms that it’s you.',
+      )}{' '}
+      <WhoConfirms />
+    </p>
+  ) : (
+    <p class="small">
+      {t('No password needed.')}{' '}
+      {tx('This link is only for you and works once, until {date}.', {
+        date: longDate(Number(until)),
+      })}
+    </p>
+  );
+
+function Invitation({ link, found, other, reload, borrow }: Props & { borrow: () => void }) {
   const [name, setName] = useState(found.name);
   const { inviter, assembly } = found;
   const values = { name: callingName(found.name), assembly, inviter: inviter?.name || inviter?.id };
@@ -114,12 +136,8 @@ function Invitation({ link, found, other, reload }: Props) {
           label={tx('Join as {name}', { name: corrected ?? found.name })}
           run={trying(reload, () => joinWith(link, found, corrected))}
         />
-        <p class="small">
-          {t('No password needed.')}{' '}
-          {tx('This link is only for you and works once, until {date}.', {
-            date: longDate(Number(found.until)),
-          })}
-        </p>
+        <Terms found={found} />
+        <button onClick={borrow}>{t('I’m borrowing this device')}</button>
         <details>
           <summary>
             <span>{tx('I’m not {name}', values)}</span>
@@ -216,9 +234,11 @@ function Dispute({ link, found, reload }: Props) {
 
 /** Says what became of a link that no longer works, and what to do next. */
 function Spent(props: Props) {
-  const { state, since, until, inviter, name } = props.found;
+  const { state, since, until, inviter, name, status } = props.found;
+  const rule = useHello()?.way_back;
   const values = { name, inviter: inviter?.name || inviter?.id, time: dateTime(Number(since)) };
-  if (!inviter || state === 'ended')
+  const isGone = state === 'expired' && status !== 'active' && status !== 'applicant';
+  if (!inviter || state === 'ended' || isGone)
     return (
       <>
         <h1 tabindex={-1}>{t('This link no longer works.')}</h1>
@@ -233,7 +253,13 @@ function Spent(props: Props) {
         <h1 tabindex={-1}>{t('This invitation has expired.')}</h1>
         <p class="lead">
           {tx('It worked until {date}.', { date: longDate(Number(until)) })}{' '}
-          {tx('Your place is kept: ask {inviter} for a new link.', values)}
+          {status === 'applicant' || rule?.renews !== false ? (
+            t('Your place is kept: ask an officer for a new link.')
+          ) : (
+            <a href={`/lost?member=${encodeURIComponent(props.found.member)}`}>
+              {t('Ask to get back in')}
+            </a>
+          )}
         </p>
       </>
     );
@@ -247,7 +273,7 @@ function Spent(props: Props) {
           ? tx('A newer link was made for {name} on {time}. Look for that one.', values)
           : tx('Somebody joined as {name} on {time}.', values)}
       </p>
-      <a class="button main big" href="/sign-in">
+      <a class="button main big" href="/sign-in?another">
         {state === 'replaced' ? t('I joined with the newer link') : t('That was me')}
       </a>
       <Dispute {...props} />
@@ -273,6 +299,7 @@ function Known({ link, found, reload }: Omit<Props, 'other'>) {
     who ? whose(who) : null,
   );
   const [first] = useState(who);
+  const [borrows, setBorrows] = useState(false);
   const isOpen = found.purpose === 'open';
   const here = present.value?.state === 'valid' ? present.value : null;
   const isIn = isOpen ? who !== first : here?.member === found.member;
@@ -282,10 +309,11 @@ function Known({ link, found, reload }: Omit<Props, 'other'>) {
     if (isIn) navigate(poll ? `/${pathOf('polls', poll.id)}` : '/', { replace: true });
   }, [isIn]);
   if (isIn) return null;
-  const props = { link, found, reload, other: here };
+  if (borrows) return <JoinBorrowed link={link} found={found} />;
+  const props = { link, found, reload, other: here, borrow: () => setBorrows(true) };
   const View = isOpen
     ? OpenLink
-    : found.state !== 'valid'
+    : found.state !== 'valid' && !found.joins_late
       ? Spent
       : found.inviter
         ? Invitation

@@ -10,6 +10,7 @@ import { t, tx } from '../lib/language.tsx';
 import { mailLostLink, mailRecoveryRequest, useMailer } from '../lib/mail.ts';
 import { wrongId } from '../lib/people.ts';
 import { returnToOrigin } from '../lib/return_to.ts';
+import { exactLength } from '../lib/time.tsx';
 import { useHello } from '../parts/brand.tsx';
 import { Capable } from '../parts/capable.tsx';
 import { Door } from '../parts/door.tsx';
@@ -17,9 +18,11 @@ import { IdInput } from '../parts/input.tsx';
 import { MemberPicker } from '../parts/member_picker.tsx';
 import { Fact, Facts, Heading } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
+import { Switches } from '../parts/shared_browser.tsx';
 import { WithCode, WithPasskey } from '../parts/spare_keys.tsx';
 import { Step } from '../parts/step.tsx';
 import { UnlessWaiting } from '../parts/waiting_key.tsx';
+import { WhoConfirms } from '../parts/way_back.tsx';
 
 /** Makes the key that the officers confirm. With the ticket of a mail, the mailer tells them. */
 async function askOfficers(member: string, ticket: string | null) {
@@ -37,16 +40,39 @@ async function askOfficers(member: string, ticket: string | null) {
   if (sent && sent.emailed > 0) await keepWaiting({ ...waiting, isMailed: true });
 }
 
-const HowItGoes = () => (
-  <Facts>
-    <Fact icon="people" title={t('Officers confirm that it’s you')}>
-      {t('You read some letters to them, in person or on the phone.')}
-    </Fact>
-    <Fact icon="clock" title={t('Then all members are told, and you wait')}>
-      {t('Usually for 7 days, so that nobody can take a seat unnoticed.')}
-    </Fact>
-  </Facts>
-);
+/** The wait of a group without a constitution. */
+const WAIT_MS = 7 * 86_400_000;
+
+function HowItGoes() {
+  const rule = useHello()?.way_back;
+  if (rule?.groups.length === 0)
+    return (
+      <p class="note warn">
+        {t('Under our rules only a vote can let you back in. Ask a member to propose it.')}
+      </p>
+    );
+  const title = rule
+    ? t(
+        {
+          one: '{count} officer confirms that it’s you',
+          other: '{count} officers confirm that it’s you',
+        },
+        { count: Number(rule.officers) },
+      )
+    : t('Officers confirm that it’s you');
+  return (
+    <Facts>
+      <Fact icon="people" title={title}>
+        <WhoConfirms /> {t('You read some letters to them, in person or on the phone.')}
+      </Fact>
+      <Fact icon="clock" title={t('Then all members are told, and you wait')}>
+        {t('The wait is {duration}, so that nobody can take a seat unnoticed.', {
+          duration: exactLength(Number(rule?.wait_ms ?? WAIT_MS)),
+        })}
+      </Fact>
+    </Facts>
+  );
+}
 
 function ByMail() {
   const [address, setAddress] = useState('');
@@ -130,7 +156,11 @@ export function Lost({ search }: { search: URLSearchParams }) {
   return (
     <Door>
       <Capable title={t('Get back in')}>
-        <UnlessWaiting concerns={({ way }) => way === 'recovery'}>
+        <UnlessWaiting
+          concerns={({ way, member }) =>
+            way === 'recovery' && member === (search.get('member') ?? member)
+          }
+        >
           <Begin member={search.get('member') ?? ''} ticket={search.get('ticket')} />
         </UnlessWaiting>
       </Capable>
@@ -169,6 +199,7 @@ export function StopRecovery() {
       ) : (
         <>
           {who && <Step look="main big" label={t('Stop it')} run={() => stop(who)} />}
+          <Switches />
           <WithPasskey
             look={who ? '' : 'main big'}
             label={t('Stop it with a passkey')}

@@ -17,13 +17,13 @@ import {
   STATUS_TONES,
   standingWords,
 } from '../lib/people.ts';
-import { may, useReader, type Reader } from '../lib/reader.ts';
+import { may, useConstitution, useReader, type Reader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { longDate } from '../lib/time.tsx';
 import { CompareLetters } from '../parts/check_letters.tsx';
 import { Delegations } from '../parts/delegations.tsx';
-import { hasExpired, mayInvite, renewLinks } from '../parts/expired_links.tsx';
+import { hasExpired, joinsLate, mayInvite, renewLinks } from '../parts/expired_links.tsx';
 import { Departure } from '../parts/departure.tsx';
 import { keyName, KeyRow } from '../parts/key_list.tsx';
 import { MemberAddress } from '../parts/member_address.tsx';
@@ -117,9 +117,12 @@ function Head({ member }: { member: Api.MemberGetAnswer }) {
 /** Says how far an invitee has got, and lets officers renew the link or confirm the device. */
 function Invited({ member, reader }: { member: Api.MemberGetAnswer; reader: Reader }) {
   const { id, name, invitation } = member;
+  const cluster = useConstitution().value;
   if (member.joined !== false || !invitation || member.status === 'revoked') return null;
   const { by, until, waiting } = invitation;
   const invites = mayInvite(reader, member);
+  const isLate = joinsLate(cluster, member);
+  const confirms = isLate ? may(reader, 'recover') : invites;
   const values = { name: <Name id={by} />, date: longDate(Number(until)) };
   return (
     <>
@@ -140,13 +143,15 @@ function Invited({ member, reader }: { member: Api.MemberGetAnswer; reader: Read
         {hasExpired(member)
           ? tx('The link from {name} expired on {date}.', values)
           : !waiting && tx('The link from {name} works until {date}.', values)}{' '}
+        {isLate &&
+          hasExpired(member) &&
+          t('They can still open it, and an officer then confirms that it’s them.')}{' '}
         {!invites &&
+          !waiting &&
           may(reader, 'recover') &&
-          t(
-            'Our rules don’t let you renew it. If they need another way in, see “Has lost access”.',
-          )}
+          t('If they need another way in, see “Has lost access”.')}
       </Status>
-      {waiting && invites && reader.id !== by && (
+      {waiting && confirms && reader.id !== by && (
         <div class="entry">
           <CompareLetters
             of={fromHex(waiting)}

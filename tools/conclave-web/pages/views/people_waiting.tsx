@@ -86,7 +86,8 @@ function Asks({ reader }: { reader: Reader }) {
 export function Waiting({ reader }: { reader: Reader }) {
   const invites = mayInvite(reader, { status: 'applicant' });
   const recoveries = useRecoveries().value?.items.filter(isUnderWay) ?? [];
-  const waiting = invites ? { invited: true, invitation: 'waiting' } : null;
+  const waiting =
+    invites || may(reader, 'recover') ? { invited: true, invitation: 'waiting' } : null;
   const { loaded, showMore } = usePages('members', waiting, 'id', changesMember);
   const joins = loaded.value?.items.filter(({ invitation }) => invitation?.waiting) ?? [];
   const rows = [

@@ -1,14 +1,17 @@
 // The ways back in for a member, after which the reader returns to the page that they came from.
 import type { ComponentChildren } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { signInWith } from '../lib/enrol.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { rememberOrigin, returnToOrigin } from '../lib/return_to.ts';
 import { former, movedTo } from '../lib/site.ts';
+import { isBorrowed } from '../lib/storage.ts';
+import { borrowWith } from '../parts/borrowed.tsx';
 import { Capable } from '../parts/capable.tsx';
 import { Glyph, type IconName } from '../parts/icon.tsx';
 import { Heading } from '../parts/parts.tsx';
+import { Switches } from '../parts/shared_browser.tsx';
 import { WithCode, WithPasskey } from '../parts/spare_keys.tsx';
 import { UnlessWaiting } from '../parts/waiting_key.tsx';
 import { OtherDevice } from './sign_in_device.tsx';
@@ -48,13 +51,14 @@ const FormerSites = () =>
     </p>
   ));
 
-/** Shows all ways to sign in. */
-export const Ways = () => (
+/** Shows all ways to sign in, or how far a request is that was made after the time `since`. */
+export const Ways = ({ since = 0 }: { since?: number }) => (
   <div class="stack entry">
     <Capable title={t('Sign in')}>
-      <UnlessWaiting>
+      <UnlessWaiting concerns={({ made }) => made > since}>
         <Heading title={t('Sign in')}>{t('Welcome back. There is no password.')}</Heading>
         <FormerSites />
+        <Switches look="big" />
         <WithPasskey
           look="main big"
           label={t('Sign in with a passkey')}
@@ -63,6 +67,14 @@ export const Ways = () => (
         <div>
           <Way icon="key" title={t('I have a recovery code')}>
             <WithCode label={t('Sign in with the code')} use={(key) => signInWith('code', key)} />
+          </Way>
+          <Way icon="people" title={t('I’m borrowing this device')}>
+            <p>
+              {t(
+                'Nothing of yours stays here, and your code stays valid. Tap “Done” afterwards. After 10 idle minutes you are signed out.',
+              )}
+            </p>
+            <WithCode label={t('Sign in for now')} use={borrowWith} />
           </Way>
           <Way icon="device" title={t('I’m signed in on another device')}>
             <OtherDevice />
@@ -82,11 +94,17 @@ export const Ways = () => (
   </div>
 );
 
-export function SignIn() {
+/** With `another` or `waiting` in the address, it is also for others than the member of this tab. */
+export function SignIn({ search }: { search: URLSearchParams }) {
   const who = useIdentity();
+  const [first] = useState(who);
+  const isAnother = search.has('another');
+  const since = useMemo(() => (isAnother ? Date.now() : 0), [isAnother]);
+  const staysOpen = (isAnother || search.has('waiting')) && !isBorrowed();
+  const isIn = Boolean(who) && (who !== first || !staysOpen);
   useEffect(rememberOrigin, []);
   useEffect(() => {
-    if (who) returnToOrigin();
-  }, [who]);
-  return who === null && <Ways />;
+    if (isIn) returnToOrigin();
+  }, [isIn]);
+  return !isIn && <Ways since={since} />;
 }

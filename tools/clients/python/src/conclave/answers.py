@@ -23,13 +23,15 @@ Integer = str
 Time = str
 HelloAnswer_Restored = TypedDict("HelloAnswer_Restored", {"index": Integer, "clusters": list[Hex],
     "lost_from": Time, "lost_until": NotRequired[Time], "by": NotRequired[str]})
+WayBack = TypedDict("WayBack", {"groups": list[str], "officers": Integer, "wait_ms": Integer,
+    "renews": bool})
 Catalogue = TypedDict("Catalogue", {"language": str, "messages": dict[str, str]})
 HelloAnswer = TypedDict("HelloAnswer", {"reads": Literal["public", "members"], "cluster": Hex,
     "name": str, "node": Integer, "version": str, "protocol": Integer, "leader": Integer,
     "nodes": list[tuple[Integer, str, str]], "time": Time, "clock": Time, "epoch": Hex,
     "acme": NotRequired[bool], "restored": NotRequired[HelloAnswer_Restored],
-    "replaying": NotRequired[bool], "gateway_key": NotRequired[bool],
-    "words": NotRequired[Catalogue]})
+    "way_back": NotRequired[WayBack], "replaying": NotRequired[bool],
+    "gateway_key": NotRequired[bool], "words": NotRequired[Catalogue]})
 Status_Record_Diverged = TypedDict("Status_Record_Diverged", {"size": Integer, "own": Hex,
     "other": Hex})
 Status_Record = TypedDict("Status_Record", {"size": Integer, "root": Hex, "final": Integer,
@@ -68,7 +70,8 @@ KeyWhoseAnswer = TypedDict("KeyWhoseAnswer", {"index": Integer, "purpose": Liter
     "status": Literal["active", "applicant", "suspended", "retired", "historic", "revoked",
     "stranger"], "joined": bool, "assembly": str, "members": Integer,
     "inviter": Optional[KeyWhoseAnswer_Inviter], "until": Optional[Time], "since": Optional[Time],
-    "disputed": bool, "poll": Optional[KeyWhoseAnswer_Poll]})
+    "disputed": bool, "joins_late": NotRequired[bool], "displaces": NotRequired[bool],
+    "poll": Optional[KeyWhoseAnswer_Poll]})
 Base64 = str
 RecordCheckpointAnswer = TypedDict("RecordCheckpointAnswer", {"index": Integer, "size": Integer,
     "root": Hex, "final": Integer, "note": Optional[str], "links": NotRequired[list[Base64]]})
@@ -125,7 +128,7 @@ ClusterGetAnswer = TypedDict("ClusterGetAnswer", {"index": Integer, "name": str,
     "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str], "cluster": Hex,
     "created": Time, "chair": str, "reads": Literal["public", "members"], "auto_replace_s": Integer,
     "ballot_checks": Literal["every_node", "receiver"], "confirm_joins": bool,
-    "confirm_joins_off_by": NotRequired[str],
+    "confirm_joins_off_by": NotRequired[str], "way_back": NotRequired[WayBack],
     "constitution": Optional[ClusterGetAnswer_Constitution], "words": NotRequired[ClusterWords],
     "archive_before": Integer, "nodes": list[tuple[Integer, str, str, Optional[Hex]]],
     "digest": Hex, "time": Time, "rules": Integer, "notices": ClusterGetAnswer_Notices,

@@ -1,0 +1,90 @@
+// Parts for a browser that several members use, or that has a key which waits.
+import { useEffect } from 'preact/hooks';
+import { useLoaded } from '../lib/answer.ts';
+import { PAUSE_FOR_OFFICERS_MS, useWhose } from '../lib/asking.ts';
+import { allPending } from '../lib/draft.ts';
+import { whose } from '../lib/enrol.ts';
+import {
+  signWith,
+  switchTo,
+  useIdentity,
+  useStoredKeys,
+  type Identity,
+  type Waiting,
+} from '../lib/keys.ts';
+import { t, tx } from '../lib/language.tsx';
+import { isBorrowed } from '../lib/storage.ts';
+import { Heading, Status } from './parts.tsx';
+import { Name } from './person.tsx';
+
+/** Asks for the name with the member's own key, because this tab may have none to read with. */
+function Switch({ to, look }: { to: Identity; look?: string }) {
+  const { member } = to;
+  const { value, problem } = useLoaded(`holder ${member}`, () => whose(to));
+  // A signed ballot expires, so it cannot wait for its member to return.
+  useEffect(() => {
+    if (allPending(member).length > 0)
+      import('../lib/cast.ts').then(({ resume }) => resume(member));
+  }, [member]);
+  if (value === undefined && !problem) return null;
+  return (
+    <button class={look} onClick={() => switchTo(member)}>
+      <span>{tx('I’m {name}', { name: value?.name || member })}</span>
+    </button>
+  );
+}
+
+/** Shows a button for each other member of this browser. */
+export function Switches({ look }: { look?: string }) {
+  const who = useIdentity();
+  const others = useStoredKeys().filter(({ member }) => member !== who?.member);
+  return !isBorrowed() && others.map((key) => <Switch key={key.member} to={key} look={look} />);
+}
+
+export const WhoIsIt = () => (
+  <div class="stack entry">
+    <Heading title={t('Who are you?')} />
+    <Switches look="main big" />
+    <a class="button big" href="/sign-in?another">
+      {t('Somebody else')}
+    </a>
+  </div>
+);
+
+export const SharedBar = ({ member }: { member: string }) => (
+  <Status icon="people" action={<Switches />}>
+    {tx('Signed in as {name}', {
+      name: (
+        <b>
+          <Name id={member} />
+        </b>
+      ),
+    })}
+  </Status>
+);
+
+/** Signs a waiting key in as soon as it is valid, on whatever page. It takes nobody's tab. */
+export function Awaited({ waiting }: { waiting: Waiting }) {
+  const state = useWhose(waiting, PAUSE_FOR_OFFICERS_MS).value?.state;
+  useEffect(() => {
+    if (state === 'valid') signWith(waiting, false);
+  }, [state]);
+  const page =
+    waiting.way === 'recovery'
+      ? `/lost?member=${encodeURIComponent(waiting.member)}`
+      : '/sign-in?waiting';
+  return (
+    state === 'waiting' && (
+      <Status
+        icon="clock"
+        action={
+          <a class="button" href={page}>
+            {t('See how far it is')}
+          </a>
+        }
+      >
+        {t('A request to get in was made in this browser.')}
+      </Status>
+    )
+  );
+}
