@@ -86,6 +86,10 @@ async function share(world) {
 
   await sees(anna, 'I’m Bert Berg');
   await look(anna, 'shared-ballot');
+  await waitFor(anna, 'her name stays in view', () => {
+    scrollTo(0, 400);
+    return document.elementFromPoint(195, 20).closest('.acting');
+  });
   await press(anna, 'Cast my vote: Yes');
   await sees(anna, 'Your receipt proves');
   assert.deepEqual(
@@ -105,8 +109,8 @@ async function share(world) {
   await vote(mailed, 'No');
   assert.deepEqual([await answerOf(world, 'anna'), await answerOf(world, 'bert')], ['yes', 'no']);
   await mailed.goto(`${site}/verify`);
-  await sees(mailed, 'lunch.bert.');
-  assert.doesNotMatch(await textOf(mailed), /lunch\.anna/);
+  await sees(mailed, 'A longer lunch? Bert Berg');
+  assert.doesNotMatch(await textOf(mailed), /lunch\? Anna/);
 
   await anna.goto(`${site}/account`);
   await press(anna, 'Sign out');

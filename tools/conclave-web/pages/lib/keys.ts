@@ -68,9 +68,9 @@ const newestOfEach = <Key extends Identity>(keys: Key[]) =>
  * key has changed, because the client signs a new token for each new object.
  */
 async function load() {
-  const all = await withStore<(Identity | Waiting | string[] | CryptoKey)[]>('readonly', (store) =>
-    store.getAll(),
-  ).catch(() => []);
+  const all: object[] = await withStore<object[]>('readonly', (store) => store.getAll()).catch(
+    () => [],
+  );
   const keys = all.filter((each): each is Identity | Waiting => 'member' in each);
   stored = newestOfEach(keys.filter((each) => !('way' in each)));
   waiting = newestOfEach(keys.filter((each) => 'way' in each));
@@ -169,7 +169,7 @@ export async function signWith({ member, publicKey, key, made }: Identity, takes
   await changed();
 }
 
-/** Uses a key without storing it. With null, the guest has gone, and this page signs nothing more. */
+/** Uses a key without storing it. With null, the guest has gone, and this page signs nothing. */
 export function signAsGuest(guest: Identity | null) {
   settleLanguage(false);
   storeNothing();

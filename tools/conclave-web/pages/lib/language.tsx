@@ -6,7 +6,7 @@
 import { translateWith } from 'conclave-client/words.ts';
 import type { ComponentChildren } from 'preact';
 import { ROOT } from './root.ts';
-import { firstMember, ifAllowed, personal, tabMember } from './storage.ts';
+import { firstMember, ifAllowed, isBorrowed, personal, tabMember } from './storage.ts';
 
 /** The languages of the pages, each with its own name for itself. */
 export const LANGUAGES = { en: 'English', de: 'Deutsch', pt: 'Português', ar: 'العربية' };
@@ -16,14 +16,20 @@ const CHOICE = 'conclave-language';
 
 const isLanguage = (tag: string): tag is Language => Object.hasOwn(LANGUAGES, tag);
 
-const storedChoice = () =>
-  ifAllowed(() => sessionStorage.getItem(CHOICE) ?? localStorage.getItem(personal(CHOICE))) ?? '';
+const ownChoice = () => ifAllowed(() => localStorage.getItem(personal(CHOICE))) ?? '';
 
-const wishes = [storedChoice(), ...(globalThis.navigator?.languages ?? [])];
+const wishes = globalThis.navigator?.languages ?? [];
 
-/** The member's choice, else the browser's, else English. */
-export const language: Language =
-  wishes.map((tag) => tag.split('-')[0] ?? '').find(isLanguage) ?? 'en';
+const languageAfter = (choice: string) =>
+  [choice, ...wishes].map((tag) => tag.split('-')[0] ?? '').find(isLanguage) ?? 'en';
+
+/** A newcomer's or the member's choice, else the browser's, else English. */
+export const language: Language = languageAfter(
+  ifAllowed(() => sessionStorage.getItem(CHOICE)) ?? ownChoice(),
+);
+
+/** Returns false if somebody other than this tab's member has chosen the page's language. */
+export const isOwnLanguage = () => !isBorrowed() && language === languageAfter(ownChoice());
 
 /** The argument for `Intl`: the language, with the browser's region if it has one for it. */
 export const locale = wishes.find((tag) => tag.startsWith(`${language}-`)) ?? language;

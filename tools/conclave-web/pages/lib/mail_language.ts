@@ -2,7 +2,7 @@
 import { useEffect } from 'preact/hooks';
 import { keep, readKept } from './kept.ts';
 import { useIdentity } from './keys.ts';
-import { language } from './language.tsx';
+import { isOwnLanguage, language } from './language.tsx';
 
 async function send(member: string) {
   const name = `mail-language-${member}`;
@@ -16,6 +16,6 @@ async function send(member: string) {
 export function useMailLanguage() {
   const member = useIdentity()?.member;
   useEffect(() => {
-    if (member) send(member).catch(() => {}); // the next visit tries again
+    if (member && isOwnLanguage()) send(member).catch(() => {}); // the next visit tries again
   }, [member]);
 }

@@ -98,7 +98,7 @@ async function untilReady({ id, hidden: seen }: Api.Poll) {
   }
 }
 
-/** Loads what a ballot needs besides its answers. Without an answer, it uses `preload`, or waits. */
+/** Loads what a ballot needs besides its answers. While offline, it uses `preload`, or waits. */
 const gather = (poll: Api.Poll, member: string) =>
   patiently(async () => {
     try {

@@ -1,8 +1,8 @@
 // Says whose tab this is, and where that member's values are stored.
 //
 // Each tab keeps to one member, whatever other tabs do. The values of the browser's first member
-// have plain names, as in releases that knew only one member. Those of a guest, who has borrowed the
-// device, are only in memory.
+// have plain names, as in releases that knew only one member. Those of a guest, who has borrowed
+// the device, are only in memory.
 import { storedName } from './root.ts';
 
 const MEMBER = storedName('conclave-member');

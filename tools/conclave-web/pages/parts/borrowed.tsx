@@ -1,5 +1,5 @@
-// Lets a member act on a borrowed device. A recovery code signs no ballots, so it adds a key that is
-// only in this page's memory. The key removes itself from the account at the end of the visit.
+// Lets a member act on a borrowed device. A recovery code signs no ballots, so it adds a key that
+// is only in this page's memory. The key removes itself from the account at the end of the visit.
 import type { Whose } from 'conclave-client/enrol.ts';
 import { keyOfSecret, newDeviceKey } from 'conclave-client/key_seed.ts';
 import { codeOf, newSecret } from 'conclave-client/letters.ts';

@@ -14,7 +14,7 @@ export const mayInvite = (reader: Reader, { status }: Pick<Api.Member, 'status'>
 /** The first state machine version in which an expired link can begin a join. */
 const LATE_JOINS_FROM = 6;
 
-/** Returns true if this invitee's link outlasts its date, and holders of `recover` confirm joins. */
+/** Returns true if this invitee's link outlasts its date, and `recover` confirms the join. */
 export const joinsLate = (cluster: Api.ClusterGetAnswer | undefined, { status }: Api.Member) =>
   status === 'active' &&
   cluster?.way_back?.renews === false &&

@@ -189,28 +189,32 @@ function Me({ reader: { id, member, chair, applicant }, path }: { reader: Reader
   );
 }
 
-/** Shows a page to those who may see it, and says who acts if that could be in doubt. */
-function Gate({ path, children }: { path: string; children?: ComponentChildren }) {
+/** Says who acts, if that could be in doubt. It stays in view. */
+function Acting() {
   const who = useIdentity();
-  const { length } = useStoredKeys();
+  const isShared = useStoredKeys().length > 1;
+  if (!who || !(isShared || isBorrowed())) return null;
+  return (
+    <aside class="acting screen-only" aria-label={t('Your account')}>
+      {isBorrowed() ? <GuestBar guest={who} /> : <SharedBar member={who.member} />}
+    </aside>
+  );
+}
+
+/** Shows a page to those who may see it. */
+function Gate({ path, children }: { path: string; children?: ComponentChildren }) {
+  const isVisitor = useIdentity() === null;
+  const hasMembers = useStoredKeys().length > 0;
   const waiting = useWaiting();
   const isPrivate = useHello()?.reads === 'members';
   const isOpen = OPEN_PLACES.some((place) => isWithin(place, path));
-  const isAsked = who === null && length > 0 && (!isOpen || path === '/verify');
+  const isAsked = isVisitor && hasMembers && (!isOpen || path === '/verify');
   return (
     <>
-      <div class="acting screen-only">
-        {who &&
-          (isBorrowed() ? (
-            <GuestBar guest={who} />
-          ) : (
-            length > 1 && <SharedBar member={who.member} />
-          ))}
-        {!isOpen &&
-          !isBorrowed() &&
-          waiting?.map((key) => <Awaited key={key.member} waiting={key} />)}
-      </div>
-      {isAsked ? <WhoIsIt /> : who === null && isPrivate && !isOpen ? <MembersOnly /> : children}
+      {!isOpen &&
+        !isBorrowed() &&
+        waiting?.map((key) => <Awaited key={key.member} waiting={key} />)}
+      {isAsked ? <WhoIsIt /> : isVisitor && isPrivate && !isOpen ? <MembersOnly /> : children}
     </>
   );
 }
@@ -273,6 +277,7 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
         )}
       </header>
       <div class="sheet">
+        <Acting />
         <main id="main" tabindex={-1}>
           <Connection leaderless={hello?.leader === '0'} />
           <IfMoved />

@@ -65,9 +65,6 @@ export const Ways = ({ since = 0 }: { since?: number }) => (
           use={(key) => signInWith('passkey', key)}
         />
         <div>
-          <Way icon="key" title={t('I have a recovery code')}>
-            <WithCode label={t('Sign in with the code')} use={(key) => signInWith('code', key)} />
-          </Way>
           <Way icon="people" title={t('I’m borrowing this device')}>
             <p>
               {t(
@@ -75,6 +72,10 @@ export const Ways = ({ since = 0 }: { since?: number }) => (
               )}
             </p>
             <WithCode label={t('Sign in for now')} use={borrowWith} />
+          </Way>
+          <Way icon="key" title={t('I have a recovery code')}>
+            <p>{t('You stay signed in here, so use this only on a device of your own.')}</p>
+            <WithCode label={t('Sign in with the code')} use={(key) => signInWith('code', key)} />
           </Way>
           <Way icon="device" title={t('I’m signed in on another device')}>
             <OtherDevice />
@@ -94,7 +95,7 @@ export const Ways = ({ since = 0 }: { since?: number }) => (
   </div>
 );
 
-/** With `another` or `waiting` in the address, it is also for others than the member of this tab. */
+/** With `another` or `waiting` in the address, it is also for others than this tab's member. */
 export function SignIn({ search }: { search: URLSearchParams }) {
   const who = useIdentity();
   const [first] = useState(who);
