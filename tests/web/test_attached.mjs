@@ -50,7 +50,7 @@ async function amendOnThePages(world) {
   await sees(ada, 'You have not changed the text.');
   await fillIn(ada, 'The text as it should be', 'The dues are 30 a year.');
   await press(ada, 'Submit the proposal');
-  await sees(ada, 'replaces the text and the effects of “Dues” (version 1)');
+  await sees(ada, 'replaces what “Dues” (version 1) says and does');
   await look(ada, 'amendment-form');
   await press(ada, 'Yes, submit this');
   await sees(ada, 'It belongs to Dues.');

@@ -211,7 +211,7 @@ async function amend({ ada, team, site, get }) {
   await click(ada, 'Yes');
   assert.equal(await ada.$eval('.ballot button.main', (button) => button.disabled), true);
   await release();
-  await sees(ada, 'moderate');
+  await sees(ada, 'Who can hide comments');
   await ada.waitForSelector('.ballot button.main:enabled');
   await look(ada, 'ballot');
   for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: 'order-vote', answers: [{ q: 'order', a: 'yes' }] });
