@@ -239,6 +239,27 @@ async function call({ team, next, site }) {
   await next('bob', /supports your proposal “Keep hens”/);
 }
 
+async function notify({ cluster }) {
+  const [out, state, log] = ['notified', 'notify', 'woken'].map((name) =>
+    path.join(cluster.directory, name),
+  );
+  await cluster.conclave(['notify', '--once', '--state', state, '--command', `cat > ${out}`]);
+  const { items } = JSON.parse(fs.readFileSync(out, 'utf8'));
+  assert.ok(items.find(({ id }) => id === 'annual').lines.includes('Where: Town hall'));
+  const { status } = await cluster.conclave([
+    'agent',
+    '--once',
+    '--kinds',
+    'meeting,moved',
+    '--state',
+    `${log}.state`,
+    '--',
+    'touch',
+    log,
+  ]);
+  assert.deepEqual([status, fs.existsSync(log)], [0, false]);
+}
+
 async function adjourn({ cluster, clock, team, next }) {
   const at = Date.now() + 60_000;
   await team.submit('ada', 'meeting.call', { id: 'short', title: 'Short', at, for_ms: HOUR_MS });
@@ -360,6 +381,7 @@ test('whoever is concerned is told', async (t) => {
   await t.test('of a meeting and its changes at once, also with a digest or before joining', () =>
     call(world),
   );
+  await t.test('by notify too, but a distant meeting wakes no agent', () => notify(world));
   await t.test('of an adjournment, and of what was not reached', () => adjourn(world));
   await t.test(
     'of many edits once, of each occurrence in time, again four weeks ahead, and of an election',
