@@ -126,6 +126,9 @@ test('mail in the pages', async (t) => {
     await until('Portuguese', () => language() === 'pt');
     await team.submit('ada', 'meeting.call', { id: 'spring', title: 'Spring', at: Date.now() + 21 * DAY_MS, for_ms: 3_600_000 });
     await relay.next('mira@example.org', /^Convocação: Spring/);
+    await team.submit('ada', 'proposal.submit', { id: 'board', title: 'Election: Board', body: 'Titled as the cluster does.' });
+    await phone.goto(`${site}/proposals/board`);
+    await sees(phone, 'Eleição: Board');
     await phone.close();
   });
 

@@ -298,6 +298,7 @@ async function wait({ cluster, clock, relay, team, next }) {
     'Bob Sample',
     'Wardens',
     '„Keep hens“ steht auf der Tagesordnung',
+    'von: Kim Park',
     'Das Protokoll von „Short“',
   );
   await next('eva', /^Wahl: Auditor$/);

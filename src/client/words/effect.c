@@ -324,7 +324,7 @@ static const struct named_field {
     {"proposal.", "id", WORDS_PROPOSAL},       {"task.", "owner", WORDS_MEMBER},
     {"proposal.transfer", "to", WORDS_MEMBER}, {"option.", "id", WORDS_PROPOSAL},
     {"departure.", "id", WORDS_SUBJECT},       {"recovery.", "id", WORDS_SUBJECT},
-    {"option.", "member", WORDS_SUBJECT},
+    {"option.", "member", WORDS_SUBJECT},      {"text.", "of", WORDS_MEMBER},
 };
 
 static const char *named_words(struct answer texts, const struct named_field *field,

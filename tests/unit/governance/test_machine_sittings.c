@@ -82,7 +82,7 @@ static void a_motion_is_debated_and_decided_at_the_meeting(void **state)
     (void)state;
     found();
     tracks_expect(&audited, "a", "submitted: debate 1 active");
-    tracks_expect_todo(&audited, "dee", "");
+    tracks_expect_todo(&audited, "dee", "meeting m");
     expect_sitting("waiting.0",
                    "{'proposal':'a','title':'T','author':'cy','step':'debate','kind':'discussion',"
                    "'notice_ms':864000000,'has_notice':true}");

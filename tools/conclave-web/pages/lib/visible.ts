@@ -66,6 +66,10 @@ const withMarksInWords = (text: string) =>
     t('[taken down, no. {number}]', { number: Number(number) }),
   );
 
+/** Translates the title that the cluster gives to an election. */
+const withElectionInWords = (text: string) =>
+  text.replace(/^Election: (.+)/, (_, group: string) => t('Election: {group}', { group }));
+
 /**
  * Installs a rendering hook that escapes the invisible characters of every text, so no page can
  * forget it. The values of input fields stay as they are, because the member signs them.
@@ -75,7 +79,7 @@ export function showInvisible() {
   options.vnode = (node) => {
     const text: { type: unknown; props: unknown } = node; // Preact's types omit its nodes for texts
     if (text.type === null && typeof text.props === 'string')
-      text.props = withMarksInWords(visible(text.props));
+      text.props = withMarksInWords(withElectionInWords(visible(text.props)));
     next?.(node);
   };
 }
