@@ -12,7 +12,7 @@ async function send(member: string) {
   keep(name, language);
 }
 
-/** Tells the mailer the language after a join, a sign-in or a switch. */
+/** Tells the mailer the language after a join, a sign-in or a switch. A guest has not chosen it. */
 export function useMailLanguage() {
   const member = useIdentity()?.member;
   useEffect(() => {
