@@ -85,6 +85,7 @@ conclave_layer(client/history
 conclave_layer(client/intercom DEPENDS conclave_library conclave_codec conclave_base Threads::Threads)
 conclave_layer(client/mcp DEPENDS conclave_answer conclave_json conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(client/fetch DEPENDS conclave_answer conclave_library conclave_base ${CMAKE_DL_LIBS})
+conclave_layer(client/list DEPENDS conclave_answer conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC Csv::CSV Iconv::Iconv)
 conclave_layer(client/calendar DEPENDS conclave_answer conclave_words conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})
 conclave_layer(client/view DEPENDS conclave_answer conclave_json conclave_library conclave_codec conclave_base PkgConfig::JANSSON)
 conclave_layer(client/trouble DEPENDS conclave_view conclave_words conclave_answer conclave_library conclave_codec conclave_base PkgConfig::JANSSON)

@@ -55,20 +55,26 @@ static void look_at_person(const struct people *people, const struct person *per
 static void read_members(const char *name, struct slice input)
 {
     struct buffer contents;
-    struct list list;
+    static struct cli cli;
     struct people people;
     struct problems problems = {.file = name};
     json_t *warnings = NULL;
     buffer_init(&contents, 65536);
     buffer_append(&contents, input.data, input.size);
-    list_read(&list, member_list_fields, member_list_field_count, &contents, &problems);
-    member_list_check(&people, &list, "/nowhere/", &problems, &warnings);
+    struct people_file file = {.cli = &cli, .problems = &problems, .warnings = &warnings};
+    people_file_open(&file, member_list_fields, member_list_field_count);
+    people_file_parse(&file, &contents);
+    member_list_doubt(&file);
+    people_file_settle(&file);
+    member_list_check(&people, &file, "/nowhere/");
     for (size_t i = 0; i < people_count(&people); i++) {
         look_at_person(&people, people_at(&people, i));
     }
-    look_at_problems(&problems, buffer_slice(&contents)); /* list_read has converted UTF-16 */
+    look_at_problems(&problems, buffer_slice(&contents)); /* now in UTF-8 */
     member_list_close(&people);
-    list_close(&list);
+    list_close(&file.list);
+    ASSERT(!cli.scope.failed);
+    scope_clear(&cli.scope);
     buffer_close(&contents);
     json_decref(warnings);
 }
@@ -101,6 +107,10 @@ void fuzz_seeds(void)
 {
     fuzz_seed_text("csv", "\4id,key,name,classes,weight\nbob," KEY ",\"B, b\",\"a;b\",2\n\n,,,,\n");
     fuzz_seed_text("semicolon", "\5Members\n\nid;chair;status\r\nbob;yes;active\r\nann;no;\r\n");
+    fuzz_seed_text("recipients",
+                   "\5To: \"Lee, Ann\" <a@b.org>, Bo\n Ray <c@d.org>\n1. Cy (e@f.org)");
+    fuzz_seed_text("cards", "\5BEGIN:VCARD\nN;QUOTED-PRINTABLE:=4C=\ne;A\\,\nEMAIL:a@b.org\n");
+    fuzz_seed_text("contacts", "\5Vorname;Name;E-Mail;Status\nJ\366rg;Lee;a@b.org;aktiv\n");
     fuzz_seed_text("yaml", "\1members:\n  - id: bob\n    classes: [a, b]\n  - {id: ann, key: ~}\n");
     fuzz_seed_text("aliases", "\1[&a {id: !!str bob, weight: 0x2}, {<<: [*a], id: ann}]");
     fuzz_seed_text("named", "\1bob:\n  roles: expert:law, Chair\n  weight: '3'\n");

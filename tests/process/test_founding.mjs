@@ -45,9 +45,8 @@ test('one command sets a team up', async (t) => {
       [`${LIST}eve,leader,,,,\n`, /team.csv:6: "leader" has more holders than seats/],
       [`${LIST}eve,boss,,,,\n`, /team.csv:6: "boss" is no office: write leader, reviewer/],
       [`${LIST}eve,,,,,169\n`, /team.csv:6: "169".* at most 168 hours/],
-      [`${LIST}Total,,,,,45\n`, /team.csv:6: remove the row if it has totals/],
+      [`${LIST}Total,,,,,45\n`, /team.csv:6: "Total" seems to be a total/],
       [LIST.replace('leader', ''), /nobody is leader/],
-      ['name,offices\nAda,leader\n', /team.csv:2: "Ada" has no id/],
       ['id,offices,status\nada,leader,applicant\n', /only an active member/],
     ])
       for (const flag of ['--check', '--yes'])
@@ -58,6 +57,8 @@ test('one command sets a team up', async (t) => {
     assert.match(await refusal(found(LIST)), /repeat the command with --yes/);
     const { plan } = await cluster.json(found(LIST, '--check'));
     assert.deepEqual([plan.members, plan.warnings], ['4', []]);
+    const named = await cluster.json(found(LIST.replace('id,', 'name,'), '--check'));
+    assert.equal(named.plan.members, '4');
     const stays = await cluster.json(found(`${LIST}chair,-,n/a,,,2.0\n`, '--check'));
     assert.deepEqual([stays.plan.members, stays.founder_leaves], ['5', false]);
     assert.match(stays.plan.warnings.join(), /chair gets no office, but stays a voter/);

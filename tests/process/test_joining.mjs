@@ -69,7 +69,7 @@ test('joining a cluster with TLS that only members may read', async (t) => {
 
   await t.test('wrong input names its cause', async () => {
     const error = await refusal(['invite', file('bad.csv', 'name,email,kind\nAda,ada.example.org,\nBen,,robot\nCy,,\ncy,,\ndee@example.org,,\n')]);
-    for (const line of [/:2: "ada.example.org" is not one mail address/, /:3: "robot": write person, model or service/, /:5: "cy" is also in line 4/,
+    for (const line of [/:2: "ada.example.org" is not one mail address/, /:3: "robot": write person, model or service/, /:5: "cy" may be "Cy" in line 4/,
       /:6: .*names stay in the log/, /nobody was invited/]) assert.match(error, line);
     assert.equal((await members()).length, 302);
     assert.match(await refusal(['invite', '--name', 'Eve', '--for', '91d']), /at most 90d/);

@@ -127,7 +127,7 @@ test('the mailer', async (t) => {
   await t.test('conclave invite hands its links over, and prints those that are not mailed', async () => {
     const list = path.join(cluster.directory, 'people.csv');
     fs.writeFileSync(list, 'name,email,status\nLea,lea@example.org,applicant\nMax,,applicant\nNoa,noa@localhost,applicant\n');
-    const { items, warnings } = await cluster.json(['invite', list, '--site', site]);
+    const { items, warnings } = await cluster.json(['invite', list, '--site', site, '--accept', 'bad-address']);
     assert.deepEqual(items.map(({ link }) => link?.split('#')[0]), [undefined, `${site}/join`, `${site}/join`]);
     assert.deepEqual(warnings, ['no mail to Noa: the mailer does not accept the address']);
     const { links, text } = await relay.next('lea@example.org', /invites you/);

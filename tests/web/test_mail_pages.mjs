@@ -138,8 +138,8 @@ test('mail in the pages', async (t) => {
     const list = ['Asha Rao, asha@उदाहरण.भारत', 'Jo Weiss, jo@BÜCHER.example', 'Jo Weiss, jo@xn--bcher-kva.example', 'Zoë Roux, zoë@example.org'];
     await fillIn(page, 'Names and email addresses', list.join('\n'));
     for (const text of ['Twice in this list', 'jo@BÜCHER.example']) await sees(page, text);
-    await press(page, 'Invite 3 people as members');
     await sees(page, 'Only the part after the @ may have letters other than a to z.');
+    await press(page, 'Invite 2 people as members');
     assert.equal((await relay.next('asha@उदाहरण.भारत')).header('To'), 'asha@xn--p1b6ci4b4b3a.xn--h2brj9c');
     await relay.next('jo@bücher.example');
   });

@@ -32,6 +32,6 @@ target_include_directories(conclave_web PUBLIC "${WEB_DIR}")
 target_link_libraries(conclave_web PUBLIC
     conclave_trouble conclave_intercom conclave_constitution conclave_history conclave_service conclave_view conclave_calendar conclave_report conclave_schema conclave_json conclave_library conclave_net conclave_tls
     conclave_codec conclave_auth conclave_base
-    PkgConfig::JANSSON PkgConfig::EVENT PkgConfig::EVENT_OPENSSL PkgConfig::SSL)
+    PkgConfig::JANSSON PkgConfig::EVENT PkgConfig::EVENT_OPENSSL PkgConfig::SSL conclave_list PkgConfig::ZLIB)
 add_executable(conclave-web "${WEB_DIR}/server/main.c")
 target_link_libraries(conclave-web PRIVATE conclave_web)

@@ -20,7 +20,13 @@ const DAY_MS = 86_400_000;
 export const LINK_DAYS = 30;
 
 /** Somebody to invite. `id` is given for a member who gets a new link. */
-export type Guest = { id?: string; name: string; address?: string };
+export type Guest = {
+  id?: string;
+  name: string;
+  address?: string;
+  /** What a list says of a newcomer. */
+  listed?: Terms & { id?: string };
+};
 export type Terms = { status?: 'active' | 'applicant'; kind?: Api.Member['kind']; days?: number };
 export type Invitation = Guest &
   Terms & {
@@ -50,9 +56,9 @@ function store(officer: string, round: Round) {
 export function addToRound(officer: string, guests: Guest[], terms: Terms = {}) {
   const renewed = new Set(guests.map(({ id }) => id));
   const earlier = storedRound(officer)?.left.filter(({ id }) => !renewed.has(id)) ?? [];
-  const added = guests.map(({ id, name, address }): Invitation => ({
-    ...(id ? { days: terms.days } : terms),
-    id: id ?? newMemberId(),
+  const added = guests.map(({ id, name, address, listed }): Invitation => ({
+    ...(id ? { days: terms.days } : { ...terms, ...listed }),
+    id: id ?? listed?.id ?? newMemberId(),
     name,
     address: address || undefined,
     secret: toBase64(newSecret()),

@@ -152,6 +152,10 @@ export async function mailInvitations(people: Invitee[]) {
 export const correctAddress = (id: string, address?: string) =>
   postSigned<Handed>('correct', { id, address });
 
+/** Returns, for each address, the ids of the members who have it. */
+export const addressOwners = (addresses: string[]) =>
+  postSigned<{ items: string[][] }>('owners', { addresses });
+
 /** Returns the addresses of the members `ids` (1,000 at most), or of all who have one. */
 export async function memberAddresses(ids?: string[], wanted: 'all' | 'refused' = 'all') {
   const all: MemberAddress[] = [];

@@ -3,10 +3,6 @@
  */
 declare module 'papaparse' {
   const papa: {
-    parse(
-      text: string,
-      options: { delimiter: string; skipEmptyLines: 'greedy' },
-    ): { data: string[][]; errors: unknown[] };
     unparse(
       table: { fields: string[]; data: unknown[][] },
       options: { escapeFormulae: boolean | RegExp },

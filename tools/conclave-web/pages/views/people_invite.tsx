@@ -1,80 +1,25 @@
 // Invites the people of a pasted list or a file, after a preview.
 import type * as Api from 'conclave-client/answers.ts';
-import type { TargetedEvent } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { addToRound, LINK_DAYS, storedRound, type Terms } from '../lib/inviting.ts';
+import { addToRound, LINK_DAYS, storedRound, type Guest, type Terms } from '../lib/inviting.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useMailer } from '../lib/mail.ts';
 import { useCount } from '../lib/members.ts';
-import { useNamesakes } from '../lib/namesakes.ts';
 import { kindWords } from '../lib/people.ts';
-import { judge, readPeople, textOfFile, type Judged } from '../lib/people_list.ts';
-import { useProblem } from '../lib/problem.ts';
+import { useList, type Corrections, type Listed } from '../lib/people_list.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { OnlyApplicants } from '../parts/admit_together.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Choice } from '../parts/input.tsx';
-import { Badge, Fact, Facts, Failure, Field, Heading, Shortened } from '../parts/parts.tsx';
-import { Face } from '../parts/person.tsx';
+import { Fact, Facts, Failure, Heading, Shortened } from '../parts/parts.tsx';
 import { Step } from '../parts/step.tsx';
 import { StrictJoining } from '../parts/strict_joining.tsx';
+import { Columns, ListField, Row, type Decision } from './people_invite_list.tsx';
 import { Sending } from './people_sending.tsx';
 
-const FILE_BYTES = 5_000_000;
 const ROWS_STEP = 50;
-
-const reasonWords = (reason: NonNullable<Judged['skipped']>) =>
-  ({
-    'no name': t('No name. Write one before the address.'),
-    'long name': t('This name is too long.'),
-    'bad address': t('This address is not complete.'),
-    twice: t('Twice in this list'),
-    namesake: t('The same name is further up'),
-    member: t('Already a member'),
-    invited: t('Already invited'),
-    former: t('Was a member before'),
-  })[reason];
-
-function Row({
-  person,
-  hasMailer,
-  insist,
-}: {
-  person: Judged;
-  hasMailer: boolean;
-  insist: () => void;
-}) {
-  const { name, address, source, skipped, fault, id } = person;
-  const isMailed = hasMailer && address !== '';
-  return (
-    <li class="with-actions">
-      <Face id={name} name={name} away={skipped !== undefined} />
-      <div class="grow">
-        <b>
-          <bdi>{fault ? source : name}</bdi>
-        </b>
-        <small>
-          {skipped ? (
-            reasonWords(skipped)
-          ) : (
-            <bdi>{address || t('No address: you hand over the link')}</bdi>
-          )}
-        </small>
-        {skipped && !fault && skipped !== 'twice' && (
-          <button type="button" class="link small" onClick={insist}>
-            {id ? t('Send a new link') : t('This is somebody else: invite them')}
-          </button>
-        )}
-      </div>
-      {skipped ? (
-        <Badge tone={fault ? 'bad' : 'warn'}>{t('Skipped')}</Badge>
-      ) : (
-        <Badge tone={isMailed ? 'good' : ''}>{isMailed ? t('Email') : t('By hand')}</Badge>
-      )}
-    </li>
-  );
-}
+const KINDS: Api.Member['kind'][] = ['person', 'model', 'service'];
 
 function WhatHappens({ terms, total }: { terms: Terms; total: number }) {
   const open = useAnswer('polls', { state: 'open', limit: 1 }).value?.items.at(0);
@@ -126,7 +71,6 @@ function Options({
   change: (terms: Terms) => void;
   admits: boolean;
 }) {
-  const kinds: Api.Member['kind'][] = ['person', 'model', 'service'];
   return (
     <details>
       <summary>{t('More choices')}</summary>
@@ -146,7 +90,7 @@ function Options({
           label={t('Kind')}
           value={terms.kind ?? 'person'}
           change={(kind) => change({ ...terms, kind })}
-          options={kinds.map((kind) => [kind, kindWords(kind)])}
+          options={KINDS.map((kind) => [kind, kindWords(kind)])}
         />
         <Choice
           label={t('Links work for')}
@@ -159,43 +103,6 @@ function Options({
         />
       </div>
     </details>
-  );
-}
-
-function ListField({ text, change }: { text: string; change: (text: string) => void }) {
-  const [problem, setProblem] = useProblem();
-  const read = async ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
-    const [file] = currentTarget.files ?? [];
-    if (!file) return;
-    const found =
-      file.size > FILE_BYTES ? null : textOfFile(new Uint8Array(await file.arrayBuffer()));
-    setProblem(
-      found === null ? t('We cannot read this file. Save it as CSV, or paste its cells.') : null,
-    );
-    if (found !== null) change(found);
-    currentTarget.value = '';
-  };
-  return (
-    <>
-      <Field label={t('Names and email addresses')}>
-        {(attributes) => (
-          <textarea
-            class="people-list"
-            dir="auto"
-            spellcheck={false}
-            placeholder={t('Kaisa Esimerkki, kaisa@example.org')}
-            value={text}
-            onInput={({ currentTarget }) => change(currentTarget.value)}
-            {...attributes}
-          />
-        )}
-      </Field>
-      <label class="link file-choice">
-        <input class="unseen" type="file" accept=".csv,.tsv,.txt,text/*" onChange={read} />
-        {t('Choose a CSV file')}
-      </label>
-      {problem && <Failure problem={problem} />}
-    </>
   );
 }
 
@@ -213,24 +120,139 @@ const inviteWords = (count: number, { status }: Terms) =>
         { count },
       );
 
+/** A decision holds only for the finding that the officer has seen. */
+const findingOf = ({ name, address, verdict, member }: Listed, place: number) =>
+  JSON.stringify([place, name, address, verdict, member?.id]);
+
+/** Holds the list and the officer's answers. A changed list is asked about anew. */
+function useDraft() {
+  const [draft, setDraft] = useState({ text: '', columns: '' });
+  const [corrections, setCorrections] = useState<Corrections>({});
+  const [decisions, setDecisions] = useState<Record<string, Decision | undefined>>({});
+  const judged = useList(draft.text, draft.columns, corrections);
+  const people = judged.list?.isSure ? judged.list.people : [];
+  return {
+    ...judged,
+    text: draft.text,
+    rows: people.map((person, place) => ({
+      ...person,
+      place,
+      decision: decisions[findingOf(person, place)],
+    })),
+    change: (text: string, columns = '') => {
+      setDraft({ text, columns });
+      setCorrections({});
+    },
+    correct: (more: Corrections) => judged.isCurrent && setCorrections({ ...corrections, ...more }),
+    decide: (place: number, decision?: Decision) =>
+      setDecisions({ ...decisions, [findingOf(people[place], place)]: decision }),
+  };
+}
+type Draft = ReturnType<typeof useDraft>;
+
+function guestsOf({ rows }: Draft, terms: Terms) {
+  return rows.flatMap(
+    ({ id, name, address, kind, applies, verdict, member, decision }): Guest[] => {
+      if (decision === 'new link' && member) return [{ id: member.id, name: member.name, address }];
+      const listed: Guest['listed'] = {
+        id: id || undefined,
+        kind: KINDS.find((each) => each === kind.toLowerCase()) ?? terms.kind,
+        status: applies ? 'applicant' : terms.status,
+      };
+      return verdict === 'new' || decision ? [{ name: name || id, address, listed }] : [];
+    },
+  );
+}
+
+/** Questions come first and members last, or nobody would see the questions of a long list. */
+const rankOf = ({ verdict }: Listed) => ['new', 'several', 'member'].indexOf(verdict);
+
+function Preview({ draft, hasMailer }: { draft: Draft; hasMailer: boolean }) {
+  const { list, rows, text, change, correct, decide } = draft;
+  const count = rows.filter(({ verdict, decision }) => verdict !== 'new' && !decision).length;
+  const suggested = rows
+    .filter(({ verdict, name }) => verdict === 'no-name' && name)
+    .map(({ place, name, address }) => [place, { name, address }] as const);
+  return (
+    <>
+      {list && list.columns.length > 0 && (
+        <Columns
+          key={JSON.stringify(list.columns)}
+          columns={list.columns}
+          isSure={list.isSure}
+          choose={(columns) => draft.isCurrent && change(text, columns)}
+        />
+      )}
+      {count > 0 && (
+        <p class="small" role="status">
+          {t(
+            { one: '{count} line will be skipped.', other: '{count} lines will be skipped.' },
+            { count },
+          )}
+        </p>
+      )}
+      {suggested.length > 0 && (
+        <button type="button" onClick={() => correct(Object.fromEntries(suggested))}>
+          {t('Take the missing names from the addresses')}
+        </button>
+      )}
+      <Shortened
+        items={[...rows].sort((a, b) => rankOf(a) - rankOf(b))}
+        step={ROWS_STEP}
+        more={t('Show more')}
+      >
+        {(shown) => (
+          <ul class="list bare">
+            {shown.map((row) => (
+              <Row
+                key={findingOf(row, row.place)}
+                person={row}
+                hasMailer={hasMailer}
+                correct={(person) => correct({ [row.place]: person })}
+                decide={(decision) => decide(row.place, decision)}
+              />
+            ))}
+          </ul>
+        )}
+      </Shortened>
+    </>
+  );
+}
+
+const Unchecked = ({ retry, ignore }: { retry: () => void; ignore: () => void }) => (
+  <div class="stack tight" role="status">
+    <p class="note warn">
+      {t('We cannot compare email addresses just now. A member could be invited a second time.')}
+    </p>
+    <div class="row">
+      <button type="button" onClick={retry}>
+        {t('Try again')}
+      </button>
+      <button type="button" onClick={ignore}>
+        {t('Compare only the names')}
+      </button>
+    </div>
+  </div>
+);
+
 function Form({ begin }: { begin: () => void }) {
   const reader = useReader();
   const admits = may(reader, 'membership');
   const hasMailer = useMailer();
-  const [text, setText] = useState('');
-  const [insisted, setInsisted] = useState<string[]>([]);
   const [terms, setTerms] = useState<Terms>({ status: admits ? 'active' : 'applicant' });
-  const listed = useMemo(() => readPeople(text), [text]);
-  const names = listed.filter(({ fault }) => !fault).map(({ name }) => name);
-  const { members, addresses, complete, problem } = useNamesakes(names, hasMailer === true);
-  const people = judge(listed, members, addresses, insisted);
-  const guests = people.filter(({ skipped }) => !skipped);
-  const skipped = people.filter((person) => person.skipped);
+  const [ignoresMailer, setIgnoresMailer] = useState(false);
+  const draft = useDraft();
+  const guests = guestsOf(draft, terms);
+  const isUnchecked = draft.list?.isUnchecked && !ignoresMailer;
+  const complete = draft.isCurrent && !isUnchecked;
   const active = useCount({ status: 'active' }) ?? 0;
   const invite = async () => {
+    if (isUnchecked || draft.list?.isSure === false)
+      throw new Error(t('Answer the question above first.'));
+    if (draft.text.trim() && !complete)
+      throw new Error(t('We are still checking who is already a member. Try again.'));
     if (guests.length === 0)
       throw new Error(t('There is nobody to invite. Enter some names first.'));
-    if (!complete) throw new Error(t('We are still checking who is already a member. Try again.'));
     addToRound(reader.id, guests, terms);
     begin();
   };
@@ -239,7 +261,6 @@ function Form({ begin }: { begin: () => void }) {
       <Heading title={t('Invite people')}>
         {t('Paste a list from a spreadsheet or an email.')}
       </Heading>
-      {problem && <Failure problem={problem} />}
       {!admits && <OnlyApplicants />}
       <div class="columns">
         <Step
@@ -247,33 +268,10 @@ function Form({ begin }: { begin: () => void }) {
           label={complete && guests.length > 0 ? inviteWords(guests.length, terms) : t('Invite')}
           run={invite}
         >
-          <ListField text={text} change={setText} />
-          {skipped.length > 0 && (
-            <p class="small" role="status">
-              {t(
-                { one: '{count} line will be skipped.', other: '{count} lines will be skipped.' },
-                { count: skipped.length },
-              )}
-            </p>
-          )}
-          {/* In a long list, the skipped lines come first, or nobody would see them. */}
-          <Shortened
-            items={people.length > ROWS_STEP ? [...skipped, ...guests] : people}
-            step={ROWS_STEP}
-            more={t('Show more')}
-          >
-            {(shown) => (
-              <ul class="list bare">
-                {shown.map((person) => (
-                  <Row
-                    person={person}
-                    hasMailer={hasMailer === true}
-                    insist={() => setInsisted([...insisted, person.source])}
-                  />
-                ))}
-              </ul>
-            )}
-          </Shortened>
+          <ListField text={draft.text} change={draft.change} />
+          {draft.problem && <Failure problem={draft.problem} />}
+          {isUnchecked && <Unchecked retry={draft.reload} ignore={() => setIgnoresMailer(true)} />}
+          <Preview draft={draft} hasMailer={hasMailer === true} />
           <Options terms={terms} change={setTerms} admits={admits} />
           {hasMailer === false && (
             <p class="note warn">
@@ -281,7 +279,8 @@ function Form({ begin }: { begin: () => void }) {
             </p>
           )}
           <p class="small">
-            {t('Their names stay on the record for good. Their addresses never go there.')}
+            {t('Their names stay on the record for good. Their addresses never go there.')}{' '}
+            {guests.some(({ listed }) => listed?.id) && t('Their member numbers stay there too.')}
           </p>
         </Step>
         <WhatHappens terms={terms} total={active + guests.filter(({ id }) => !id).length} />

@@ -6,6 +6,7 @@
 #include "server/api/commands.h"
 #include "server/api/mail.h"
 #include "server/api/openapi.h"
+#include "server/api/people.h"
 #include "server/api/preview.h"
 #include "server/api/reads.h"
 #include "server/api/rpc.h"
@@ -32,12 +33,14 @@ void api_handle(struct gateway *gateway, struct http_request *request)
     path += path[0] == '/';
     bool is_command = strcmp(path, "commands") == 0;
     bool is_preview = strcmp(path, "preview") == 0;
+    bool is_match = strcmp(path, "people/match") == 0;
+    bool is_people = is_match || strcmp(path, "people/read") == 0;
     bool is_rpc = strcmp(path, "rpc") == 0;
     bool is_mail = strncmp(path, "mail", 4) == 0 && (path[4] == '\0' || path[4] == '/');
     /* The link for unsubscribing can also be opened. */
     bool posts_mail = is_mail && path[4] == '/' &&
                       (strcmp(path, "mail/unsubscribe") != 0 || http_method(request) != HTTP_GET);
-    if (!check_method(request, is_command || is_preview || is_rpc || posts_mail)) {
+    if (!check_method(request, is_command || is_preview || is_people || is_rpc || posts_mail)) {
         return;
     }
     if (is_mail) {
@@ -46,6 +49,8 @@ void api_handle(struct gateway *gateway, struct http_request *request)
         commands_answer(gateway, request);
     } else if (is_rpc) {
         rpc_answer(gateway, request);
+    } else if (is_people) {
+        people_answer(gateway, request, is_match);
     } else if (is_preview) {
         preview_answer(gateway, request);
     } else if (strcmp(path, "openapi.json") == 0) {

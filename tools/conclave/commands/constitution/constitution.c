@@ -2,6 +2,7 @@
 #include "commands/constitution/adopt.h"
 #include "commands/constitution/found.h"
 #include "commands/people/link.h"
+#include "commands/people/people_file.h"
 #include "shared/constitutions/show.h"
 #include "commands/constitution/template.h"
 #include "shared/session/listing.h"
@@ -44,6 +45,7 @@ static const struct args_option found_options[] = {
     {.name = "file", .argument = "FILE", .help = "Your own rules (default: the template team)"},
     {.name = "kind", .argument = "KIND", .help = "model (default), person or service"},
     LINK_SITE_OPTION,
+    PEOPLE_FILE_OPTIONS,
     {.name = "again", .help = "Give new links to those who have not joined"},
     {.name = "wait", .help = "Wait until all voters have joined"},
     {.name = "check", .help = "Check everything and show the plan, without changing anything"},

@@ -10,7 +10,8 @@
 #include "common/auth/statement.h"
 #include "commands/people/link.h"
 
-#define WHOSE_MS (5u * 60u * 1000u)
+#define BLANK_LINES_MAX 100u
+#define WHOSE_MS        (5u * 60u * 1000u)
 
 static void wipe_line(void *line)
 {
@@ -26,7 +27,8 @@ int enrol_read_secret(struct cli *cli, const char *what, const char **line)
     if (isatty(STDIN_FILENO) == 1) {
         (void)fprintf(cli->output.error, "Paste %s: ", what);
     }
-    while (fgets(text, (int)LINK_TEXT_BYTES, stdin) != NULL) {
+    for (size_t i = 0; i < BLANK_LINES_MAX && fgets(text, (int)LINK_TEXT_BYTES, stdin) != NULL;
+         i++) {
         *line = text + (strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0);
         if ((*line)[strspn(*line, " \t\r\n")] != '\0') {
             return 0;

@@ -14,6 +14,7 @@
 #include "shell/frame/warnings.h"
 #include "commands/people/invite_list.h"
 #include "commands/people/invite_mail.h"
+#include "commands/people/people_file.h"
 #include "common/base/whole_file.h"
 #include "shared/session/submit_many.h"
 #include "shell/files/directory.h"
@@ -183,7 +184,8 @@ int invite_prepare(struct inviting *inviting)
     TRY(session_load_key(cli));
     TRY(read_until(inviting));
     inviting->has_mailer = inviting->form.site != NULL;
-    inviting->people = invite_list_read(cli, inviting->rows, &inviting->warnings);
+    inviting->people =
+        invite_list_read(cli, inviting->form.site, inviting->rows, &inviting->warnings);
     return inviting->people.json == NULL ? cli->status : 0;
 }
 
@@ -251,15 +253,17 @@ static const struct args_option options[] = {
     LINK_SITE_OPTION,
     {.name = "again", .help = "Give new links to those who have not joined"},
     {.name = "check", .help = "Show who would be invited, without inviting anybody"},
+    PEOPLE_FILE_OPTIONS,
     ARGS_END};
 
 static const struct command commands[] = {
     {.summary = "Invite people or programs by links",
      .usage = "LIST | --name NAME [--site URL]",
-     .details = "LIST is CSV, YAML or JSON, with the columns name and email, and perhaps id, kind, "
-                "status, model, provider, specialization and hours (a week). Members are left out, "
-                "so the same command continues after an "
-                "interruption. With --site, the mailer there sends the links to those who have an "
+     .details = "LIST is a table, vCards, a mail's recipients, YAML or JSON. It has names and "
+                "addresses, and perhaps id, kind, status, model, provider, specialization and "
+                "hours (a week). Members are left out, so a list can be used again. Nothing is "
+                "sent while a row is in doubt. "
+                "With --site, the mailer there sends the links to those who have an "
                 "address. All other links are printed, only this once. Whoever has a link can join "
                 "as that member.",
      .manual = "--kind, --model and --status apply where the list has none. Links without a site "

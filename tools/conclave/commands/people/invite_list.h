@@ -11,6 +11,7 @@
  *
  * If `rows` is not missing, the list is that of a founding. Its default kind is then `model`, and
  * `rows` gets {id, line, status, offices} for everybody on it, instead of the warnings. */
-struct answer invite_list_read(struct cli *cli, struct answer rows, json_t **warnings) MUST_USE;
+struct answer invite_list_read(struct cli *cli, const char *site, struct answer rows,
+                               json_t **warnings) MUST_USE;
 
 #endif

@@ -21,14 +21,22 @@ static const char *base64(struct scope *scope, struct slice bytes)
     return text == NULL ? "" : text;
 }
 
-static int read_site(struct cli *cli, const char *site, struct link_form *form)
+const char *link_site(struct cli *cli)
 {
-    size_t size = strlen(site);
+    const char *site = target_setting(cli, "site", "CONCLAVE_SITE");
+    if (site == NULL && client_endpoint_is_url(cli->endpoints[0])) {
+        site = contexts_without_passwords(&cli->scope, cli->endpoints[0]);
+    }
+    size_t size = site == NULL ? 0 : strlen(site);
     while (size > 0 && site[size - 1] == '/') {
         size--;
     }
-    form->site = scope_copy(&cli->scope, slice_of(site, size));
-    bool is_web = strncmp(form->site, "https://", 8) == 0 || strncmp(form->site, "http://", 7) == 0;
+    return site == NULL ? NULL : scope_copy(&cli->scope, slice_of(site, size));
+}
+
+static int check_site(struct cli *cli, const char *site)
+{
+    bool is_web = strncmp(site, "https://", 8) == 0 || strncmp(site, "http://", 7) == 0;
     return is_web && strpbrk(site, "#? \t\r\n") == NULL
                ? 0
                : cli_usage(cli, "--site %s: write an address such as https://vote.example.org",
@@ -37,13 +45,9 @@ static int read_site(struct cli *cli, const char *site, struct link_form *form)
 
 int link_form_read(struct cli *cli, struct link_form *form)
 {
-    const char *site = target_setting(cli, "site", "CONCLAVE_SITE");
-    *form = (struct link_form){.tail = ""};
-    if (site == NULL && client_endpoint_is_url(cli->endpoints[0])) {
-        site = contexts_without_passwords(&cli->scope, cli->endpoints[0]);
-    }
-    if (site != NULL) {
-        return read_site(cli, site, form);
+    *form = (struct link_form){.site = link_site(cli), .tail = ""};
+    if (form->site != NULL) {
+        return check_site(cli, form->site);
     }
     struct builder tail = builder_begin(&cli->scope);
     for (size_t i = 0; i < cli->endpoint_count; i++) {

@@ -45,4 +45,7 @@ struct link {
  * Returns NULL, or what is wrong. */
 const char *link_read(struct scope *scope, const char *text, struct link *link) MUST_USE;
 
+/* Returns the site that the user has named or is connected to, or NULL. */
+const char *link_site(struct cli *cli);
+
 #endif

@@ -499,6 +499,7 @@ static const struct args_option admit_options[] = {
      .argument = "DIR",
      .help = "With --file: make the key file DIR/ID.key for each member without a key"},
     {.name = "check", .help = "With --file: show who would be admitted, without admitting anybody"},
+    PEOPLE_FILE_OPTIONS,
     MEMBER_OPTIONS,
     ARGS_END};
 
@@ -552,9 +553,8 @@ static const struct command member_commands[] = {
      .summary = "Admit a member (chair, or power membership or register)",
      .usage = "(ID --public-key KEY [OPTIONS] | --file LIST [--make-keys DIR] [--check])",
      .details = "LIST is a CSV, YAML or JSON file (- for standard input) with the fields id, key, "
-                "name, kind, model, classes, roles, weight and status. Only id and key are "
-                "required. In CSV, the "
-                "first line has the names of the columns. A key is a public key, or the path of a "
+                "name, kind, model, classes, roles, weight and status. It is read as by "
+                "`conclave invite`. A key is a public key, or the path of a "
                 "key file relative to the list. The command first checks the whole list. If there "
                 "are errors, it reports all of them and admits nobody. Existing members are "
                 "skipped, so you can repeat an interrupted command.\n\n"

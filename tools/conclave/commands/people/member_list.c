@@ -465,38 +465,41 @@ static int submit(struct admission *admission)
 }
 
 /* Reads and checks the list. Adds errors in the list to admission->problems. Returns 0, or the exit
- * status if the file cannot be read. */
-static int read_list(struct admission *admission, const char *path)
+ * status. */
+static int read_list(struct admission *admission, struct people_file *file, const char *path)
 {
-    struct buffer contents;
-    struct list list;
-    buffer_init(&contents, LIST_FILE_BYTES + 1);
-    int status = list_load(admission->cli, path, &contents, "nobody was admitted");
-    if (status != 0) {
-        buffer_close(&contents);
-        return status;
+    struct cli *cli = admission->cli;
+    TRY(people_file_read(file, "nobody was admitted"));
+    member_list_doubt(file);
+    bool has_only_ids = true;
+    for (size_t i = 0; i < file->count; i++) {
+        has_only_ids = has_only_ids && file->people[i].name[0] == '\0' &&
+                       file->people[i].address[0] == '\0';
+    }
+    if (has_only_ids) {
+        people_file_settle(file);
+    } else {
+        TRY(session_load_key(cli));
+        TRY(people_file_match(file, link_site(cli)));
     }
     const char *slash = strrchr(path, '/');
-    const char *directory = scope_copy(
-        &admission->cli->scope, slice_of(path, slash == NULL ? 0 : (size_t)(slash - path + 1)));
-    list_read(&list, member_list_fields, member_list_field_count, &contents, &admission->problems);
-    buffer_close(&contents);
-    if (list.unused[0] != '\0') {
-        warnings_add(&admission->warnings, "%s: not used: %s", path, list.unused);
-    }
-    member_list_check(&admission->people, &list, directory, &admission->problems,
-                      &admission->warnings);
-    list_close(&list);
-    if (problems_count(&admission->problems) == 0 && people_count(&admission->people) == 0) {
-        problems_add(&admission->problems, 0, "the list has no members");
-    }
+    member_list_check(
+        &admission->people, file,
+        scope_copy(&cli->scope, slice_of(path, slash == NULL ? 0 : (size_t)(slash - path + 1))));
     return 0;
 }
 
 /* Reads the list, and finds the people who are not yet members. */
 static int check_list(struct admission *admission, const char *path, const char *keys)
 {
-    TRY(read_list(admission, path));
+    struct people_file file = {.cli = admission->cli,
+                               .problems = &admission->problems,
+                               .warnings = &admission->warnings,
+                               .admits = true};
+    people_file_open(&file, member_list_fields, member_list_field_count);
+    int status = read_list(admission, &file, path);
+    list_close(&file.list);
+    TRY(status);
     if (!sort_people(admission)) {
         return cli_no_memory(admission->cli);
     }

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_MEMBER_LIST_H
 #define CONCLAVE_MEMBER_LIST_H
 
-#include "shell/files/list.h"
+#include "commands/people/people_file.h"
 #include "shared/session/session.h"
 
 /* Runs the command. Returns the exit status. */
@@ -30,17 +30,14 @@ struct people {
     size_t present;
 };
 
+/* Adapts the doubts of a list that has been read to this command. */
+void member_list_doubt(struct people_file *file);
+
 /* Checks every row and adds the valid ones to `people`. A key may be the path of a file, relative
  * to `directory`. Adds values that are valid but suspicious to `warnings`. */
-void member_list_check(struct people *people, const struct list *list, const char *directory,
-                       struct problems *problems, json_t **warnings);
+void member_list_check(struct people *people, const struct people_file *file,
+                       const char *directory);
 void member_list_close(struct people *people);
-
-/* Returns whether the text labels a row of totals in a spreadsheet: "Total", "Summe:". */
-bool member_list_is_total(const char *text);
-
-/* Returns whether a cell stands for no value, as "-" and "n/a" do. */
-bool member_list_is_nothing(const char *text);
 
 extern const struct list_field member_list_fields[];
 extern const size_t member_list_field_count;

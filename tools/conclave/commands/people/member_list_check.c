@@ -11,30 +11,22 @@
 #include "common/codec/envelope.h"
 #include "shell/frame/warnings.h"
 #include "common/json/convert.h"
+#include "commands/people/letters.h"
 #include "commands/people/member_list.h"
 #include "commands/people/member_words.h"
 
 enum {
-    ID,
-    KEY,
-    NAME,
-    KIND,
+    KEY = PEOPLE_FIELDS,
     MODEL,
     CLASSES,
     ROLES,
     WEIGHT,
-    CHAIR,
-    STATUS,
-    CAN_VOTE,
-    SUSPENDED,
-    LEFT
+    CHAIR
 };
 
 const struct list_field member_list_fields[] = {
-    [ID] = {.names = "id member memberid handle login user username userid account"},
+    [PEOPLE_ID] = {.names = "id member memberid handle login user username userid account"},
     [KEY] = {.names = "key publickey pubkey keyfile publickeyfile keypath ed25519 ed25519key"},
-    [NAME] = {.names = "name fullname displayname"},
-    [KIND] = {.names = "kind type memberkind membertype"},
     [MODEL] = {.names = "model modelname"},
     [CLASSES] = {.names = "classes class groups group"},
     [ROLES] = {.names = "roles role"},
@@ -42,11 +34,6 @@ const struct list_field member_list_fields[] = {
                          "share stimmen stimmrechte gewicht voix poids votos peso voti",
                 .is_number = true},
     [CHAIR] = {.names = "chair ischair"},
-    [STATUS] = {.names = "status active state", .several = true},
-    [CAN_VOTE] = {.names = "canvote mayvote isactive enabled votingmember", .several = true},
-    [SUSPENDED] = {.names = "suspended issuspended disabled blocked inactive deactivated",
-                   .several = true},
-    [LEFT] = {.names = "left leftat deleted deletedat removed retired expelled", .several = true},
 };
 const size_t member_list_field_count = sizeof member_list_fields / sizeof member_list_fields[0];
 
@@ -61,6 +48,7 @@ struct checking {
     uint32_t line; /* line of the current value */
     struct buffer classes, roles;
     json_t *free_roles; /* {role: true}: roles that were already warned about */
+    bool has_ids;       /* otherwise the list is one of people, who get random ids */
     bool wrong;
 };
 
@@ -85,20 +73,6 @@ static bool check_damage(struct checking *checking, const char *text)
     return damage == NULL;
 }
 
-bool member_list_is_total(const char *text)
-{
-    static const char *const words[] = {"total", "totals",    "subtotal", "sum",
-                                        "summe", "insgesamt", "gesamt",   "somme"};
-    size_t size = strlen(text);
-    size -= size > 0 && text[size - 1] == ':';
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        if (strlen(words[i]) == size && strncasecmp(text, words[i], size) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void check_id(struct checking *checking, const char *text)
 {
     if (!check_damage(checking, text)) {
@@ -115,10 +89,6 @@ static void check_id(struct checking *checking, const char *text)
     if (digits > 0 && strcmp(text + digits, ".0") == 0) {
         WRONG(checking, "id \"%s\": a program changed it to a decimal number: write %.*s", text,
               (int)digits, text);
-        return;
-    }
-    if (member_list_is_total(text)) {
-        WRONG(checking, "id \"%s\": remove the row if it has totals, or write another id", text);
         return;
     }
     (void)snprintf(checking->person.id, sizeof checking->person.id, "%s", text);
@@ -165,49 +135,6 @@ static void check_weight(struct checking *checking, const char *text)
             checking->person.weight = (uint32_t)weight;
         }
     }
-}
-
-/* Returns 1 for yes, 0 for no and -1 for anything else. Spreadsheets save true and false in the
- * user's language. */
-static int truth_of(const char *text)
-{
-    static const char *const yes[] = {"yes",    "y",  "true", "x",    "1",   "on",
-                                      "active", "ja", "wahr", "vrai", "oui", "verdadero"};
-    static const char *const no[] = {"no",   "n",      "false",      "0",     "off", "-",
-                                     "nein", "falsch", "non",        "faux",  "n/a", "never",
-                                     "none", "null",   "0000-00-00", "falso", "–",   "—"};
-    for (size_t i = 0; i < sizeof yes / sizeof yes[0]; i++) {
-        if (strcasecmp(text, yes[i]) == 0) {
-            return 1;
-        }
-    }
-    for (size_t i = 0; i < sizeof no / sizeof no[0]; i++) {
-        if (strcasecmp(text, no[i]) == 0) {
-            return 0;
-        }
-    }
-    return -1;
-}
-
-/* Returns whether a status means an active member: "active", "current", "full member". */
-static bool is_active(const char *text)
-{
-    static const char *const words[] = {"current", "enabled", "member", "full member"};
-    bool found = truth_of(text) == 1;
-    for (size_t i = 0; i < sizeof words / sizeof words[0] && !found; i++) {
-        found = strcasecmp(text, words[i]) == 0;
-    }
-    return found;
-}
-
-bool member_list_is_nothing(const char *text)
-{
-    static const char *const words[] = {"-", "n/a", "none", "–", "—"};
-    bool found = false;
-    for (size_t i = 0; i < sizeof words / sizeof words[0] && !found; i++) {
-        found = strcasecmp(text, words[i]) == 0;
-    }
-    return found;
 }
 
 static bool labels_have(const struct buffer *labels, const char *word)
@@ -359,24 +286,21 @@ static void check_cell(struct checking *checking, const struct list_cell *cell)
 {
     const char *text = list_text(checking->list, cell);
     checking->line = cell->line;
-    if ((cell->field == KIND || cell->field == CLASSES || cell->field == ROLES) &&
-        member_list_is_nothing(text)) {
+    if ((cell->field == PEOPLE_KIND || cell->field == CLASSES || cell->field == ROLES) &&
+        people_is_nothing(text)) {
         return;
     }
     switch (cell->field) {
-    case ID:
+    case PEOPLE_ID:
         check_id(checking, text);
         break;
     case KEY:
         check_key(checking, text);
         break;
-    case NAME:
-        check_text(checking, "name", text, LIMIT_NAME_BYTES, checking->person.name);
-        break;
     case MODEL:
         check_text(checking, "model", text, LIMIT_MODEL_BYTES, checking->person.model);
         break;
-    case KIND:
+    case PEOPLE_KIND:
         check_kind(checking, text);
         break;
     case CLASSES:
@@ -389,57 +313,41 @@ static void check_cell(struct checking *checking, const struct list_cell *cell)
         check_weight(checking, text);
         break;
     case CHAIR:
-        if (truth_of(text) == 1) {
+        if (people_truth(text) == 1) {
             add_label(checking, true, "chair");
-        } else if (truth_of(text) < 0) {
+        } else if (people_truth(text) < 0) {
             WRONG(checking, "chair \"%s\": write yes or no", text);
         }
         break;
-    case SUSPENDED:
-    case LEFT:
-        if (truth_of(text) != 0) { /* a date also means yes */
-            WRONG(checking,
-                  "\"%s\" means that the member has left or is suspended: remove the row, or write "
-                  "no",
-                  text);
-        }
+    default: /* people_collect has read the other fields */
         break;
-    case STATUS:
-    case CAN_VOTE:
-        if (cell->field == STATUS && strcasecmp(text, "applicant") == 0) {
-            checking->person.applies = true;
-        } else if (!is_active(text)) {
-            WRONG(checking,
-                  "status \"%s\": only active members and applicants are admitted: write active or "
-                  "applicant, or remove the row",
-                  text);
-        }
-        break;
-    default:
-        UNREACHABLE("field of a list of members");
     }
 }
 
-static void check_row(struct checking *checking, const struct list_row *row)
+static void check_row(struct checking *checking, const struct list_row *row,
+                      const struct listed *listed)
 {
     const struct list_cell *cells = list_cells(checking->list, row);
     struct people *people = checking->people;
-    checking->person = (struct person){.line = row->line};
+    checking->person = (struct person){.line = row->line, .applies = listed->applies};
     checking->wrong = false;
     buffer_clear(&checking->classes);
     buffer_clear(&checking->roles);
-    if (row->cell_count == 0) {
-        return;
-    }
     for (size_t pass = 0; pass < 2; pass++) { /* the id first, to check the key file against it */
         for (size_t i = 0; i < row->cell_count; i++) {
-            if ((cells[i].field == ID) == (pass == 0)) {
+            if ((cells[i].field == PEOPLE_ID) == (pass == 0)) {
                 check_cell(checking, &cells[i]);
             }
         }
     }
     checking->line = row->line;
-    if (list_find(checking->list, row, ID) == NULL) {
+    check_text(checking, "name", listed->name, LIMIT_NAME_BYTES, checking->person.name);
+    if (!checking->has_ids) {
+        check_id(checking, letters_new_id(&checking->scope));
+        if (checking->person.kind[0] == '\0') {
+            check_kind(checking, "person");
+        }
+    } else if (list_find(checking->list, row, PEOPLE_ID) == NULL) {
         WRONG(checking, "the row has no id: write one, or remove the row");
     }
     if (checking->person.applies && labels_have(&checking->roles, "chair")) {
@@ -507,15 +415,46 @@ static void check_duplicates(const struct people *people, struct problems *probl
     memory_free(sorted);
 }
 
-void member_list_check(struct people *people, const struct list *list, const char *directory,
-                       struct problems *problems, json_t **warnings)
+static bool has_field(const struct people_file *file, unsigned field)
 {
-    ASSERT(people != NULL && list != NULL && directory != NULL && problems != NULL);
+    for (size_t i = 0; i < file->count; i++) {
+        if (list_find(&file->list, list_row(&file->list, i), field) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void member_list_doubt(struct people_file *file)
+{
+    bool has_ids = has_field(file, PEOPLE_ID);
+    bool has_weights = file->is_table && has_field(file, WEIGHT);
+    for (size_t i = 0; i < file->count; i++) {
+        const struct list_row *row = list_row(&file->list, i);
+        struct listed *person = &file->people[i];
+        /* check_row reports long names and wrong ids, and addresses are only compared. */
+        if (person->verdict >= PEOPLE_LONG_NAME ||
+            (has_ids && person->id[0] == '\0' && person->verdict == PEOPLE_NO_NAME)) {
+            person->verdict = PEOPLE_NEW;
+        }
+        if (person->verdict == PEOPLE_NEW && has_weights &&
+            list_find(&file->list, row, WEIGHT) == NULL) {
+            person->verdict = PEOPLE_NO_WEIGHT;
+        }
+        person->verdict = row->cell_count == 0 ? PEOPLE_SKIPPED : person->verdict;
+    }
+}
+
+void member_list_check(struct people *people, const struct people_file *file, const char *directory)
+{
+    ASSERT(people != NULL && file != NULL && directory != NULL);
+    struct problems *problems = file->problems;
     struct checking checking = {.people = people,
-                                .list = list,
+                                .list = &file->list,
                                 .directory = directory,
                                 .problems = problems,
-                                .warnings = warnings};
+                                .warnings = file->warnings,
+                                .has_ids = has_field(file, PEOPLE_ID)};
     *people = (struct people){.present = 0};
     buffer_init(&people->all, SIZE_MAX / 2);
     buffer_init(&people->labels, SIZE_MAX / 2);
@@ -523,8 +462,17 @@ void member_list_check(struct people *people, const struct list *list, const cha
     buffer_init(&checking.classes, LIST_FILE_BYTES);
     buffer_init(&checking.roles, LIST_FILE_BYTES);
     checking.free_roles = json_object();
-    for (size_t i = 0; i < list_row_count(list); i++) {
-        check_row(&checking, list_row(list, i));
+    for (size_t i = 0; i < file->count; i++) {
+        const struct listed *listed = &file->people[i];
+        /* A member with the row's id is compared with it later, by key and all other fields. */
+        bool is_id_taken = checking.has_ids && listed->id[0] == '\0';
+        if (listed->verdict == PEOPLE_NEW || listed->verdict == PEOPLE_NO_WEIGHT ||
+            (is_id_taken && listed->verdict >= PEOPLE_SAME_ID &&
+             listed->verdict != PEOPLE_SKIPPED)) {
+            check_row(&checking, list_row(&file->list, i), listed);
+        } else if (listed->verdict != PEOPLE_SKIPPED) {
+            people->present += listed->verdict >= PEOPLE_OTHER_ADDRESS;
+        }
         scope_clear(&checking.scope);
     }
     buffer_close(&checking.classes);

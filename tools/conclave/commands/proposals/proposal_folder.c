@@ -9,7 +9,7 @@
 #include "common/base/bounded_file.h"
 #include "common/codec/envelope.h"
 #include "shell/files/directory.h"
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 #include "shell/frame/warnings.h"
 #include "commands/proposals/proposal_list.h"
 

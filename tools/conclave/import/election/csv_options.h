@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_ELECTION_CSV_OPTIONS_H
 #define CONCLAVE_ELECTION_CSV_OPTIONS_H
 
-#include "shell/files/csv_rows.h"
+#include "client/list/csv_rows.h"
 #include "import/election/csv_words.h"
 #include "import/election/recount.h"
 

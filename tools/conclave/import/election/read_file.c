@@ -1,6 +1,6 @@
 /* Finds the format of a file of ballots, checks its limits, decodes it, and calls its reader. */
 #include "common/base/memory.h"
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 #include "shared/session/session.h"
 #include "import/election/file_limits.h"
 #include "import/election/formats.h"

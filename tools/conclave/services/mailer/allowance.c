@@ -5,10 +5,12 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
+#include "services/mailer/index.h"
 #include "services/mailer/mirror.h"
 #include "services/mailer/siblings.h"
 
 #define ADDRESS_PER_DAY 3u
+#define HOUSEHOLD_MAX   10u
 #define BLOCK_MS        (90u * MAILER_DAY_MS)
 #define HASH_BYTES      16u
 
@@ -84,7 +86,10 @@ const char *allowance_take_stranger(struct mailer *mailer, struct scope *scope, 
     if (allowance_is_blocked(mailer, scope, purpose, address)) {
         return "unsubscribed";
     }
-    if (allowance_used(limits, sent, now_ms) >= ADDRESS_PER_DAY ||
+    /* Each further member of a household allows one more mail. */
+    size_t sharing = answer_count(index_find_address(mailer, scope, address), "");
+    size_t further = sharing == 0 ? 0 : (sharing < HOUSEHOLD_MAX ? sharing : HOUSEHOLD_MAX) - 1;
+    if (allowance_used(limits, sent, now_ms) >= ADDRESS_PER_DAY + further ||
         !allowance_take(limits, purpose, mailer->strangers_per_day, now_ms)) {
         return "too_many";
     }

@@ -42,6 +42,7 @@ void request_remind(struct request *request);
 /* request_invite.c */
 void request_invite(struct request *request);
 void request_correct(struct request *request);
+void request_owners(struct request *request);
 void request_addresses(struct request *request);
 
 /* request_lost.c */

@@ -3,6 +3,7 @@
 
 #include "client/answer/fields.h"
 #include "services/mailer/allowance.h"
+#include "services/mailer/index.h"
 #include "services/mailer/letters.h"
 #include "services/mailer/request.h"
 
@@ -135,6 +136,26 @@ void request_correct(struct request *request)
         mailer_set(request->reply, "id", json_string(id));
         mailer_set(request->reply, "problem", problem == NULL ? json_null() : json_string(problem));
         allowance_save(request->mailer);
+    }
+}
+
+void request_owners(struct request *request)
+{
+    struct answer addresses = answer_at(request->body, "addresses");
+    struct answer items = answer_field_array(request->reply, "items");
+    if (!check_officer(request)) {
+        return;
+    }
+    if (!json_is_array(addresses.json) || answer_count(addresses, "") > LIMIT_PAGE_ITEMS) {
+        request_refuse(request, CONCLAVE_BAD_VALUE, "addresses must be a list of at most 1,000");
+        return;
+    }
+    answer_foreach (address, addresses, "") {
+        struct answer ids =
+            index_find_address(request->mailer, request->scope, answer_text(address, ""));
+        if (json_array_append(items.json, ids.json) != 0) {
+            scope_fail(request->scope);
+        }
     }
 }
 

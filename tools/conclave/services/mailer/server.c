@@ -32,17 +32,12 @@ static const struct action {
     bool is_signed;
     void (*answer)(struct request *request);
 } actions[] = {
-    {"settings", true, request_settings},
-    {"change", true, request_change},
-    {"reach", true, request_reach},
-    {"remind", true, request_remind},
-    {"invite", true, request_invite},
-    {"correct", true, request_correct},
-    {"addresses", true, request_addresses},
-    {"confirm", false, request_confirm},
-    {"unsubscribe", false, request_unsubscribe},
-    {"lost", false, request_ticket},
-    {"recover", false, request_recover},
+    {"settings", true, request_settings},   {"change", true, request_change},
+    {"reach", true, request_reach},         {"remind", true, request_remind},
+    {"invite", true, request_invite},       {"correct", true, request_correct},
+    {"addresses", true, request_addresses}, {"owners", true, request_owners},
+    {"confirm", false, request_confirm},    {"unsubscribe", false, request_unsubscribe},
+    {"lost", false, request_ticket},        {"recover", false, request_recover},
 };
 
 void request_refuse(struct request *request, enum conclave_code code, const char *detail)

@@ -4,86 +4,14 @@
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 #include <time.h>
 
 #include "client/answer/builder.h"
-#include "client/fetch/idna.h"
 
 /* these bytes encode to 76 base64 characters, the longest line (RFC 2045) */
 #define LINE_BYTES         57u
 #define ENCODED_WORD_BYTES 39u /* keeps a header's line below 76 characters (RFC 2047) */
 #define PLAIN_BYTES        69u /* longer texts of a header are encoded, which also folds them */
-
-#define LETTERS_AND_DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-
-static bool consists_of(const char *text, const char *allowed)
-{
-    return text[strspn(text, allowed)] == '\0';
-}
-
-static bool is_ascii(const char *text, size_t size)
-{
-    while (size > 0 && (unsigned char)text[size - 1] < 0x80u) {
-        size--;
-    }
-    return size == 0;
-}
-
-/* Writes the ASCII form of an address. Returns NULL, or the problem. */
-static const char *to_ascii(const char *text, char ascii[MIME_ADDRESS_BYTES])
-{
-    static const char no_address[] = "it must be one address, such as ada@example.org";
-    const char *at = strchr(text, '@');
-    if (at == NULL || at == text || text[0] == '-' || strlen(text) >= MIME_ADDRESS_BYTES) {
-        return no_address;
-    }
-    size_t local = (size_t)(at - text);
-    if (!is_ascii(text, local)) {
-        return "only the part after the @ may have international characters";
-    }
-    char domain[IDNA_DOMAIN_BYTES];
-    (void)snprintf(domain, sizeof domain, "%s", at + 1);
-    const char *problem = is_ascii(domain, strlen(domain)) ? NULL : idna_to_ascii(at + 1, domain);
-    if (problem != NULL) {
-        return problem;
-    }
-    int size = snprintf(ascii, MIME_ADDRESS_BYTES, "%.*s@%s", (int)local, text, domain);
-    return size < (int)MIME_ADDRESS_BYTES && domain[0] != '\0' && strchr(domain, '@') == NULL &&
-                   consists_of(ascii, LETTERS_AND_DIGITS ".!#$%&'*+-/=?^_`{|}~@[]:")
-               ? NULL
-               : no_address;
-}
-
-const char *mime_address_problem(const char *text)
-{
-    char ascii[MIME_ADDRESS_BYTES];
-    return to_ascii(text, ascii);
-}
-
-const char *mime_ascii_address(struct scope *scope, const char *text)
-{
-    char ascii[MIME_ADDRESS_BYTES];
-    return scope_copy(scope, slice_of_text(to_ascii(text, ascii) == NULL ? ascii : text));
-}
-
-bool mime_same_address(struct scope *scope, const char *a, const char *b)
-{
-    return strcasecmp(mime_ascii_address(scope, a), mime_ascii_address(scope, b)) == 0;
-}
-
-bool mime_is_public_address(const char *typed)
-{
-    char text[MIME_ADDRESS_BYTES];
-    if (to_ascii(typed, text) != NULL || strpbrk(text, "!%|/[]:?") != NULL) {
-        return false;
-    }
-    const char *domain = strchr(text, '@') + 1;
-    const char *last = strrchr(domain, '.');
-    return last != NULL && !consists_of(last + 1, "0123456789") && text[0] != '.' &&
-           domain[0] != '.' && domain[-2] != '.' && strstr(text, "..") == NULL &&
-           consists_of(domain, LETTERS_AND_DIGITS ".-");
-}
 
 struct writing {
     struct builder text;
@@ -121,7 +49,7 @@ static void add_words(struct writing *writing, const char *name, const char *tex
     text = scope_safe(writing->text.scope, text);
     size_t left = strlen(text);
     builder_format(&writing->text, "%s:", name);
-    if (left <= PLAIN_BYTES && consists_of(text, plain)) {
+    if (left <= PLAIN_BYTES && text[strspn(text, plain)] == '\0') {
         add_line(writing, " ", text, "");
         return;
     }
@@ -156,7 +84,7 @@ static void add_addresses(struct writing *writing, const struct mime_mail *mail)
     struct scope *scope = writing->text.scope;
     if (is_given(mail->from)) {
         add_words(writing, "From", is_given(mail->from_name) ? mail->from_name : "Conclave",
-                  LETTERS_AND_DIGITS " '-");
+                  MIME_ALPHANUMERIC " '-");
         add_line(writing, " <", mime_ascii_address(scope, mail->from), ">");
     }
     add_line(writing, "To: ", mime_ascii_address(scope, mail->to), "");
@@ -189,7 +117,7 @@ const char *mime_write(struct scope *scope, const struct mime_mail *mail)
     struct writing writing = {builder_begin(scope), mail->has_crlf ? "\r\n" : "\n"};
     add_addresses(&writing, mail);
     /* A subject with "=" is encoded, so that it cannot pass for an encoded word. */
-    add_words(&writing, "Subject", mail->subject, LETTERS_AND_DIGITS " '\"-.,:;!?()/&%+");
+    add_words(&writing, "Subject", mail->subject, MIME_ALPHANUMERIC " '\"-.,:;!?()/&%+");
     add_date(&writing, mail->time_ms);
     builder_format(&writing.text, "Message-ID: <%s", mail->id);
     const char *domain = is_given(mail->from) ? strchr(mime_ascii_address(scope, mail->from), '@')

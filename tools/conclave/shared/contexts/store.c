@@ -14,7 +14,7 @@
 #include "common/json/convert.h"
 #include "shell/files/directory.h"
 #include "shell/files/kept_file.h"
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 #include "shell/terminal/shell_word.h"
 
 #define SUFFIX       ".json"

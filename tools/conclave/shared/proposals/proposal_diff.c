@@ -15,7 +15,7 @@
 #include "client/words/effect.h"
 #include "common/base/decimal.h"
 #include "common/base/portable.h"
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 #include "shared/session/session.h"
 #include "shell/terminal/text.h"
 

@@ -16,7 +16,7 @@
 #include "shell/frame/cli.h"
 #include "shell/files/directory.h"
 #include "shell/files/kept_file.h"
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 
 #define PATH_BYTES 200u /* size of the temporary file's path */
 

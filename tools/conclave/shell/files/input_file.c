@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 
 int input_file_check(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
                      input_file_checker *check, void *context)

@@ -8,50 +8,14 @@
 #ifndef CONCLAVE_LIST_H
 #define CONCLAVE_LIST_H
 
-#include "common/base/buffer.h"
+#include "client/list/table.h"
 #include "shell/files/problems.h"
 #include "shell/files/tree.h"
 
-#define LIST_FILE_BYTES   (256u * 1024u * 1024u)
-#define LIST_VALUE_BYTES  (8u * 1024u * 1024u) /* limit of one value; in CSV, of one row */
-#define LIST_ENTRIES_MAX  LIMIT_MEMBERS
-#define LIST_VALUES_MAX   (20u * LIST_ENTRIES_MAX) /* most values in JSON or YAML */
-#define LIST_ALIAS_BYTES  (32u * 1024u * 1024u)
-#define LIST_COLUMNS_MAX  256u
-#define LIST_FIELDS_MAX   16u
-#define LIST_NAME_BYTES   64u /* size of a normalised column name */
-#define LIST_NO_FIELD     LIST_FIELDS_MAX
-#define LIST_UNUSED_BYTES 512u
-
-/* A field and the names of its column, separated by spaces, in lower case with letters and digits
- * only. The first name is the main one, the others are synonyms. The first field of a table is the
- * id. */
-struct list_field {
-    const char *names;
-    bool several;   /* an entry may have several such columns: "left" and "removed" */
-    bool names_row; /* a row that has this column needs no id */
-    bool is_number; /* an integer of YAML, such as 0x10, becomes decimal digits */
-};
-
-struct list_cell {
-    size_t text; /* offset of the NUL-terminated value in list->text */
-    uint32_t line;
-    uint8_t field;
-    bool item; /* the value is an item of an array, so it is not split at commas */
-};
-
-struct list_row {
-    size_t cell, cell_count; /* the first cell in list->cells, and the number of cells */
-    uint32_t line;
-};
-
-struct list {
-    const struct list_field *fields;
-    size_t field_count;
-    struct buffer text, cells, rows;
-    bool is_record;                 /* the file has a single entry, not a list */
-    char unused[LIST_UNUSED_BYTES]; /* names of unknown columns: "Phone, Notes" */
-};
+#define LIST_FILE_BYTES  (256u * 1024u * 1024u)
+#define LIST_VALUE_BYTES (8u * 1024u * 1024u)     /* limit of one value; in CSV, of one row */
+#define LIST_VALUES_MAX  (20u * LIST_ENTRIES_MAX) /* most values in JSON or YAML */
+#define LIST_ALIAS_BYTES (32u * 1024u * 1024u)
 
 /* Reads a file into `contents`, for list_read. Checks the limits while it reads,
  * and stops at the first one that is passed. Returns 0, or the exit status after it has printed an
@@ -64,22 +28,11 @@ int list_load(struct cli *cli, const char *path, struct buffer *contents, const 
  * case. */
 void list_read(struct list *list, const struct list_field *fields, size_t field_count,
                struct buffer *contents, struct problems *problems);
-void list_close(struct list *list);
 
 /* Reads a file with a single entry. The list has one row, or none if the file has no names and
  * values. Otherwise like list_read. */
 void list_read_record(struct list *list, const struct list_field *fields, size_t field_count,
                       struct buffer *contents, struct problems *problems);
-
-size_t list_row_count(const struct list *list);
-const struct list_row *list_row(const struct list *list, size_t i);
-/* Returns the cells of the row, or NULL if it has none. */
-const struct list_cell *list_cells(const struct list *list, const struct list_row *row);
-const char *list_text(const struct list *list, const struct list_cell *cell);
-
-/* Returns the first value of a field in the row, or NULL. */
-const struct list_cell *list_find(const struct list *list, const struct list_row *row,
-                                  unsigned field);
 
 /* Returns how a spreadsheet has damaged `text` and how to repair it, or NULL if the text is intact.
  * Damage is a long number that became 1.2E+5, an error such as #NAME?, or #### from a narrow
@@ -88,12 +41,6 @@ const char *list_spreadsheet_damage(const char *text);
 
 /* --- For the readers of the formats --- */
 
-/* Returns the field with this column name, or LIST_NO_FIELD. */
-unsigned list_field_named(const struct list *list, struct slice name);
-
-/* Returns whether `name` is the main name of the first field, which is the id. Example: "ID". */
-bool list_is_first(const struct list *list, struct slice name);
-
 /* Adds an unknown column to list->unused. If the name resembles a field's main name, reports a
  * problem instead. */
 void list_note_unused(struct list *list, struct slice name, uint32_t line,
@@ -101,11 +48,6 @@ void list_note_unused(struct list *list, struct slice name, uint32_t line,
 
 /* Adds a name to list->unused. */
 void list_add_unused(struct list *list, struct slice name);
-
-void list_add_row(struct list *list, uint32_t line);
-
-/* Adds a value to the last row, without surrounding white space. Ignores an empty value. */
-void list_add_cell(struct list *list, unsigned field, uint32_t line, struct slice text, bool item);
 
 enum list_format {
     LIST_CSV,
@@ -119,6 +61,9 @@ enum list_format list_format_of(const char *file, struct slice start);
 
 extern const struct bounds_limits list_limits;
 extern const struct tree_limits list_yaml_limits;
+
+/* Adds the fault of a table that has been read, if it has one. */
+void list_report_fault(const struct list_table *table, struct problems *problems);
 
 /* The readers for each format. The text must be UTF-8. */
 void list_read_csv(struct list *list, struct slice text, struct problems *problems);

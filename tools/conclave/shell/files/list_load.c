@@ -5,7 +5,7 @@
  * is passed. It sees an outline of the text, in which each unit of UTF-16 is one byte.
  * Mistakes of syntax and encoding are left to list_read, which explains them. */
 #include "shell/files/list.h"
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 #include "shell/files/input_file.h"
 #include "shell/files/yaml_events.h"
 

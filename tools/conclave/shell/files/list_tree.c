@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "shell/files/list.h"
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 #include "shell/files/tree.h"
 
 /* Limit of expanded aliases in a file with a single entry. It is low because a folder may have many
@@ -60,10 +60,10 @@ static void read_items(const struct rows *rows, unsigned field, const struct tre
 static void read_record(struct rows *rows, const struct tree_node *map, struct slice id)
 {
     bool seen[LIST_FIELDS_MAX] = {false};
-    list_add_row(rows->list, map->line);
+    list_add_row(rows->list, map->line, LIST_FLAWLESS);
     if (id.size > 0) {
-        list_add_cell(rows->list, 0, map->line, id, false);
-        seen[0] = true;
+        list_add_cell(rows->list, rows->list->key, map->line, id, false);
+        seen[rows->list->key] = true;
     }
     for (uint32_t i = map->first; i != TREE_NONE; i = tree_node(rows->tree, i)->next) {
         const struct tree_node *value = tree_node(rows->tree, i);
@@ -111,7 +111,7 @@ static bool has_id(const struct rows *rows, const struct tree_node *map)
     for (uint32_t i = map->first; i != TREE_NONE; i = tree_node(rows->tree, i)->next) {
         const struct tree_node *value = tree_node(rows->tree, i);
         if (value->kind == TREE_TEXT &&
-            list_field_named(rows->list, tree_key(rows->tree, value)) == 0) {
+            list_field_named(rows->list, tree_key(rows->tree, value)) == rows->list->key) {
             return true;
         }
     }

@@ -29,15 +29,21 @@ static char unused[LIST_UNUSED_BYTES];
 static void read_file(const char *name, struct slice bytes)
 {
     struct buffer contents;
-    struct list list;
+    static struct cli cli;
     buffer_init(&contents, 65536);
     buffer_append(&contents, bytes.data, bytes.size);
     problems = (struct problems){.file = name};
     warnings = NULL;
-    list_read(&list, member_list_fields, member_list_field_count, &contents, &problems);
-    member_list_check(&people, &list, "", &problems, &warnings);
-    memcpy(unused, list.unused, sizeof unused);
-    list_close(&list);
+    struct people_file file = {.cli = &cli, .problems = &problems, .warnings = &warnings};
+    people_file_open(&file, member_list_fields, member_list_field_count);
+    people_file_parse(&file, &contents);
+    member_list_doubt(&file);
+    people_file_settle(&file);
+    member_list_check(&people, &file, "");
+    memcpy(unused, file.list.unused, sizeof unused);
+    list_close(&file.list);
+    ASSERT(!cli.scope.failed);
+    scope_clear(&cli.scope);
     buffer_close(&contents);
 }
 
@@ -78,13 +84,15 @@ static void expect_lea_and_max(const char *name, struct slice bytes)
     describe(people_at(&people, 0), text, sizeof text);
     assert_string_equal(text, "lea|L\xc3\xa9"
                               "a|person|3|general board|expert:law|11");
+    assert_in_range(people_at(&people, 1)->weight, 0, 1); /* only tables must give it */
+    people_at(&people, 1)->weight = 0;
     describe(people_at(&people, 1), text, sizeof text);
     assert_string_equal(text, "max|Max, Jr.||0|||22");
     forget();
 }
 
 #define ROW_1 "lea," KEY_1 ",L\xc3\xa9\x61,person,\"general,board\",expert:law,3"
-#define ROW_2 "max," KEY_2 ",\"Max, Jr.\",,,,"
+#define ROW_2 "max," KEY_2 ",\"Max, Jr.\",,,,1"
 
 static void one_list_is_read_from_every_format(void **state)
 {
@@ -101,12 +109,12 @@ static void one_list_is_read_from_every_format(void **state)
                        ",,,,,,\n" ROW_1 "\n\n" ROW_2 "\n,,,,,,\n")},
         {"a.csv", BYTES("sep=;\nKey;ID;Name;Kind;Class;Role;Weight\n" KEY_1
                         ";lea;L\xc3\xa9\x61;Person;general, board;Expert: law;3,0\n" KEY_2
-                        ";max;Max, Jr.;;;;\n")},
+                        ";max;Max, Jr.;;;;1\n")},
         {"a.csv", BYTES("id,key,name,kind,classes,roles,weight\n" ROW_1 "\nmax," KEY_2
-                        ",\"Max, Jr.\",\\N,NULL,None,nan\n")},
+                        ",\"Max, Jr.\",\\N,NULL,None,1\n")},
         {"a.tsv", BYTES("id\tkey\tname\tkind\tclasses\troles\tweight\nlea\t" KEY_1
                         "\tL\xc3\xa9\x61\tPERSON\tgeneral|board\texpert:law\t3.00\nmax\t" KEY_2
-                        "\tMax, Jr.\n")},
+                        "\tMax, Jr.\tnan\t\t\t1\n")},
         {"a.yaml",
          BYTES("# people\n- id: lea\n  key: " KEY_1 "\n  name: L\xc3\xa9\x61\n"
                "  kind: person\n  classes: [general, board]\n  roles: expert:law\n"
@@ -163,7 +171,7 @@ static void every_problem_is_reported(void **state)
         } told[6];
     } cases[] = {
         {"a.csv",
-         BYTES("id,key,name,kind,classes,roles,weight\n1.2E+5,,,,,,\na b,x/none.key,,human,a b,"
+         BYTES("id,key,name,kind,classes,roles,weight\n1.2E+5,,,,,,1\na b,x/none.key,,human,a b,"
                "chiar,\"1,5\"\n"),
          {{2, "a spreadsheet changed this to a number"},
           {3, "id \"a b\": use 1 to 64 letters"},
@@ -172,7 +180,7 @@ static void every_problem_is_reported(void **state)
           {3, "class \"a b\": use"},
           {3, "role \"chiar\" gives no power: did you mean chair?"}}},
         {"a.csv",
-         BYTES("id,key,weight\nlea," KEY_1 ",1.000\nbob," KEY_1 ",1\nBob,,\n,,4\nmax,#NAME?,\n"),
+         BYTES("id,key,weight\nlea," KEY_1 ",1.000\nbob," KEY_1 ",1\nBob,,1\n,,4\nmax,#NAME?,1\n"),
          {{2, "weight \"1.000\": write a whole number"},
           {5, "the row has no id"},
           {6, "read this as a formula"},
@@ -182,40 +190,29 @@ static void every_problem_is_reported(void **state)
          {{4, "2 hexadecimal digits, but a public key has 64"},
           {5, "the key is damaged or incomplete"},
           {3, "\"lea\" has the same key as \"bob\" on line 2"}}},
-        {"a.csv",
-         BYTES("id,name\nlea,Lea, Jr.\n"),
-         {{2, "3 fields, but only 2 columns have names"}}},
+        {"a.csv", BYTES("id,name\nlea,Lea, Jr.\n"), {{2, "(unclear): give --skip 2"}}},
         {"a.csv", BYTES("id,name\nlea,x\nmax,\"M\nbob,\n"), {{3, "a quote is not closed"}}},
         {"a.csv", BYTES("lea,x\nmax,y\n"), {{1, "the names of the columns are missing"}}},
         {"a.csv", BYTES("id,wieght\nlea,2\n"), {{1, "did you mean weight?"}}},
         {"a.csv", BYTES("id,user\nlea,2\n"), {{1, "\"id\" and \"user\" have the same meaning"}}},
         {"a.csv", BYTES("id,chair\nlea,perhaps\n"), {{2, "chair \"perhaps\": write yes or no"}}},
-        {"a.csv",
-         BYTES("id,status\nlea,retired\n"),
-         {{2, "only active members and applicants are admitted"}}},
+        {"a.csv", BYTES("id,status\nlea,retired\n"), {{2, "is no active member"}}},
         {"a.csv",
          BYTES("id,status,chair\nlea,applicant,yes\n"),
          {{2, "an applicant cannot be a chair"}}},
-        {"a.csv",
-         BYTES("id,status\nlea,aktiv\n"),
-         {{2, "write active or applicant, or remove the row"}}},
+        {"a.csv", BYTES("id,weight\nlea,\nmax,2\n"), {{2, "--accept 2 to give the weight 1"}}},
         {"a.csv",
          BYTES("id,Suspended,left\nlea,yes,\nbob,no,2025-01-31\nmax,false,-\n"),
-         {{2, "\"yes\" means that the member has left or is suspended"},
-          {3, "\"2025-01-31\" means"}}},
-        {"a.csv",
-         BYTES("id,can vote\nlea,no\n"),
-         {{2, "only active members and applicants are admitted"}}},
+         {{2, "\"yes\" may mean"}, {3, "\"2025-01-31\" may mean"}}},
+        {"a.csv", BYTES("id,can vote\nlea,no\n"), {{2, "is no active member"}}},
         {"a.csv", BYTES("id,voting power\nlea,0\n"), {{2, "weight \"0\""}}},
-        {"a.csv",
-         BYTES("id,name\nlea,Lea\nid,name\nmax,Max\n"),
-         {{3, "repeats the names of the columns"}}},
-        {"a.csv", BYTES("id\nlea\nid\n"), {{3, "repeats the names of the columns"}}},
+        {"a.csv", BYTES("id,name\nlea,Lea\nid,name\nmax,Max\n"), {{3, "a total or a title"}}},
+        {"a.csv", BYTES("id\nlea\nid\n"), {{3, "a total or a title"}}},
         {"a.csv",
          BYTES("id;Stimmen\nlea;0\nSumme:;3\n"),
-         {{2, "weight \"0\""}, {3, "remove the row if it has totals"}}},
+         {{3, "a total or a title"}, {2, "weight \"0\""}}},
         {"a.csv", BYTES("id,weight\n7.0,1.0\n"), {{2, "to a decimal number: write 7"}}},
-        {"a.csv", BYTES("id\ncaf\xe9\n"), {{2, "is not valid UTF-8"}}},
+        {"a.csv", BYTES("id\ncaf\xe8\n"), {{2, "is not valid UTF-8"}}},
         {"a.csv", BYTES("PK\x03\x04xx"), {{0, "save it as CSV"}}},
         {"a.csv", BYTES("\xd0\xcf\x11\xe0\xa1\xb1"), {{0, "save it as CSV"}}},
         {"a.json",

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "tools/conclave/shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define BYTES(text)                               \

@@ -1,5 +1,5 @@
 /* See csv_rows.h. */
-#include "shell/files/csv_rows.h"
+#include "client/list/csv_rows.h"
 
 #include <csv.h>
 

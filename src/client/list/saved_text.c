@@ -1,5 +1,5 @@
 /* See saved_text.h. */
-#include "shell/files/saved_text.h"
+#include "client/list/saved_text.h"
 
 #include <errno.h>
 #include <iconv.h>
@@ -45,12 +45,19 @@ const char *saved_text_utf16_form(struct slice start)
     return (first == 0xfe && second == 0xff) || (first == 0 && second != 0) ? "UTF-16BE" : NULL;
 }
 
-static bool convert_utf16(struct buffer *contents, const char *form,
-                          struct saved_text_problem *problem)
+bool saved_text_is_workbook(struct slice start)
 {
+    return start.size >= 4 && (memcmp(start.data, "PK\x03\x04", 4) == 0 ||
+                               memcmp(start.data, "\xd0\xcf\x11\xe0", 4) == 0);
+}
+
+bool saved_text_convert(struct buffer *contents, const char *form,
+                        struct saved_text_problem *problem)
+{
+    const char *name = strncmp(form, "UTF-16", 6) == 0 ? "UTF-16" : form;
     iconv_t converter = iconv_open("UTF-8", form);
     if (converter == (iconv_t)-1) {
-        set_problem(problem, 0, 0, "this system cannot convert UTF-16: save the file as UTF-8");
+        set_problem(problem, 0, 0, "this system cannot convert %s: save the file as UTF-8", name);
         return false;
     }
     struct buffer converted;
@@ -68,7 +75,7 @@ static bool convert_utf16(struct buffer *contents, const char *form,
     (void)iconv_close(converter);
     if (!good) {
         set_problem(problem, line_of(&converted, converted.size), 0,
-                    "the file is UTF-16 and damaged here: save it again as UTF-8");
+                    "the file is %s and damaged here: save it again as UTF-8", name);
     } else if (converted.status != CONCLAVE_OK) {
         set_problem(problem, 0, 0, "the file is too large when converted to UTF-8");
         good = false;
@@ -125,7 +132,7 @@ bool saved_text_decode(struct buffer *contents, struct saved_text_problem *probl
     ASSERT(contents != NULL && problem != NULL);
     *problem = (struct saved_text_problem){0};
     const char *form = saved_text_utf16_form(buffer_slice(contents));
-    if (form != NULL && !convert_utf16(contents, form, problem)) {
+    if (form != NULL && !saved_text_convert(contents, form, problem)) {
         return false;
     }
     drop_byte_order_mark(contents);

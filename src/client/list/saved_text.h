@@ -25,6 +25,14 @@ void saved_text_use_line_feeds(struct buffer *contents);
  * byte-order mark, the first character decides, which is ASCII in JSON, CSV and YAML. */
 const char *saved_text_utf16_form(struct slice start);
 
+/* Returns whether the file is that of a spreadsheet program: a ZIP file (.xlsx, .ods, .numbers), or
+ * Microsoft's compound file (.xls). */
+bool saved_text_is_workbook(struct slice start);
+
+/* Converts `contents` to UTF-8 from the encoding that iconv calls `form`. */
+bool saved_text_convert(struct buffer *contents, const char *form,
+                        struct saved_text_problem *problem) MUST_USE;
+
 /* Converts `contents` to UTF-8 without a byte-order mark. If all line ends are CR, replaces them
  * with LF. Returns false with `problem` set if the text is in another encoding. */
 bool saved_text_decode(struct buffer *contents, struct saved_text_problem *problem) MUST_USE;

@@ -1,0 +1,107 @@
+/* Reads a list of people, by the same rules for the command line and the pages.
+ *
+ * The steps are: people_decode -> people_read_text, or another reader of rows -> people_collect ->
+ * the officer settles the doubts -> people_match -> the officer settles the conflicts. Names stay
+ * in the log for good, and a second seat is a second vote, so each step asks instead of guessing.
+ * If memory runs out, the scope is marked as failed. */
+#ifndef LIST_PEOPLE_H
+#define LIST_PEOPLE_H
+
+#include "client/answer/source.h"
+#include "client/list/saved_text.h"
+#include "client/list/table.h"
+
+enum people_field {
+    PEOPLE_ID,
+    PEOPLE_FIRST_NAME,
+    PEOPLE_MIDDLE_NAME,
+    PEOPLE_NAME,
+    PEOPLE_LAST_NAME,
+    PEOPLE_ADDRESS,
+    PEOPLE_KIND,
+    PEOPLE_STATUS,
+    PEOPLE_LEFT,
+    PEOPLE_FIELDS /* a command's own fields follow */
+};
+
+extern const struct list_field people_fields[PEOPLE_FIELDS];
+
+enum people_verdict {
+    PEOPLE_NEW,
+    /* Doubts about the row itself. */
+    PEOPLE_NO_PERSON,
+    PEOPLE_INACTIVE,
+    PEOPLE_UNCLEAR,
+    PEOPLE_NO_NAME, /* `name` is only a suggestion */
+    PEOPLE_LONG_NAME,
+    PEOPLE_BAD_ID,
+    PEOPLE_BAD_ADDRESS,
+    PEOPLE_NO_WEIGHT,
+    /* Conflicts: the row agrees in part with a member, or with another row. */
+    PEOPLE_SAME_ID,
+    PEOPLE_SAME_ADDRESS,
+    PEOPLE_SAME_NAME,
+    /* The row is left out, unless the officer says that it is somebody else. */
+    PEOPLE_TWICE,
+    PEOPLE_FORMER,
+    PEOPLE_OTHER_ADDRESS, /* a member by name, for whom the mailer does not have this address */
+    /* The row is a member. */
+    PEOPLE_SEVERAL, /* one of several who have this name */
+    PEOPLE_MEMBER,
+    PEOPLE_SKIPPED, /* by the officer */
+    PEOPLE_VERDICTS
+};
+
+/* Such as "no-name". */
+extern const char *const people_verdict_names[PEOPLE_VERDICTS];
+
+/* A row of the list. Missing texts are "". */
+struct listed {
+    const char *id, *name, *address;
+    const char *cause; /* the value that is in doubt */
+    bool applies;
+    uint32_t line, place; /* a line of recipients has several people, in places from 1 */
+    enum people_verdict verdict;
+    const json_t *owners; /* the ids of the members who have the address; NULL: not known */
+    const json_t *member; /* {id, name, status, invited} of whom the verdict speaks, or NULL */
+    const struct listed *other; /* or the row of which it speaks */
+};
+
+/* Converts a file to UTF-8. `encoding` is for a file that is not in Unicode, and may be NULL.
+ * Returns false after a problem. If the encoding cannot be told, also adds {encoding, sample} for
+ * each likely one to `readings`. */
+bool people_decode(struct buffer *contents, const char *encoding, struct answer readings,
+                   struct saved_text_problem *problem) MUST_USE;
+
+/* Returns whether `readings` may have this encoding. */
+bool people_is_encoding(const char *name);
+
+/* Reads a table, vCards, a mail's recipients or typed lines into table->list. `chosen` has the
+ * officer's choice of columns, such as "1=name,3=none", or is "". Returns false if that is invalid,
+ * or if the officer must choose or confirm the columns. */
+bool people_read_text(struct list_table *table, const char *chosen) MUST_USE;
+
+/* Returns a person for each row, or NULL if memory runs out. */
+struct listed *people_collect(struct scope *scope, const struct list *list) MUST_USE;
+
+/* Compares the rows without doubts with all members and with each other, and sets their verdicts.
+ * Clears an id that is taken. Sets `unlisted` to the number of members who came by invitation, and
+ * are not on the list. */
+enum conclave_code people_match(struct source *source, struct listed *people, size_t count,
+                                size_t *unlisted) MUST_USE;
+
+/* Returns 1 for yes, 0 for no and -1 for anything else, in the languages of spreadsheets. */
+int people_truth(const char *text);
+
+/* Returns whether a cell stands for no value, as "-" and "n/a" do. */
+bool people_is_nothing(const char *text);
+
+/* --- Between the files of this folder --- */
+
+/* Returns the first word that has an @, or the empty end of the text. */
+struct slice people_find_address(const char *text);
+bool people_has_letter(struct slice text);
+void people_read_cards(struct list_table *table);
+void people_read_lines(struct list_table *table);
+
+#endif

@@ -1,0 +1,229 @@
+/* Finds out which column of a list of people is which, by its title and its values. */
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "client/list/people.h"
+
+#define columns_foreach(column_, table_)                  \
+    for (struct list_column *column_ = (table_)->columns; \
+         column_ < (table_)->columns + (table_)->column_count; column_++)
+
+const struct list_field people_fields[PEOPLE_FIELDS] = {
+    [PEOPLE_ID] = {"id member memberid handle login username"},
+    [PEOPLE_FIRST_NAME] = {"firstname first givenname forename vorname primeironome nomepróprio "
+                           "prénom الاسمالأول الاسمالاول",
+                           .names_row = true, .is_asked = true},
+    [PEOPLE_MIDDLE_NAME] = {"middlename additionalname weiterevornamen segundonome nomedomeio"},
+    [PEOPLE_NAME] = {"name fullname displayname membername mitglied anzeigename vorundnachname "
+                     "nome nomecompleto nombre nom الاسم الإسم الاسمالكامل",
+                     .names_row = true, .is_asked = true},
+    [PEOPLE_LAST_NAME] = {"lastname last surname familyname nachname familienname sobrenome "
+                          "apelido apellido apellidos اسمالعائلة",
+                          .names_row = true, .is_asked = true},
+    [PEOPLE_ADDRESS] = {"email mail emailaddress mailaddress email2address email1value email2value "
+                        "primaryemail secondaryemail emailadresse mailadresse primäreemailadresse "
+                        "endereçodeemail correio correioeletrónico correo courriel البريد "
+                        "البريدالإلكتروني البريدالالكتروني",
+                        .several = true, .names_row = true, .is_asked = true},
+    [PEOPLE_KIND] = {"kind type memberkind membertype"},
+    [PEOPLE_STATUS] = {"status active state canvote mayvote isactive enabled votingmember "
+                       "memberstatus membershipstatus aktiv mitgliedsstatus stimmberechtigt "
+                       "situação ativo الحالة",
+                       .several = true},
+    [PEOPLE_LEFT] = {"left leftat lefton deleted deletedat removed retired expelled resigned "
+                     "deceased suspended issuspended disabled blocked inactive deactivated "
+                     "austritt austrittsdatum ausgetreten saída datadesaída",
+                     .several = true},
+};
+
+static bool has_any(struct slice text, const char *bytes)
+{
+    while (text.size > 0 && strchr(bytes, text.data[text.size - 1]) == NULL) {
+        text.size--;
+    }
+    return text.size > 0;
+}
+
+static void survey(struct list_table *table, const struct csv_row *row)
+{
+    while (table->header_line == 0 && table->column_count < row->count &&
+           table->column_count < LIST_COLUMNS_MAX) {
+        table->columns[table->column_count++] =
+            (struct list_column){.title = "", .field = LIST_NO_FIELD};
+    }
+    for (size_t i = 0; i < row->count && i < table->column_count; i++) {
+        struct list_column *column = &table->columns[i];
+        struct slice value = list_trim(csv_field(row, i));
+        if (value.size == 0) {
+            continue;
+        }
+        if (column->filled++ == 0) {
+            column->sample = scope_copy(table->scope, value);
+        }
+        column->addresses += memchr(value.data, '@', value.size) != NULL;
+        column->spaced += memchr(value.data, ' ', value.size) != NULL;
+        column->words += !has_any(value, "@0123456789") && people_has_letter(value);
+    }
+}
+
+static const struct list_column *column_for(struct list_table *table, unsigned field)
+{
+    columns_foreach (column, table) {
+        if (column->field == field) {
+            return column;
+        }
+    }
+    return NULL;
+}
+
+static bool has_title(struct list_table *table, const char *titles)
+{
+    columns_foreach (column, table) {
+        if (list_is_word(column->title, titles)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the field of a column, whose title may mean something else in this table. */
+static unsigned field_in_context(struct list_table *table, const struct list_column *column)
+{
+    /* Microsoft Forms numbers the answers, and may call everybody "anonymous". */
+    bool is_form = has_title(table, "completiontime fertigstellungszeit horadeconclusão");
+    if (column->filled == 0 ||
+        (is_form && (column->field == PEOPLE_ID ||
+                     list_is_word(column->sample, "anonymous anonym anônimo"))) ||
+        (list_is_word(column->title, "state") && has_title(table, "city zip zipcode postcode")) ||
+        (list_is_word(column->title, "type membertype") &&
+         column_for(table, PEOPLE_ADDRESS) != NULL &&
+         !list_is_word(column->sample, "person model service"))) {
+        return LIST_NO_FIELD;
+    }
+    if (column->field == PEOPLE_ID && column->addresses == column->filled) {
+        return PEOPLE_ADDRESS; /* "Username" in Google Forms */
+    }
+    return list_is_word(column->title, "member") && column->spaced * 2 > column->filled
+               ? PEOPLE_NAME
+               : column->field;
+}
+
+/* Suggests columns for a missing address, name or half of a name. Returns whether none is needed,
+ * or a table without titles leaves no choice. */
+static bool suggest(struct list_table *table)
+{
+    const struct list_column *name = column_for(table, PEOPLE_NAME);
+    bool has_first = column_for(table, PEOPLE_FIRST_NAME) != NULL;
+    bool has_last = column_for(table, PEOPLE_LAST_NAME) != NULL;
+    int halves = has_first + has_last + (name == NULL ? 0 : name->spaced == 0 ? 1 : 2);
+    size_t suggested = 0;
+    size_t worded = 0;
+    columns_foreach (column, table) {
+        worded += column->words > 0;
+        if (column->field != LIST_NO_FIELD) {
+            continue;
+        }
+        if (column->addresses * 2 > column->filled && column_for(table, PEOPLE_ADDRESS) == NULL) {
+            column->field = PEOPLE_ADDRESS;
+            suggested++;
+        } else if (column->words * 2 > table->row_count && halves < 2) {
+            column->field = halves == 0 ? PEOPLE_NAME
+                            : has_last  ? PEOPLE_FIRST_NAME
+                                        : PEOPLE_LAST_NAME;
+            halves += column->spaced * 2 > column->filled ? 2 : 1;
+            suggested++;
+        }
+    }
+    return table->header_line != 0 ? suggested == 0 : worded == 1 && halves > 0;
+}
+
+static bool choose(struct list_table *table, const char *chosen)
+{
+    while (chosen[0] != '\0') {
+        char *rest;
+        unsigned long number = strtoul(chosen, &rest, 10);
+        if (number == 0 || number > table->column_count || rest[0] != '=') {
+            return false;
+        }
+        struct slice name = slice_of(rest + 1, strcspn(rest + 1, ","));
+        unsigned field = list_field_named(table->list, name);
+        if (field == LIST_NO_FIELD && !slice_is_text(name, "none")) {
+            return false;
+        }
+        table->columns[number - 1].field = field;
+        chosen = rest + 1 + name.size + (rest[1 + name.size] == ',');
+    }
+    return true;
+}
+
+/* Returns whether a text without titles has more columns than one name and one address. */
+static bool survey_untitled(struct list_table *table)
+{
+    table->separator = has_any(table->text, "\t") ? '\t' : has_any(table->text, ";") ? ';' : ',';
+    list_table_visit(table, survey);
+    size_t with_addresses = 0;
+    size_t others = 0;
+    columns_foreach (column, table) {
+        if (column->addresses > 0 && column->spaced * 2 > column->filled) {
+            return false;
+        }
+        with_addresses += column->addresses > 0;
+        others += column->addresses == 0 && column->filled * 2 > table->row_count;
+    }
+    return table->fault != LIST_QUOTE && with_addresses <= 1 && others > 1 &&
+           (table->row_count > 1 || with_addresses == 1 || table->separator == '\t');
+}
+
+/* Adds a row. A remark such as "resigned in May" counts in any column that is not used. */
+static void add_row(struct list_table *table, const struct csv_row *row)
+{
+    static const char gone[] = "resigned deceased died expelled lapsed inactive ausgetreten "
+                               "verstorben gekündigt falecido falecida inativo مستقيل متوفى";
+    list_table_add(table, row);
+    for (size_t i = 0; i < row->count && i < table->column_count; i++) {
+        struct slice value = list_trim(csv_field(row, i));
+        if (table->columns[i].field != LIST_NO_FIELD || value.size == 0) {
+            continue;
+        }
+        char word[LIST_NAME_BYTES];
+        const uint8_t *space = memchr(value.data, ' ', value.size);
+        list_simplify(space == NULL ? value : slice_of(value.data, (size_t)(space - value.data)),
+                      word);
+        if (list_is_word(word, gone)) {
+            list_add_cell(table->list, PEOPLE_LEFT, row->line, value, false);
+        }
+    }
+}
+
+bool people_read_text(struct list_table *table, const char *chosen)
+{
+    struct slice start = list_trim(table->text);
+    table->keeps_addresses = true;
+    if (start.size >= 11 && strncasecmp((const char *)start.data, "BEGIN:VCARD", 11) == 0) {
+        people_read_cards(table);
+        return true;
+    }
+    if (list_table_find_header(table)) {
+        list_table_visit(table, survey);
+    } else if (!survey_untitled(table) && table->fault != LIST_TOO_LONG) {
+        table->column_count = 0;
+        people_read_lines(table);
+        return true;
+    }
+    if (table->fault != LIST_VALID) {
+        return true;
+    }
+    columns_foreach (column, table) {
+        column->field = field_in_context(table, column);
+    }
+    /* A list with ids needs no names, unless the ids are member numbers. */
+    const struct list_column *ids = column_for(table, PEOPLE_ID);
+    bool has_ids = ids != NULL && (ids->words > 0 || column_for(table, PEOPLE_ADDRESS) == NULL);
+    bool is_sure = chosen[0] != '\0' ? choose(table, chosen) : has_ids || suggest(table);
+    columns_foreach (column, table) {
+        is_sure = is_sure && list_table_rival(table, column) == NULL;
+    }
+    list_table_visit(table, add_row);
+    return is_sure;
+}

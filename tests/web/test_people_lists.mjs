@@ -1,0 +1,273 @@
+// Tests that the page, `invite` and `member admit --file` read lists alike, and that a list never gives anybody a second seat unasked.
+// CONCLAVE_SCREENSHOTS=DIR saves pictures there.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import test from 'node:test';
+import { Cluster, until } from '../process/support/cluster.mjs';
+import { fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { LISTS } from './support/hard_lists.mjs';
+import { askMailer, startMail } from './support/mail.mjs';
+import { Team } from './support/world.mjs';
+
+const FIELD = 'Names and email addresses';
+const CASES = Object.entries(LISTS).map(([what, [given, ...rows]]) => ({
+  what,
+  ...(given.file ? given : { file: given }),
+  people: rows.filter((row) => row[0] !== '?'),
+  doubts: rows.filter((row) => row[0] === '?').map((row) => row.slice(1)),
+}));
+const nameOf = (person) => person.split('|')[0];
+
+test('lists of people', async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const site = cluster.webUrl();
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  await team.admit('ada', { name: 'Ada Lind', kind: 'person', roles: ['chair'] });
+  const where = (name) => path.join(cluster.directory, name);
+  const write = (contents) => {
+    fs.writeFileSync(where('list.csv'), contents);
+    return where('list.csv');
+  };
+  const invite = (list, ...more) => ['invite', write(list), '--site', site, ...more];
+  const admit = (list, ...more) => [
+    'member',
+    'admit',
+    '--file',
+    write(list),
+    '--make-keys',
+    where('made'),
+    ...more,
+  ];
+  const invited = async (...words) =>
+    (await cluster.json(invite(...words))).items.map(({ name }) => name);
+  const refusal = async (words) => {
+    const { status, error } = await cluster.conclave(words);
+    assert.equal(status, 2, error);
+    return error;
+  };
+  const page = await open(await launch(t), site, { width: 390, height: 844 });
+  await signIn(page, site, team.keyFile('ada'));
+  await page.goto(`${site}/people/invite`);
+  const upload = async (contents) => {
+    await fillIn(page, FIELD, ' ');
+    await waitFor(page, 'no rows', () => !document.querySelector('.listed'));
+    await (await page.$('input[type=file]')).uploadFile(write(contents));
+  };
+  const look = async (name) => {
+    if (process.env.CONCLAVE_SCREENSHOTS)
+      await page.screenshot({
+        path: path.join(process.env.CONCLAVE_SCREENSHOTS, `lists-${name}.png`),
+        fullPage: true,
+      });
+    assert.deepEqual([...(await inspect(page)), ...page.faults], [], name);
+  };
+
+  for (const { what, file, columns, encoding, people, doubts } of CASES) {
+    await t.test(what, async () => {
+      const answer = columns ? ['--columns', columns] : encoding ? ['--encoding', encoding] : [];
+      const asked = doubts.filter((doubt) => doubt !== 'twice');
+      const settled = ['--check', ...answer, ...(asked.length > 0 ? ['--skip', asked.join()] : [])];
+      for (const command of answer.length > 0 ? [invite, admit] : [])
+        assert.ok((await refusal(command(file))).includes(answer[0]));
+      if (asked.length > 0)
+        assert.equal(
+          (await refusal(invite(file, '--check'))).match(/--skip/g).length,
+          asked.length,
+        );
+      assert.deepEqual(
+        (await cluster.json(invite(file, ...settled))).items.map(
+          ({ name, address }) => `${name}|${address}`,
+        ),
+        people,
+      );
+      if (!asked.includes('bad-address'))
+        // admitting sends no mail
+        assert.deepEqual(
+          (await cluster.json(admit(file, ...settled))).members.map(({ name }) => name),
+          people.map(nameOf),
+        );
+
+      await upload(file);
+      if (encoding) await press(page, nameOf(people[0]));
+      if (columns) {
+        await sees(page, 'Use these columns');
+        assert.equal(await page.$('.listed'), null);
+        const choices = await page.$$('details[open] select');
+        for (const [number, field] of columns.split(',').map((each) => each.split('=')))
+          await choices[number - 1].select(field);
+        await press(page, 'Use these columns');
+      }
+      await waitFor(page, 'rows', () => document.querySelector('.listed'));
+      const rows = await page.$$eval('.listed', (all) =>
+        all.map(
+          (row) =>
+            !row.innerText.includes('Skipped') &&
+            `${row.querySelector('b').innerText}|${row.querySelector('small').innerText.replace(/^No address.*/, '')}`,
+        ),
+      );
+      assert.deepEqual(
+        [rows.filter(Boolean), rows.length],
+        [people, people.length + doubts.length],
+      );
+    });
+  }
+
+  await t.test('wrong files and options are named, and strangers get no answer', async () => {
+    assert.match(await refusal(invite('PK\x03\x04\x14\x00')), /save it as CSV/);
+    assert.match(await refusal(invite('Any text\nhas lines')), /--columns 1=name/);
+    assert.match(await refusal(invite('name\nAnn', '--skip', '7')), /--skip: "7"/);
+    assert.match(await refusal(invite('name\nAnn', '--columns', '2=name')), /numbers up to 1/);
+    assert.match(await refusal(invite(`name\n${'A\n'.repeat(1_000_001)}`)), /limit of 1000000/);
+    for (const route of ['read', 'match'])
+      assert.equal(
+        (await fetch(`${site}/api/v1/people/${route}`, { method: 'POST', body: 'x' })).status,
+        401,
+      );
+    for (const [file, text] of [
+      ['PK\x03\x04\x14\x00', 'Save it as CSV'],
+      ['name\n"Ann', 'Line 2 has a stray'],
+      [`name\n${'A\n'.repeat(10_001)}`, 'too long'],
+    ]) {
+      await upload(file);
+      await sees(page, text);
+    }
+  });
+
+  await t.test('without a mailer, a member is known by the name of her invitation', async () => {
+    const list = 'name\nZoë Berg\nJo Ek\nJo Ek\n';
+    assert.match(await refusal(invite(list)), /:4: .*--new 4/);
+    const [zoe] = (await cluster.json(invite(list, '--new', '4'))).items;
+    await cluster.json(['join', '--name', 'Sunny Dahl'], {
+      key: where('zoe.key'),
+      input: zoe.link,
+    });
+    assert.deepEqual(await invited(`${list}Nils Ny`, '--new', '4'), ['Nils Ny']);
+    assert.deepEqual(await invited('name\n"BERG, Zoe"'), []);
+    assert.equal((await cluster.json(admit(list))).admitted, '0');
+    assert.match(await refusal(admit('id,name\nzoe,Zoë Berg')), /may be the member Sunny Dahl/);
+    assert.match(await refusal(invite('name\nSun M. Dahl')), /may be the member Sunny Dahl/);
+    assert.match(await refusal(invite(list, '--again')), /several members are called "Jo Ek"/);
+    assert.match(
+      await refusal(invite('id,name\nADA,Per Alm')),
+      /has the id of the member Ada Lind/,
+    );
+    for (const expected of [['Per Alm'], []])
+      assert.deepEqual(await invited('id,name\nADA,Per Alm', '--new', '2'), expected);
+    await cluster.json(['member', 'update', zoe.id, '--status', 'retired']);
+    assert.match(
+      (await cluster.json(invite(list))).warnings.join(),
+      /Zoë Berg is retired, .* --new 2/,
+    );
+    for (const expected of [['Zoë Berg'], []])
+      assert.deepEqual(await invited(list, '--new', '2'), expected);
+  });
+
+  await page.goto('about:blank');
+  const relay = await startMail(t, cluster);
+  await until(
+    'the mailer answers',
+    async () => (await askMailer(site, team, 'ada', 'owners', { addresses: [] })).items,
+  );
+
+  await t.test('a household is confirmed once, and each gets a mail', async () => {
+    const names = ['Ida Holm', 'Kai Holm', 'Lea Holm', 'Mo Holm', 'Ole Holm'];
+    const list = names.map((name) => `${name} <holm@bücher.example>`).join(', ');
+    assert.match(
+      await refusal(invite(list)),
+      /"Kai Holm" has the address of "Ida Holm".* --new 1\.2/,
+    );
+    const { items } = await cluster.json(invite(list, '--new', 'same-address'));
+    assert.deepEqual(
+      items.map(({ mailed }) => mailed),
+      names.map(() => true),
+    );
+    assert.deepEqual(await invited(list), []);
+    assert.match(
+      await refusal(invite('Mum <HOLM@xn--bcher-kva.example>')),
+      /has the address of the member/,
+    );
+    assert.deepEqual(await invited('Ida Holm <other@example.org>', '--again'), []);
+    assert.deepEqual(await invited('Ida Holm <other@example.org>', '--again', '--accept', '1'), [
+      'Ida Holm',
+    ]);
+  });
+
+  await t.test('bare addresses get suggested names, once', async () => {
+    assert.deepEqual(await invited('flo.may7@example.org', '--accept', 'no-name'), ['Flo May']);
+    await cluster.json(['join', '--name', 'Florence Hill'], {
+      key: where('flo.key'),
+      input: (await relay.next('flo.may7@example.org')).links[0],
+    });
+    assert.deepEqual(await invited('flo.may7@example.org'), []);
+  });
+
+  await t.test('the page asks about rows', async () => {
+    await page.goto(`${site}/people/invite`);
+    await upload(
+      'Who,Email\nFlo May,flo.may7@example.org\nTom Hill,flo.may7@example.org\nUna Fox,una@example\n,vic.roe@example.org',
+    );
+    await sees(page, 'Use these columns');
+    await look('columns');
+    await press(page, 'Use these columns');
+    for (const text of [
+      'Already a member, as Florence Hill',
+      'Florence Hill has the same address.',
+    ])
+      await sees(page, text);
+    await press(page, 'Confirm or correct');
+    await fillIn(page, 'Email', 'una@example.org');
+    await look('rows');
+    await page.keyboard.press('Enter');
+    await sees(page, 'Invite 1 person');
+    await press(page, 'Take the missing names from the addresses');
+    await press(page, 'This is somebody else: invite them');
+    await press(page, 'Invite 3 people as members');
+    assert.match((await relay.next('vic.roe@example.org')).text, /Vic Roe/);
+    await relay.next('una@example.org');
+    await press(page, 'Invite more people');
+  });
+
+  await t.test('only those who may invite learn whose an address is', async () => {
+    await team.admit('bob', {});
+    assert.equal(
+      (await askMailer(site, team, 'bob', 'owners', { addresses: ['una@example.org'] })).code,
+      'unauthorised',
+    );
+  });
+
+  await t.test('an officer who only registers invites the list again', async () => {
+    const club = fs.readFileSync(
+      new URL('../../tools/conclave/commands/constitution/templates/club.yaml', import.meta.url),
+      'utf8',
+    );
+    fs.writeFileSync(where('club.yaml'), club.replace('initial: []', 'initial: [ada, chair]'));
+    await cluster.json(['constitution', 'apply', where('club.yaml'), '--yes']);
+    const list =
+      'Name,Email,Status\nFlo May,flo.may7@example.org,active\nWes Ode,wes@example.org,active';
+    assert.deepEqual(
+      (await cluster.json(invite(list))).items.map(({ name, status }) => [name, status]),
+      [['Wes Ode', 'applicant']],
+    );
+    assert.deepEqual(await invited(list), []);
+    assert.match(
+      await refusal(invite('Mrs Fox <una@example.org>')),
+      /has the address of the member Una Fox/,
+    );
+  });
+
+  await t.test('nothing is sent unasked while the mailer is down', async () => {
+    process.kill(Number(fs.readFileSync(path.join(cluster.data, 'mailer.pid'), 'utf8')), 'SIGKILL');
+    assert.match(await refusal(invite('Mrs Fox <una@example.org>')), /--ignore-mailer/);
+    assert.deepEqual(await invited('Xia Wu <xia@example.org>', '--check', '--ignore-mailer'), [
+      'Xia Wu',
+    ]);
+    await upload('Xia Wu <xia@example.org>');
+    await sees(page, 'We cannot compare email addresses');
+    await press(page, 'Invite');
+    await sees(page, 'Answer the question above first.');
+    await press(page, 'Compare only the names');
+    await sees(page, 'Invite 1 person');
+  });
+});

@@ -1,0 +1,234 @@
+// The list on the page that invites people, and the questions about its file, columns and rows.
+import { useState } from 'preact/hooks';
+import { t, tx } from '../lib/language.tsx';
+import { whyBadAddress } from '../lib/mail.ts';
+import {
+  faultOf,
+  isDoubtful,
+  readFile,
+  type Column,
+  type Listed,
+  type Reading,
+} from '../lib/people_list.ts';
+import { useProblem } from '../lib/problem.ts';
+import { Choice, Input } from '../parts/input.tsx';
+import { Badge, Failure, Field } from '../parts/parts.tsx';
+import { Face } from '../parts/person.tsx';
+
+/** What the officer says of a row that resembles somebody. */
+export type Decision = 'somebody else' | 'new link';
+
+export function ListField({ text, change }: { text: string; change: (text: string) => void }) {
+  const [problem, setProblem] = useProblem();
+  const [unclear, setUnclear] = useState<Reading & { file: File }>();
+  const read = async (file: File, encoding?: string) => {
+    setProblem(null);
+    setUnclear(undefined);
+    const reading = await readFile(file, encoding);
+    if (reading.readings?.length) setUnclear({ ...reading, file });
+    else if (reading.fault === 'unreadable') throw faultOf(reading);
+    else change(reading.text ?? '');
+  };
+  return (
+    <>
+      <Field label={t('Names and email addresses')}>
+        {(attributes) => (
+          <textarea
+            class="people-list"
+            dir="auto"
+            spellcheck={false}
+            placeholder={t('Kaisa Esimerkki, kaisa@example.org')}
+            value={text}
+            onInput={({ currentTarget }) => change(currentTarget.value)}
+            {...attributes}
+          />
+        )}
+      </Field>
+      <label class="link file-choice">
+        <input
+          class="unseen"
+          type="file"
+          accept=".csv,.tsv,.txt,.vcf,text/*"
+          onChange={({ currentTarget }) => {
+            const [file] = currentTarget.files ?? [];
+            if (file) read(file).catch(setProblem);
+            currentTarget.value = '';
+          }}
+        />
+        {t('Choose a CSV or vCard file')}
+      </label>
+      {unclear && (
+        <div class="card stack tight" role="status">
+          <b>{t('Which spelling is right?')}</b>
+          <div class="row">
+            {unclear.readings?.map(({ encoding, sample }) => (
+              <button type="button" onClick={() => read(unclear.file, encoding).catch(setProblem)}>
+                <bdi>{sample}</bdi>
+              </button>
+            ))}
+          </div>
+        </div>
+      )}
+      {problem && <Failure problem={problem} />}
+    </>
+  );
+}
+
+export function Columns({
+  columns,
+  isSure,
+  choose,
+}: {
+  columns: Column[];
+  isSure: boolean;
+  choose: (columns: string) => void;
+}) {
+  const [fields, setFields] = useState(columns.map(({ field }) => field));
+  const options: [string, string][] = [
+    ['none', t('Leave out')],
+    ['name', t('Name')],
+    ['firstname', t('First name')],
+    ['middlename', t('Middle name')],
+    ['lastname', t('Last name')],
+    ['email', t('Email')],
+    ['id', t('Member number')],
+    ['status', t('Status')],
+    ['left', t('Has left')],
+    ['kind', t('Kind')],
+  ];
+  const isTwice = (field: string, i: number) =>
+    !['none', 'email', 'status', 'left'].includes(field) && fields.indexOf(field) < i;
+  return (
+    <details open={!isSure}>
+      <summary>{t('Which column is which?')}</summary>
+      <div class="stack tight">
+        {columns.map(({ title, sample }, i) => (
+          <Choice
+            label={<bdi>{(title ? `${title}: ${sample}` : sample).slice(0, 80)}</bdi>}
+            wrong={
+              isTwice(fields[i], i) ? t('Another column has this meaning already.') : undefined
+            }
+            value={fields[i]}
+            change={(field) => setFields(fields.map((old, j) => (j === i ? field : old)))}
+            options={options}
+          />
+        ))}
+        <button
+          type="button"
+          onClick={() => choose(columns.map(({ number }, i) => `${number}=${fields[i]}`).join())}
+        >
+          {t('Use these columns')}
+        </button>
+      </div>
+    </details>
+  );
+}
+
+function reasonOf({ verdict, name, address, cause, member, other }: Listed) {
+  const known = { name: member?.name ?? other ?? '' };
+  const present = member?.invited
+    ? t('Already invited')
+    : known.name.toLowerCase() === name.toLowerCase()
+      ? t('Already a member')
+      : tx('Already a member, as {name}', known);
+  return {
+    new: '',
+    'no-person': t('This looks like a heading or a sum.'),
+    inactive: tx('May not be a member: the list says “{text}”.', { text: cause }),
+    unclear: t('We are not sure that we have read this line correctly.'),
+    'no-name': name ? t('No name. We suggest this one.') : t('No name.'),
+    'long-name': t('This name is too long.'),
+    'bad-id': t('We cannot use this member number.'),
+    'bad-address': whyBadAddress(address),
+    'same-id': tx('{name} has the same member number.', known),
+    'same-address': tx('{name} has the same address.', known),
+    'same-name': tx('This may be {name} again.', known),
+    twice: t('Twice in this list'),
+    former: t('Was a member before'),
+    'other-address': tx('{name} is here already, but not with this address.', known),
+    several: t('Already a member'),
+    member: present,
+  }[verdict];
+}
+
+type Correct = (person: { name: string; address: string }) => void;
+
+function Correction({ person, correct }: { person: Listed; correct: Correct }) {
+  const [name, setName] = useState(person.name);
+  const [address, setAddress] = useState(person.address);
+  const isName = /\p{L}/u.test(name) && !name.includes('@');
+  const done = () => isName && correct({ name: name.trim(), address: address.trim() });
+  // Enter in a field would otherwise send the whole list.
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    done();
+  };
+  return (
+    <div class="stack tight" onKeyDown={onKeyDown}>
+      <Input label={t('Name')} value={name} change={setName} />
+      <Input label={t('Email')} value={address} change={setAddress} inputmode="email" />
+      <button type="button" disabled={!isName} onClick={done}>
+        {t('Include this person')}
+      </button>
+    </div>
+  );
+}
+
+const Offer = ({ text, take }: { text: string; take: () => void }) => (
+  <button type="button" class="link small" onClick={take}>
+    {text}
+  </button>
+);
+
+type RowProps = {
+  person: Listed & { decision?: Decision };
+  hasMailer: boolean;
+  correct: Correct;
+  decide: (decision?: Decision) => void;
+};
+
+export function Row({ person, hasMailer, correct, decide }: RowProps) {
+  const { id, name, address, verdict, member, owners, decision, line } = person;
+  const [isOpen, setOpen] = useState(false);
+  const isHeld = verdict !== 'new' && !decision;
+  const isMailed = hasMailer && address !== '';
+  const isCertain = verdict === 'member' && (!name || owners?.includes(member?.id ?? ''));
+  return (
+    <li class="with-actions listed">
+      <Face id={name} name={name} away={isHeld} />
+      <div class="grow">
+        <b>
+          <bdi>{name || id || member?.name || t('Line {line}', { line })}</bdi>
+        </b>
+        <small>
+          <bdi>{address || (!isHeld && t('No address: you hand over the link'))}</bdi>
+        </small>
+        {isHeld && <small>{reasonOf(person)}</small>}
+        {isDoubtful(person) && !isOpen && (
+          <Offer text={t('Confirm or correct')} take={() => setOpen(true)} />
+        )}
+        {isHeld && member?.invited && ['member', 'other-address'].includes(verdict) && (
+          <Offer text={t('Send a new link')} take={() => decide('new link')} />
+        )}
+        {isHeld && !isDoubtful(person) && !isCertain && name && (
+          <Offer
+            text={
+              verdict === 'former'
+                ? t('Invite as a newcomer')
+                : t('This is somebody else: invite them')
+            }
+            take={() => decide('somebody else')}
+          />
+        )}
+        {decision && <Offer text={t('Leave out')} take={() => decide()} />}
+      </div>
+      {isHeld ? (
+        <Badge tone={verdict === 'member' ? '' : 'warn'}>{t('Skipped')}</Badge>
+      ) : (
+        <Badge tone={isMailed ? 'good' : ''}>{isMailed ? t('Email') : t('By hand')}</Badge>
+      )}
+      {isDoubtful(person) && isOpen && <Correction person={person} correct={correct} />}
+    </li>
+  );
+}

@@ -1,0 +1,380 @@
+/* See people_file.h. */
+#include "commands/people/people_file.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "client/fetch/mime_address.h"
+#include "client/words/words.h"
+#include "services/mailer/signed.h"
+#include "shared/session/session.h"
+#include "shell/frame/warnings.h"
+#include "shell/terminal/prompt.h"
+
+#define OWNERS_AT_ONCE 400u
+#define TYPED_COLUMNS  20u /* a wider table is a program's export, whose titles have no typos */
+
+void people_file_open(struct people_file *file, const struct list_field *own, size_t field_count)
+{
+    list_open(&file->list, file->fields, field_count);
+    for (size_t i = 0; i < field_count; i++) {
+        file->fields[i] = i < PEOPLE_FIELDS && own[i].names == NULL ? people_fields[i] : own[i];
+    }
+}
+
+static bool can_ask(const struct people_file *file)
+{
+    return file->cli->output.terminal && !file->cli->output.json && isatty(STDIN_FILENO) == 1 &&
+           feof(stdin) == 0 && problems_count(file->problems) == 0;
+}
+
+static bool agrees(const struct people_file *file, const char *question)
+{
+    struct scope *scope = &file->cli->scope;
+    return can_ask(file) &&
+           prompt_agrees(&file->cli->output,
+                         scope_format(scope, "%s [y/N] ", scope_safe(scope, question)));
+}
+
+/* --- The file --- */
+
+static bool decode(struct people_file *file, struct buffer *contents)
+{
+    struct answer readings = answer_own(&file->cli->scope, json_array());
+    struct builder choices = builder_begin(readings.scope);
+    struct saved_text_problem problem;
+    bool is_decoded =
+        people_decode(contents, args_text(&file->cli->args, "encoding"), readings, &problem);
+    answer_foreach (reading, readings, "") {
+        if (agrees(file, answer_format(reading, "Is \"{sample}\" spelled correctly?"))) {
+            is_decoded =
+                people_decode(contents, answer_text(reading, "encoding"), readings, &problem);
+            builder_cut(&choices, 0);
+            break;
+        }
+        builder_add_item(&choices, ", ", answer_format(reading, "{encoding} for \"{sample}\""));
+    }
+    if (!is_decoded) {
+        problems_add(file->problems, (unsigned)problem.line, "%s%s",
+                     choices.size == 0 ? problem.text
+                                       : "the file is not valid UTF-8: give --encoding ",
+                     choices.text);
+    }
+    return is_decoded;
+}
+
+static bool confirm_columns(struct people_file *file, const struct list_table *table)
+{
+    struct builder found = builder_begin(table->scope);
+    struct builder option = builder_begin(table->scope);
+    for (size_t i = 0; i < table->column_count; i++) {
+        const struct list_column *column = &table->columns[i];
+        const struct list_column *rival = list_table_rival(table, column);
+        if (rival != NULL) {
+            problems_add(file->problems, table->header_line,
+                         "columns \"%s\" and \"%s\" have the same meaning: leave one out, as with "
+                         "--columns %zu=none",
+                         rival->title, column->title, i + 1);
+            return false;
+        }
+        if (column->field != LIST_NO_FIELD && column->filled > 0) {
+            const char *names = file->fields[column->field].names;
+            const char *field = scope_copy(table->scope, slice_of(names, strcspn(names, " ")));
+            builder_add_item(&found, ", ",
+                             scope_format(table->scope, "\"%.40s\" as %s", column->sample, field));
+            builder_add_item(&option, ",", scope_format(table->scope, "%zu=%s", i + 1, field));
+        }
+    }
+    const char *reading = found.size > 0 ? found.text : "each line as a name";
+    if (args_given(&file->cli->args, "columns")) {
+        problems_add(file->problems, 0,
+                     "--columns: write numbers up to %zu, each with a field or none: 1=name,2=none",
+                     table->column_count);
+    } else if (!agrees(file, scope_format(table->scope, "Read %s?", reading))) {
+        problems_add(file->problems, table->header_line == 0 ? 1 : table->header_line,
+                     "the names of the columns are missing or not known: --columns %s reads %s, "
+                     "and N=none leaves a column out",
+                     option.size > 0 ? option.text : "1=name", reading);
+    }
+    return problems_count(file->problems) == 0;
+}
+
+static bool read_text(struct people_file *file, struct slice text)
+{
+    const char *chosen = args_text(&file->cli->args, "columns");
+    struct list_table table = {.list = &file->list,
+                               .scope = &file->cli->scope,
+                               .text = text,
+                               .rows_max = LIST_ENTRIES_MAX};
+    bool is_sure = people_read_text(&table, chosen == NULL ? "" : chosen);
+    /* There is no preview here, and any text has lines. */
+    bool may_be_prose = table.header_line == 0 && chosen == NULL &&
+                        memchr(text.data, '@', text.size) == NULL;
+    list_report_fault(&table, file->problems);
+    if (table.fault != LIST_VALID ||
+        ((!is_sure || may_be_prose) && !confirm_columns(file, &table))) {
+        return false;
+    }
+    for (size_t i = 0; i < table.column_count; i++) {
+        struct slice title = slice_of_text(table.columns[i].title);
+        if (table.columns[i].field != LIST_NO_FIELD || table.columns[i].filled == 0) {
+            continue;
+        }
+        if (chosen == NULL && table.column_count <= TYPED_COLUMNS &&
+            list_field_named(&file->list, title) == LIST_NO_FIELD) {
+            list_note_unused(&file->list, title, table.header_line, file->problems);
+        } else {
+            list_add_unused(&file->list, title);
+        }
+    }
+    return true;
+}
+
+void people_file_parse(struct people_file *file, struct buffer *contents)
+{
+    if (!decode(file, contents)) {
+        return;
+    }
+    enum list_format format = list_format_of(file->problems->file, buffer_slice(contents));
+    file->is_table = format == LIST_CSV;
+    if (list_trim(buffer_slice(contents)).size == 0) {
+        problems_add(file->problems, 0, "the file is empty");
+    } else if (!file->is_table) {
+        list_read_tree(&file->list, format, contents, file->problems);
+    } else if (!read_text(file, buffer_slice(contents))) {
+        return;
+    }
+    file->people = people_collect(&file->cli->scope, &file->list);
+    file->count = file->people == NULL ? 0 : list_row_count(&file->list);
+}
+
+int people_file_read(struct people_file *file, const char *nothing_done)
+{
+    struct buffer contents;
+    buffer_init(&contents, LIST_FILE_BYTES + 1);
+    int status = list_load(file->cli, file->problems->file, &contents, nothing_done);
+    if (status == 0) {
+        people_file_parse(file, &contents);
+    }
+    buffer_close(&contents);
+    TRY(status);
+    if (file->list.unused[0] != '\0') {
+        warnings_add(file->warnings, "%s: not used: %s", file->problems->file, file->list.unused);
+    }
+    if (file->count == 0 && problems_count(file->problems) == 0) {
+        problems_add(file->problems, 0, "the list has no %s", file->admits ? "members" : "people");
+    }
+    return file->cli->scope.failed ? cli_no_memory(file->cli) : 0;
+}
+
+/* --- The rows --- */
+
+static const struct {
+    const char *finding, *action;
+} texts[PEOPLE_VERDICTS] = {
+    [PEOPLE_NO_PERSON] = {"\"{cause}\" seems to be a total or a title", "take it as a person"},
+    [PEOPLE_INACTIVE] = {"\"{cause}\" may mean that {name|this person} is no active member",
+                         "take the row anyway"},
+    [PEOPLE_UNCLEAR] = {"the row has too many values, or a damaged name",
+                        "take \"{cause}\"[ <{address}>]"},
+    [PEOPLE_NO_NAME] = {"the name is missing[ for {cause}], and names stay in the log",
+                        "use \"{name}\""},
+    [PEOPLE_LONG_NAME] = {"the name \"{cause}\" has more than 128 bytes", NULL},
+    [PEOPLE_BAD_ID] = {"\"{cause}\": an id has only letters, digits and . _ - : +", NULL},
+    [PEOPLE_BAD_ADDRESS] = {"\"{cause}\" is not one mail address that the mailer accepts",
+                            "hand the link over yourself"},
+    [PEOPLE_NO_WEIGHT] = {"the weight is empty, although other rows have one", "give the weight 1"},
+    [PEOPLE_SAME_ID] = {"\"{cause}\" has the id of {other}", "add somebody else, with a random id"},
+    [PEOPLE_SAME_ADDRESS] = {"\"{cause}\" has the address of {other}", "add somebody else"},
+    [PEOPLE_SAME_NAME] = {"\"{cause}\" may be {other}", "add somebody else"},
+    [PEOPLE_TWICE] = {"{cause} is left out, because the row repeats {other}", NULL},
+    [PEOPLE_FORMER] = {"{cause} is {member.status}, and is left out: --new {row} gives a new seat",
+                       NULL},
+    [PEOPLE_OTHER_ADDRESS] =
+        {"{cause} is left out, because {other} has the name, but not the address "
+         "{address}: give --new {row} for somebody else, or --accept {row} for the same person",
+         NULL},
+};
+
+/* Returns the line, or "3.2" for the second person in line 3. */
+static const char *row_of(struct scope *scope, const struct listed *person)
+{
+    return person->place > 1 ? scope_format(scope, "%u.%u", person->line, person->place)
+                             : scope_number(scope, person->line == 0 ? 1 : person->line);
+}
+
+static bool is_named(const struct people_file *file, const char *option,
+                     const struct listed *person)
+{
+    if (!args_given(&file->cli->args, option)) {
+        return false;
+    }
+    struct scope scope = {.parent = &file->cli->scope};
+    const char *rows = scope_format(&scope, ",%s,", args_text(&file->cli->args, option));
+    bool is_found =
+        strstr(rows, scope_format(&scope, ",%s,", row_of(&scope, person))) != NULL ||
+        strstr(rows, scope_format(&scope, ",%s,", people_verdict_names[person->verdict])) != NULL;
+    scope_clear(&scope);
+    return is_found;
+}
+
+/* Refuses a --skip that names no row, because the row that was meant would get a seat. */
+static void check_skip(struct people_file *file)
+{
+    struct scope scope = {.parent = &file->cli->scope};
+    for (const char *rest = args_text(&file->cli->args, "skip"); rest != NULL && file->count > 0;) {
+        struct slice item = slice_of(rest, strcspn(rest, ","));
+        bool is_known = false;
+        for (size_t i = 0; !is_known && i < PEOPLE_VERDICTS + file->count; i++) {
+            is_known = slice_is_text(
+                item, i < PEOPLE_VERDICTS ? people_verdict_names[i]
+                                          : row_of(&scope, &file->people[i - PEOPLE_VERDICTS]));
+            scope_clear(&scope);
+        }
+        if (!is_known) {
+            problems_add(file->problems, 0,
+                         "--skip: \"%.*s\" is neither a person's line nor a kind of doubt",
+                         (int)item.size, rest);
+        }
+        rest = rest[item.size] == ',' ? rest + item.size + 1 : NULL;
+    }
+}
+
+/* Returns the values for `texts`. */
+static struct answer facts_of(struct scope *scope, const struct listed *person)
+{
+    const char *other =
+        person->member == NULL && person->other != NULL
+            ? scope_format(scope, "\"%s\" in line %u", person->other->cause, person->other->line)
+            : answer_format(answer_borrow(scope, person->member), "the member {name} ({id})");
+    return answer_own(scope,
+                      json_pack("{s:s, s:s, s:s, s:s, s:s, s:O?}", "cause",
+                                scope_safe(scope, scope_format(scope, "%.100s", person->cause)),
+                                "name", person->name, "address", person->address, "row",
+                                row_of(scope, person), "other", other, "member", person->member));
+}
+
+/* Makes the row new or skipped, or reports it. `option` is the one that makes it new. */
+static void settle(struct people_file *file, struct listed *person, const char *option)
+{
+    struct scope scope = {.parent = &file->cli->scope};
+    struct answer facts = facts_of(&scope, person);
+    const char *finding = answer_format(facts, texts[person->verdict].finding);
+    const char *row = answer_text(facts, "row");
+    bool is_left_out = person->verdict >= PEOPLE_TWICE;
+    bool is_usable = (is_left_out || texts[person->verdict].action != NULL) &&
+                     (person->name[0] != '\0' || person->id[0] != '\0');
+    if (is_usable && is_named(file, option, person)) {
+        person->verdict = PEOPLE_NEW;
+    } else if (is_named(file, "skip", person)) {
+        person->verdict = PEOPLE_SKIPPED;
+    } else if (is_left_out) {
+        warnings_add(file->warnings, "%s", scope_safe(&scope, finding));
+    } else if (!is_usable) {
+        problems_add(file->problems, person->line, "%s: correct the row, or give --skip %s",
+                     finding, row);
+    } else {
+        const char *action = answer_format(facts, texts[person->verdict].action);
+        if (agrees(file,
+                   scope_format(&scope, "Line %s: %s. Do you want to %s?", row, finding, action))) {
+            person->verdict = PEOPLE_NEW;
+        } else if (agrees(file, "Leave the row out, and go on?")) {
+            person->verdict = PEOPLE_SKIPPED;
+        } else {
+            problems_add(file->problems, person->line, "%s (%s): give --skip %s, or --%s %s to %s",
+                         finding, people_verdict_names[person->verdict], row, option, row, action);
+        }
+    }
+    scope_clear(&scope);
+}
+
+void people_file_settle(struct people_file *file)
+{
+    check_skip(file);
+    for (size_t i = 0; i < file->count; i++) {
+        struct listed *person = &file->people[i];
+        if (is_named(file, "skip", person) && !is_named(file, "accept", person)) {
+            person->verdict = PEOPLE_SKIPPED;
+        } else if (person->verdict != PEOPLE_NEW && person->verdict != PEOPLE_SKIPPED &&
+                   (person->verdict != PEOPLE_NO_NAME || json_array_size(person->owners) == 0)) {
+            settle(file, person, "accept");
+        }
+    }
+}
+
+/* Asks the mailer who has the addresses. Returns NULL, or why that is not known. */
+static const char *find_owners(struct people_file *file, const char *site)
+{
+    for (size_t next = 0; site[0] != '\0' && next < file->count;) {
+        struct answer body = answer_own(&file->cli->scope, json_pack("{s:[]}", "addresses"));
+        struct answer reply = answer_borrow(body.scope, NULL);
+        struct listed *asked[OWNERS_AT_ONCE];
+        size_t count = 0;
+        for (; next < file->count && count < OWNERS_AT_ONCE; next++) {
+            if (mime_is_address(file->people[next].address)) {
+                asked[count++] = &file->people[next];
+                words_add(answer_at(body, "addresses"), file->people[next].address);
+            }
+        }
+        const char *problem =
+            count == 0 ? NULL : signed_send(file->cli, site, "owners", body.json, &reply);
+        if (problem != NULL) {
+            return answer_is(reply, "code", "not_found") || answer_is(reply, "code", "unauthorised")
+                       ? NULL
+                       : problem;
+        }
+        for (size_t i = 0; i < count; i++) {
+            asked[i]->owners = answer_item(answer_at(reply, "items"), i).json;
+        }
+    }
+    return NULL;
+}
+
+/* Returns whether the command deals with a verdict of people_match by itself. */
+static bool is_expected(const struct people_file *file, size_t i)
+{
+    const struct listed *person = &file->people[i];
+    return person->verdict < PEOPLE_SAME_ID || person->verdict > PEOPLE_OTHER_ADDRESS ||
+           (file->admits && person->id[0] == '\0' &&
+            list_find(&file->list, list_row(&file->list, i), PEOPLE_ID) != NULL);
+}
+
+int people_file_match(struct people_file *file, const char *site)
+{
+    struct cli *cli = file->cli;
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
+    }
+    const char *own_site = answer_has(cluster, "mail_relay") ? answer_text(cluster, "site") : "";
+    const char *failure = find_owners(file, site != NULL ? site : own_site);
+    size_t unlisted = 0;
+    people_file_settle(file);
+    if (people_match(cli_source(cli), file->people, file->count, &unlisted) != CONCLAVE_OK) {
+        return cli->status;
+    }
+    bool is_unchecked = false;
+    for (size_t i = 0; i < file->count; i++) {
+        struct listed *person = &file->people[i];
+        bool is_typed = person->line == 0; /* with the options for one person */
+        if (person->verdict == PEOPLE_SAME_NAME && is_typed && person->id[0] != '\0') {
+            person->verdict = PEOPLE_NEW;
+        } else if (person->verdict == PEOPLE_OTHER_ADDRESS &&
+                   (is_named(file, "accept", person) ||
+                    (is_typed && args_given(&cli->args, "again")))) {
+            person->verdict = PEOPLE_MEMBER;
+        } else if (!is_expected(file, i)) {
+            settle(file, person, "new");
+        }
+        is_unchecked = is_unchecked || (person->verdict == PEOPLE_NEW && !is_typed &&
+                                        person->address[0] != '\0' && person->owners == NULL);
+    }
+    if (failure != NULL && is_unchecked && unlisted > 0 &&
+        !args_given(&cli->args, "ignore-mailer")) {
+        problems_add(file->problems, 0,
+                     "the addresses cannot be compared with those of the members (%s): try again, "
+                     "or give --ignore-mailer",
+                     failure);
+    }
+    return cli->scope.failed ? cli_no_memory(cli) : 0;
+}

@@ -1,0 +1,47 @@
+/* Reads a list of people for a command (client/list/people.h). Each doubt is settled by an option
+ * or by a question at the terminal. Otherwise it is a problem that names the option. Functions that
+ * return int return 0 or the exit status. */
+#ifndef CONCLAVE_PEOPLE_FILE_H
+#define CONCLAVE_PEOPLE_FILE_H
+
+#include "client/list/people.h"
+#include "shell/files/list.h"
+
+// clang-format off
+#define PEOPLE_FILE_OPTIONS \
+    {.name = "columns", .argument = "N=FIELD,...", .help = "Which column is which: 1=name,3=none"},\
+    {.name = "encoding", .argument = "NAME", .help = "The list's encoding, if it is not Unicode"}, \
+    {.name = "skip", .argument = "ROWS", .help = "Leave out these lines or doubts: 7,inactive"}, \
+    {.name = "accept", .argument = "ROWS", .help = "Take these doubtful rows as they were read"}, \
+    {.name = "new", .argument = "ROWS", .help = "These rows only resemble somebody else"}, \
+    {.name = "ignore-mailer", .help = "Go on if the members' addresses cannot be compared"}
+// clang-format on
+
+struct people_file {
+    struct cli *cli;
+    struct problems *problems;
+    json_t **warnings;
+    bool admits; /* the command checks ids itself, and sends no mail */
+    struct list_field fields[LIST_FIELDS_MAX];
+    struct list list;
+    struct listed *people; /* one for each row of the list */
+    size_t count;
+    bool is_table;
+};
+
+/* Opens the list, which the caller closes. A field with names in `own` replaces or extends
+ * people_fields. The caller has set the fields up to `admits`. */
+void people_file_open(struct people_file *file, const struct list_field *own, size_t field_count);
+
+/* Read the file that problems->file names, or its contents. */
+int people_file_read(struct people_file *file, const char *nothing_done) MUST_USE;
+void people_file_parse(struct people_file *file, struct buffer *contents);
+
+/* Settles the doubts about the rows themselves. */
+void people_file_settle(struct people_file *file);
+
+/* Settles all doubts, and compares the rows with the members. Asks the mailer at `site`, or at the
+ * cluster's site for NULL. Afterwards, the rows with PEOPLE_NEW are those that get a seat. */
+int people_file_match(struct people_file *file, const char *site) MUST_USE;
+
+#endif
