@@ -177,6 +177,8 @@ test('three hosts share their mail', async (t) => {
   await step('the mailer of a host whose node is down gives way', async () => {
     await hosts.stop(1, ['node']);
     await assembly.roles({ 1: BEHIND, 2: ACTIVE });
+    const { items } = await ask(3, 'alice', 'owners', { addresses: ['Bob@example.org'] });
+    assert.deepEqual(items, [['bob']]);
     for (const n of ALL) assert.equal((await ask(n, 'bob', 'settings')).address, 'bob@example.org');
     hosts.start(1, ['node']);
     await assembly.roles({ 1: ACTIVE, 2: STANDBY });

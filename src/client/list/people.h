@@ -98,6 +98,9 @@ bool people_is_nothing(const char *text);
 
 /* --- Between the files of this folder --- */
 
+/* Longer values are invalid anyway. They are cut, because normalising can take quadratic time. */
+#define PEOPLE_VALUE_BYTES 512u
+
 /* Returns the first word that has an @, or the empty end of the text. */
 struct slice people_find_address(const char *text);
 bool people_has_letter(struct slice text);

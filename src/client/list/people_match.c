@@ -38,9 +38,9 @@ struct keys {
 static const char *folded(struct scope *scope, const char *prefix, const char *text)
 {
     uint8_t *plain = NULL;
-    (void)utf8proc_map((const uint8_t *)text, 0, &plain,
-                       UTF8PROC_NULLTERM | UTF8PROC_COMPAT | UTF8PROC_COMPOSE | UTF8PROC_CASEFOLD |
-                           UTF8PROC_IGNORE | UTF8PROC_STRIPMARK | UTF8PROC_LUMP);
+    (void)utf8proc_map((const uint8_t *)text, (ssize_t)strnlen(text, PEOPLE_VALUE_BYTES), &plain,
+                       UTF8PROC_COMPAT | UTF8PROC_COMPOSE | UTF8PROC_CASEFOLD | UTF8PROC_IGNORE |
+                           UTF8PROC_STRIPMARK | UTF8PROC_LUMP);
     const char *key = text[0] == '\0' ? ""
                                       : scope_format(scope, "%s%s", prefix,
                                                      plain == NULL ? text : (const char *)plain);
@@ -180,6 +180,10 @@ static bool agrees(const struct listed *person, struct answer member, struct ans
 
 static void pair(struct matching *matching, struct listed *person, enum evidence evidence)
 {
+    if ((evidence == BY_ID && person->id[0] == '\0') ||
+        (evidence == BY_ADDRESS && json_array_size(person->owners) == 0)) {
+        return;
+    }
     struct keys keys = keys_of(&matching->scope, person->id, person->name, "");
     struct answer namesakes = answer_field(matching->index, keys.name);
     struct answer found = answer_borrow(&matching->scope, NULL);

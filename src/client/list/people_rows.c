@@ -59,6 +59,9 @@ bool people_has_letter(struct slice text)
 /* Returns a text in Unicode's composed form, with single spaces and no marks of direction. */
 static const char *tidy(struct scope *scope, const char *text)
 {
+    if (strlen(text) > PEOPLE_VALUE_BYTES) {
+        text = scope_copy(scope, codec_utf8_whole(slice_of(text, PEOPLE_VALUE_BYTES)));
+    }
     uint8_t *composed = utf8proc_NFC((const uint8_t *)text);
     struct slice rest = slice_of_text(composed == NULL ? "" : (const char *)composed);
     struct builder tidied = builder_begin(scope);
@@ -153,6 +156,8 @@ static void read_cells(struct scope *scope, const struct list *list, const struc
             doubt(person, !is_active, PEOPLE_INACTIVE, text);
         } else if (cell->field < PEOPLE_FIELDS && !people_is_nothing(text)) {
             values[cell->field] = tidy(scope, text);
+            doubt(person, cell->field < PEOPLE_ADDRESS && strpbrk(text, "\t\r\n\x1b") != NULL,
+                  PEOPLE_UNCLEAR, text);
         }
     }
 }

@@ -64,6 +64,7 @@ const struct list_cell *list_find(const struct list *list, const struct list_row
 void list_simplify(struct slice name, char simple[LIST_NAME_BYTES])
 {
     size_t size = 0;
+    name.size = name.size < 4 * LIST_NAME_BYTES ? name.size : 4 * LIST_NAME_BYTES;
     for (size_t i = 0; i < name.size && name.data[i] != '(' && size + 1 < LIST_NAME_BYTES; i++) {
         uint8_t c = name.data[i];
         if (c >= 'A' && c <= 'Z') {

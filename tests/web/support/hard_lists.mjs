@@ -198,6 +198,11 @@ export const LISTS = {
     'Ray, Jr., Bob|bob@example.org',
     '?unclear',
   ],
+  'two lines in a cell': [
+    'Name,Email\nAnn Lee,ann@example.org\n"Bob Ray\nCy Ray",bob@example.org',
+    ANN,
+    '?unclear',
+  ],
   'a couple in one row': [
     'Name,Email\nAnn Lee,ann@example.org\nBob & Cy Ray,bob@example.org',
     ANN,

@@ -46,7 +46,7 @@ export type Listed = {
   verdict: 'new' | (typeof DOUBTS)[number] | Match;
   cause: string;
   owners?: string[];
-  member?: Pick<Api.Member, 'id' | 'name'> & { invited: boolean };
+  member?: Pick<Api.Member, 'id' | 'name' | 'status'> & { invited: boolean };
   other?: string;
 };
 export type Column = { number: number; title: string; sample: string; field: string };
@@ -147,7 +147,7 @@ export function useList(text: string, columns: string, corrections: Corrections)
     () => ({ form: Math.random(), known: new Map<string, string[]>() }),
     [],
   );
-  const { value, problem, reload } = useLoaded(
+  const { value, problem, reload } = useLoaded<Awaited<ReturnType<typeof judge>>>(
     settled.trim() ? JSON.stringify(['list', form, columns, corrections, settled]) : null,
     (_, isOutdated) => {
       if (isOutdated) known.clear();

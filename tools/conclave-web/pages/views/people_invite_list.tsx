@@ -11,6 +11,7 @@ import {
   type Reading,
 } from '../lib/people_list.ts';
 import { useProblem } from '../lib/problem.ts';
+import { may, useReader } from '../lib/reader.ts';
 import { Choice, Input } from '../parts/input.tsx';
 import { Badge, Failure, Field } from '../parts/parts.tsx';
 import { Face } from '../parts/person.tsx';
@@ -193,6 +194,9 @@ export function Row({ person, hasMailer, correct, decide }: RowProps) {
   const [isOpen, setOpen] = useState(false);
   const isHeld = verdict !== 'new' && !decision;
   const isMailed = hasMailer && address !== '';
+  const admits = may(useReader(), 'membership');
+  const mayRenew =
+    member?.invited && (member.status === 'applicant' || (admits && member.status === 'active'));
   const isCertain = verdict === 'member' && (!name || owners?.includes(member?.id ?? ''));
   return (
     <li class="with-actions listed">
@@ -208,7 +212,7 @@ export function Row({ person, hasMailer, correct, decide }: RowProps) {
         {isDoubtful(person) && !isOpen && (
           <Offer text={t('Confirm or correct')} take={() => setOpen(true)} />
         )}
-        {isHeld && member?.invited && ['member', 'other-address'].includes(verdict) && (
+        {isHeld && mayRenew && ['member', 'other-address'].includes(verdict) && (
           <Offer text={t('Send a new link')} take={() => decide('new link')} />
         )}
         {isHeld && !isDoubtful(person) && !isCertain && name && (

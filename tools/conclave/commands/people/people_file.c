@@ -176,7 +176,7 @@ static const struct {
     [PEOPLE_INACTIVE] = {"\"{cause}\" may mean that {name|this person} is no active member",
                          "take the row anyway"},
     [PEOPLE_UNCLEAR] = {"the row has too many values, or a damaged name",
-                        "take \"{cause}\"[ <{address}>]"},
+                        "take it[ as \"{name}\"][ <{address}>]"},
     [PEOPLE_NO_NAME] = {"the name is missing[ for {cause}], and names stay in the log",
                         "use \"{name}\""},
     [PEOPLE_LONG_NAME] = {"the name \"{cause}\" has more than 128 bytes", NULL},
