@@ -13,10 +13,8 @@ export type Selection = Partial<Record<'status' | 'kind' | 'group' | 'named', st
   any_group?: string[];
 };
 
-/** The limits of one request: of a search, of `any_name`, and of the headers. */
+/** The most words of a search. */
 const WORDS_MAX = 8;
-const NAMES_MAX = 50;
-const ADDRESS_MAX = 4000;
 
 export const changesMembers = (event: ClusterEvent) =>
   changesMember(event) || event.type === 'constitution.adopted';
@@ -57,17 +55,6 @@ export const searchWords = (name: string) =>
     .slice(0, WORDS_MAX)
     .join(' ');
 
-/** Returns the members who have one of these names, in any order of its words. */
-export async function membersWithNames(names: string[]) {
-  const left = names.map(searchWords).filter(Boolean);
-  const found: Api.Member[] = [];
-  while (left.length > 0) {
-    const some: string[] = [];
-    while (left.length > 0 && some.length < NAMES_MAX) {
-      some.push(...left.splice(-1));
-      if (encodeURIComponent(some.join()).length > ADDRESS_MAX) break;
-    }
-    found.push(...(await list('members', { any_name: some }, 'id')));
-  }
-  return found;
-}
+/** Returns the members who have this name, in any order of its words. */
+export const membersCalled = async (name: string) =>
+  searchWords(name) ? list('members', { any_name: [searchWords(name)] }, 'id') : [];

@@ -3,7 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
-import { membersWithNames } from '../lib/members.ts';
+import { membersCalled } from '../lib/members.ts';
 import { usePages } from '../lib/pages.ts';
 import { changesMember } from '../lib/people.ts';
 import { may, type Reader } from '../lib/reader.ts';
@@ -32,7 +32,7 @@ function Ask({
   reload: () => Promise<void>;
 }) {
   const { id, name, time } = ask;
-  const namesakes = useLoaded(`members called ${name}`, () => membersWithNames([name])).value;
+  const namesakes = useLoaded(`members called ${name}`, () => membersCalled(name)).value;
   const answer = (status: Api.MemberAnswerBody['status']) => () =>
     submitOnce('member.answer', { id, status }).then(reload);
   return (
