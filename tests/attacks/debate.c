@@ -12,6 +12,8 @@ static void debate(void)
     propose("ada", "main", TEXT_ONLY);
     approve("bob", "main");
     wait_for(DAY + MOMENT);
+    act("ada", "meeting.attend", "{'id':'regular'}");
+    take_up("ada", "regular", "main");
 }
 
 static void attach_seconded(const char *id, const char *fields)
@@ -43,12 +45,13 @@ ATTACK(write_a_move_as_the_effect_of_any_proposal)
 ATTACK(amend_without_end)
 {
     debate();
-    for (unsigned i = 1; i <= 24; i++) { /* votes of five minutes fill the two hours */
+    for (unsigned i = 1; i <= 12; i++) { /* votes of five minutes fill the hour */
         attach_seconded(TEXT("a%u", i), ON("amend-motion"));
         decide(TEXT("a%u", i), i % 2 == 0 ? "cy dee eve" : "dee eve",
                i % 2 == 0 ? "ada bob" : "ada bob cy");
         wait_for(MOMENT);
     }
+    put_to_vote("ada", "regular", "main");
     expect_status("main", "voting at vote");
     REFUSED("attached_not_now", propose("dee", "more", ON("amend-motion")));
 }
@@ -58,7 +61,7 @@ ATTACK(hold_the_debate_with_motions_that_nobody_seconds)
     debate();
     propose("dee", "alone", ON("postpone"));
     REFUSED("attached_already", propose("dee", "another", ON("refer")));
-    wait_for(20 * MINUTE + MOMENT);
+    put_to_vote("ada", "regular", "main");
     expect_status("main", "voting at vote");
     expect_status("alone", "withdrawn");
 }

@@ -25,6 +25,7 @@ ATTACK(vote_at_a_sudden_meeting)
     act("ada bob", "meeting.attend", "{'id':'sudden'}");
     wait_for(HOUR);
     expect_waits("a");
+    REFUSED("floor_not_waiting", take_up("ada", "sudden", "a"));
     REFUSED("poll_unknown", vote("ada", "yes", "a"));
     act("ada", "meeting.cancel", "{'id':'sudden'}");
 
@@ -33,10 +34,15 @@ ATTACK(vote_at_a_sudden_meeting)
     wait_for(15 * DAY);
     act("ada", "meeting.update", "{'id':'announced','at':%llu}", time_in(MINUTE));
     wait_for(2 * HOUR);
+    act("ada", "meeting.attend", "{'id':'announced'}");
+    REFUSED("floor_not_waiting", take_up("ada", "announced", "a"));
     expect_waits("a");
 
     /* Its third occurrence has notice, so everybody has had time to come. */
     wait_for(14 * DAY - 2 * HOUR + 22 * MINUTE);
+    act("ada", "meeting.attend", "{'id':'announced'}");
+    take_up("ada", "announced", "a");
+    put_to_vote("ada", "announced", "a");
     expect_status("a", "voting at vote");
     decide("a", "ada bob", "cy dee eve");
     expect_status("a", "rejected");
@@ -53,7 +59,8 @@ ATTACK(stretch_a_meeting_into_the_night)
     propose("ada", "a", TEXT_ONLY);
     approve("bob", "a");
     wait_for(HOUR);
-    expect_waits("a");
+    act("ada", "meeting.attend", "{'id':'announced'}");
+    REFUSED("floor_not_waiting", take_up("ada", "announced", "a"));
 }
 
 /* --- Attendance --- */
@@ -62,6 +69,7 @@ ATTACK(stretch_a_meeting_into_the_night)
 static void await_votes(const char *others, const char *motions, const char *hidden)
 {
     admit(others);
+    write_in("powers", "preside", "[]"); /* so that several votes are open together */
     write_in("tracks", "quick",
              "{'categories':['quick'],'max_open':64,'steps':[{'name':'notice','kind':'discussion',"
              "'at_least':864000000,'at_most':999000000},{'name':'vote','kind':'vote',"

@@ -21,6 +21,7 @@ static void meet(void)
 {
     uint64_t at_ms = answer_u64(stage_ask("meeting.get", "{'id':'regular'}"), "next");
     wait_for((at_ms > time_in(0) ? at_ms - time_in(0) : 0) + MOMENT);
+    act("ada", "meeting.attend", "{'id':'regular'}");
 }
 
 static void move_and_second(const char *id, const char *fields)
@@ -34,12 +35,13 @@ static void bring_to_debate(const char *id, const char *fields)
 {
     move_and_second(id, fields);
     meet();
+    take_up("ada", "regular", id);
 }
 
 static void bring_to_vote(const char *id, const char *fields)
 {
     bring_to_debate(id, fields);
-    wait_for(20 * MINUTE + MOMENT);
+    put_to_vote("ada", "regular", id);
 }
 
 /* Attaches a motion to `main`, and seconds it. Its text is its id. */
@@ -88,7 +90,7 @@ CLAUSE(B2)
 
     attach_seconded("m4", "cheaper", "amend-motion");
     settle("cheaper", "m4..m6", "m7..m10");
-    wait_for(15 * MINUTE);
+    put_to_vote("ada", "regular", "main");
     settle("main", "m1..m7", "");
     expect_status("main", "accepted");
     expect_proposal("main", "body", "'dearer'");
@@ -119,14 +121,15 @@ CLAUSE(B4)
 {
     found();
     bring_to_vote("quorate", TEXT_ONLY);
-    act("m1..m7", "meeting.attend", "{'id':'regular'}");
+    act("m1..m6", "meeting.attend", "{'id':'regular'}");
     decide("quorate", "m1 m2", "m3");
     expect_status("quorate", "accepted");
 
-    act("m7", "meeting.attend", "{'id':'regular','leave':true}");
+    act("m6", "meeting.attend", "{'id':'regular','leave':true}");
     bring_to_vote("thin", TEXT_ONLY);
-    decide("thin", "m1..m6", "");
-    expect_status("thin", "submitted at vote, stuck: no_quorum");
+    decide("thin", "ada m1..m5", "");
+    expect_result("thin", "no_quorum 6/6");
+    expect_status("thin", "submitted at vote");
 }
 
 /* Proxies count where the bylaws allow them: on motions, but not on the removal of an officer. */
@@ -210,18 +213,20 @@ CLAUSE(B10)
     settle("study", "m3..m7", "m1 m2");
     expect_status("main", "submitted at committee");
     approve("m28 m29", "main");
+    take_up("ada", "regular", "main");
 
     attach_seconded("m3", "later", "postpone");
     settle("later", "m3..m7", "m1 m2");
     expect_proposal("main", "step.state", "'postponed'");
     act("m1", "proposal.repeat", "{'id':'main'}");
     approve("m2", "main");
+    take_up("ada", "regular", "main");
 
     attach_seconded("m3", "too-few", "close-debate");
     settle("too-few", "m1..m5", "m6..m8");
     expect_status("main", "submitted at debate");
     attach_seconded("m3", "enough", "close-debate");
-    settle("enough", "m1..m6", "m7..m9"); /* after 10 of the debate's 20 minutes */
+    settle("enough", "m1..m6", "m7..m9");
     expect_status("main", "voting at vote");
 }
 
@@ -233,12 +238,12 @@ CLAUSE(B11)
     decide("dues", "m1..m16", "m17..m30");
     REFUSED("replaces_needs_track", propose("m17", "easy", TRACK("motion") REPLACES("dues")));
 
-    move_and_second("short", TRACK("rescind") REPLACES("dues"));
+    bring_to_vote("short", TRACK("rescind") REPLACES("dues"));
     decide("short", "m1..m19", "m21..m30");
     expect_result("short", "failed 19/29");
     expect_proposal("dues", "standing.state", "'in_force'");
 
-    move_and_second("enough", TRACK("rescind") REPLACES("dues"));
+    bring_to_vote("enough", TRACK("rescind") REPLACES("dues"));
     decide("enough", "m1..m20", "m21..m30");
     expect_proposal("dues", "standing.superseded_by", "'enough'");
 }
@@ -253,6 +258,9 @@ CLAUSE(B12)
     REFUSED("power_missing", act("m1", "comment.unhide", "{'comment':1}"));
     move_and_second("appeal", EFFECTS("{'comment.unhide':{'comment':1}}"));
     meet();
+    act("bob", "meeting.attend", "{'id':'regular'}");
+    take_up("bob", "regular", "appeal");
+    put_to_vote("bob", "regular", "appeal");
     decide("appeal", "m1..m5", "ada m6..m8");
     expect_answer("comment.get", "{'comment':1}", "hidden", "null");
 

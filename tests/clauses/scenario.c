@@ -208,6 +208,18 @@ void settle(const char *id, const char *yes, const char *no)
     wait_for(MOMENT);
 }
 
+void take_up(const char *who, const char *meeting, const char *id)
+{
+    act(who, "meeting.take-up", "{'id':'%s','proposal':'%s'}", meeting, id);
+}
+
+void put_to_vote(const char *who, const char *meeting, const char *id)
+{
+    wait_for(2 * MINUTE);
+    act(who, "meeting.open-vote", "{'id':'%s','proposal':'%s'}", meeting, id);
+    wait_for(MOMENT);
+}
+
 void wait_for_step(const char *id)
 {
     stage_run_until(answer_u64(stage_ask("proposal.get", "{'id':'%s'}", id), "step.due") + 2);

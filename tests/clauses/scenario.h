@@ -102,6 +102,12 @@ void object_to(const char *who, const char *id);
 void reject(const char *manager, const char *id);
 void resign(const char *who, const char *group);
 
+/* Calls an item of a presided meeting. */
+void take_up(const char *who, const char *meeting, const char *id);
+
+/* Waits for the two minutes of debate that the templates demand, and opens the item's vote. */
+void put_to_vote(const char *who, const char *meeting, const char *id);
+
 /* Comments on a proposal. Comments are numbered from 1. */
 void comment(const char *who, const char *kind, const char *id);
 

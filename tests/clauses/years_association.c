@@ -54,16 +54,18 @@ static void first_winter(void)
     move("m3", "bees", TEXT_ONLY);
     expect_waits_for("dues", time_of(2027, 1, 12, 18));
     meet(2027, 1, "ada bob m1..m10");
+    take_up("ada", "regular", "dues");
     attach_seconded("m4", "lower-dues", "dues", "amend-motion");
-    attach_seconded("m5", "ask-committee", "bees", "refer");
-    vote("m5..m10", "yes", "ask-committee");
     settle("lower-dues", "m4..m9", "m1..m3");
-    expect_status("bees", "submitted at committee");
     attach_seconded("m6", "enough", "dues", "close-debate");
     settle("enough", "m1..m8", "m9 m10");
     settle("dues", "m1..m4", "m9 m10"); /* six of the twelve who are present vote */
     expect_status("dues", "accepted");
     expect_proposal("dues", "body", "'lower-dues'");
+    take_up("ada", "regular", "bees");
+    attach_seconded("m5", "ask-committee", "bees", "refer");
+    settle("ask-committee", "m5..m10", "");
+    expect_status("bees", "submitted at committee");
     expect_answer("meeting.sitting", "{'id':'regular'}", "business", "6");
 
     go_to(2027, 1, 25);
@@ -71,13 +73,13 @@ static void first_winter(void)
     expect_waits_for("bees", time_of(2027, 2, 12, 18));
     meet(2027, 2, "ada m1..m6"); /* snow, and one of the seven goes home */
     act("m6", "meeting.attend", "{'id':'regular','leave':true}");
-    wait_for(20 * MINUTE + MOMENT);
+    take_up("ada", "regular", "bees");
+    put_to_vote("ada", "regular", "bees");
     settle("bees", "ada m1..m5", "");
-    expect_status("bees", "submitted at vote, stuck: no_quorum");
-    go_to(2027, 2, 13);
-    act("m3", "proposal.repeat", "{'id':'bees'}");
+    expect_status("bees", "submitted at vote");
     meet(2027, 3, "ada m1..m9");
     act("m20 m21", "delegation.set", "{'to':'m3'}");
+    put_to_vote("ada", "regular", "bees");
     settle("bees", "m1..m4", "m5..m9");
     expect_result("bees", "passed 6/11"); /* with two proxies */
     act("m20 m21", "delegation.end", "{}");
@@ -90,10 +92,12 @@ static void first_spring(void)
     move("m7", "skip-the-report", CATEGORY("suspend-rules"));
     move("m8", "shed", TEXT_ONLY);
     meet_at("annual", time_of(2027, 3, 20, 14), "ada bob m1..m24");
+    take_up("ada", "annual", "shed");
     attach_seconded("m9", "next-year", "shed", "postpone");
     settle("next-year", "m9..m24", "m1..m8");
     expect_proposal("shed", "step.state", "'postponed'");
-    wait_for(15 * MINUTE + MOMENT);
+    take_up("ada", "annual", "skip-the-report");
+    put_to_vote("ada", "annual", "skip-the-report");
     settle("skip-the-report", "m1..m15", "m16..m24");
     expect_result("skip-the-report", "failed 15/24");
 
@@ -112,6 +116,8 @@ static void first_summer(void)
     act("ada", "comment.hide", "{'comment':1,'reason':'Out of order'}");
     move("m9", "appeal", EFFECTS("{'comment.unhide':{'comment':1}}"));
     meet(2027, 6, "ada fay m1..m9");
+    take_up("m1", "regular", "appeal");
+    put_to_vote("m1", "regular", "appeal");
     settle("appeal", "fay m4..m9", "ada m1");
     expect_answer("comment.get", "{'comment':1}", "hidden", "null");
 
@@ -124,6 +130,8 @@ static void first_summer(void)
     expect_waits_for("no-bees", time_of(2027, 8, 28, 10));
     REFUSED("meeting_of_effect", act("ada", "meeting.cancel", "{'id':'stings'}"));
     meet_at("stings", time_of(2027, 8, 28, 10), "m1..m18");
+    take_up("m5", "stings", "no-bees");
+    put_to_vote("m5", "stings", "no-bees");
     settle("no-bees", "m5..m16", "m1..m4 m17 m18");
     expect_result("no-bees", "passed 12/18");
     expect_proposal("bees", "standing.superseded_by", "'no-bees'");
@@ -155,7 +163,8 @@ static void second_spring(void)
     act("m8", "proposal.repeat", "{'id':'shed'}");
     approve("m2", "shed");
     meet_at("annual", time_of(2028, 3, 20, 14), "fay m1..m20");
-    wait_for(20 * MINUTE + MOMENT);
+    take_up("m9", "annual", "shed");
+    put_to_vote("m9", "annual", "shed");
     settle("shed", "m1..m15", "m16..m20");
     expect_status("shed", "accepted");
 
@@ -185,7 +194,8 @@ static void second_autumn(void)
     go_to(2028, 8, 20);
     move("m1", "gate", TEXT_ONLY);
     meet(2028, 9, "m1..m10");
-    wait_for(20 * MINUTE + MOMENT);
+    take_up("m9", "regular", "gate");
+    put_to_vote("m9", "regular", "gate");
     vote("m1..m5", "yes", "gate");
     expect_answer("poll.get", "{'id':'gate-vote'}", "questions.0.verdict.outcome", "'no_quorum'");
     act("fay", "meeting.attend", "{'id':'regular'}"); /* just in time */

@@ -130,6 +130,23 @@ static void close_if_settled(struct campaign *campaign, const char *poll_id)
     queries_close(&answer);
 }
 
+/* Sends a command of the presiding member about the proposal, and sometimes closes the meeting. */
+static void preside(struct campaign *campaign, const char *meeting, const char *kind)
+{
+    struct history *history = campaign->history;
+    begin_body(campaign, 2, meeting);
+    put_text(&campaign->body, "proposal", campaign->id);
+    if (send_as_members(campaign, kind, 1) && sim_random_below(&history->random, 4) == 0) {
+        bool adjourns = sim_random_below(&history->random, 2) == 0;
+        begin_body(campaign, adjourns ? 2 : 1, meeting);
+        if (adjourns) {
+            codec_write_text(&campaign->body, "resume_at");
+            codec_write_u64(&campaign->body, history->now_ms + 90 * MINUTE_MS);
+        }
+        (void)send_as_members(campaign, "meeting.close", 1);
+    }
+}
+
 /* Waits for a meeting, which some members then attend. */
 static void meet(struct campaign *campaign, const msgpack_object *next)
 {
@@ -138,6 +155,7 @@ static void meet(struct campaign *campaign, const msgpack_object *next)
     wait_until(campaign, value_u64(value_get(next, "at"), 0) + 1);
     begin_body(campaign, 1, id);
     (void)send_as_members(campaign, "meeting.attend", 3);
+    preside(campaign, id, "meeting.take-up");
 }
 
 /* Does what the present phase of a poll needs. */
@@ -194,7 +212,12 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
             return true;
         }
     }
-    if (value_get(meeting, "id") != NULL) {
+    char presided[LIMIT_ID_BYTES + 1];
+    if (value_copy_id(presided, value_bytes(value_get(step, "floor"))) &&
+        value_bytes(value_get(step, "poll")).size == 0) {
+        wait_until(campaign, now_ms + (value_is(kind, "vote") ? 1 : 21 * MINUTE_MS));
+        preside(campaign, presided, "meeting.open-vote");
+    } else if (value_get(meeting, "id") != NULL) {
         meet(campaign, meeting);
     } else if (value_is(kind, "review")) {
         begin_body(campaign, 3, campaign->id);

@@ -52,6 +52,7 @@ static const struct entry {
       "{'method':'yesno','conditions':['yes >= 9','present >= 1/2 of roll else no_quorum']}",
       "{'method':'yesno','conditions':['yes >= 3 by affiliation','yes in guests > no in "
       "guests']}"}},
+    {"file powers", "preside", {"[]", "['members']", "['guests']"}},
     {"file meetings",
      "assembly",
      {"{'title':'Assembly','at':1767225600000,'for_ms':86400000,'repeat':'weekly'}"}},
@@ -140,7 +141,8 @@ uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
             variant = 0; /* without `vacancy` */
         }
         if (same(entry->owner, draft->owner) &&
-            (draft->history->version >= STATE_VERSION_6 || !same(entry->key, RESTRICTED))) {
+            (draft->history->version >= STATE_VERSION_6 ||
+             (!same(entry->key, RESTRICTED) && !same(entry->key, "preside")))) {
             struct sim_random other = random;
             const char *member = people_pick(&draft->history->people, ROLES_MEMBERS, &other)->id;
             codec_write_text(pairs, entry->key);

@@ -56,6 +56,7 @@ static const struct range presences[] = {
     {"meeting.revisions", "at", 10, 0},
     {"meeting.write-minutes", "base", 30, 0},
     {"file_meeting", "movable", 5, 0},
+    {"file_step meeting", "name", 2, 0},
     {"file_meeting", "group", 30, 0},
     {NULL, "effects", 2, 0},
     {"proposal.revise", "member", 2, 0},

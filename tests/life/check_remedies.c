@@ -335,7 +335,8 @@ static const struct matter *find_old_matter(void)
     return NULL;
 }
 
-/* Nobody attends to what is under way, and three years pass. */
+/* Nobody attends to what is under way, and three years pass. Only the items of presided meetings
+ * may still wait. */
 void check_remedies_all_end(void)
 {
     const uint64_t end_ms = cluster_now() + 3 * YEAR;
@@ -348,9 +349,9 @@ void check_remedies_all_end(void)
     matters_foreach (matter) {
         if (matter->is_abandoned) {
             const msgpack_object *step = at(cluster_proposal(matter->id), "step");
-            EXPECT(false, NEVER_ENDS, "%s on %s is still %s at the step %s %s", matter->id,
-                   matter->track, text_at(step, "state"), text_at(step, "name"),
-                   text_at(step, "stuck"));
+            EXPECT(at(step, "meeting.carried") != NULL, NEVER_ENDS,
+                   "%s on %s is still %s at the step %s %s", matter->id, matter->track,
+                   text_at(step, "state"), text_at(step, "name"), text_at(step, "stuck"));
         }
     }
 }

@@ -285,6 +285,19 @@ static void call_meeting(const msgpack_object *awaited)
                  group[0] == '\0' ? "" : text_of(",'group':'%s'", group));
 }
 
+/* One member comes to the meeting, calls the item, and opens its vote as soon as possible. */
+static void preside(struct matter *matter, const msgpack_object *step)
+{
+    bool has_floor = at(step, "floor") != NULL;
+    const char *meeting = text_at(step, has_floor ? "floor" : "meeting.next.id");
+    member_set member = draw_members(world_taking_part(), 1);
+    matter->look_ms = cluster_now() + 150 * SECOND;
+    cluster_send(member, "meeting.attend", "{'id':'%s'}", meeting);
+    cluster_send(member, has_floor ? "meeting.open-vote" : "meeting.take-up",
+                 "{'id':'%s','proposal':'%s'}", meeting, matter->id);
+    cluster_send(member, "meeting.attend", "{'id':'%s','leave':true}", meeting);
+}
+
 /* An author tries again, gives up, or forgets the proposal. */
 static void attend_as_author(struct matter *matter, bool is_stuck)
 {
@@ -303,9 +316,18 @@ static void attend_to_step(struct matter *matter, const msgpack_object *proposal
     const msgpack_object *step = at(proposal, "step");
     if (!is_at(step, "state", "active") || at(step, "stuck") != NULL) {
         attend_as_author(matter, is_at(step, "state", "active"));
+    } else if (at(step, "floor") != NULL || at(step, "meeting.call") != NULL) {
+        if (is_at(step, "kind", "discussion") && at(step, "floor") != NULL && chance(50)) {
+            discuss(matter, proposal);
+        }
+        preside(matter, step);
     } else if (at(step, "meeting") != NULL) {
         if (at(step, "meeting.next") == NULL) {
             call_meeting(at(step, "meeting"));
+        }
+        uint64_t at_ms = number_at(cluster_proposal(matter->id), "step.meeting.next.at");
+        if (at_ms > cluster_now() && ways_is_presided()) {
+            matter->look_ms = at_ms + SECOND;
         }
     } else if (is_at(step, "kind", "review")) {
         review(matter, step);

@@ -34,6 +34,11 @@ member_set ways_officers(const char *power)
     return holders_of(&roster, answer_field(answer_at(rules, "powers"), power));
 }
 
+bool ways_is_presided(void)
+{
+    return answer_count(rules, "powers.preside") > 0;
+}
+
 const char *ways_staffing_office(unsigned group)
 {
     const char *power = text_of("group:%s", world.group_names[group]);

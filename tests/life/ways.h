@@ -37,6 +37,8 @@ struct matter *ways_submit(struct wish wish, struct way way, member_set authors)
 /* Returns the holders of a power, including suspended ones. */
 member_set ways_officers(const char *power);
 
+bool ways_is_presided(void);
+
 /* Returns the first group whose holders staff this one by hand, or "". */
 const char *ways_staffing_office(unsigned group);
 

@@ -196,6 +196,8 @@ static struct sim_motion *follow_proposal(struct sim *sim, const msgpack_object 
                         unpack_is(stage, "voting");
     motion->stuck = unpack_bytes(unpack_get(step, "stuck")).size > 0 ||
                     unpack_is(unpack_get(step, "state"), "postponed");
+    motion->awaits_call = unpack_get(step, "meeting") != NULL;
+    motion->has_floor = unpack_get(step, "floor") != NULL;
     motion->takes = unpack_size(unpack_get(unpack_get(map, "debate"), "takes")) > 0;
     if (unpack_is(unpack_get(event, "type"), "proposal.enacted")) {
         const msgpack_object *election = unpack_get(map, "election");
@@ -373,6 +375,10 @@ const char *sim_constitution_decide(struct sim *sim, const msgpack_object *kind,
     SOMETIMES(sim, unpack_is(kind, "meeting.attend") && strcmp(code, "ok") == 0, meeting_attended);
     SOMETIMES(sim, unpack_is(kind, "meeting.write-minutes") && strcmp(code, "ok") == 0,
               minutes_written);
+    SOMETIMES(sim, unpack_is(kind, "meeting.take-up") && strcmp(code, "ok") == 0, item_called);
+    SOMETIMES(sim, unpack_is(kind, "meeting.open-vote") && strcmp(code, "ok") == 0,
+              item_put_to_vote);
+    SOMETIMES(sim, unpack_is(kind, "meeting.close") && strcmp(code, "ok") == 0, meeting_closed);
     return is_modelled ? NULL : code;
 }
 

@@ -32,6 +32,7 @@ struct sim_motion {
     char step[SIM_NAME], kind[SIM_NAME]; /* of its active step; empty: there is none */
     uint64_t due_ms;
     bool undecided, returned, stuck; /* a postponed proposal counts as stuck */
+    bool awaits_call, has_floor;     /* in a presided meeting */
     bool takes;                      /* members can attach proposals to it */
     uint64_t enacted_index;          /* 0: it was not enacted */
 };

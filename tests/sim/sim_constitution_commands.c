@@ -303,6 +303,17 @@ static struct act attach(struct sim *sim, const struct sim_motion *debated, unsi
                : submit_text(sim, debated, tracks[draw(sim, 6)]);
 }
 
+static struct act preside(struct sim *sim, const struct sim_motion *motion, unsigned member)
+{
+    if (is_first(&sim->constitution->attending, member)) {
+        return ACT("meeting.attend", "{'id':'weekly'}");
+    }
+    return motion->has_floor && draw(sim, 10) == 0
+               ? ACT("meeting.close", "{'id':'weekly'}")
+               : ACT(motion->has_floor ? "meeting.open-vote" : "meeting.take-up",
+                     "{'id':'weekly','proposal':'%s'}", motion->id);
+}
+
 /* Returns what the proposal needs from the member. The kind is NULL if it needs nothing. */
 static struct act duty(struct sim *sim, const struct sim_motion *motion, unsigned member)
 {
@@ -332,6 +343,9 @@ static struct act duty(struct sim *sim, const struct sim_motion *motion, unsigne
     }
     if (strcmp(motion->step, "discussion") == 0 && sim->model->rules >= 6 && draw(sim, 2) == 0) {
         return ACT("proposal.review", "{'id':'%s','verdict':'ready'}", motion->id);
+    }
+    if ((motion->awaits_call || motion->has_floor) && sim->model->rules >= 6 && draw(sim, 2) == 0) {
+        return preside(sim, motion, member);
     }
     if (motion->takes && draw(sim, motion->author == SIM_NOBODY ? 3 : 5) == 0) {
         return attach(sim, motion, member);

@@ -93,6 +93,7 @@ static void write_groups(struct draft *draft)
           "'polls:panel':['panel'],'meetings':['council'],'recover':['officers','council'],"
           "'depart':['officers','council']",
           draft->out);
+    ONE_OF(draft, "", "", "", ",'preside':['officers','council']");
     ONE_OF(draft, ",'polls':", "['members']", "['officers']");
     if (draw(draft, 3) == 0) {
         fputs(",'rules':['operators'],'membership':['operators']", draft->out);

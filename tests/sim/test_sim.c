@@ -132,7 +132,8 @@ static void test_constitutions(void **state)
         SIM_lazy_consensus,     SIM_objection_routed,   SIM_rival_enacted,
         SIM_winner_seated,      SIM_winner_skipped,     SIM_discussion_convened,
         SIM_vote_at_meeting,    SIM_text_amended,       SIM_motion_carried,
-        SIM_vote_routed,        SIM_second_vote_passed, SIM_proposal_postponed};
+        SIM_vote_routed,        SIM_second_vote_passed, SIM_proposal_postponed,
+        SIM_item_called};
     const struct sim_options options = {.node_count = 3, .constitution = true};
     struct sim_report sum = run_seeds(options);
     expect_reached(&sum, options, marks, sizeof marks / sizeof marks[0]);

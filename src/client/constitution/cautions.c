@@ -109,9 +109,18 @@ static bool warn_of_review(const struct planning *planning, struct answer list,
     return count < needed;
 }
 
-/* Returns whether a route has no voters only because their election is still to come. */
+/* Returns whether a route has no authors or voters only because their election is still to come. */
 static bool awaits_election(const struct planning *planning, const struct route *route)
 {
+    uint32_t vacant = 0;
+    answer_foreach (group, route->question.track, "from") {
+        const char *name = answer_text(group, "");
+        vacant += routes_election(planning, name) != NULL &&
+                  census_holder_count(&planning->census, name) == 0;
+    }
+    if (vacant > 0 && vacant == answer_count(route->question.track, "from")) {
+        return true;
+    }
     bool awaits = false;
     answer_foreach (group, voters_of(route), "") {
         awaits = awaits || routes_election(planning, answer_text(group, "")) != NULL;

@@ -49,6 +49,7 @@ static const struct headline {
     {"link.open", "effect.open_link", {"key"}},
     {"meeting.call", "effect.call", {"id", "at"}},
     {"meeting.cancel", "effect.cancel_meeting", {"id"}},
+    {"meeting.close", "effect.close_meeting", {"id"}},
     {"meeting.set-occurrence", "effect.occurrence", {"id", "day"}},
     {"meeting.update", "effect.change_meeting", {"id"}},
     {"meeting.write-minutes", "effect.minutes", {"id", "at"}},

@@ -9,12 +9,22 @@ const char *words_awaited_meeting(struct answer step)
 {
     struct scope *scope = step.scope;
     struct answer need = answer_at(step, "meeting");
+    if (answer_has(step, "floor") && !answer_has(step, "poll")) {
+        return words_say(scope, "meeting.awaited_opening");
+    }
+    if (answer_has(need, "call")) {
+        return words_say(scope, "meeting.awaited_call");
+    }
     if (!answer_has(need, "")) {
         return "";
     }
     if (answer_has(need, "next")) {
         return words_say(scope, "meeting.awaited", "time",
                          words_date(scope, answer_u64(need, "next.at")));
+    }
+    if (answer_has(need, "name")) {
+        return words_say(scope, "meeting.named", "name",
+                         words_name(scope, WORDS_MEETING, answer_text(need, "name")));
     }
     const char *group = words_name(scope, WORDS_GROUP, answer_text(need, "group"));
     const char *meeting = answer_has(need, "group")

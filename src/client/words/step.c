@@ -225,7 +225,8 @@ static const char *waits_for_reviews(struct answer step)
 static const char *waits_in_step(struct answer step, const char *author)
 {
     struct scope *scope = step.scope;
-    if (answer_has(step, "meeting")) {
+    if (answer_has(step, "meeting") ||
+        (answer_has(step, "floor") && answer_is(step, "kind", "discussion"))) {
         return words_awaited_meeting(step);
     }
     if (answer_has(step, "waits")) {
@@ -449,7 +450,12 @@ const char *words_step_terms(struct answer step)
     return words_sentences(
         scope,
         answer_has(step, "meeting")
-            ? words_commas(scope, words_say(scope, "track.meeting"),
+            ? words_commas(scope,
+                           answer_has(step, "meeting.name")
+                               ? words_say(scope, "track.meeting_named", "name",
+                                           words_name(scope, WORDS_MEETING,
+                                                      answer_text(step, "meeting.name")))
+                               : words_say(scope, "track.meeting"),
                            words_with_length(step, "meeting.notice", "track.meeting_notice"))
             : "",
         is_timed ? words_with_length(step, "at_least", "track.review_least") : "",

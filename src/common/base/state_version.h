@@ -69,6 +69,8 @@
  *    - the cluster knows its former sites, and the settings for certificates and mail. Members get
  *      a notice of each change (governance/cluster/hosting.h)
  *    - one or two nodes can have as many trustees (governance/cluster/node_trustees.h)
+ *    meetings:
+ *    - a member can preside (governance/workflow/floor.h), and a step can name its meeting
  *    restores (governance/cluster/restore.h):
  *    - a recovery code can sign, open polls are extended, and all members get a notice
  *

@@ -79,8 +79,8 @@ enum conclave_code floor_follow(struct workflow *workflow, uint32_t to,
     struct room room;
     const struct meeting_need need = workflow_meeting_awaited(run, track, to);
     TRY(load_room(workflow->context, &run->sitting, &room));
-    if (!starts_over && track->steps[to].at_meeting && room.takes_items &&
-        meeting_need_is_met(&need, &room.given)) {
+    if (!starts_over && room.sitting.floor == run->number && track->steps[to].at_meeting &&
+        room.takes_items && meeting_need_is_met(&need, &room.given)) {
         bool is_put = run->kind == STEP_DISCUSSION && track->steps[to].kind == STEP_VOTE &&
                       departure->end != END_LATE;
         run->floor = is_put ? FLOOR_VOTING : FLOOR_HELD;

@@ -19,14 +19,16 @@ enum conclave_code presiding_in_force(struct kv_transaction *transaction, bool *
     return CONCLAVE_OK;
 }
 
-/* The sitting's last item may have left the floor since, or have it in another sitting. */
+/* The sitting's last item may have left the floor since, or have it in another sitting. The meeting
+ * does not wait for trustees to count a vote. */
 static enum conclave_code load_floor(struct room *room)
 {
     struct workflow_run *run = &room->floor;
     if (room->sitting.floor != 0) {
         TRY(workflow_run_load(room->transaction, room->sitting.floor, NULL, run));
     }
-    if (run->floor == FLOOR_NONE || run->sitting.at_ms != room->id.at_ms ||
+    bool is_counted = run->poll.size > 0 && run->due_ms != 0 && room->now_ms > run->due_ms;
+    if (run->floor == FLOOR_NONE || is_counted || run->sitting.at_ms != room->id.at_ms ||
         !slice_equal(sitting_meeting(&run->sitting), sitting_meeting(&room->id))) {
         run->number = 0;
     }
@@ -227,10 +229,12 @@ enum conclave_code presiding_check_item(const struct room *room, const struct me
     if (*obstacle != REFUSAL_PRESIDE_OTHER) {
         return CONCLAVE_OK;
     }
-    /* Anybody may call an item that names a presider, so that a colleague cannot hold it back. */
+    /* Anybody may call an item that names a presider, so that a colleague cannot hold it back, and
+     * any item of the members' own meeting. */
     TRY(presiding_over(room, item, &unnamed));
-    bool is_free = item == room->floor.number ? room->now_ms >= presiding_anybody_ms(&room->floor)
-                                              : unnamed.count < room->presiders.count;
+    bool is_free = item == room->floor.number
+                       ? room->now_ms >= presiding_anybody_ms(&room->floor)
+                       : unnamed.count < room->presiders.count || room->by_members;
     *obstacle = unnamed.count == 0 || is_free ? REFUSAL_NONE : *obstacle;
     return CONCLAVE_OK;
 }

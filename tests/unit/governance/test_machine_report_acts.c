@@ -200,6 +200,17 @@ static void send_stop(void)
     machine_submit(&assembly, "chair", "member.stop", "{'by':'%s'}", machine_real_key("chair"));
 }
 
+static void send_close(void)
+{
+    machine_ok(&assembly, "chair", "meeting.call",
+               "{'id':'n','title':'M','at':%llu,'for_ms':9000000}",
+               (unsigned long long)assembly.time_ms + 1000);
+    assembly_pass(1000);
+    machine_submit(&assembly, "chair", "meeting.attend", "{'id':'n'}");
+    begin();
+    machine_submit(&assembly, "chair", "meeting.close", "{'id':'n'}");
+}
+
 #define DEPARTURE "{'id':'bob','reason':'R'}"
 
 static void send_objection(void)
@@ -285,6 +296,7 @@ static const struct row {
     {"link.open", "lets anybody ask", .send = send_open_link},
     {"meeting.call", "calls the meeting n", .body = MEETING("n") "}"},
     {"meeting.cancel", "cancels the meeting m", .body = "{'id':'m','reason':'R'}"},
+    {"meeting.close", "closes the meeting n", .possible = BOUND, .send = send_close},
     {"meeting.set-occurrence", "changes the meeting m of",
      .body = "{'id':'m','day':'2027-01-22','status':'cancelled'}"},
     {"meeting.update", "changes the meeting m", .body = "{'id':'m','title':'N'}"},
@@ -336,6 +348,7 @@ static const char ordinary[] =
     " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
     " member.ask member.dispute member.join member.rename member.sign-in proposal.submit"
     " group.pause group.return meeting.attend member.affiliate node.announce node.join"
+    " meeting.open-vote meeting.take-up" /* anybody present can stand in */
     " member.describe proposal.decline proposal.join proposal.share"
     " trustee.add trustee.complain trustee.confirm trustee.deal trustee.join trustee.mix"
     " trustee.part trustee.result trustee.share ";
@@ -363,7 +376,7 @@ static void put_rules(bool is_bound)
                           "'powers':{'rules':['root'],'membership':['root'],'group:board':['root'],"
                           "'polls':['root'],'meetings':['root'],'moderate':['root'],"
                           "'nodes':['root'],'recover':['root','board'],"
-                          "'depart':['root','board']},"
+                          "'depart':['root','board'],'preside':['root']},"
                           "'policies':{'approval':{'method':'approval','pass':[1,2,'>']}},"
                           "'tracks':{'motion':{'managers':['root'],'steps':" STEPS "}}}"));
 }

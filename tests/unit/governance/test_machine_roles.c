@@ -278,6 +278,9 @@ static const struct {
     {"group.return", "ukaaYYYYYaakaa", "{'group': 'core'}"},
     {"meeting.attend", "ukaaYYYYYaakaa", "{'id': 'weekly'}"},
     {"meeting.write-minutes", "ukaaccccYaakaa", "{'id': 'held', 'at': 1, 'text': 'T'}"},
+    {"meeting.close", "ukaaccccYaakaa", "{'id': 'now'}"},
+    {"meeting.open-vote", "ukaaccccYaakaa", "{'id': 'now', 'proposal': 'item'}"},
+    {"meeting.take-up", "ukaaccccYaakaa", "{'id': 'now', 'proposal': 'item'}"},
     {"member.affiliate", "ukaaYYYYYaakaa", "{'affiliation': 'Acme'}"},
     {"notice.acknowledge", "ukaaYYYYYaakaa", "{'through': 1}"},
     {"proposal.decline", "ukaaYooYoaakaa", "{'id': 'stuck'}"},
@@ -311,9 +314,11 @@ static void adopt(void)
             "{'groups': {'chair': {}, 'empty': {}, 'architects': {'initial': "
             "['bob']}, 'core': {'pause': true, 'initial': ['member', 'voter', 'expert', "
             "'author', 'second-chair']}}, 'powers': {'group:architects': ['chair'], "
-            "'meetings': ['chair']}, 'meetings': {'held': {'title': 'M', 'at': 1, 'for_ms': 1}}, "
-            "'tracks': "
-            "{'motion': {'managers': ['chair'], 'steps': [{'name': 'vote', 'kind': "
+            "'meetings': ['chair'], 'preside': ['chair']}, "
+            "'meetings': {'held': {'title': 'M', 'at': 1, 'for_ms': 1}}, 'tracks': "
+            "{'item': {'categories': ['item'], 'steps': [{'name': 'vote', 'kind': 'vote', "
+            "'policy': 'majority', 'open_for': 86400000, 'meeting': {}}]}, "
+            "'motion': {'managers': ['chair'], 'steps': [{'name': 'vote', 'kind': "
             "'vote', 'by': ['empty'], 'policy': 'majority', 'open_for': 86400000}]}}}"));
     machine_ok(&fixture, "author", "proposal.submit", "{'id': 'stuck', 'title': 'P', 'body': ''}");
 }
@@ -396,6 +401,22 @@ static const char *proof_for(const char *kind, const char *member)
     return machine_signature("a new key", slice_of(text, size + strlen(member)));
 }
 
+/* Begins a meeting with one item, which the first chair attends, and the author if possible. */
+static void meet(const char *author, bool calls_item)
+{
+    machine_ok(&fixture, "author", "proposal.submit",
+               "{'id': 'item', 'title': 'P', 'body': '', 'category': 'item'}");
+    machine_ok(&fixture, "chair", "meeting.call",
+               "{'id': 'now', 'title': 'M', 'at': %llu, 'for_ms': 60000}",
+               (unsigned long long)fixture.time_ms + 100);
+    fixture.time_ms += 100;
+    machine_ok(&fixture, "chair", "meeting.attend", "{'id': 'now'}");
+    (void)machine_submit(&fixture, author, "meeting.attend", "{'id': 'now'}");
+    if (calls_item) {
+        machine_ok(&fixture, "chair", "meeting.take-up", "{'id': 'now', 'proposal': 'item'}");
+    }
+}
+
 static json_t *attempt(const char *kind, const char *body, enum actor actor)
 {
     const char *id = actors[actor].id;
@@ -419,6 +440,9 @@ static json_t *attempt(const char *kind, const char *body, enum actor actor)
     }
     if (strcmp(kind, "proposal.join") == 0 || strcmp(kind, "proposal.decline") == 0) {
         machine_ok(&fixture, "author", "proposal.share", "{'id': 'stuck', 'to': 'member'}");
+    }
+    if (strstr("meeting.close meeting.open-vote meeting.take-up", kind) != NULL) {
+        meet(id, strcmp(kind, "meeting.open-vote") == 0);
     }
     if (strcmp(kind, "text.restore") == 0) {
         machine_ok(&fixture, "chair", "text.withhold",

@@ -44,7 +44,7 @@ static enum conclave_code write_one_waiting(const struct query *query,
     }
     if (asked->member != NULL && room->takes_items) {
         enum refusal_reason obstacle = REFUSAL_FLOOR_TAKEN;
-        if (is_ready && room->floor.number == 0 && room->due == 0) {
+        if (is_ready && room->floor.number == 0 && (room->due == 0 || room->due == number)) {
             TRY(presiding_check_item(room, asked->member, number, &obstacle));
         }
         pair_bool(buffer, "may_take_up", obstacle == REFUSAL_NONE);

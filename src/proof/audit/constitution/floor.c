@@ -67,7 +67,7 @@ void audit_floor_leave(struct audit *audit, struct audit_authorship *proposal, c
         audit->rights.sittings.check_ms = 0;
     }
     item->carried_ms = restarts ? 0 : item->carried_ms;
-    item->floor = starts_over ? NULL : sitting;
+    item->floor = starts_over || sitting == NULL || sitting->last_item != proposal ? NULL : sitting;
     item->is_put = proposal->run.step.kind == AUDIT_STEP_DISCUSSION && strcmp(word, "late") != 0;
     item->is_queued = item->is_put_off = false;
 }
@@ -118,7 +118,9 @@ static const char *take(const struct audit *audit, struct audit_sitting *sitting
     if (!is_waiting(proposal) || !suits(audit, sitting, proposal)) {
         return "the item did not wait for this meeting";
     }
-    if (item_of(sitting) != NULL) {
+    const struct audit_authorship *last = item_of(sitting);
+    if (last != NULL &&
+        (last->run.poll == NULL || audit->times.now_ms <= last->run.poll->closes_ms)) {
         return "another item had the floor";
     }
     for (const struct audit_authorship *other = audit->rights.first_proposal; other != NULL;
@@ -257,7 +259,9 @@ static bool is_open_to_all(const struct audit *audit, const struct audit_sitting
     uint64_t anybody_ms = run->step.kind == AUDIT_STEP_VOTE ? run->item.floor_ms + PATIENCE_MS
                                                             : run->since_ms + run->step.within_ms;
     return named == holders || named >= PRESIDERS_MAX ||
-           (item_of(sitting) == proposal ? audit->times.now_ms >= anybody_ms : named > 0);
+           (item_of(sitting) == proposal
+                ? audit->times.now_ms >= anybody_ms
+                : named > 0 || sitting->key.meeting->origin == AUDIT_BY_EFFECT);
 }
 
 /* --- Commands --- */

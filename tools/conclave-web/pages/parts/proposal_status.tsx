@@ -271,16 +271,17 @@ const InDebate = ({ proposal: { debate } }: Props) => (
 
 function AwaitsMeeting({ proposal: { step, words } }: Props) {
   const next = step?.meeting?.next;
-  const action = next && (
-    <Button to={`/${pathOf('meetings', next.id)}`}>{t('Go to the meeting')}</Button>
-  );
+const id = step?.floor ?? next?.id;
+const action = id && <Button to={`/${pathOf('meetings', id)}`}>{t('Go to the meeting')}</Button>;
+if (step?.floor || step?.meeting?.call) return (<Status icon="people" action={action}><b>{step.floor ? t('This is before the meeting now.') : t('This waits for its turn at the meeting.')}</b></Status>);
   return (
     <Status icon="calendar" action={action}>
       <b>
         {next
           ? t('This waits for the meeting on {time}.', { time: deadlineOf(Number(next.at)) })
           : t('Waits for: {what}', { what: words?.waits_for ?? '' })}
-      </b>
+      </b>{' '}
+{step?.meeting?.carried && t('The last meeting did not finish it, so it comes first.')}
     </Status>
   );
 }
@@ -338,7 +339,7 @@ function Phase(props: Props) {
         </b>
       </Status>
     );
-  if (step?.meeting) return <AwaitsMeeting {...props} />;
+  if (step?.meeting || (step?.floor && step.kind === 'discussion')) return <AwaitsMeeting {...props} />;
   if (step?.stuck) return <Stuck {...props} step={step} />;
   if (proposal.election && proposal.debate?.takes.length)
     return (

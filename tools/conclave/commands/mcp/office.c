@@ -180,6 +180,32 @@ static void add_occurrence(json_t *properties, json_t *required)
     arguments_add(properties, "at", "string", "To move it. " AT_HELP);
 }
 
+static void add_presiding(json_t *properties, json_t *required)
+{
+    arguments_add_action(properties, required, "next, vote, close or adjourn");
+    arguments_add(properties, "proposal", "string", "For next and vote");
+    arguments_add(properties, "at", "string", "To adjourn: when it continues");
+}
+
+static void run_preside(struct agent *agent, const struct agent_tool *tool,
+                        const struct mcp_call *call, struct mcp_result *result)
+{
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    const char *verb = answer_text(arguments, "action");
+    const char *kind = strcmp(verb, "next") == 0   ? "meeting.take-up"
+                       : strcmp(verb, "vote") == 0 ? "meeting.open-vote"
+                                                   : tool->source;
+    /* Without its item, a call that is sent again could move the following one. */
+    if (arguments_has("next vote", verb) != answer_has(arguments, "proposal")) {
+        agent_fail(
+            result,
+            "nothing was sent: `next` and `vote` need a `proposal`, and the others take none");
+        return;
+    }
+    send_line(agent, call, kind, (struct command_line){"meeting", verb, "proposal", NULL, false},
+              result);
+}
+
 /* Waits for a meeting that is about to begin, because its minutes lack all earlier notes. */
 static void await_beginning(struct agent *agent, const char *id)
 {
@@ -354,6 +380,17 @@ const struct agent_tool office_tools[] = {
      .signs = true,
      .replaces = true,
      .run = run_meeting},
+    {.name = "meeting_preside",
+     .title = "Preside over a meeting",
+     .description =
+         "After meeting_attend: calls a waiting item, opens its vote, or ends the meeting.",
+     .source = "meeting.close",
+     .fields = "id",
+     .add_arguments = add_presiding,
+     .powers = "preside",
+     .signs = true,
+     .replaces = true,
+     .run = run_preside},
     {.name = "poll_open",
      .title = "Open a straw poll",
      .description = "Asks the question in `title`. The result binds nobody: for a decision use "

@@ -49,7 +49,7 @@ static json_t *show_waiting(struct answer sitting)
     json_t *items = json_array();
     answer_foreach (waiting, sitting, "waiting") {
         json_t *shown = json_object();
-        quote_words(shown, waiting, "proposal kind has_notice");
+        quote_words(shown, waiting, "proposal kind has_notice carried");
         (void)json_array_append_new(items, shown);
     }
     return items;
@@ -152,9 +152,15 @@ void reading_meeting_get(struct agent *agent, const struct agent_tool *tool,
         return;
     }
     json_t *shown = json_object();
-    quote_words(shown, sitting, "meeting state group");
+    quote_words(shown, sitting, "meeting state group presiding");
     quote_texts(shown, sitting, "title place", QUOTE_SOMEBODY);
     quote_times(shown, sitting, "at until");
+    if (answer_has(sitting, "floor")) {
+        json_t *item = json_object();
+        quote_words(item, answer_at(sitting, "floor"), "proposal state");
+        quote_times(item, answer_at(sitting, "floor"), "vote_from");
+        (void)json_object_set_new(shown, "floor", item);
+    }
     quote_numbers(shown, sitting, "invited present");
     (void)json_object_set(shown, "quorum", words_meeting_quorums(sitting).json);
     (void)json_object_set_new(shown, "agenda", show_agenda(sitting));

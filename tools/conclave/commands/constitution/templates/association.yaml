@@ -67,6 +67,7 @@ tracks:
   motion:
     title: Motion
     categories: [motion, suspend-rules] # suspending the rules needs two thirds
+    max_open: 4 # for each author, so that nobody can fill a meeting
     repeal: [rescind] # only that track can undo an adopted motion
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,

@@ -70,6 +70,7 @@ tracks:
   resolution:
     title: Resolution at a meeting
     categories: [resolution]
+    max_open: 4 # for each author, so that nobody can fill a meeting
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject, keep_reviews: true}
