@@ -136,7 +136,7 @@ static void preside(struct campaign *campaign, const char *meeting, const char *
     struct history *history = campaign->history;
     begin_body(campaign, 2, meeting);
     put_text(&campaign->body, "proposal", campaign->id);
-    if (send_as_members(campaign, kind, 1) && sim_random_below(&history->random, 4) == 0) {
+    if (send_as_members(campaign, kind, 1) && sim_random_below(&history->random, 3) == 0) {
         bool adjourns = sim_random_below(&history->random, 2) == 0;
         begin_body(campaign, adjourns ? 2 : 1, meeting);
         if (adjourns) {
@@ -433,7 +433,7 @@ void campaign_play(struct history *history)
         turnouts[sim_random_below(&history->random, sizeof turnouts / sizeof turnouts[0])];
     campaign.objects = chance(&history->random, 10);
     campaign.wait_most_ms = chance(&history->random, 70) ? WAIT_MAX_MS : 0;
-    if (debates_are_held(history) && chance(&history->random, 10)) {
+    if (debates_are_held(history) && chance(&history->random, 15)) {
         hold_debate(&campaign);
     }
     for (unsigned i = 0; i < LOOKS; i++) {

@@ -70,6 +70,10 @@ static const struct entry {
       ",'quiet':600000,'takes':['rival','strict-rival','change','close','rest']}," CHOICE "]}",
       "{'categories':['debate'],'may':['group:guests'],'steps':[" TALK AT_MEETING
       ",'takes':['rival','strict-rival','change','close','rest']}," CHOICE "]}"}},
+    {"file tracks",
+     "item",
+     {"{'categories':['item'],'may':['group:guests'],'steps':[" TALK AT_MEETING
+      ",'takes':['change','close','rest']}," VOTE AT_MEETING ",'policy':'simple'}]}"}},
     {"file tracks", "ruling", {"{'categories':['ruling'],'steps':[" ASSENT "]}"}},
     {"file tracks", "rival", {"{'effects':[{'option.add':{}}],'steps':[]}"}},
     {"file tracks",
@@ -209,7 +213,10 @@ void debates_write_main(struct history *history, const char *id, struct buffer *
     }
     bool is_ruling = chance(&history->random, 25);
     begin_body(history, id, !is_ruling && chance(&history->random, 50), 1, body);
-    put_text(body, "category", is_ruling ? "ruling" : "debate");
+    put_text(body, "category",
+             is_ruling                      ? "ruling"
+             : chance(&history->random, 40) ? "item"
+                                            : "debate");
 }
 
 void debates_write_attached(struct history *history, const char *id, const char *main_id,

@@ -17,10 +17,11 @@ test('a meeting is presided over and adjourned', { timeout: 300_000 }, async (t)
   const cluster = await Cluster.start(t, 3);
   const run = async (line, options) => {
     const result = await cluster.conclave(line.split(' '), options);
-    return result.output + result.error;
+    return result.out + result.error;
   };
   await run('constitution apply - --yes', { input: RULES });
-  for (const id of ['dues', 'shed']) await run(`proposal submit ${id} --title T --body B --track motion`);
+  for (const id of ['dues', 'shed'])
+    await run(`proposal submit ${id} --title T --body B --category motion`);
   const chair = await startAgent(t, cluster, 'chair', '--office', '--rate', '600');
   const id = 'general';
   await chair.call('meeting_call', { id, title: 'General', at: 'now' });
@@ -28,15 +29,27 @@ test('a meeting is presided over and adjourned', { timeout: 300_000 }, async (t)
   await chair.call('meeting_attend', { id });
   assert.match(await run('meeting vote general'), /no item has the floor/);
   assert.match(await run('meeting next general'), /dues has the floor/);
-  assert.match(await run('meeting show general'), /Presiding\s+chair\s+Before the meeting now\s+dues/);
+  assert.match(
+    await run('meeting show general'),
+    /Presiding\s+chair\s+Before the meeting now\s+dues/,
+  );
   const { floor, presiding } = await chair.call('meeting_get', { id });
   assert.deepEqual([floor.proposal, floor.state, presiding], ['dues', 'ready', ['chair']]);
   assert.match(await chair.refusal('meeting_preside', { id, action: 'vote' }), /need a `proposal`/);
-  assert.match(await chair.refusal('meeting_preside', { id, action: 'next', proposal: 'shed' }), /must deal with/);
+  assert.match(
+    await chair.refusal('meeting_preside', { id, action: 'next', proposal: 'shed' }),
+    /must deal with/,
+  );
   await chair.call('meeting_preside', { id, action: 'vote', proposal: 'dues' });
-  await until('the vote opens', async () => /vote dues-vote/.test(await run('meeting show general')));
+  await until('the vote opens', async () =>
+    /vote dues-vote/.test(await run('meeting show general')),
+  );
   await chair.call('meeting_preside', { id, action: 'adjourn', at: '2090-01-10T12:00Z' });
-  const [, next] = /Adjourned to .*2090.* \(meeting (\S+)\)/.exec(await run('meeting show general'));
-  await until('it is carried over', async () => /shed.*carried over/.test(await run(`meeting show ${next}`)));
+  const [, next] = /Adjourned to .*2090.* \(meeting (\S+)\)/.exec(
+    await run('meeting show general'),
+  );
+  await until('it is carried over', async () =>
+    /shed.*carried over/.test(await run(`meeting show ${next}`)),
+  );
   assert.match(await run('meeting close general'), /has been closed/);
 });

@@ -306,7 +306,7 @@ static bool needs_constitution(const char *kind)
 
 /* Makes the chairs a group that appoints architects and manages proposals. AUTHOR submits the
  * proposal "stuck", whose voters are an empty group. */
-static void adopt(void)
+static void adopt(unsigned rules)
 {
     constitution_put(
         &fixture, "chair",
@@ -314,12 +314,13 @@ static void adopt(void)
             "{'groups': {'chair': {}, 'empty': {}, 'architects': {'initial': "
             "['bob']}, 'core': {'pause': true, 'initial': ['member', 'voter', 'expert', "
             "'author', 'second-chair']}}, 'powers': {'group:architects': ['chair'], "
-            "'meetings': ['chair'], 'preside': ['chair']}, "
+            "'meetings': ['chair']%s}, "
             "'meetings': {'held': {'title': 'M', 'at': 1, 'for_ms': 1}}, 'tracks': "
             "{'item': {'categories': ['item'], 'steps': [{'name': 'vote', 'kind': 'vote', "
             "'policy': 'majority', 'open_for': 86400000, 'meeting': {}}]}, "
             "'motion': {'managers': ['chair'], 'steps': [{'name': 'vote', 'kind': "
-            "'vote', 'by': ['empty'], 'policy': 'majority', 'open_for': 86400000}]}}}"));
+            "'vote', 'by': ['empty'], 'policy': 'majority', 'open_for': 86400000}]}}}",
+            rules >= 6 ? ", 'preside': ['chair']" : ""));
     machine_ok(&fixture, "author", "proposal.submit", "{'id': 'stuck', 'title': 'P', 'body': ''}");
 }
 
@@ -469,7 +470,7 @@ static unsigned try_all(const char *kind, const char *expected, const char *body
     for (size_t actor = 0; actor < ACTORS; actor++) {
         open_world(rules);
         if (needs_constitution(kind)) {
-            adopt();
+            adopt(rules);
         }
         json_t *reply = attempt(kind, body, (enum actor)actor);
         const char *code = json_string_value(json_object_get(reply, "code"));

@@ -28,6 +28,7 @@ static const struct trace {
     {"meeting.called", NULL},
     {"meeting.cancelled", NULL},
     {"meeting.changed", NULL},
+    {"meeting.closed", NULL},
     {"meeting.minutes", NULL},
     {"meeting.occurrence", NULL},
     {"member.", "member"},

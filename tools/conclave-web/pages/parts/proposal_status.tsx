@@ -271,9 +271,18 @@ const InDebate = ({ proposal: { debate } }: Props) => (
 
 function AwaitsMeeting({ proposal: { step, words } }: Props) {
   const next = step?.meeting?.next;
-const id = step?.floor ?? next?.id;
-const action = id && <Button to={`/${pathOf('meetings', id)}`}>{t('Go to the meeting')}</Button>;
-if (step?.floor || step?.meeting?.call) return (<Status icon="people" action={action}><b>{step.floor ? t('This is before the meeting now.') : t('This waits for its turn at the meeting.')}</b></Status>);
+  const id = step?.floor ?? next?.id;
+  const action = id && <Button to={`/${pathOf('meetings', id)}`}>{t('Go to the meeting')}</Button>;
+  if (step?.floor || step?.meeting?.call)
+    return (
+      <Status icon="people" action={action}>
+        <b>
+          {step.floor
+            ? t('This is before the meeting now.')
+            : t('This waits for its turn at the meeting.')}
+        </b>
+      </Status>
+    );
   return (
     <Status icon="calendar" action={action}>
       <b>
@@ -281,7 +290,7 @@ if (step?.floor || step?.meeting?.call) return (<Status icon="people" action={ac
           ? t('This waits for the meeting on {time}.', { time: deadlineOf(Number(next.at)) })
           : t('Waits for: {what}', { what: words?.waits_for ?? '' })}
       </b>{' '}
-{step?.meeting?.carried && t('The last meeting did not finish it, so it comes first.')}
+      {step?.meeting?.carried && t('The last meeting did not finish it, so it comes first.')}
     </Status>
   );
 }
@@ -339,7 +348,8 @@ function Phase(props: Props) {
         </b>
       </Status>
     );
-  if (step?.meeting || (step?.floor && step.kind === 'discussion')) return <AwaitsMeeting {...props} />;
+  if (step?.meeting || (step?.floor && step.kind === 'discussion'))
+    return <AwaitsMeeting {...props} />;
   if (step?.stuck) return <Stuck {...props} step={step} />;
   if (proposal.election && proposal.debate?.takes.length)
     return (
