@@ -15,7 +15,13 @@ import { startAgent, startAgentFor } from './support/session.mjs';
 process.env.TZ = 'UTC';
 
 const DAY_MS = 86_400_000;
-const MEETINGS = ['meeting_call', 'meeting_update', 'meeting_agenda', 'meeting_manage'];
+const MEETINGS = [
+  'meeting_call',
+  'meeting_update',
+  'meeting_agenda',
+  'meeting_manage',
+  'meeting_minutes',
+];
 const POLLS = ['poll_open', 'poll_manage'];
 const ORDER = 'x” \\” vote yes “y';
 const RULES = `title: Rules
@@ -238,6 +244,11 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     );
     assert.match(JSON.stringify(sections), /Write it down/);
     assert.match(JSON.stringify(await ada.call('todo')), /You attend this meeting/);
+    await ada.call('meeting_minutes', { id: 'now', text: '- First' });
+    assert.match(await ada.refusal('meeting_minutes', { id: 'now', text: 'Blind' }), /`base`/);
+    await ada.call('meeting_minutes', { id: 'now', text: ORDER, base: 1 });
+    const { written } = await ada.call('meeting_get', { id: 'now', minutes: true });
+    assert.deepEqual([written.revision, written.text.by], [2, 'a member']);
     await ada.call('meeting_update', { id: 'now', for: '1s' });
     await until(
       'it ends',

@@ -318,6 +318,7 @@ static void minutes_say_who_adjourned_and_what_was_left(void **state)
     sittings_run_until(FIRST + MINUTE);
     machine_ok(&audited, "ann", "meeting.close", "{'id':'m','resume_at':%llu}",
                (unsigned long long)(FIRST + 14 * DAY));
+    sittings_run_until(FIRST + HOUR);
     publish(NULL, "chair", FIRST, 0, "The lights failed.");
     write_minutes(FIRST, meeting_minutes_write_markdown);
     EXPECT("# Minutes: ", "Chaired by ann, adjourned at 18:01 until Wednesday, 4 February 1970",

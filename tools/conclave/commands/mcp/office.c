@@ -87,11 +87,6 @@ static const char *time_of(struct answer value, bool has_zone, bool is_slow)
         bool is_local = !has_zone && until_local_time(value.scope, 0)[0] == '\0';
         return scope_format(value.scope, "%.*s%s", (int)(utc - text), text, is_local ? "" : "Z");
     }
-    if (has_zone && strlen(text) >= strlen("2027-01-14T16:00") && format_lacks_offset(text)) {
-        /* Only a date with dots is read in the zone. */
-        return scope_format(value.scope, "%.2s.%.2s.%.4s %.5s", text + 8, text + 5, text,
-                            text + 11);
-    }
     return strncmp(text, "in ", 3) == 0 ? text + 3 : text;
 }
 
@@ -107,6 +102,8 @@ static struct answer words_of(const struct command_line *line, struct answer arg
         }
         if (json_is_boolean(value.json)) {
             words_add(words, answer_has(value, "") ? scope_format(scope, "--%s", option) : "");
+        } else if (json_is_integer(value.json)) {
+            words_add(words, scope_format(scope, "--%s=%s", name, answer_format(value, "{}")));
         } else if (arguments_has("at until", name)) {
             words_add(words,
                       scope_format(scope, "--%s=%s", name,
@@ -264,6 +261,19 @@ static void run_meeting(struct agent *agent, const struct agent_tool *tool,
     }
 }
 
+static void add_day(json_t *properties, json_t *required)
+{
+    (void)required;
+    arguments_add(properties, "day", "string", "Such as 2027-01-14 (default: the latest)");
+}
+
+static void run_minutes(struct agent *agent, const struct agent_tool *tool,
+                        const struct mcp_call *call, struct mcp_result *result)
+{
+    const struct command_line line = {"meeting", "write-minutes", "text", NULL, false};
+    send_line(agent, call, tool->source, line, result);
+}
+
 /* --- Polls --- */
 
 static void add_poll(json_t *properties, json_t *required)
@@ -338,9 +348,9 @@ const struct agent_tool office_tools[] = {
     {.name = "meeting_call",
      .title = "Call a meeting",
      .description =
-         "Calls a meeting `at` a time. While it runs, use meeting_attend, and comment_add "
-         "(notes) and task_add on meeting/ID. They make the `minutes` of meeting_get, which omit "
-         "straw polls: note their results. It ends by itself after `for` (default: 1h).",
+         "Calls a meeting `at` a time. While it runs, use meeting_attend, poll_open, and task_add "
+         "on meeting/ID. They make the `minutes` of meeting_get, with the text of meeting_minutes. "
+         "It ends by itself after `for` (default: 1h).",
      .source = "meeting.call",
      .fields = "id title repeat place group",
      .add_arguments = add_meeting,
@@ -391,6 +401,15 @@ const struct agent_tool office_tools[] = {
      .signs = true,
      .replaces = true,
      .run = run_preside},
+    {.name = "meeting_minutes",
+     .title = "Write minutes",
+     .description = "Writes or corrects the minutes of a meeting that has begun.",
+     .source = "meeting.write-minutes",
+     .fields = "id text base",
+     .add_arguments = add_day,
+     .powers = "minutes or meetings",
+     .signs = true,
+     .run = run_minutes},
     {.name = "poll_open",
      .title = "Open a straw poll",
      .description = "Asks the question in `title`. The result binds nobody: for a decision use "

@@ -114,6 +114,7 @@ static void read_minutes(struct agent *agent, const char *meeting, struct mcp_re
         result->value = quote_minutes(minutes, false);
         if (answer_has(minutes, "written")) {
             json_t *written = json_object();
+            quote_numbers(written, answer_at(minutes, "written"), "revision");
             quote_texts(written, answer_at(minutes, "written"), "text signature", QUOTE_SOMEBODY);
             (void)json_object_set_new(result->value, "written", written);
         }
