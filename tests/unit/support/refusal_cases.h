@@ -585,7 +585,7 @@ static const struct {
     {REFUSAL_EFFECTS_NAME_TOO_MANY, "limit_reached", "effects_name_too_many", "{'limit':64}"},
     {REFUSAL_EFFECTS_TOO_LARGE, "limit_reached", "effects_too_large", "{'limit':64}"},
     {REFUSAL_STRAW_FIELD, "not_chair", "straw_field", "{'field':'title'}"},
-    {REFUSAL_QUESTION_QUICK, "bad_value", "question_quick", "{'question':'q1','policy':'rank'}"},
+    {REFUSAL_QUESTION_QUICK, "bad_value", "question_quick", "{'question':'q1','policy':'simple'}"},
     {REFUSAL_STRAW_GROUP_UNKNOWN, "bad_value", "straw_group_unknown", "{'group':'council'}"},
     {REFUSAL_STRAW_TOO_MANY, "limit_reached", "straw_too_many", "{'member':'ann','limit':64}"},
     {REFUSAL_STRAW_NO_PLACE, "limit_reached", "straw_no_place", "{}"},

@@ -160,7 +160,7 @@ const struct shape shapes_of_teamwork[] = {
         MAY("floor", NAMED("floor"), "The item before the meeting"),
         MAY("may_close", FLAG, "`member` may close or adjourn the meeting now"),
         MAY("resume_notice_ms", NUMBER, "The notice that a continuation needs"),
-        MAY("presided_by", LIST(ID), "Up to 100 members who have called an item or a vote, or closed"),
+        MAY("presided_by", LIST(ID), "Up to 100 who have called an item or a vote, or closed"),
         MAY("closed", TIME, "When the meeting was closed or adjourned"),
         MAY("resumes", OBJECT(F("id", ID, ""), F("at", TIME, "")), "The continuation, as called"),
         MAY("carried_over", LIST(OBJECT(F("proposal", ID, ""), F("title", TEXT, ""))),

@@ -1555,7 +1555,7 @@ export type MeetingSittingAnswer = {
   may_close?: boolean;
   /** The notice that a continuation needs */
   resume_notice_ms?: Integer;
-  /** Up to 100 members who have called an item or a vote, or closed */
+  /** Up to 100 who have called an item or a vote, or closed */
   presided_by?: Array<string>;
   /** When the meeting was closed or adjourned */
   closed?: Time;
@@ -9597,7 +9597,7 @@ export type Sitting = {
   may_close?: boolean;
   /** The notice that a continuation needs */
   resume_notice_ms?: Integer;
-  /** Up to 100 members who have called an item or a vote, or closed */
+  /** Up to 100 who have called an item or a vote, or closed */
   presided_by?: Array<string>;
   /** When the meeting was closed or adjourned */
   closed?: Time;
