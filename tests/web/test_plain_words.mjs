@@ -80,7 +80,7 @@ async function visitorOf(t, { cluster, clock, team }, found) {
       page,
       'the reader',
       () =>
-        !document.querySelector('header nav') || document.body.innerText.includes('Signed in as'),
+        !document.querySelector('header nav') || document.body.textContent.includes('Signed in as'),
     );
     for (const line of await jargonOn(page)) found.set(line, `${who} at ${address}`);
     if (process.env.CONCLAVE_SCREENSHOTS) {
