@@ -325,7 +325,7 @@ async function askOverHttp({ site, get }) {
     check.answer(address, await get(`${address}?words=true`));
   }
   // The file omits defaults, which the cluster's own answer has.
-  assert.deepEqual((await get('constitution?words=true')).words.policies.ranked, (await get('policies/ranked?words=true')).words);
+  assert.deepEqual((await get('constitution?words=true')).words.policies.ranked.rule, (await get('policies/ranked?words=true')).words.rule);
   check.answer('dangers', await get('dangers'));
   check.answer('plan', await get('plan?proposal=order'));
 

@@ -17,22 +17,6 @@ function generalAdvice(code: string, message: string) {
     : t('This did not work. The server gives its reason only in English.');
 }
 
-/** Returns the sentences for the reasons that members meet in an ordinary year. */
-const byReason = (): Partial<Record<string, string>> => ({
-  attached_already: t('Wait until your earlier motion on this is decided.'),
-  attached_not_now: t('Nothing can be added to this proposal now.'),
-  candidate_declined: t('This member has withdrawn, so nobody else can nominate them.'),
-  candidate_nominated: t('This member is a candidate already.'),
-  election_has_seat: t('This member has a seat already.'),
-  election_runs: t('An election is filling this seat. Nominate the member there.'),
-  group_full: t('No seat is vacant.'),
-  group_held_already: t('This member has a seat already.'),
-  group_not_held: t('This member does not hold that office.'),
-  options_of_member_full: t('You can add only one candidate or text for each seat.'),
-  track_max_open: t('Wait until one of your proposals of this kind is decided.'),
-  track_needs_effects: t('A text is not enough here. Choose what it changes or replaces.'),
-});
-
 /** Returns the sentences for a code, or undefined if the cluster's own sentence says more. */
 export function adviceFor(code: string, reason = '', message = '') {
   switch (code) {
@@ -91,6 +75,6 @@ export function adviceFor(code: string, reason = '', message = '') {
     case 'unknown_member':
       return t('There is no such member. Look for their name under People.');
     default:
-      return byReason()[reason] ?? generalAdvice(code, message);
+      return generalAdvice(code, message);
   }
 }

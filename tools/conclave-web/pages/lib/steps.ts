@@ -60,12 +60,9 @@ export const nameWords = (name: string): string =>
     ? t('Experts: {field}', { field: message(`builtin.name.${name.slice(7)}`) ?? name.slice(7) })
     : capital(message(`builtin.name.${name}`) ?? plainWords(name));
 
-/** The titles of preset rules that do more than repeat their names. */
-const PRESET_TITLES = ['Super majority of 80 in 100', 'Simple majority with expert review'];
-
 /** Returns the title of a part of the rules, or else its name. Translates the templates' titles. */
 export function titleWords(name: string, title = '') {
-  const isBuiltIn = title === plainWords(name) || PRESET_TITLES.includes(title);
+  const isBuiltIn = title === plainWords(name);
   if (language === 'en' || title === '') return title || nameWords(name);
   const key = title.toLowerCase().replaceAll(/[ :]+/g, '-');
   return message(`builtin.title.${key}`) ?? (isBuiltIn ? nameWords(name) : title);

@@ -2,7 +2,7 @@
 import { isNotFound, Problem } from 'conclave-client/problem.ts';
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import type { Loading } from '../lib/answer.ts';
+import { useLoaded, type Loading } from '../lib/answer.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
@@ -42,6 +42,8 @@ const ABOUT_ACCOUNT = ['key_revoked', 'bad_signature', 'not_active', 'unknown_au
 /** Shows an error, with a button to try again if `retry` is given. */
 export function Failure({ problem, retry }: { problem: Error; retry?: () => void }) {
   const code = problem instanceof Problem ? problem.code : '';
+  const reason = problem instanceof Problem ? problem.reply?.reason : undefined;
+  const reasons = useLoaded(reason ? 'reasons' : null, () => import('../lib/reasons.ts')).value;
   const isSignedIn = Boolean(useIdentity());
   const wayIn = isSignedIn ? (
     <a href="/account">{t('See your account')}</a>
@@ -54,11 +56,7 @@ export function Failure({ problem, retry }: { problem: Error; retry?: () => void
         {t('Only members can read this.')} {wayIn}
       </p>
     );
-  const advice = adviceFor(
-    code,
-    problem instanceof Problem ? problem.reply?.reason : undefined,
-    problem.message,
-  );
+  const advice = reasons?.byReason()[reason ?? ''] ?? adviceFor(code, reason, problem.message);
   const sentence = <p dir="auto">{capital(problem.message)}</p>;
   return (
     <div class={code === 'not_active' ? 'note warn' : 'note bad'} role="alert">
