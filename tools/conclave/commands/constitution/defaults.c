@@ -50,6 +50,11 @@ int defaults_settle_secrecy(struct cli *cli, struct rules_file *draft, struct an
     answer_foreach_field (name, policy, before, "policies") {
         stays = stays || answer_is(policy, "hidden", "secret");
     }
+    answer_foreach_field (name, track, before, "tracks") {
+        answer_foreach (step, track, "steps") {
+            stays = stays || answer_is(step, "hidden", "secret");
+        }
+    }
     TRY(stays ? 0 : find_obstacle(cli, draft->file, &why));
     struct answer secret = draft->file;
     rules_file_close(draft);

@@ -25,7 +25,8 @@ export function useSecrecyObstacle({ trustees }: Rules) {
   const named = useAnswer('trustees', {}, ({ type }) => type === 'trustees.changed');
   const totals = useTotals({ status: 'active' });
   if (!totals || !(named.value ?? named.problem)) return undefined;
-  if (!(trustees?.length ?? Number(named.value?.need)))
+  // A failed request must not make elections public. Without trustees, a node refuses the file.
+  if (trustees ? trustees.length === 0 : named.value?.need === '0')
     return t('Our servers are not set up for secret votes. Ask whoever runs them.');
   const weights = new Set(totals.flatMap(({ lightest, heaviest }) => [lightest, heaviest]));
   if (weights.size > 1) return t('Secret elections need votes of equal weight.');

@@ -51,7 +51,7 @@ policies:
                        conditions: ["yes > abstain", "yes >= 1/10 of roll", "yes >= 2"]}
   # Each voter chooses one candidate, and the winner needs more than half of the ballots.
   # EDIT: an election is secret if its policy has `hidden`. Without trustees, or three members of
-  # equal weight, the adoption warns you and removes that key.
+  # equal weight, `constitution apply` warns you and removes that key.
   election: {method: approval, most: 1, pass: [1, 2, ">"],
              hidden: secret-if-possible, quorum: [1, 5, heads]}
   # This follows an election without a quorum.

@@ -46,7 +46,7 @@ policies:
                                     "yes >= 2/3 of yes + no"]}
   # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
   # EDIT: an election is secret if its policy has `hidden`. Without trustees, or three members of
-  # equal weight, the adoption warns you and removes that key.
+  # equal weight, `constitution apply` warns you and removes that key.
   election: {title: Election, method: approval, pass: [1, 2, ">"],
              hidden: secret-if-possible, quorum: [1, 4, heads]}
   second-vote: {title: Second vote, method: approval, hidden: secret-if-possible, pass: [1, 2, ">"]}
