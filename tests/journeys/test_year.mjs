@@ -1,0 +1,318 @@
+// A club gets through its first year on phones, under the template `club`. All its pages and mails must be in a member's words.
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { runSteps } from '../hosts/support/steps.mjs';
+import { choose, inspect, open, waitFor } from '../web/support/browser.mjs';
+import { lettersIn, linkIn, textOf } from '../web/support/people.mjs';
+import { answerClub, editRule, tick } from '../web/support/rules.mjs';
+import { getCode } from './support/disaster.mjs';
+import { SITE } from './support/internet.mjs';
+import { commandIn, found } from './support/manual.mjs';
+import { PlainClub } from './support/plain_club.mjs';
+import { DAY_MS } from './support/timed_club.mjs';
+
+const MINUTES = 1 / (24 * 60); // in days
+const MEETING = '/meetings/annual';
+const ACCOUNTS = 'Our accounts';
+const DUES = 'Raise the dues';
+const GATE = 'Paint the gate';
+
+const linkTo = async (club, { address }, subject) =>
+  (await club.mail.next(address, subject)).links[0];
+
+async function pasteList(club, people) {
+  const rows = people.map(({ name, address }) => `${name}\t${address}\t20`);
+  await club.go(club.alice, '/people/invite');
+  await club.fill(club.alice, {
+    'Names and email addresses': ['Name\tE-mail\tDues', ...rows, 'Total\t\t60'].join('\n'),
+  });
+}
+
+async function join(club, person) {
+  await club.go(person, await linkTo(club, person, /invites you/), `Join as ${person.name}`);
+  await club.see(person, `Signed in as ${person.name}`);
+}
+
+async function gather(_, club) {
+  const { alice, people } = club;
+  const link = await found(club.hosts, commandIn('DEPLOYING.md', 'host found'));
+  await club.isServedByAll();
+  await club.go(alice, link, 'Sign in as alice', 'Keep a way back in');
+  await getCode(alice);
+  await pasteList(club, people.slice(1));
+  await club.tap(alice, 'Invite 3 people as members');
+  for (const person of people.slice(1)) await join(club, person);
+}
+
+// The list has one new row, and another name for Dan.
+async function inviteAgain(_, club) {
+  const { alice, bob, cleo, dan } = club;
+  club.eve = { name: 'Eve', address: 'eve@example.org' };
+  club.people.push(club.eve);
+  await pasteList(club, [bob, cleo, { ...dan, name: 'Daniel' }, club.eve]);
+  await club.see(alice, 'This is somebody else: invite them');
+  await club.tap(alice, 'Invite 1 person as a member');
+  await join(club, club.eve);
+  assert.equal(club.mail.all(dan.address, /invites you/).length, 1);
+}
+
+async function adoptRules(_, club) {
+  const { alice } = club;
+  await club.go(alice, '/', 'Choose a constitution', 'A club with a board');
+  await answerClub(alice.page, ['alice', 'Bob', 'Cleo'], 250);
+  club.meetingMs = await alice.page.$eval('[type=datetime-local]', ({ value }) =>
+    new Date(value).getTime(),
+  );
+  await club.fill(alice, { 'Place (optional)': 'The boathouse' });
+  await tick(alice.page, 'Elect at the annual meeting');
+  await club.tap(alice, 'Review the draft');
+  await club.see(alice, 'Elections are secret.', 'The boathouse');
+  await club.tap(alice, 'Adopt these rules');
+  await club.see(alice, 'Version 1, in force');
+  const { text } = await club.mail.next(club.dan.address, /^Invitation: Annual meeting/);
+  assert.match(text, /The boathouse/);
+}
+
+// Waits until the form has led to the new proposal, and returns its address.
+async function submitted({ page }) {
+  await waitFor(page, 'the proposal', () => /^\/proposals\/[^/]+$/.test(location.pathname));
+  return page.url();
+}
+
+async function move(club, mover, track, title, text) {
+  await club.go(mover, `/submit?track=${track}`);
+  await club.fill(mover, { Title: title, 'What do you propose, and why?': text });
+  await club.tap(mover, 'Submit the proposal');
+  return submitted(mover);
+}
+
+async function second(club, person, address, consequence) {
+  await club.go(person, address, 'Second it', 'Second it');
+  await club.see(person, consequence);
+}
+
+async function prepareMeeting(_, club) {
+  const { alice, bob, cleo, dan, eve } = club;
+  await club.passUntil(club.meetingMs - 19 * DAY_MS);
+  for (const { name } of [bob, cleo, dan, eve]) {
+    await club.go(alice, '/groups/board', 'Go to the running election');
+    await club.fill(alice, { Candidate: name });
+    await club.tap(alice, name);
+    await club.confirm(alice, 'Nominate', `You nominate ${name} in this election.`);
+    await waitFor(alice.page, 'the nomination', () => !document.querySelector('.ask'));
+  }
+  await club.mail.next(eve.address, /^You were nominated/);
+  await move(club, cleo, 'accounts', ACCOUNTS, 'We took 100, and spent 80.');
+  for (const [title, text] of [
+    [DUES, 'The dues are 40 a year.'],
+    [GATE, 'We paint it green.'],
+  ]) {
+    const address = await move(club, dan, 'resolution', title, text);
+    await second(club, eve, address, 'This waits for the meeting');
+  }
+  await club.pass(14);
+}
+
+// Bob, Dan and Eve answer the question before the meeting, and its five minutes pass.
+async function voteInRoom(club, answers) {
+  for (const [i, person] of [club.bob, club.dan, club.eve].entries()) {
+    await club.go(person, MEETING, 'Vote now');
+    await club.vote(person, answers[i]);
+    await club.tap(person, 'Back to the meeting');
+    await club.see(person, 'You voted');
+  }
+  await club.pass(5 * MINUTES);
+}
+
+async function openVote(club) {
+  await club.go(club.alice, MEETING);
+  await club.confirm(club.alice, 'Open the vote', 'This ends the debate');
+}
+
+async function watchScreen(club) {
+  const page = await open(club.alice.phone, SITE + MEETING, { width: 1920, height: 1080 });
+  await club.tap({ page }, 'Show on a big screen');
+  await club.see({ page }, 'We took 100', '0 of 5 voted', '5 of 5 present');
+  const sizes = await page.$$eval('main :is(h2, p, li)', (all) =>
+    all.map((each) => parseFloat(getComputedStyle(each).fontSize)),
+  );
+  assert.ok(Math.min(...sizes) >= 32, String(sizes));
+  assert.deepEqual(await inspect(page), []);
+  await page.close();
+}
+
+async function approveAccounts(_, club) {
+  const { alice, dan } = club;
+  await club.passUntil(club.meetingMs);
+  for (const person of club.people) {
+    await club.go(person, MEETING, 'I am here');
+    await club.see(person, 'You are present');
+  }
+  assert.doesNotMatch(await textOf(dan.page), /Call “|Close the meeting/);
+  await club.tap(alice, `Call “${ACCOUNTS}”`);
+  await club.see(dan, 'The member who presides will open the vote.');
+  await club.pass(70 * MINUTES);
+  await openVote(club);
+  await watchScreen(club);
+  await voteInRoom(club, ['Yes', 'Yes', 'Yes']);
+}
+
+async function amendMotion(_, club) {
+  const { alice, bob, eve } = club;
+  await club.go(alice, MEETING, `Call “${DUES}”`);
+  await club.see(alice, 'Adopted, 3 to 0');
+  await club.go(eve, MEETING, 'Read, discuss or amend it', 'Propose an amendment');
+  await club.fill(eve, {
+    'Your change in a few words': 'Only 30',
+    'The text as it should be': 'The dues are 30 a year.',
+  });
+  await club.tap(eve, 'Submit the proposal', 'Yes, submit this');
+  await second(club, bob, await submitted(eve), 'Go to the vote');
+  await club.see(alice, 'The motion about it is decided first.');
+  await voteInRoom(club, ['Yes', 'No', 'Yes']);
+  await openVote(club);
+  await voteInRoom(club, ['Yes', 'Abstain', 'Yes']);
+}
+
+async function elect(_, club) {
+  const { alice, bob, cleo, dan, eve } = club;
+  for (const person of [alice, bob, dan, eve]) {
+    await club.go(person, MEETING, 'Election: Board');
+    for (const { name } of person === eve ? [eve] : [bob, cleo, dan]) await tick(person.page, name);
+    await club.tap(person, 'Review my ballot', 'Cast my vote');
+    await club.see(person, 'Your vote is in.', 'secret');
+  }
+}
+
+async function adjourn(_, club) {
+  const { alice, cleo, dan } = club;
+  club.resumeMs = club.meetingMs + 14 * DAY_MS;
+  await club.go(alice, MEETING, 'Go on another day');
+  await choose(alice.page, 'When we go on', new Date(club.resumeMs).toISOString().slice(0, 16));
+  await club.confirm(alice, 'Adjourn the meeting', 'comes first at the next meeting');
+  await club.see(alice, 'The meeting is adjourned until');
+  await club.tap(alice, 'Go to the meeting');
+  await club.see(alice, 'Left from an earlier meeting');
+  club.continuation = alice.page.url();
+  await club.mail.next(dan.address, /is carried over/);
+  await club.pass(3);
+  await club.go(cleo, MEETING);
+  await (
+    await cleo.page.waitForSelector('main a[href*="/minutes?at="]')
+  ).evaluate((a) => a.click());
+  await club.tap(cleo, 'Write the minutes');
+  await club.fill(cleo, { Minutes: 'We thanked Alice.' });
+  await club.tap(cleo, 'Publish the minutes');
+  await club.see(cleo, 'signed by Cleo', 'We thanked Alice.', 'motion as amended: passed', GATE);
+}
+
+async function resume(_, club) {
+  const { bob, dan } = club;
+  await club.passUntil(club.resumeMs);
+  for (const person of [bob, dan]) {
+    await club.go(person, club.continuation, 'I am here');
+    await club.see(person, 'You are present');
+  }
+  await club.see(dan, 'Read, discuss or amend it');
+  await club.pass(2 * MINUTES);
+  await club.go(bob, club.continuation);
+  await club.confirm(bob, 'Open the vote', 'This ends the debate');
+  await club.confirm(bob, 'Close the meeting', 'An open vote runs its full time.');
+  await club.see(bob, 'The meeting is closed.');
+  for (const person of [bob, dan]) {
+    await club.go(person, club.continuation, 'Vote now');
+    await club.vote(person, 'Yes');
+  }
+  await club.pass(5 * MINUTES);
+  await club.mail.next(dan.address, new RegExp(`^Result: ${GATE}`));
+  await club.pass(10);
+  await club.mail.next(dan.address, /^You now have a seat: Board/);
+}
+
+async function changeTwoRules(_, club) {
+  const { bob, dan, eve } = club;
+  const changes = [
+    [dan, 'Board', '3 seats', () => club.fill(dan, { Number: '4' })],
+    [eve, 'Majority', '25% of us', () => tick(eve.page, 'a third of us')],
+  ];
+  const proposals = [];
+  for (const [person, ...edit] of changes) {
+    await editRule(await club.visit(person, '/rules'), ...edit);
+    await club.tap(person, 'Review the draft', 'Propose this change');
+    proposals.push(await submitted(person));
+  }
+  await club.pass(14);
+  for (const address of proposals) {
+    for (const person of [bob, dan]) {
+      await club.go(person, address, 'Go to the vote');
+      await club.see(person, 'Old:', 'New:');
+      await club.vote(person, 'Yes');
+    }
+    await club.pass(7);
+  }
+  await club.go(eve, '/rules');
+  await club.see(eve, 'Version 3, in force', '4 seats', 'a third of us');
+}
+
+async function resign(_, club) {
+  const { cleo } = club;
+  await club.go(cleo, '/account');
+  await club.confirm(cleo, 'End my membership', 'You lose your offices');
+  await club.see(cleo, 'You have left the group.');
+}
+
+async function losePhone(_, club) {
+  const { bob, dan, eve } = club;
+  await eve.phone.close();
+  delete eve.phone;
+  delete eve.page;
+  await club.go(eve, '/', 'Sign in', 'I lost access');
+  await club.fill(eve, { 'Your email address': eve.address });
+  await club.tap(eve, 'Email me a link');
+  await club.go(eve, await linkTo(club, eve, /^Getting back in/), 'Ask to get back in');
+  const letters = await lettersIn(eve.page);
+  for (const officer of [bob, dan]) {
+    await club.go(officer, await linkIn(eve.page, 'Link for the officers'));
+    await club.fill(officer, { 'The 16 letters that you hear': letters });
+    await club.tap(officer, 'Confirm that this is Eve');
+    await club.see(officer, 'Withdraw my confirmation');
+  }
+  await club.pass(7);
+  await club.go(eve, '/');
+  await club.see(eve, 'Signed in as Eve');
+}
+
+async function askQuestion(_, club) {
+  const { eve } = club;
+  await club.passUntil(club.meetingMs + 115 * DAY_MS);
+  await club.go(eve, '/new', 'Ask a quick question');
+  await club.fill(eve, { Question: 'A party for our first year?' });
+  await club.confirm(eve, 'Open the vote', 'The vote opens at once.');
+  await club.vote(eve, 'Yes');
+}
+
+async function checkWords(_, club) {
+  await club.readMails();
+  assert.deepEqual([...club.jargon], []);
+  assert.deepEqual(club.faults, []);
+}
+
+test('a club gets through its first year', async (t) => {
+  process.env.TZ = 'UTC';
+  await runSteps(t, await PlainClub.prepare(t), [
+    ['the founder invites a list', gather],
+    ['the same list gives nobody a second seat', inviteAgain],
+    ['a few answers make the rules, and all are told of the annual meeting', adoptRules],
+    ['candidates, accounts and two motions wait for it', prepareMeeting],
+    ['a long debate on the accounts decides nothing else', approveAccounts],
+    ['a motion is amended and adopted', amendMotion],
+    ['the board is elected in secret', elect],
+    ['the meeting is adjourned, and the secretary writes its minutes', adjourn],
+    ['the other motion needs no call, and closing does not shorten its vote', resume],
+    ['two changes of the rules both take effect', changeTwoRules],
+    ['an officer leaves the club', resign],
+    ['a member loses her phone, and gets back in', losePhone],
+    ['she asks a quick question', askQuestion],
+    ['every page and mail was in plain words', checkWords],
+  ]);
+});
