@@ -52,7 +52,7 @@ enum conclave_code room_load(struct kv_transaction *transaction, const struct si
     uint64_t at_ms = 0;
     *room = (struct room){.transaction = transaction, .now_ms = now_ms, .id = *id};
     TRY(presiding_in_force(transaction, &room->is_presided));
-    TRY(meeting_load(transaction, sitting_meeting(id), &meeting));
+    TRY(meeting_load(transaction, sitting_meeting(&room->id), &meeting));
     room->sitting.group = meeting.group;
     enum conclave_code code = sitting_load(transaction, id, &room->sitting);
     if (!store_failed(code)) {
