@@ -95,11 +95,12 @@ async function prepareMeeting(_, club) {
   const { alice, bob, cleo, dan, eve } = club;
   await club.passUntil(club.meetingMs - 19 * DAY_MS);
   for (const { name } of [bob, cleo, dan, eve]) {
-    await club.go(alice, '/groups/board', 'Go to the running election');
-    await club.fill(alice, { Candidate: name });
-    await club.tap(alice, name);
-    await club.confirm(alice, 'Nominate', `You nominate ${name} in this election.`);
-    await waitFor(alice.page, 'the nomination', () => !document.querySelector('.ask'));
+    const sponsor = name === eve.name ? bob : alice; // each may nominate three
+    await club.go(sponsor, '/groups/board', 'Go to the running election');
+    await club.fill(sponsor, { Candidate: name });
+    await club.tap(sponsor, name);
+    await club.confirm(sponsor, 'Nominate', `You nominate ${name} in this election.`);
+    await waitFor(sponsor.page, 'the nomination', () => !document.querySelector('.ask'));
   }
   await club.mail.next(eve.address, /^You were nominated/);
   await move(club, cleo, 'accounts', ACCOUNTS, 'We took 100, and spent 80.');

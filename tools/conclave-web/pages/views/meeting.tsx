@@ -20,7 +20,7 @@ import { Withhold } from '../parts/withhold.tsx';
 import { Awaiting, Business } from './meeting_business.tsx';
 import { Closed, EndMeeting } from './meeting_presiding.tsx';
 import { Agenda, Attendance, heldSpan } from './meeting_record.tsx';
-import { Presence } from './meeting_sitting.tsx';
+import { OwnAttendance, Presence } from './meeting_sitting.tsx';
 import { PastMinutes } from './meeting_written.tsx';
 
 function Place({ place }: { place: string }) {
@@ -125,8 +125,9 @@ function About({ meeting }: { meeting: Api.Meeting }) {
         {!sitting?.closed && <State meeting={meeting} />}
       </Heading>
       {sitting?.closed && <Closed sitting={sitting} />}
-      {sitting && isOpen(sitting) && <Presence sitting={sitting} />}
+      {sitting && isOpen(sitting) && <OwnAttendance sitting={sitting} />}
       {isAtWork && <Business sitting={sitting} />}
+      {sitting && isOpen(sitting) && <Presence sitting={sitting} />}
       {sitting?.may_close && <EndMeeting sitting={sitting} />}
       <div class="columns facts-first">
         <Circumstances meeting={meeting} />

@@ -106,6 +106,9 @@ export function Business({ sitting }: Props) {
       {({ current, unseconded, polls, decisions, track }) => (
         <>
           <Section title={t('Current motions')}>
+            {sitting.quorum.map(
+              ({ met }, i) => !met && <p class="note warn">{sitting.words?.quorum[i]}</p>,
+            )}
             {current.length === 0 ? (
               <Empty>{t('No motion is under way.')}</Empty>
             ) : (

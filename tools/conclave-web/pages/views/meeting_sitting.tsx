@@ -13,7 +13,7 @@ type Props = { sitting: Api.Sitting };
 
 const PEOPLE_STEP = 50;
 
-function OwnAttendance({ sitting: { meeting: id, at, group } }: Props) {
+export function OwnAttendance({ sitting: { meeting: id, at, group } }: Props) {
   const reader = useReader();
   const isInvited = isAmong(reader, [group ?? 'members']);
   const own = useAnswer(
@@ -82,7 +82,6 @@ export function Presence({ sitting }: Props) {
   const presiding = sitting.floor?.presiding ?? sitting.presiding;
   return (
     <Section title={t('Who is here')} card>
-      <OwnAttendance sitting={sitting} />
       <Quorum sitting={sitting} />
       {presiding && sitting.state === 'running' && (
         <p class="row">
