@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster } from '../process/support/cluster.mjs';
-import { confirm, fillIn, inspect, launch, open, sees, signIn } from './support/browser.mjs';
+import { confirm, fillIn, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
 import { Team } from './support/world.mjs';
 
 const pictures = process.env.CONCLAVE_SCREENSHOTS;

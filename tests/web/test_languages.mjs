@@ -26,7 +26,7 @@ const MAIN_PAGES = ['/', '/polls/H-004-vote', '/polls/retreat', '/polls/autumn',
   '/people', '/people/invite', '/chair/open-poll', '/rules', '/account', '/history', '/meetings/weekly', '/reports', '/polls/none', '/meetings/none'];
 
 /** What an Arabic page may have in Latin letters, besides the texts and ids of members. */
-const LATIN = /https?:\/\/\S+|ed25519:\S+|\S+@example\.org|\b(English|Deutsch|Português|Conclave|Markdown|CSV|PDF|HTML|UTC|GMT|local)\b/g;
+const LATIN = /https?:\/\/\S+|ed25519:\S+|\S+@example\.org|\b(English|Deutsch|Português|Conclave|Markdown|CSV|vCard|PDF|HTML|UTC|GMT|local)\b/g;
 /** The ids that the preset rules use for groups and categories, and the name of the first member. */
 const PRESET_IDS = ['chair', 'technical', 'architecture', 'breaking', 'security'];
 

@@ -23,7 +23,6 @@ import { Listed } from '../parts/listed.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { Badge, Heading, Loaded, Section, Waiting } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
-import { PollRules } from '../parts/poll_rules.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
 import { PollRestored } from '../parts/restored.tsx';
 import { Turnout } from '../parts/seats.tsx';
@@ -38,6 +37,10 @@ const Warnings = lazy(async () => (await around()).Warnings);
 const Tools = lazy(async () => (await around()).Tools);
 const Results = lazy(async () => (await around()).Results, <Waiting />);
 const Rest = lazy(async () => (await around()).Rest, <Waiting />);
+const PollRules = lazy(
+  async () => (await import('../parts/poll_rules.tsx')).PollRules,
+  <Waiting />,
+);
 const Substitute = lazy(async () => (await import('../parts/delegations.tsx')).Substitute);
 
 /** Explains why the reader is not on the roll. */
