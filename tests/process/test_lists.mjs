@@ -23,7 +23,7 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
 
   await t.test('a list from a spreadsheet, with an existing key file and new keys', async () => {
     await cluster.conclave(['key', 'new', 'ada', '--key', path.join(cluster.directory, 'keys/ada.key')]);
-    const text = '\ufeffID;Key;Full name;Type;Groups;Role;Weight\r\nada;keys/ada.key;"Ada; the first";Person;general;Chair;2,0\r\n\r\nbob;;Bob;;;;1\r\n';
+    const text = '\ufeffID;Key;Full name;Type;Groups;Role;Weight\r\nada;keys/ada.key;"Ada; the first";Person;general;Chair;2,0\r\n\r\nbob;;Bob;;;;\r\n';
     const file = write('people.csv', Buffer.from(text, 'utf16le'));
     const refused = await admitFile(file);
     assert.equal(refused.status, 2);

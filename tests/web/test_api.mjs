@@ -135,7 +135,7 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     await submit(command('chair', 'cluster.describe', { logo: PIXEL }));
     assert.deepEqual(await bytesOf('logo', 'image/png'), PIXEL);
     // The tests below check /commands and /events, test_rpc.mjs /rpc, and test_constitution.mjs the others.
-    assert.deepEqual([...unchecked], ['/constitution', '/commands', '/preview', '/rpc', '/events', '/dangers']);
+    assert.deepEqual([...unchecked], ['/constitution', '/commands', '/preview', '/people/read', '/people/match', '/rpc', '/events', '/dangers']);
   });
 
   await t.test('the messages of the stream have the described schemas', async () => {

@@ -4,10 +4,13 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
-import { Cluster, until } from '../process/support/cluster.mjs';
+import { deflateSync } from 'node:zlib';
+import { Cluster, run, sourceDirectory, until } from '../process/support/cluster.mjs';
 import { fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { LISTS } from './support/hard_lists.mjs';
 import { askMailer, startMail } from './support/mail.mjs';
+import { checker, packages } from './support/schemas.mjs';
+import { bearer } from './support/token.mjs';
 import { Team } from './support/world.mjs';
 
 const FIELD = 'Names and email addresses';
@@ -194,6 +197,26 @@ test('lists of people', async (t) => {
     ]);
   });
 
+  await t.test('a new link does not go to the address of somebody else', async () => {
+    const list = 'id,name,email\npia,Pia Ost,pia@example.org';
+    await invited(list);
+    assert.deepEqual(
+      await invited(list.replace('pia@example.org', 'holm@bücher.example'), '--again'),
+      [],
+    );
+    assert.deepEqual(await invited(list, '--again'), ['Pia Ost']);
+  });
+
+  await t.test('a single line of names is a series', async () => {
+    const names = ['Bob Ray', 'Cy van Dam', 'Di Fox'];
+    assert.deepEqual(await invited(names.join(', '), '--check', '--columns', '1=name'), names);
+  });
+
+  await t.test('an empty weight is the default, with a warning', async () => {
+    const { warnings } = await cluster.json(admit('id,weight\nlea,2\nmax,', '--check'));
+    assert.match(warnings.join(), /empty weight, as in line 3, means 1/);
+  });
+
   await t.test('bare addresses get suggested names, once', async () => {
     assert.deepEqual(await invited('flo.may7@example.org', '--accept', 'no-name'), ['Flo May']);
     await cluster.json(['join', '--name', 'Florence Hill'], {
@@ -237,6 +260,21 @@ test('lists of people', async (t) => {
     );
   });
 
+  await t.test('the routes answer as described, and only those who may invite', async () => {
+    await run(path.join(sourceDirectory, 'tools/dev/node-packages'), [packages]);
+    const check = checker(await (await fetch(`${site}/api/v1/openapi.json`)).json());
+    const post = async (member, route, text) => {
+      const headers = bearer({ cluster: team.cluster, member, key: team.key(member) });
+      const options = { method: 'POST', headers, body: deflateSync(text) };
+      return (await fetch(`${site}/api/v1/people/${route}`, options)).json();
+    };
+    const reading = await post('ada', 'read', 'name\nPia Ost\nTotal\nAl Um\nAl Um');
+    check.named('people_reading', reading);
+    check.named('people_match', await post('ada', 'match', JSON.stringify(reading.items)));
+    for (const route of ['read', 'match'])
+      assert.equal((await post('bob', route, '[]')).code, 'unauthorised');
+  });
+
   await t.test('an officer who only registers invites the list again', async () => {
     const club = fs.readFileSync(
       new URL('../../tools/conclave/commands/constitution/templates/club.yaml', import.meta.url),
@@ -255,6 +293,14 @@ test('lists of people', async (t) => {
       await refusal(invite('Mrs Fox <una@example.org>')),
       /has the address of the member Una Fox/,
     );
+  });
+
+  await t.test('such an officer cannot go on guessing addresses', async () => {
+    const addresses = Array.from({ length: 1000 }, (_, i) => `${i}@example.org`);
+    const codes = [];
+    while (codes.length < 6)
+      codes.push((await askMailer(site, team, 'ada', 'owners', { addresses })).code ?? 'ok');
+    assert.equal(codes.join(), 'ok,ok,ok,ok,ok,limit_reached');
   });
 
   await t.test('nothing is sent unasked while the mailer is down', async () => {

@@ -36,7 +36,6 @@ enum people_verdict {
     PEOPLE_LONG_NAME,
     PEOPLE_BAD_ID,
     PEOPLE_BAD_ADDRESS,
-    PEOPLE_NO_WEIGHT,
     /* Conflicts: the row agrees in part with a member, or with another row. */
     PEOPLE_SAME_ID,
     PEOPLE_SAME_ADDRESS,
@@ -44,7 +43,7 @@ enum people_verdict {
     /* The row is left out, unless the officer says that it is somebody else. */
     PEOPLE_TWICE,
     PEOPLE_FORMER,
-    PEOPLE_OTHER_ADDRESS, /* a member by name, for whom the mailer does not have this address */
+    PEOPLE_OTHER_ADDRESS, /* a member for whom the mailer does not have this address */
     /* The row is a member. */
     PEOPLE_SEVERAL, /* one of several who have this name */
     PEOPLE_MEMBER,
@@ -57,7 +56,7 @@ extern const char *const people_verdict_names[PEOPLE_VERDICTS];
 
 /* A row of the list. Missing texts are "". */
 struct listed {
-    const char *id, *name, *address;
+    const char *id, *name, *address, *kind;
     const char *cause; /* the value that is in doubt */
     bool applies;
     uint32_t line, place; /* a line of recipients has several people, in places from 1 */
@@ -97,6 +96,9 @@ int people_truth(const char *text);
 bool people_is_nothing(const char *text);
 
 /* --- Between the files of this folder --- */
+
+/* Programs have any names, and share the address of whoever runs them. */
+#define PEOPLE_PROGRAMS "model service"
 
 /* Longer values are invalid anyway. They are cut, because normalising can take quadratic time. */
 #define PEOPLE_VALUE_BYTES 512u

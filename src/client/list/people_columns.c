@@ -1,4 +1,5 @@
 /* Finds out which column of a list of people is which, by its title and its values. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -13,19 +14,23 @@ const struct list_field people_fields[PEOPLE_FIELDS] = {
     [PEOPLE_ID] = {"id member memberid handle login username"},
     [PEOPLE_FIRST_NAME] = {"firstname first givenname forename vorname primeironome nomepróprio "
                            "prénom الاسمالأول الاسمالاول",
-                           .names_row = true, .is_asked = true},
-    [PEOPLE_MIDDLE_NAME] = {"middlename additionalname weiterevornamen segundonome nomedomeio"},
+                           .names_row = true},
+    [PEOPLE_MIDDLE_NAME] = {"middlename additionalname weiterevornamen segundonome nomedomeio "
+                            "segundonombre secondonome deuxièmeprénom"},
     [PEOPLE_NAME] = {"name fullname displayname membername mitglied anzeigename vorundnachname "
                      "nome nomecompleto nombre nom الاسم الإسم الاسمالكامل",
-                     .names_row = true, .is_asked = true},
+                     .names_row = true},
     [PEOPLE_LAST_NAME] = {"lastname last surname familyname nachname familienname sobrenome "
-                          "apelido apellido apellidos اسمالعائلة",
-                          .names_row = true, .is_asked = true},
-    [PEOPLE_ADDRESS] = {"email mail emailaddress mailaddress email2address email1value email2value "
-                        "primaryemail secondaryemail emailadresse mailadresse primäreemailadresse "
-                        "endereçodeemail correio correioeletrónico correo courriel البريد "
+                          "apelido Últimonome cognome apellido apellidos اسمالعائلة",
+                          .names_row = true},
+    [PEOPLE_ADDRESS] = {"email mail emailaddress mailaddress emailvalue primaryemail emailhome "
+                        "secondaryemail emailwork emailother emailadresse mailadresse correio "
+                        "primäreemailadresse sekundäreemailadresse endereçodeemail emailprimário "
+                        "emailsecundário correioeletrónico correo direccióndecorreoelectrónico "
+                        "direccióndelcorreoelectrónico indirizzoemail adressedemessagerie courriel "
+                        "adresseélectroniqueprincipale adresseélectroniquesecondaire البريد "
                         "البريدالإلكتروني البريدالالكتروني",
-                        .several = true, .names_row = true, .is_asked = true},
+                        .several = true, .names_row = true},
     [PEOPLE_KIND] = {"kind type memberkind membertype"},
     [PEOPLE_STATUS] = {"status active state canvote mayvote isactive enabled votingmember "
                        "memberstatus membershipstatus aktiv mitgliedsstatus stimmberechtigt "
@@ -33,7 +38,7 @@ const struct list_field people_fields[PEOPLE_FIELDS] = {
                        .several = true},
     [PEOPLE_LEFT] = {"left leftat lefton deleted deletedat removed retired expelled resigned "
                      "deceased suspended issuspended disabled blocked inactive deactivated "
-                     "austritt austrittsdatum ausgetreten saída datadesaída",
+                     "austritt austrittsdatum ausgetreten saída datadesaída datemembershipended",
                      .several = true},
 };
 
@@ -95,7 +100,9 @@ static unsigned field_in_context(struct list_table *table, const struct list_col
     if (column->filled == 0 ||
         (is_form && (column->field == PEOPLE_ID ||
                      list_is_word(column->sample, "anonymous anonym anônimo"))) ||
-        (list_is_word(column->title, "state") && has_title(table, "city zip zipcode postcode")) ||
+        (list_is_word(column->title, "state") &&
+         (has_title(table, "city zip zipcode postcode") ||
+          (strlen(column->sample) == 2 && people_truth(column->sample) < 0))) ||
         (list_is_word(column->title, "type membertype") &&
          column_for(table, PEOPLE_ADDRESS) != NULL &&
          !list_is_word(column->sample, "person model service"))) {
@@ -124,14 +131,16 @@ static bool suggest(struct list_table *table)
         if (column->field != LIST_NO_FIELD) {
             continue;
         }
+        bool is_spaced = column->spaced * 2 > column->filled;
+        bool may_be_half = name == NULL || (!is_spaced && labs(column - name) == 1);
         if (column->addresses * 2 > column->filled && column_for(table, PEOPLE_ADDRESS) == NULL) {
             column->field = PEOPLE_ADDRESS;
             suggested++;
-        } else if (column->words * 2 > table->row_count && halves < 2) {
+        } else if (column->words * 2 > table->row_count && halves < 2 && may_be_half) {
             column->field = halves == 0 ? PEOPLE_NAME
                             : has_last  ? PEOPLE_FIRST_NAME
                                         : PEOPLE_LAST_NAME;
-            halves += column->spaced * 2 > column->filled ? 2 : 1;
+            halves += is_spaced ? 2 : 1;
             suggested++;
         }
     }
@@ -186,14 +195,29 @@ static void add_row(struct list_table *table, const struct csv_row *row)
         if (table->columns[i].field != LIST_NO_FIELD || value.size == 0) {
             continue;
         }
-        char word[LIST_NAME_BYTES];
-        const uint8_t *space = memchr(value.data, ' ', value.size);
-        list_simplify(space == NULL ? value : slice_of(value.data, (size_t)(space - value.data)),
-                      word);
-        if (list_is_word(word, gone)) {
+        char text[LIST_NAME_BYTES];
+        (void)snprintf(text, sizeof text, "%.*s", (int)value.size, (const char *)value.data);
+        bool is_outside = list_is_word(text, "former formermember prospective ehemalig");
+        text[strcspn(text, " ")] = '\0';
+        if (is_outside || list_is_word(text, gone)) {
             list_add_cell(table->list, PEOPLE_LEFT, row->line, value, false);
         }
     }
+}
+
+/* Reads a single line like "Ann Lee, Bo Ray, Cy Old". Two parts may be one person's names. */
+static bool read_series(struct list_table *table)
+{
+    bool is_series = table->row_count == 1 && table->fault == LIST_VALID &&
+                     table->column_count > 2 && table->column_count < LIST_COLUMNS_MAX;
+    columns_foreach (column, table) {
+        is_series = is_series && column->words > 0 && column->spaced > 0;
+    }
+    for (size_t i = 0; is_series && i < table->column_count; i++) {
+        list_add_row(table->list, 1, LIST_FLAWLESS);
+        list_add_cell(table->list, PEOPLE_NAME, 1, slice_of_text(table->columns[i].sample), false);
+    }
+    return is_series;
 }
 
 bool people_read_text(struct list_table *table, const char *chosen)
@@ -207,8 +231,10 @@ bool people_read_text(struct list_table *table, const char *chosen)
     if (list_table_find_header(table)) {
         list_table_visit(table, survey);
     } else if (!survey_untitled(table) && table->fault != LIST_TOO_LONG) {
+        if (!read_series(table)) {
+            people_read_lines(table);
+        }
         table->column_count = 0;
-        people_read_lines(table);
         return true;
     }
     if (table->fault != LIST_VALID) {

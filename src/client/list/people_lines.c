@@ -1,8 +1,8 @@
 /* Reads people from texts that are not tables: typed lines, the recipients of a mail, and vCards.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "client/list/people.h"
 
@@ -50,11 +50,6 @@ static void add_row(struct list_table *table, enum list_flaw flaw)
 {
     list_add_row(table->list, table->fault_line, flaw);
     table->fault = list_row_count(table->list) > table->rows_max ? LIST_TOO_LONG : LIST_VALID;
-}
-
-static void add_cell(struct list_table *table, unsigned field, struct slice text)
-{
-    list_add_cell(table->list, field, table->fault_line, text, false);
 }
 
 /* --- Typed lines and recipients --- */
@@ -111,24 +106,10 @@ static const char *add_recipient(struct list_table *table, struct scope *scope, 
                 has_both || is_heading || strpbrk(name, may_have_comma ? ";\t|" : ",;\t|") != NULL
                     ? LIST_UNCLEAR
                     : LIST_FLAWLESS);
-        add_cell(table, PEOPLE_NAME, slice_of_text(name));
-        add_cell(table, PEOPLE_ADDRESS, address);
+        list_add_cell(table->list, PEOPLE_NAME, table->fault_line, slice_of_text(name), false);
+        list_add_cell(table->list, PEOPLE_ADDRESS, table->fault_line, address, false);
     }
     return rest;
-}
-
-/* Returns whether a line is like "Ann Lee, Bo Ray, Cy Old". Two parts may be one person's names. */
-static bool is_series(const char *text)
-{
-    size_t count = 0;
-    for (size_t size; *text != '\0'; text += size + (text[size] != '\0'), count++) {
-        size = strcspn(text, ",;");
-        struct slice name = list_trim(slice_of(text, size));
-        if (memchr(name.data, ' ', name.size) == NULL || strcspn(text, DIGITS "@,;") < size) {
-            return false;
-        }
-    }
-    return count > 2;
 }
 
 static void read_line(struct list_table *table, struct builder *line)
@@ -145,15 +126,8 @@ static void read_line(struct list_table *table, struct builder *line)
     } else if (digits > 0 && strspn(text + digits, ".) ") > 1) {
         text += digits;
     }
-    for (bool has_several = is_series(text); text[0] != '\0' && table->fault == LIST_VALID;) {
-        if (has_several) {
-            size_t size = strcspn(text, ",;");
-            add_row(table, LIST_FLAWLESS);
-            add_cell(table, PEOPLE_NAME, slice_of(text, size));
-            text += size + (text[size] != '\0');
-        } else {
-            text = add_recipient(table, line->scope, text);
-        }
+    while (text[0] != '\0' && table->fault == LIST_VALID) {
+        text = add_recipient(table, line->scope, text);
     }
 }
 
@@ -172,14 +146,17 @@ void people_read_lines(struct list_table *table)
 
 /* --- vCards (RFC 6350, and version 2.1, which telephones write) --- */
 
-static bool is_quoted_printable(const struct builder *line)
+static bool has_parameter(const struct builder *line, const char *word)
 {
-    return memmem(line->text, line->size < 128 ? line->size : 128, "QUOTED-PRINTABLE", 16) != NULL;
+    char start[128];
+    (void)snprintf(start, sizeof start, "%.127s", line->text);
+    start[strcspn(start, ":")] = '\0';
+    return strcasestr(start, word) != NULL;
 }
 
 static bool property_continues(struct builder *line, const char **next)
 {
-    if (line->text[line->size - 1] == '=' && is_quoted_printable(line)) {
+    if (line->text[line->size - 1] == '=' && has_parameter(line, "quoted-printable")) {
         builder_cut(line, line->size - 1);
         return true;
     }
@@ -193,7 +170,7 @@ static const char *add_value(struct list_table *table, const struct builder *lin
                              const char *text, const char *ends)
 {
     struct builder value = builder_begin(line->scope);
-    bool is_encoded = is_quoted_printable(line);
+    bool is_encoded = has_parameter(line, "quoted-printable");
     for (; strchr(ends, text[0]) == NULL; text++) {
         text += text[0] == '\\' && text[1] != '\0';
         uint8_t byte = (uint8_t)text[0];
@@ -203,7 +180,8 @@ static const char *add_value(struct list_table *table, const struct builder *lin
         }
         builder_add_slice(&value, slice_of(&byte, 1));
     }
-    add_cell(table, field, slice_of_text(value.text));
+    list_add_cell(table->list, field, table->fault_line, slice_of_text(value.text),
+                  has_parameter(line, "pref"));
     return text + (text[0] != '\0');
 }
 
@@ -220,6 +198,8 @@ static void read_property(struct list_table *table, struct builder *line)
     } else if (list_is_word(name, "fn email")) {
         (void)add_value(table, line, strlen(name) == 2 ? PEOPLE_NAME : PEOPLE_ADDRESS, value + 1,
                         "");
+    } else if (list_is_word(name, "xabshowas kind") && list_is_word(value, "company org group")) {
+        (void)add_value(table, line, PEOPLE_STATUS, value + 1, "");
     } else if (list_is_word(name, "n")) {
         value = add_value(table, line, PEOPLE_LAST_NAME, value + 1, ";");
         (void)add_value(table, line, PEOPLE_FIRST_NAME, value, ";");
@@ -228,5 +208,6 @@ static void read_property(struct list_table *table, struct builder *line)
 
 void people_read_cards(struct list_table *table)
 {
+    table->header_line = 1; /* each value has its title */
     read_unfolded(table, property_continues, read_property);
 }

@@ -33,6 +33,7 @@ struct keys {
     const char *id, *address;
     const char *name;    /* whatever its letter case, accents, punctuation and order of words */
     const char *similar; /* the same for Flo May and Florence J. May */
+    const char *given;   /* "flo" and "florence j" */
 };
 
 static const char *folded(struct scope *scope, const char *prefix, const char *text)
@@ -58,7 +59,7 @@ static struct keys keys_of(struct scope *scope, const char *id, const char *name
 {
     static const char between[] = " ,.-'\"()";
     struct keys keys = {folded(scope, "id ", id),
-                        folded(scope, "address ", mime_ascii_address(scope, address)), "", ""};
+                        folded(scope, "address ", mime_ascii_address(scope, address)), "", "", ""};
     const char *words[WORDS_MAX + 2] = {"name"};
     size_t count = 0;
     for (name = folded(scope, "", name);
@@ -70,6 +71,7 @@ static struct keys keys_of(struct scope *scope, const char *id, const char *name
         int start = (uint8_t)words[1][0] < 0x80 ? 3 : 6;
         keys.similar = scope_safe(
             scope, scope_format(scope, "similar %.*s %s", start, words[1], words[count]));
+        keys.given = scope_join(scope, " ", words[1], count > 2 ? words[2] : "");
     }
     qsort(words + 1, count, sizeof *words, compare_words);
     keys.name = count == 0 ? "" : scope_join_array(scope, " ", words);
@@ -201,10 +203,13 @@ static void pair(struct matching *matching, struct listed *person, enum evidence
     if (found.json != NULL) {
         (void)answer_field_array(found, "paired");
         person->member = found.json;
-        person->verdict = has_left(found)                                 ? PEOPLE_FORMER
-                          : evidence == BY_NAME && count > 1              ? PEOPLE_SEVERAL
-                          : evidence == BY_NAME && person->owners != NULL ? PEOPLE_OTHER_ADDRESS
-                                                                          : PEOPLE_MEMBER;
+        bool is_elsewhere =
+            (evidence == BY_ID ? json_array_size(person->owners) > 0 : person->owners != NULL) &&
+            !convert_has_text(person->owners, answer_text(found, "id"));
+        person->verdict = has_left(found)                    ? PEOPLE_FORMER
+                          : evidence == BY_NAME && count > 1 ? PEOPLE_SEVERAL
+                          : is_elsewhere                     ? PEOPLE_OTHER_ADDRESS
+                                                             : PEOPLE_MEMBER;
     }
     scope_clear(&matching->scope);
 }
@@ -271,16 +276,22 @@ static void find_conflicts(struct matching *matching, struct listed *person, con
     const struct listed *same_id = earlier(matching, person, keys.id);
     const struct listed *same_address = earlier(matching, person, keys.address);
     const struct listed *same_name = earlier(matching, person, keys.name);
+    const struct listed *similar = earlier(matching, person, keys.similar);
+    /* Maria and Marcos Silva in one list are two people. Flo and Florence May may be one. */
+    const char *given = similar == NULL ? "" : keys_of(scope, "", similar->name, "").given;
+    bool is_shortened = strncmp(given, keys.given, strnlen(given, strlen(keys.given))) == 0;
     const json_t *has_id = member_with(matching, keys.id, false);
-    /* An id of its own tells a row apart from others with only its name or only its address. */
+    /* An id of its own tells a row apart from others with only its name. */
     bool is_apart = person->id[0] != '\0';
     conflict(person, PEOPLE_SAME_ID, same_id == NULL ? has_id : NULL, same_id);
     conflict(person, is_apart ? PEOPLE_SAME_ADDRESS : PEOPLE_TWICE, NULL, same_both);
-    conflict(person, PEOPLE_SAME_ADDRESS, owner, is_apart ? NULL : same_address);
+    if (!list_is_word(person->kind, PEOPLE_PROGRAMS)) {
+        conflict(person, PEOPLE_SAME_ADDRESS, owner, same_address);
+    }
     conflict(person, PEOPLE_SAME_NAME, member_with(matching, keys.name, is_apart),
              is_apart ? NULL : same_name);
     conflict(person, PEOPLE_SAME_NAME, is_apart ? NULL : member_with(matching, keys.similar, true),
-             NULL);
+             is_apart || !is_shortened ? NULL : similar);
     person->cause = person->name[0] != '\0' ? person->name : person->id;
     person->id = has_id != NULL || same_id != NULL ? "" : person->id;
     scope_clear(scope);
@@ -319,6 +330,9 @@ enum conclave_code people_match(struct source *source, struct listed *people, si
     *unlisted = 0;
     answer_foreach_field (id, member, matching.members, "") {
         *unlisted += answer_has(member, "invited_in") && !answer_has(member, "paired");
+        (void)json_object_del(member.json, "invited_in");
+        (void)json_object_del(member.json, "paired");
+        (void)json_object_del(member.json, "person");
     }
     return CONCLAVE_OK;
 }

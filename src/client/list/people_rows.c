@@ -17,9 +17,9 @@
 #define ACTIVE "current enabled member fullmember aktiv mitglied ativo ativa نشط"
 
 const char *const people_verdict_names[PEOPLE_VERDICTS] = {
-    "new",    "no-person",   "inactive",      "unclear", "no-name",      "long-name",
-    "bad-id", "bad-address", "no-weight",     "same-id", "same-address", "same-name",
-    "twice",  "former",      "other-address", "several", "member",       "skipped"};
+    "new",    "no-person",     "inactive", "unclear",      "no-name",   "long-name",
+    "bad-id", "bad-address",   "same-id",  "same-address", "same-name", "twice",
+    "former", "other-address", "several",  "member",       "skipped"};
 
 bool people_is_nothing(const char *text)
 {
@@ -134,18 +134,21 @@ static void doubt(struct listed *person, bool holds, enum people_verdict verdict
     }
 }
 
-/* Sets `values` to the first value of each field, and reads the person's standing. */
+/* Sets `values` to the preferred or first value of each field, and reads the person's standing. */
 static void read_cells(struct scope *scope, const struct list *list, const struct list_row *row,
                        struct listed *person, const char *values[PEOPLE_FIELDS])
 {
     for (size_t i = 0; i < PEOPLE_FIELDS; i++) {
         values[i] = "";
     }
+    bool is_preferred[PEOPLE_FIELDS] = {false};
     for (size_t i = row->cell_count; i > 0; i--) {
         const struct list_cell *cell = &list_cells(list, row)[i - 1];
         const char *text = list_text(list, cell);
         if (cell->field == PEOPLE_ID) {
             person->id = text;
+        } else if (cell->field == PEOPLE_KIND) {
+            person->kind = text;
         } else if (cell->field == PEOPLE_LEFT) { /* a date also means yes */
             doubt(person, people_truth(text) != 0, PEOPLE_INACTIVE, text);
         } else if (cell->field == PEOPLE_STATUS && list_is_word(text, "applicant")) {
@@ -154,10 +157,12 @@ static void read_cells(struct scope *scope, const struct list *list, const struc
             bool is_active = people_truth(text) == 1 ||
                              (list_is_word(text, ACTIVE) && strchr(text, '(') == NULL);
             doubt(person, !is_active, PEOPLE_INACTIVE, text);
-        } else if (cell->field < PEOPLE_FIELDS && !people_is_nothing(text)) {
+        } else if (cell->field < PEOPLE_FIELDS && !people_is_nothing(text) &&
+                   (cell->item || !is_preferred[cell->field])) {
+            is_preferred[cell->field] = cell->item;
             values[cell->field] = tidy(scope, text);
-            doubt(person, cell->field < PEOPLE_ADDRESS && strpbrk(text, "\t\r\n\x1b") != NULL,
-                  PEOPLE_UNCLEAR, text);
+            bool is_broken = cell->field < PEOPLE_ADDRESS && strpbrk(text, "\t\r\n\x1b") != NULL;
+            doubt(person, is_broken || !codec_utf8_valid(slice_of_text(text)), PEOPLE_UNCLEAR, "");
         }
     }
 }
@@ -167,7 +172,7 @@ static bool is_remark(struct scope *scope, const char *name, bool others_have_ad
 {
     const char *first = scope_copy(scope, slice_of(name, strcspn(name, " ")));
     return strspn(name, "([") > 0 || list_is_word(name, TOTALS " member " HEADINGS) ||
-           list_is_word(first, TOTALS " " HEADINGS) ||
+           (list_is_word(first, TOTALS " " HEADINGS) && !list_is_word(first, "sum soma")) ||
            (others_have_addresses && strpbrk(name, "0123456789") != NULL);
 }
 
@@ -192,17 +197,17 @@ static void read_person(struct scope *scope, const struct list *list, const stru
         scope_copy(scope->parent, slice_of_text(is_nameless ? suggest_name(scope, address) : name));
     person->name = name;
     person->address = address;
+    bool has_free_name = id[0] != '\0' || list_is_word(person->kind, PEOPLE_PROGRAMS);
     const char *shown = name[0] != '\0' ? name : id;
     doubt(person,
-          row->flaw == LIST_TITLES ||
-              (id[0] != '\0' ? list_is_word(id, TOTALS)
-                             : found.size == 0 && is_remark(scope, name, has_addresses)),
+          row->flaw == LIST_TITLES || list_is_word(id, TOTALS) ||
+              (!has_free_name && found.size == 0 && is_remark(scope, name, has_addresses)),
           PEOPLE_NO_PERSON, shown);
     /* These characters are left by a formula's error, a wrong encoding, a note or a couple. */
     bool is_odd = strpbrk(name, "#?!=:/&") != NULL || strstr(name, "\xef\xbf\xbd") != NULL ||
                   strstr(name, "\xc3\x83\xc2") != NULL || strstr(name, " and ") != NULL ||
                   strstr(name, " und ") != NULL;
-    doubt(person, row->flaw == LIST_UNCLEAR || (id[0] == '\0' && is_odd), PEOPLE_UNCLEAR, shown);
+    doubt(person, row->flaw == LIST_UNCLEAR || (!has_free_name && is_odd), PEOPLE_UNCLEAR, shown);
     doubt(person, is_nameless, PEOPLE_NO_NAME, address);
     doubt(person, strlen(name) > LIMIT_NAME_BYTES, PEOPLE_LONG_NAME, name);
     doubt(person, id[0] != '\0' && !envelope_id_valid(slice_of_text(id)), PEOPLE_BAD_ID, id);
@@ -224,7 +229,8 @@ struct listed *people_collect(struct scope *scope, const struct list *list)
         struct scope round = {.parent = scope};
         const struct list_row *row = list_row(list, i);
         uint32_t place = i > 0 && people[i - 1].line == row->line ? people[i - 1].place + 1 : 1;
-        people[i] = (struct listed){.id = "", .cause = "", .line = row->line, .place = place};
+        people[i] =
+            (struct listed){.id = "", .kind = "", .cause = "", .line = row->line, .place = place};
         read_person(&round, list, row, has_addresses, &people[i]);
         scope_clear(&round);
     }

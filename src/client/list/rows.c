@@ -97,15 +97,13 @@ bool list_is_word(const char *text, const char *words)
     return names_have(words, simple);
 }
 
-/* Returns what a form's question asks for: "name" for "whatisyourname2". */
+/* Returns what a form's question asks for, without its number: "name" for "whatisyourname2". */
 static const char *subject_of(char *question)
 {
     static const char *const openings[] = {"whatis", "whats", "please", "enter",  "your", "deine",
                                            "dein",   "ihre",  "ihr",    "qualéo", "seu"};
     char *number = question + strcspn(question, "123456789");
-    if (strlen(number) == 1) {
-        *number = '\0';
-    }
+    memmove(number, number + 1, strlen(number));
     for (size_t i = 0; i < sizeof openings / sizeof openings[0]; i++) {
         size_t size = strlen(openings[i]);
         question += strncmp(question, openings[i], size) == 0 ? size : 0;
@@ -124,7 +122,7 @@ unsigned list_field_named(const struct list *list, struct slice name)
     }
     const char *subject = subject_of(simple);
     for (unsigned i = 0; i < list->field_count; i++) {
-        if (list->fields[i].is_asked && names_have(list->fields[i].names, subject)) {
+        if (list->fields[i].names_row && names_have(list->fields[i].names, subject)) {
             return i;
         }
     }

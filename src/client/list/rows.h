@@ -19,8 +19,7 @@
 struct list_field {
     const char *names;
     bool several;   /* an entry may have several such columns: "left" and "removed" */
-    bool names_row; /* a row that has this column needs no id */
-    bool is_asked;  /* a form may call it "Your name", or number it: "Name2" */
+    bool names_row; /* with it, a row needs no id; a form may call it "Your name" or "Name2" */
     bool is_number; /* an integer of YAML, such as 0x10, becomes decimal digits */
 };
 
@@ -28,7 +27,7 @@ struct list_cell {
     size_t text; /* offset of the NUL-terminated value in list->text */
     uint32_t line;
     uint8_t field;
-    bool item; /* the value is an item of an array, so it is not split at commas */
+    bool item; /* an item of an array, which is not split at commas, or a preferred address */
 };
 
 enum list_flaw {

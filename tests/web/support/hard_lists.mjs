@@ -37,6 +37,19 @@ export const LISTS = {
     ),
     JOAO,
   ],
+  ...Object.fromEntries(
+    [
+      'First Name,Last Name,E-mail Address,E-mail 3 Address',
+      'Vorname,Nachname,E-Mail 2: Adresse,Sekundäre E-Mail-Adresse',
+      'Primeiro nome,Último nome,E-mail primário,E-mail secundário',
+      'Nombre,Apellidos,Dirección de correo electrónico,Dirección del correo electrónico 3',
+      'Prénom,Nom,Adresse de messagerie,Adresse électronique secondaire',
+      'Nome,Cognome,Indirizzo E-mail,Email Work',
+    ].map((titles) => [
+      titles,
+      [`${titles}\nAnn,Lee,ann@example.org,\nBob,Ray,,bob@example.org`, ANN, BOB],
+    ]),
+  ),
   'an address of Exchange': [
     'First Name,Last Name,E-mail Address\nAnn,Lee,ann@example.org\nBob,Ray,/o=Exchange/cn=bob',
     ANN,
@@ -121,6 +134,47 @@ export const LISTS = {
   'a vCard with a comma': [
     card('FN:Bob Ray\\, Jr.', 'EMAIL:bob@example.org'),
     'Bob Ray, Jr.|bob@example.org',
+  ],
+  'vCards without addresses, and a company': [
+    card('FN:Ann Lee') + card('FN:Acme', 'X-ABShowAs:COMPANY'),
+    'Ann Lee|',
+    '?inactive',
+  ],
+  'a preferred address, and a name in an unknown encoding': [
+    card('FN:Ann Lee', 'EMAIL:pref@example.org', 'EMAIL;TYPE=pref:ann@example.org') +
+      card('N;ENCODING=QUOTED-PRINTABLE:Wro=F1ski;Jan'),
+    ANN,
+    '?unclear',
+  ],
+  'first names beside other columns': [
+    'Name,Coming?,Email,Town,State\nAnn,Yes I am,ann@example.org,Troy,NY',
+    'Ann|ann@example.org',
+  ],
+  'names that begin like a sum': ['Name\nSoma Das\nSum Yi', 'Soma Das|', 'Sum Yi|'],
+  'former and future members': [
+    'Name,Category,Date membership ended\nAnn Lee,Former treasurer,\nBob Ray,Former,\nCy Old,Full,2020-01-01\nDi Fox,Prospective,',
+    'Ann Lee|',
+    '?inactive',
+    '?inactive',
+    '?inactive',
+  ],
+  'two member numbers at one address': [
+    'id,name,email\n7,Bob Ray,bob@example.org\n19,Robert Ray,bob@example.org',
+    BOB,
+    '?same-address',
+  ],
+  'a shortened name, and relatives': [
+    'name\nFlorence J. May\nFlo May\nMaria Silva\nMarcos Silva',
+    'Florence J. May|',
+    '?same-name',
+    'Maria Silva|',
+    'Marcos Silva|',
+  ],
+  'programs of one operator': [
+    'name,email,kind\nacme/big:8b,op@example.org,model\nScribe,op@example.org,service\nAgent 7,,model',
+    'acme/big:8b|op@example.org',
+    'Scribe|op@example.org',
+    'Agent 7|',
   ],
   'German Excel': [
     '\ufeffsep=;\r\nNr.;Name;Vorname;Straße;E-Mail-Adresse\r\n1;Müller;Jörg;"Weg 1, hinten";j@example.org\r\n;;;;\r\n',
@@ -300,12 +354,10 @@ export const LISTS = {
     BOB,
     "Cy O'Neil|cy@example.org",
   ],
-  'names in one line': [
-    'Ann Lee ann@example.org\nBob Ray, Cy van Dam, Di Fox',
+  'a postal address in one line': [
+    'Ann Lee ann@example.org\nBob Ray, Main Street, New York',
     ANN,
-    'Bob Ray|',
-    'Cy van Dam|',
-    'Di Fox|',
+    '?unclear',
   ],
   'a telephone number, and a remark': [
     'Ann Lee +44 20 7946 0000 ann@example.org\nCy Old cy@example.org has left',

@@ -95,6 +95,30 @@ const struct shape shapes_of_gateway[] = {
         MAY("plan", LIST(TEXT), "Of a constitution: its changes, and who could do what"),
         WORDS("constitution_words")),
 
+    GATEWAY("people_reading", "",
+        MAY("text", TEXT, "The file in UTF-8"),
+        MAY("fault", WORD("quote, unreadable or too-long"), ""),
+        MAY("line", JSON_NUMBER, "Of the fault"),
+        MAY("readings", LIST(OBJECT(F("encoding", TEXT, ""), F("sample", TEXT, ""))), ""),
+        MAY("columns", LIST(OBJECT(F("number", JSON_NUMBER, ""), F("title", TEXT, ""),
+                                   F("sample", TEXT, ""), F("field", TEXT, ""))), ""),
+        MAY("sure", FLAG, "Otherwise the columns must be confirmed"),
+        MAY("items", LIST(NAMED("people_row")), "")),
+    GATEWAY("people_row", "Missing values are empty.",
+        F("line", JSON_NUMBER, ""), F("id", TEXT, ""), F("name", TEXT, ""), F("address", TEXT, ""),
+        F("kind", TEXT, ""), F("applies", FLAG, ""), F("cause", TEXT, "The value in doubt"),
+        F("verdict", WORD("new, no-person, inactive, unclear, no-name, long-name, bad-id or "
+                          "bad-address"), "")),
+    GATEWAY("people_match", "",
+        F("items", LIST(OBJECT(
+            F("id", TEXT, "Empty if it is taken"),
+            MAY("verdict", WORD("new, no-name, long-name, same-id, same-address, same-name, twice, "
+                                "former, other-address, several or member"), ""),
+            MAY("member", OBJECT(F("id", ID, ""), F("name", TEXT, ""), F("status", TEXT, ""),
+                                 F("invited", FLAG, "")), ""),
+            MAY("other", TEXT, "The name in the row that it resembles"))), ""),
+        F("unlisted", JSON_NUMBER, "Members who came by invitation, and are not on the list")),
+
     GATEWAY("event_message", "The data of a message in the stream of events.",
         F("index", NUMBER, "The log entry"),
         F("events", LIST(NAMED("event")), "")),

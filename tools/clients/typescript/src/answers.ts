@@ -9668,6 +9668,77 @@ export type Preview = {
   words?: ConstitutionWords;
 };
 
+/** Missing values are empty. */
+export type PeopleRow = {
+  line: number;
+  id: string;
+  name: string;
+  address: string;
+  kind: string;
+  applies: boolean;
+  /** The value in doubt */
+  cause: string;
+  verdict:
+    | 'new'
+    | 'no-person'
+    | 'inactive'
+    | 'unclear'
+    | 'no-name'
+    | 'long-name'
+    | 'bad-id'
+    | 'bad-address';
+};
+
+export type PeopleReading = {
+  /** The file in UTF-8 */
+  text?: string;
+  fault?: 'quote' | 'unreadable' | 'too-long';
+  /** Of the fault */
+  line?: number;
+  readings?: Array<{
+    encoding: string;
+    sample: string;
+  }>;
+  columns?: Array<{
+    number: number;
+    title: string;
+    sample: string;
+    field: string;
+  }>;
+  /** Otherwise the columns must be confirmed */
+  sure?: boolean;
+  items?: Array<PeopleRow>;
+};
+
+export type PeopleMatch = {
+  items: Array<{
+    /** Empty if it is taken */
+    id: string;
+    verdict?:
+      | 'new'
+      | 'no-name'
+      | 'long-name'
+      | 'same-id'
+      | 'same-address'
+      | 'same-name'
+      | 'twice'
+      | 'former'
+      | 'other-address'
+      | 'several'
+      | 'member';
+    member?: {
+      id: string;
+      name: string;
+      status: string;
+      invited: boolean;
+    };
+    /** The name in the row that it resembles */
+    other?: string;
+  }>;
+  /** Members who came by invitation, and are not on the list */
+  unlisted: number;
+};
+
 /** The data of a message in the stream of events. */
 export type EventMessage = {
   /** The log entry */

@@ -24,45 +24,19 @@ const DOUBTS = [
   'long-name',
   'bad-id',
   'bad-address',
-] as const;
-type Match =
-  | 'same-id'
-  | 'same-address'
-  | 'same-name'
-  | 'twice'
-  | 'former'
-  | 'other-address'
-  | 'several'
-  | 'member';
+];
 
-/** docs/reference/HTTP.md, "Lists of people", describes these types. */
-export type Listed = {
-  line: number;
-  id: string;
-  name: string;
-  address: string;
-  kind: string;
-  applies: boolean;
-  verdict: 'new' | (typeof DOUBTS)[number] | Match;
-  cause: string;
+type Match = Api.PeopleMatch['items'][number];
+export type Listed = Omit<Api.PeopleRow & Omit<Match, 'verdict'>, 'verdict'> & {
+  verdict: Api.PeopleRow['verdict'] | NonNullable<Match['verdict']>;
   owners?: string[];
-  member?: Pick<Api.Member, 'id' | 'name' | 'status'> & { invited: boolean };
-  other?: string;
 };
-export type Column = { number: number; title: string; sample: string; field: string };
-export type Reading = {
-  text?: string;
-  sure?: boolean;
-  fault?: 'quote' | 'unreadable' | 'too-long';
-  line?: number;
-  readings?: { encoding: string; sample: string }[];
-  columns?: Column[];
-  items?: Listed[];
-};
+export type Reading = Api.PeopleReading;
+export type Column = NonNullable<Reading['columns']>[number];
 /** What the officer has confirmed or corrected, by the position of the row. */
 export type Corrections = Record<number, { name: string; address: string } | undefined>;
 
-export const isDoubtful = ({ verdict }: Listed) => DOUBTS.some((doubt) => doubt === verdict);
+export const isDoubtful = ({ verdict }: Listed) => DOUBTS.includes(verdict);
 
 export const faultOf = ({ fault = 'unreadable', line = 0 }: Reading) =>
   new Error(
@@ -119,21 +93,13 @@ async function judge(
     corrections[i] ? { ...person, ...corrections[i], verdict: 'new' } : person,
   );
   const isCompared = await findOwners(known, listed);
-  const rows = listed.map(({ id, name, address, verdict }) => ({
-    id,
-    name,
-    address,
-    verdict,
-    owners: known.get(address),
-  }));
-  const { items, unlisted } = await post<{ items: Partial<Listed>[]; unlisted: number }>(
-    'people/match',
-    JSON.stringify(rows),
-  );
+  const rows = listed.map((person) => ({ ...person, owners: known.get(person.address) }));
+  const body = JSON.stringify(rows, ['id', 'name', 'address', 'kind', 'verdict', 'owners']);
+  const { items, unlisted } = await post<Api.PeopleMatch>('people/match', body);
   return {
     columns: reading.columns ?? [],
     isSure: reading.sure === true,
-    people: listed.map((person, i): Listed => ({ ...person, ...rows[i], ...items[i] })),
+    people: rows.map((person, i): Listed => ({ ...person, ...items[i] })),
     /** Somebody on the list may be a member under another name. */
     isUnchecked: !isCompared && unlisted > 0,
   };

@@ -280,20 +280,42 @@ static void add_commands(json_t *paths, json_t *named)
     set_request_body(operation, "application/octet-stream", bytes);
 }
 
-static void add_preview(json_t *paths, json_t *named)
+/* Adds the POSTs that change nothing. Their `types` are those of the request's body. */
+static void add_previews(json_t *paths, json_t *named)
 {
-    static const struct openapi_route route = {
-        .parameters = {
-            {"author", "The member who will sign the command", true},
-            {"kind", "proposal.submit (default), proposal.revise or constitution.apply", false}}};
-    json_t *operation = add(
-        paths, "post", "preview", "Describe the effects of a proposal before it is signed",
-        "The request's body is the body of the command, in MessagePack. The answer includes the "
-        "effects that the track fixes. Nothing is changed, and only a constitution is checked.",
-        own_parameters_of(&route), as_json(shape_schema_named(named, "preview")));
-    json_t *bytes =
-        json_pack("{s:s, s:s}", "type", "string", "contentMediaType", "application/msgpack");
-    set_request_body(operation, "application/octet-stream", bytes);
+    static const struct openapi_route routes[] = {
+        {.path = "preview",
+         .summary = "Describe the effects of a proposal before it is signed",
+         .details = "The request's body is the body of the command, in MessagePack. The answer "
+                    "includes the effects that the track fixes. Nothing is changed, and only a "
+                    "constitution is checked.",
+         .parameters = {{"author", "The member who will sign the command", true},
+                        {"kind", "proposal.submit (default), proposal.revise or constitution.apply",
+                         false}},
+         .shape = "preview",
+         .types = {"application/msgpack"}},
+        {.path = "people/read",
+         .summary = "Read a list of people",
+         .details = "For those who may invite. The body is the file.",
+         .parameters = {{"encoding", "One of `readings`", false},
+                        {"columns", "Which column is which: 1=name,3=none", false}},
+         .shape = "people_reading",
+         .types = {"application/zlib"}},
+        {.path = "people/match",
+         .summary = "Compare a list of people with the members",
+         .details = "For those who may invite. The body is the `items` of `people/read` in JSON, "
+                    "each with the mailer's `owners` of its address.",
+         .shape = "people_match",
+         .types = {"application/zlib"}},
+        {.path = NULL}};
+    for (const struct openapi_route *route = routes; route->path != NULL; route++) {
+        json_t *operation = add(paths, "post", route->path, route->summary, route->details,
+                                own_parameters_of(route),
+                                as_json(shape_schema_named(named, route->shape)));
+        json_t *bytes =
+            json_pack("{s:s, s:s}", "type", "string", "contentMediaType", route->types[0]);
+        set_request_body(operation, "application/octet-stream", bytes);
+    }
 }
 
 static void add_rpc(json_t *paths)
@@ -336,7 +358,7 @@ static json_t *make(const char *root)
     json_t *named = json_object();
     add_queries(paths, named);
     add_commands(paths, named);
-    add_preview(paths, named);
+    add_previews(paths, named);
     add_rpc(paths);
     add_own_routes(paths, named);
     return json_pack(

@@ -1,4 +1,4 @@
-/* See people.h. docs/reference/HTTP.md, "Lists of people", has the fields. */
+/* See people.h. common/schema/answers/gateway.c has the fields. */
 #include "server/api/people.h"
 
 #include <zlib.h>
@@ -20,6 +20,7 @@ struct people_job {
     struct http_request *request;
     bool matches;
     const char *encoding, *columns;
+    char reader[CONCLAVE_MEMBER_BYTES];
 };
 
 static void append(struct answer reply, const char *key, json_t *item)
@@ -45,12 +46,11 @@ static void describe(const struct list_table *table, struct answer reply)
     const struct listed *people = people_collect(reply.scope, list);
     for (size_t i = 0; people != NULL && i < list_row_count(list); i++) {
         const struct listed *person = &people[i];
-        const struct list_cell *kind = list_find(list, list_row(list, i), PEOPLE_KIND);
         append(reply, "items",
                json_pack("{s:i, s:s, s:s, s:s, s:s, s:b, s:s, s:s}", "line", (int)person->line,
                          "id", person->id, "name", person->name, "address", person->address, "kind",
-                         kind == NULL ? "" : list_text(list, kind), "applies", person->applies,
-                         "verdict", people_verdict_names[person->verdict], "cause", person->cause));
+                         person->kind, "applies", person->applies, "verdict",
+                         people_verdict_names[person->verdict], "cause", person->cause));
     }
 }
 
@@ -97,6 +97,7 @@ static struct answer match(struct api_job *job, struct source *source, struct bu
         people[row_index] = (struct listed){.id = answer_text(row, "id"),
                                             .name = answer_text(row, "name"),
                                             .address = answer_text(row, "address"),
+                                            .kind = answer_text(row, "kind"),
                                             .owners = answer_at(row, "owners").json,
                                             .verdict = answer_is(row, "verdict", "new") ? PEOPLE_NEW
                                                        : answer_is(row, "verdict", "no-name")
@@ -126,14 +127,29 @@ static struct answer match(struct api_job *job, struct source *source, struct bu
     return reply;
 }
 
+static bool may_invite(struct answer member)
+{
+    return answer_contains(member, "powers", "membership") ||
+           answer_contains(member, "powers", "register") ||
+           (!answer_has(member, "powers") && answer_contains(member, "roles", "chair"));
+}
+
 static void run(struct upstream_job *base, struct conclave_client *client)
 {
     struct people_job *this = (struct people_job *)base;
     struct api_job *job = &this->job;
+    job->code = CONCLAVE_OK;
+    struct source *source = job_source(job, client);
+    struct answer reader = source_ask(source, "member.get", PARAMS(param_text("id", this->reader)));
+    if (reader.json != NULL && !may_invite(reader)) {
+        job_refuse(job, CONCLAVE_UNAUTHORISED, "only those who may invite can do this");
+    }
+    if (job->code != CONCLAVE_OK) {
+        return;
+    }
     struct buffer *contents = scope_buffer(&job->scope, TEXT_BYTES);
     uint8_t *inflated = scope_allocate(&job->scope, TEXT_BYTES, 1);
     uLongf size = TEXT_BYTES;
-    job->code = CONCLAVE_OK;
     int result = job->scope.failed
                      ? Z_MEM_ERROR
                      : uncompress(inflated, &size, job->params.data, job->params.size);
@@ -143,8 +159,7 @@ static void run(struct upstream_job *base, struct conclave_client *client)
         return;
     }
     buffer_append(contents, inflated, size);
-    struct answer reply = this->matches ? match(job, job_source(job, client), contents)
-                                        : read_list(this, contents);
+    struct answer reply = this->matches ? match(job, source, contents) : read_list(this, contents);
     job_answer_json(job, job->scope.failed ? answer_borrow(&job->scope, NULL) : reply);
 }
 
@@ -187,6 +202,7 @@ void people_answer(struct gateway *gateway, struct http_request *request, bool m
     job_open(&this->job, gateway, &params);
     this->job.job = (struct upstream_job){.run = run, .done = done};
     this->request = request;
+    (void)access_reader(request, this->reader);
     this->matches = matches;
     this->encoding = encoding == NULL ? NULL
                                       : scope_copy(&this->job.scope, slice_of_text(encoding));

@@ -49,6 +49,7 @@ struct checking {
     struct buffer classes, roles;
     json_t *free_roles; /* {role: true}: roles that were already warned about */
     bool has_ids;       /* otherwise the list is one of people, who get random ids */
+    bool has_weights;   /* until an empty one was warned about */
     bool wrong;
 };
 
@@ -350,6 +351,10 @@ static void check_row(struct checking *checking, const struct list_row *row,
     } else if (list_find(checking->list, row, PEOPLE_ID) == NULL) {
         WRONG(checking, "the row has no id: write one, or remove the row");
     }
+    if (checking->has_weights && list_find(checking->list, row, WEIGHT) == NULL) {
+        warnings_add(checking->warnings, "an empty weight, as in line %u, means 1", row->line);
+        checking->has_weights = false;
+    }
     if (checking->person.applies && labels_have(&checking->roles, "chair")) {
         WRONG(checking, "an applicant cannot be a chair");
     }
@@ -428,7 +433,6 @@ static bool has_field(const struct people_file *file, unsigned field)
 void member_list_doubt(struct people_file *file)
 {
     bool has_ids = has_field(file, PEOPLE_ID);
-    bool has_weights = file->is_table && has_field(file, WEIGHT);
     for (size_t i = 0; i < file->count; i++) {
         const struct list_row *row = list_row(&file->list, i);
         struct listed *person = &file->people[i];
@@ -436,10 +440,6 @@ void member_list_doubt(struct people_file *file)
         if (person->verdict >= PEOPLE_LONG_NAME ||
             (has_ids && person->id[0] == '\0' && person->verdict == PEOPLE_NO_NAME)) {
             person->verdict = PEOPLE_NEW;
-        }
-        if (person->verdict == PEOPLE_NEW && has_weights &&
-            list_find(&file->list, row, WEIGHT) == NULL) {
-            person->verdict = PEOPLE_NO_WEIGHT;
         }
         person->verdict = row->cell_count == 0 ? PEOPLE_SKIPPED : person->verdict;
     }
@@ -454,7 +454,8 @@ void member_list_check(struct people *people, const struct people_file *file, co
                                 .directory = directory,
                                 .problems = problems,
                                 .warnings = file->warnings,
-                                .has_ids = has_field(file, PEOPLE_ID)};
+                                .has_ids = has_field(file, PEOPLE_ID),
+                                .has_weights = file->is_table && has_field(file, WEIGHT)};
     *people = (struct people){.present = 0};
     buffer_init(&people->all, SIZE_MAX / 2);
     buffer_init(&people->labels, SIZE_MAX / 2);
@@ -466,9 +467,8 @@ void member_list_check(struct people *people, const struct people_file *file, co
         const struct listed *listed = &file->people[i];
         /* A member with the row's id is compared with it later, by key and all other fields. */
         bool is_id_taken = checking.has_ids && listed->id[0] == '\0';
-        if (listed->verdict == PEOPLE_NEW || listed->verdict == PEOPLE_NO_WEIGHT ||
-            (is_id_taken && listed->verdict >= PEOPLE_SAME_ID &&
-             listed->verdict != PEOPLE_SKIPPED)) {
+        if (listed->verdict == PEOPLE_NEW || (is_id_taken && listed->verdict >= PEOPLE_SAME_ID &&
+                                              listed->verdict != PEOPLE_SKIPPED)) {
             check_row(&checking, list_row(&file->list, i), listed);
         } else if (listed->verdict != PEOPLE_SKIPPED) {
             people->present += listed->verdict >= PEOPLE_OTHER_ADDRESS;

@@ -183,7 +183,6 @@ static const struct {
     [PEOPLE_BAD_ID] = {"\"{cause}\": an id has only letters, digits and . _ - : +", NULL},
     [PEOPLE_BAD_ADDRESS] = {"\"{cause}\" is not one mail address that the mailer accepts",
                             "hand the link over yourself"},
-    [PEOPLE_NO_WEIGHT] = {"the weight is empty, although other rows have one", "give the weight 1"},
     [PEOPLE_SAME_ID] = {"\"{cause}\" has the id of {other}", "add somebody else, with a random id"},
     [PEOPLE_SAME_ADDRESS] = {"\"{cause}\" has the address of {other}", "add somebody else"},
     [PEOPLE_SAME_NAME] = {"\"{cause}\" may be {other}", "add somebody else"},
@@ -319,9 +318,7 @@ static const char *find_owners(struct people_file *file, const char *site)
         const char *problem =
             count == 0 ? NULL : signed_send(file->cli, site, "owners", body.json, &reply);
         if (problem != NULL) {
-            return answer_is(reply, "code", "not_found") || answer_is(reply, "code", "unauthorised")
-                       ? NULL
-                       : problem;
+            return answer_is(reply, "code", "not_found") ? NULL : problem;
         }
         for (size_t i = 0; i < count; i++) {
             asked[i]->owners = answer_item(answer_at(reply, "items"), i).json;

@@ -8,6 +8,7 @@
 #include "services/mailer/request.h"
 
 #define PEOPLE_MAX  100u
+#define MISSES_MAX  5000u /* unknown addresses a day, against guessing by holders of `register` */
 #define REMINDER_MS (3u * MAILER_DAY_MS)
 
 static bool check_officer(struct request *request)
@@ -150,9 +151,17 @@ void request_owners(struct request *request)
         request_refuse(request, CONCLAVE_BAD_VALUE, "addresses must be a list of at most 1,000");
         return;
     }
+    struct answer counts = answer_at(mailbox_fields(request->scope, request->box), "counts");
+    if (allowance_used(counts, "owners", request->now_ms) >= MISSES_MAX) {
+        request_refuse(request, CONCLAVE_LIMIT_REACHED, "too many unknown addresses for one day");
+        return;
+    }
     answer_foreach (address, addresses, "") {
         struct answer ids =
             index_find_address(request->mailer, request->scope, answer_text(address, ""));
+        if (answer_count(ids, "") == 0 && !request_has_power(request, "membership")) {
+            allowance_count(counts, "owners", MAILER_DAY_MS, request->now_ms);
+        }
         if (json_array_append(items.json, ids.json) != 0) {
             scope_fail(request->scope);
         }

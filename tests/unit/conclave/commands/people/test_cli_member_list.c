@@ -84,15 +84,13 @@ static void expect_lea_and_max(const char *name, struct slice bytes)
     describe(people_at(&people, 0), text, sizeof text);
     assert_string_equal(text, "lea|L\xc3\xa9"
                               "a|person|3|general board|expert:law|11");
-    assert_in_range(people_at(&people, 1)->weight, 0, 1); /* only tables must give it */
-    people_at(&people, 1)->weight = 0;
     describe(people_at(&people, 1), text, sizeof text);
     assert_string_equal(text, "max|Max, Jr.||0|||22");
     forget();
 }
 
 #define ROW_1 "lea," KEY_1 ",L\xc3\xa9\x61,person,\"general,board\",expert:law,3"
-#define ROW_2 "max," KEY_2 ",\"Max, Jr.\",,,,1"
+#define ROW_2 "max," KEY_2 ",\"Max, Jr.\",,,,"
 
 static void one_list_is_read_from_every_format(void **state)
 {
@@ -109,12 +107,12 @@ static void one_list_is_read_from_every_format(void **state)
                        ",,,,,,\n" ROW_1 "\n\n" ROW_2 "\n,,,,,,\n")},
         {"a.csv", BYTES("sep=;\nKey;ID;Name;Kind;Class;Role;Weight\n" KEY_1
                         ";lea;L\xc3\xa9\x61;Person;general, board;Expert: law;3,0\n" KEY_2
-                        ";max;Max, Jr.;;;;1\n")},
+                        ";max;Max, Jr.;;;;\n")},
         {"a.csv", BYTES("id,key,name,kind,classes,roles,weight\n" ROW_1 "\nmax," KEY_2
-                        ",\"Max, Jr.\",\\N,NULL,None,1\n")},
+                        ",\"Max, Jr.\",\\N,NULL,None,nan\n")},
         {"a.tsv", BYTES("id\tkey\tname\tkind\tclasses\troles\tweight\nlea\t" KEY_1
                         "\tL\xc3\xa9\x61\tPERSON\tgeneral|board\texpert:law\t3.00\nmax\t" KEY_2
-                        "\tMax, Jr.\tnan\t\t\t1\n")},
+                        "\tMax, Jr.\n")},
         {"a.yaml",
          BYTES("# people\n- id: lea\n  key: " KEY_1 "\n  name: L\xc3\xa9\x61\n"
                "  kind: person\n  classes: [general, board]\n  roles: expert:law\n"
@@ -200,7 +198,6 @@ static void every_problem_is_reported(void **state)
         {"a.csv",
          BYTES("id,status,chair\nlea,applicant,yes\n"),
          {{2, "an applicant cannot be a chair"}}},
-        {"a.csv", BYTES("id,weight\nlea,\nmax,2\n"), {{2, "--accept 2 to give the weight 1"}}},
         {"a.csv",
          BYTES("id,Suspended,left\nlea,yes,\nbob,no,2025-01-31\nmax,false,-\n"),
          {{2, "\"yes\" may mean"}, {3, "\"2025-01-31\" may mean"}}},
