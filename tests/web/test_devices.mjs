@@ -140,6 +140,7 @@ async function lend(world) {
   await sees(page, GUEST);
   await vote(page, 'Yes');
   await look(page, 'borrowed-vote');
+  await sees(await open(world.browser, `${site}/polls/lunch`), 'Who are you?');
   await press(page, 'Done');
   await sees(page, 'Who are you?');
   assert.equal(await answerOf(world, 'greta'), 'yes');

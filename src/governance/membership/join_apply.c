@@ -66,7 +66,8 @@ static enum conclave_code check_entrance(struct machine_context *context,
 {
     const struct member *member = &entrance->member;
     bool may_be_late = false;
-    if (entrance->by.inviter != 0 && entrance->by.ended == MEMBER_KEY_IN_FORCE) {
+    if (entrance->by.inviter != 0 && !entrance->by.disputed &&
+        entrance->by.ended == MEMBER_KEY_IN_FORCE) {
         TRY(invitation_left_to_recover(context->transaction, context->head.state_version, member,
                                        &may_be_late));
     }

@@ -91,7 +91,7 @@ static enum conclave_code write_way_back(const struct query *query,
     TRY(power_groups(query->transaction, POWER_MEMBERSHIP, slice_of("", 0), &renewers));
     codec_write_text(query->answer, "way_back");
     struct codec_map map = codec_map_begin(query->answer);
-    codec_write_text(query->answer, "groups");
+    codec_write_text(query->answer, "titles");
     codec_write_array(query->answer, officers.count);
     for (uint32_t i = 0; i < officers.count; i++) {
         struct group group;

@@ -259,7 +259,7 @@ static enum conclave_code write_answer(const struct query *query, const struct w
         bool admits;
         TRY(head_load(query->transaction, &head));
         TRY(invitation_left_to_recover(query->transaction, head.state_version, &member, &admits));
-        pair_bool(answer, "joins_late", admits);
+        pair_bool(answer, "joins_late", admits && !whose->disputed);
     }
     if (strcmp(whose->purpose, "code") == 0 && strcmp(whose->state, "valid") == 0) {
         struct member_keys keys;

@@ -288,7 +288,7 @@ static enum conclave_code use_key(struct audit_case *command)
         return dispute(command, key, valid);
     }
     bool is_link = key->purpose == AUDIT_INVITATION || key->purpose == AUDIT_SIGN_IN_LINK;
-    bool is_late = !valid && !key->ended && key->purpose == AUDIT_INVITATION &&
+    bool is_late = !valid && !key->ended && !key->disputed && key->purpose == AUDIT_INVITATION &&
                    audit_joining_recovers(command->audit, person);
     if (!(valid || is_late) || person->historic || is_link != is(command, "member.join")) {
         return object(command, "its key had ended, or had another purpose");

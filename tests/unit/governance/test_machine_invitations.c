@@ -522,6 +522,14 @@ static void a_link_that_can_be_renewed_expires(void **state)
     JOIN("link_expired", "mira", "link", "phone");
 }
 
+static void a_disputed_link_stays_expired(void **state)
+{
+    (void)state;
+    let_links_expire(RECOVERERS);
+    assert_string_equal(keys_dispute("mira", "link"), "ok");
+    JOIN("link_expired", "mira", "link", "phone");
+}
+
 static void version_5_knows_no_late_join(void **state)
 {
     audited_set_up_at(5);
@@ -658,6 +666,7 @@ int main(void)
         KEYS_TEST(register_reaches_no_seat_of_a_voter),
         KEYS_TEST(a_late_join_needs_the_link_and_a_second_officer),
         KEYS_TEST(a_link_that_can_be_renewed_expires),
+        KEYS_TEST(a_disputed_link_stays_expired),
         cmocka_unit_test(version_5_knows_no_late_join),
         KEYS_TEST(notices_count_on_under_a_constitution),
         KEYS_TEST(only_the_file_decides_who_invites_and_how),

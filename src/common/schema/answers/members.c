@@ -50,7 +50,7 @@ const struct shape shapes_of_members[] = {
             F("by", ID, ""), F("until", TIME, ""), F("waiting", NULLABLE(BYTES(32)), ""))),
           "Until the join. `waiting` is the device key that waits for `member.confirm`")),
     SHAPE("way_back", "What a recovery takes under the constitution.",
-        F("groups", LIST(TEXT), "The titles of the groups that have `recover`"),
+        F("titles", LIST(TEXT), "The titles of the groups that have `recover`"),
         F("officers", NUMBER, ""),
         F("wait_ms", NUMBER, ""),
         F("renews", FLAG, "A group has `membership`, and so can renew a voter's invitation")),

@@ -5017,7 +5017,7 @@ export type TrackPutResult = {
 /** What a recovery takes under the constitution. */
 export type WayBack = {
   /** The titles of the groups that have `recover` */
-  groups: Array<string>;
+  titles: Array<string>;
   officers: Integer;
   wait_ms: Integer;
   /** A group has `membership`, and so can renew a voter's invitation */

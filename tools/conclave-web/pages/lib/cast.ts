@@ -1,8 +1,9 @@
 // Casts ballots. A ballot is signed once and stored in the browser. The same bytes are sent until
 // the cluster has decided the command, also after a reload of the page, and from other windows.
 import type * as Api from 'conclave-client/answers.ts';
-import { Problem } from 'conclave-client/problem.ts';
+import { orNull, Problem } from 'conclave-client/problem.ts';
 import { useEffect, useState } from 'preact/hooks';
+import { get } from './api.ts';
 import {
   allPending,
   commandOf,
@@ -15,6 +16,7 @@ import {
   type Pending,
 } from './draft.ts';
 import { answersOf } from './entries.ts';
+import { identity } from './keys.ts';
 import { errorOf } from './problem.ts';
 import { signFor, submitSigned } from './sign.ts';
 
@@ -61,7 +63,8 @@ async function deliver(pending: Pending) {
     } catch (error) {
       const problem = error instanceof Problem ? error : new Problem({ detail: String(error) });
       if (problem.isTemporary) continue;
-      dropPending(pending);
+      // Another member's ballot stays, so that they see the refusal when they return.
+      if ((await identity())?.member === pending.member) dropPending(pending);
       if (problem.code === 'unknown_outcome')
         dismiss(pending.member, pending.poll); // the page then shows the ballot that counts, if any
       else become({ state: 'refused', pending, problem });
@@ -115,6 +118,16 @@ export function dismissCounted(member: string, poll: string) {
 /** Resends all ballots whose outcome was unknown when their page was closed. */
 export function resume(member: string) {
   allPending(member).forEach(deliver);
+}
+
+/** Resends an absent member's first ballots. Any other could replace a later vote unnoticed. */
+export async function resumeFirst(member: string) {
+  for (const pending of allPending(member)) {
+    const ballot = await orNull(
+      get('polls/{poll}/ballots/{member}', { poll: pending.poll, member }),
+    );
+    if (!ballot) deliver(pending);
+  }
 }
 
 /** Returns the state of the ballot that the member is casting, or undefined. */

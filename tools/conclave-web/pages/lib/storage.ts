@@ -7,6 +7,8 @@ import { storedName } from './root.ts';
 
 const MEMBER = storedName('conclave-member');
 const FIRST = storedName('conclave-first-member');
+/** While this is stored, new tabs ask who it is, because a guest may have opened them. */
+const LENT = storedName('conclave-lent');
 
 type Store = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 let memory: Store | null = null;
@@ -25,7 +27,7 @@ export function ifAllowed<T>(use: () => T) {
   }
 }
 
-let member = ifAllowed(() => sessionStorage.getItem(MEMBER));
+let member = ifAllowed(() => sessionStorage.getItem(MEMBER) ?? localStorage.getItem(LENT));
 
 /** Returns the member of this tab, '' if the tab must ask, or null if it is new. */
 export const tabMember = () => member;
@@ -36,8 +38,10 @@ export function setTabMember(id: string) {
   member = id;
   ifAllowed(() => {
     sessionStorage.setItem(MEMBER, id);
-    if (id) localStorage.setItem(MEMBER, id);
-    if (id && !firstMember()) localStorage.setItem(FIRST, id);
+    if (!id) return;
+    localStorage.removeItem(LENT);
+    localStorage.setItem(MEMBER, id);
+    if (!firstMember()) localStorage.setItem(FIRST, id);
   });
 }
 
@@ -52,6 +56,7 @@ export function personal(name: string) {
 export function storeNothing() {
   const values = new Map<string, string>();
   setTabMember('');
+  ifAllowed(() => localStorage.setItem(LENT, ''));
   memory = {
     getItem: (name) => values.get(name) ?? null,
     setItem: (name, value) => values.set(name, value),

@@ -18,7 +18,7 @@ const LATE_JOINS_FROM = 6;
 export const joinsLate = (cluster: Api.ClusterGetAnswer | undefined, { status }: Api.Member) =>
   status === 'active' &&
   cluster?.way_back?.renews === false &&
-  cluster.way_back.groups.length > 0 &&
+  cluster.way_back.titles.length > 0 &&
   Number(cluster.rules) >= LATE_JOINS_FROM;
 
 export const hasExpired = ({ invitation }: Api.Member) =>

@@ -24,7 +24,7 @@ function Switch({ to, look }: { to: Identity; look?: string }) {
   // A signed ballot expires, so it cannot wait for its member to return.
   useEffect(() => {
     if (allPending(member).length > 0)
-      import('../lib/cast.ts').then(({ resume }) => resume(member));
+      import('../lib/cast.ts').then(({ resumeFirst }) => resumeFirst(member)).catch(console.warn);
   }, [member]);
   if (value === undefined && !problem) return null;
   return (

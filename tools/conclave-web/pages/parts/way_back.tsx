@@ -4,7 +4,7 @@ import { capital } from '../lib/words.ts';
 import { useHello } from './brand.tsx';
 
 export function WhoConfirms() {
-  const groups = useHello()?.way_back?.groups;
+  const groups = useHello()?.way_back?.titles;
   if (!groups) return t('The chairs do this.');
   return (
     groups.length > 0 &&

@@ -45,7 +45,7 @@ const WAIT_MS = 7 * 86_400_000;
 
 function HowItGoes() {
   const rule = useHello()?.way_back;
-  if (rule?.groups.length === 0)
+  if (rule?.titles.length === 0)
     return (
       <p class="note warn">
         {t('Under our rules only a vote can let you back in. Ask a member to propose it.')}

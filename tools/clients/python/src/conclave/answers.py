@@ -23,7 +23,7 @@ Integer = str
 Time = str
 HelloAnswer_Restored = TypedDict("HelloAnswer_Restored", {"index": Integer, "clusters": list[Hex],
     "lost_from": Time, "lost_until": NotRequired[Time], "by": NotRequired[str]})
-WayBack = TypedDict("WayBack", {"groups": list[str], "officers": Integer, "wait_ms": Integer,
+WayBack = TypedDict("WayBack", {"titles": list[str], "officers": Integer, "wait_ms": Integer,
     "renews": bool})
 Catalogue = TypedDict("Catalogue", {"language": str, "messages": dict[str, str]})
 HelloAnswer = TypedDict("HelloAnswer", {"reads": Literal["public", "members"], "cluster": Hex,
