@@ -148,6 +148,7 @@ ATTACK(preside_over_the_appeal_against_oneself)
     move("appeal", TRACK("appeal") EFFECTS(ADD("committee", "eve")));
     meet("regular", "ada bob cy");
     REFUSED("preside_named", take_up("ada", "regular", "appeal"));
+    REFUSED("preside_named", act("ada", "meeting.close", REGULAR));
     take_up("cy", "regular", "appeal");
     REFUSED("preside_named", open_vote("ada", "appeal"));
     REFUSED("preside_named", act("ada", "meeting.close", REGULAR));
@@ -210,12 +211,11 @@ ATTACK(let_an_empty_room_reject_a_motion)
     for (int i = 0; i < 4; i++) { /* more than the step's attempts */
         put_to_vote("ada", "regular", "a");
         settle("a", "", "ada");
-        take_up("ada", "regular", "a");
     }
     act("cy", "meeting.attend", REGULAR);
     put_to_vote("ada", "regular", "a");
     settle("a", "", "");
-    expect_status("a", "submitted at vote");
+    expect_status("a", "submitted at debate");
     meet("regular", "cy dee"); /* and no officer comes */
     put_to_vote("dee", "regular", "a");
     settle("a", "cy", "");
@@ -252,6 +252,36 @@ ATTACK(close_the_meeting_that_the_members_have_called)
     meet("special", "ada cy");
     REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
     take_up("cy", "special", "a");
+}
+
+ATTACK(use_up_an_overdue_item_at_a_meeting_in_the_night)
+{
+    found("a");
+    for (int i = 0; i < 2; i++) {
+        meet("regular", "ada cy");
+        act("ada", "meeting.close", REGULAR);
+    }
+    act("ada", "meeting.call", "{'id':'night','title':'T','at':%llu,'for_ms':7200000}",
+        time_in(11 * DAY));
+    meet("night", "ada");
+    REFUSED("meeting_in_session", act("ada", "meeting.cancel", "{'id':'night'}"));
+    put_to_vote("ada", "night", "a");
+    settle("a", "", "ada");
+    meet("regular", "ada cy"); /* meanwhile its hour of debate has passed in the empty room */
+    REFUSED("close_overdue", act("ada", "meeting.close", REGULAR));
+    attach_seconded("eve", "change", "amend-motion");
+}
+
+ATTACK(decide_after_the_others_have_gone_home)
+{
+    found("a");
+    meet("regular", "ada cy m1..m5");
+    for (int i = 0; i < 2; i++) {
+        take_up("ada", "regular", "a");
+        put_to_vote("ada", "regular", "a");
+        settle("a", i == 0 ? "ada cy" : "", i == 0 ? "" : "ada cy");
+        expect_status("a", "submitted at debate");
+    }
 }
 
 ATTACK(flood_a_meeting)

@@ -129,7 +129,7 @@ CLAUSE(B4)
     bring_to_vote("thin", TEXT_ONLY);
     decide("thin", "ada m1..m5", "");
     expect_result("thin", "no_quorum 6/6");
-    expect_status("thin", "submitted at vote");
+    expect_status("thin", "submitted at debate");
 }
 
 /* Proxies count where the bylaws allow them: on motions, but not on the removal of an officer. */

@@ -76,7 +76,7 @@ static void first_winter(void)
     take_up("ada", "regular", "bees");
     put_to_vote("ada", "regular", "bees");
     settle("bees", "ada m1..m5", "");
-    expect_status("bees", "submitted at vote");
+    expect_status("bees", "submitted at debate");
     meet(2027, 3, "ada m1..m9");
     act("m20 m21", "delegation.set", "{'to':'m3'}");
     put_to_vote("ada", "regular", "bees");

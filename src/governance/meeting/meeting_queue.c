@@ -117,6 +117,16 @@ enum conclave_code meeting_queue_backlog(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+void meeting_queue_sitting_key(struct key *key, const struct sitting_id *id)
+{
+    key_begin(key, KEY_MEETING_QUEUE);
+    key_u8(key, QUEUE_SITTING);
+    if (id != NULL) {
+        key_u64(key, id->at_ms);
+        key_bytes(key, sitting_meeting(id));
+    }
+}
+
 enum conclave_code meeting_queue_look_at(struct machine_context *context, uint64_t at_ms)
 {
     struct key prefix;

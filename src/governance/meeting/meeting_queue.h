@@ -65,6 +65,9 @@ enum conclave_code meeting_queue_backlog(struct kv_transaction *transaction,
                                          const struct meeting_need *given,
                                          struct meeting_backlog *backlog) MUST_USE;
 
+/* Makes the key of a presided sitting with business, or the prefix of all if `id` is NULL. */
+void meeting_queue_sitting_key(struct key *key, const struct sitting_id *id);
+
 /* Sets the queue's timer to run at log time `at_ms`, or in the next entry if that is not later than
  * now. Does nothing if the queue is empty, or if `at_ms` is UINT64_MAX. */
 enum conclave_code meeting_queue_look_at(struct machine_context *context, uint64_t at_ms) MUST_USE;

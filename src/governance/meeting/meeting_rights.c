@@ -3,6 +3,7 @@
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/meeting/meeting_change.h"
+#include "governance/meeting/meeting_queue.h"
 #include "governance/proposal/proposal.h"
 
 struct slice meeting_group_of(const struct meeting_call_body *body)
@@ -27,7 +28,18 @@ enum conclave_code meeting_check_change(struct machine_context *context,
     if (meeting->origin == MEETING_BY_EFFECT && command->enactment == NULL) {
         return refuse(context, REFUSAL_MEETING_OF_EFFECT, .meeting = meeting->id);
     }
-    return meeting_check_power(context, command, meeting->group);
+    TRY(meeting_check_power(context, command, meeting->group));
+    /* Ending a presided meeting in this way would avoid the checks of meeting.close. */
+    struct key key;
+    uint64_t at_ms = 0;
+    bool has_business = false;
+    (void)meeting_next(&meeting->times, context->head.time_ms, &at_ms);
+    const struct sitting_id id = sitting_id_of(meeting->id, at_ms);
+    meeting_queue_sitting_key(&key, &id);
+    TRY(store_has(context->transaction, &key, &has_business));
+    return has_business && command->enactment == NULL
+               ? refuse(context, REFUSAL_MEETING_IN_SESSION, .meeting = meeting->id)
+               : CONCLAVE_OK;
 }
 
 /* An effect replaces a meeting that was called by hand after its proposal was submitted. Otherwise

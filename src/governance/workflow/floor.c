@@ -70,7 +70,7 @@ enum conclave_code floor_follow(struct workflow *workflow, uint32_t to,
                   (name.size > 0 && !slice_equal(name, track->steps[run->step].meeting_name));
     if (is_new) {
         run->carried_ms = 0;
-    } else if (starts_over && run->carried_ms != 0) {
+    } else if (starts_over && run->carried_ms != 0 && departure->end != END_REPEATED) {
         run->carried_ms = now_ms + 1;
     }
     if (run->floor == FLOOR_NONE) {
@@ -87,7 +87,7 @@ enum conclave_code floor_follow(struct workflow *workflow, uint32_t to,
         return CONCLAVE_OK;
     }
     run->floor = FLOOR_NONE;
-    if (!is_new && (!room.takes_items || departure->end == END_REPEATED)) {
+    if (!is_new && run->carried_ms == 0 && (!room.takes_items || departure->end == END_REPEATED)) {
         run->carried_ms = now_ms + 1;
     }
     return meeting_queue_look_at(workflow->context, now_ms);
@@ -132,12 +132,37 @@ enum conclave_code floor_open_vote(struct workflow *workflow, struct slice autho
 
 /* --- Carrying over --- */
 
+/* Returns whether the present vote has directly followed a debate at a meeting. An election is
+ * excepted, because its candidates stay. */
+static bool follows_debate(const struct workflow *workflow)
+{
+    const struct workflow_run *run = &workflow->run;
+    const struct track *track = &workflow->version.track;
+    return run->kind == STEP_VOTE && run->step > 0 && run->begun[run->step] == 1 &&
+           track->elects_group.size == 0 && track->steps[run->step - 1].kind == STEP_DISCUSSION &&
+           track->steps[run->step - 1].at_meeting &&
+           workflow_onward(workflow, run->step - 1u) == run->step;
+}
+
+enum conclave_code floor_repeat(struct workflow *workflow)
+{
+    uint32_t step = workflow->run.step;
+    bool moved = false;
+    TRY(workflow_follow_constitution(workflow, &moved));
+    if (!moved && follows_debate(workflow)) {
+        workflow->run.begun[step--] = 0;
+    }
+    return moved ? CONCLAVE_OK
+                 : workflow_enter(workflow, step, &(struct departure){.end = END_REPEATED});
+}
+
 static enum conclave_code carry(struct workflow *workflow, const struct room *room)
 {
     struct workflow_run *run = &workflow->run;
     if (run->carried_ms == 0) { /* the interrupted item comes before those that were not reached */
         run->carried_ms = room->id.at_ms + (run->floor != FLOOR_NONE ? 1u : 2u);
     }
+    bool debates_again = run->floor == FLOOR_HELD && follows_debate(workflow);
     run->sitting = room->id;
     run->floor = FLOOR_NONE;
     run->late = 0;
@@ -147,7 +172,8 @@ static enum conclave_code carry(struct workflow *workflow, const struct room *ro
     TRY(workflow_meeting_begin(workflow, &(struct sitting_id){.at_ms = room->now_ms}));
     TRY(workflow_set_timer(workflow));
     TRY(workflow_run_save(workflow->context, run));
-    return emit(workflow, "carried", slice_of("", 0));
+    TRY(emit(workflow, "carried", slice_of("", 0)));
+    return debates_again ? floor_repeat(workflow) : CONCLAVE_OK;
 }
 
 enum conclave_code floor_expire(struct workflow *workflow, bool *moved)
@@ -177,23 +203,12 @@ static enum conclave_code move_item(struct machine_context *context, const struc
     return code;
 }
 
-/* Makes the key of a sitting with business, or the prefix of all if `id` is NULL. */
-static void watch_key(struct key *key, const struct sitting_id *id)
-{
-    key_begin(key, KEY_MEETING_QUEUE);
-    key_u8(key, QUEUE_SITTING);
-    if (id != NULL) {
-        key_u64(key, id->at_ms);
-        key_bytes(key, sitting_meeting(id));
-    }
-}
-
 enum conclave_code floor_watch(struct machine_context *context, const struct room *room)
 {
     struct key key;
     struct sitting sitting;
     bool is_watched = false;
-    watch_key(&key, &room->id);
+    meeting_queue_sitting_key(&key, &room->id);
     TRY(store_has(context->transaction, &key, &is_watched));
     if (is_watched || room->backlog.first == 0) {
         return CONCLAVE_NOT_FOUND;
@@ -238,7 +253,7 @@ static enum conclave_code finish(struct machine_context *context, const struct r
         key_u32(&key, items[i]);
         TRY(store_put_empty(context->transaction, &key));
     }
-    watch_key(&key, &room->id);
+    meeting_queue_sitting_key(&key, &room->id);
     return store_remove(context->transaction, &key);
 }
 
@@ -249,7 +264,7 @@ enum conclave_code floor_tend_ended(struct machine_context *context)
     struct slice rest;
     struct slice notice;
     struct room room;
-    watch_key(&prefix, NULL);
+    meeting_queue_sitting_key(&prefix, NULL);
     scan_begin(&scan, &prefix);
     do {
         TRY(scan_next(context->transaction, &scan, &rest, &notice));

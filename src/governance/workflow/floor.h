@@ -27,6 +27,10 @@ enum conclave_code floor_take(struct workflow *workflow, const struct sitting_id
 /* Ends the debate of the proposal that has the floor, or lets its waiting vote open. */
 enum conclave_code floor_open_vote(struct workflow *workflow, struct slice author) MUST_USE;
 
+/* Lets an undecided vote wait again, from its debate if it had one, so that a fuller room can still
+ * amend it. Uses no attempt. */
+enum conclave_code floor_repeat(struct workflow *workflow) MUST_USE;
+
 /* Carries the proposal over if it has the floor in a meeting that has ended, and then sets `moved`.
  */
 enum conclave_code floor_expire(struct workflow *workflow, bool *moved) MUST_USE;

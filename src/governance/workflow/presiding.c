@@ -9,6 +9,8 @@
 /* How long the presiding member can hold back a vote that has no debate left. */
 #define PATIENCE_MS (15u * 60u * 1000u)
 
+#define NAMING_TRIED 32u /* the most waiting items that meeting.close reads */
+
 /* --- The room --- */
 
 enum conclave_code presiding_in_force(struct kv_transaction *transaction, bool *is_presided)
@@ -255,18 +257,36 @@ static uint32_t find_overdue(const struct room *room)
     return room->by_members ? room->backlog.fresh : 0;
 }
 
+/* Sets `item` to the current item if it names the member, or to one of the first waiting items that
+ * does, or to 0. */
+static enum conclave_code find_naming(const struct room *room, const struct member *member,
+                                      uint32_t *item)
+{
+    struct meeting_queue_scan scan = {.proposal = room->floor.number};
+    bool named = false;
+    if (room_is_debating(room)) {
+        TRY(names(room, scan.proposal, *member, &named));
+    }
+    meeting_queue_scan(&scan, &room->given, QUEUE_CARRIED);
+    enum conclave_code code = room->takes_items ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
+    for (uint32_t i = 0; code == CONCLAVE_OK && !named && i < NAMING_TRIED; i++) {
+        code = meeting_queue_next(room->transaction, &scan);
+        code = code == CONCLAVE_OK ? names(room, scan.proposal, *member, &named) : code;
+    }
+    *item = named ? scan.proposal : 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 enum conclave_code presiding_check_close(const struct room *room, const struct member *member,
                                          uint32_t *item, enum refusal_reason *obstacle)
 {
-    bool named = false;
-    *item = room_is_debating(room) ? room->floor.number : room->due;
+    *item = 0;
     TRY(check_holder(room, member->number, obstacle));
     if (*obstacle != REFUSAL_NONE) {
         return CONCLAVE_OK;
     }
-    if (*item != 0) {
-        TRY(names(room, *item, *member, &named));
-    }
+    TRY(find_naming(room, member, item));
+    bool named = *item != 0;
     if (!named) {
         *item = find_overdue(room);
     }

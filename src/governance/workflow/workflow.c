@@ -8,7 +8,7 @@
 #include "governance/run/discussed.h"
 #include "governance/state/outage.h"
 #include "governance/workflow/attached/option.h"
-#include "governance/workflow/workflow_step.h"
+#include "governance/workflow/floor.h"
 
 static enum conclave_code withdrawn(struct workflow *workflow)
 {
@@ -198,7 +198,7 @@ static bool stays_on_agenda(const struct workflow *workflow, enum tally_outcome 
 static enum conclave_code vote_again(struct workflow *workflow)
 {
     workflow->poll_closes = true;
-    return workflow_repeat(workflow, &(struct departure){.end = END_REPEATED});
+    return floor_repeat(workflow);
 }
 
 /* What the end of a poll means for its proposal. */

@@ -7,6 +7,7 @@
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/constitution/discussion.h"
+#include "proof/audit/route.h"
 #include "proof/audit/run.h"
 
 #define PATIENCE_MS   900000u /* after this long on the floor, anybody may open a waiting vote */
@@ -59,8 +60,8 @@ void audit_floor_leave(struct audit *audit, struct audit_authorship *proposal, c
     bool restarts = strcmp(word, "restarted") == 0;
     bool repeats = strcmp(word, "repeated") == 0;
     bool starts_over = restarts || repeats || strcmp(word, "revised") == 0 || word[0] == '\0';
-    if ((starts_over && item->carried_ms != 0) ||
-        (sitting != NULL && (repeats || !suits(audit, sitting, NULL)))) {
+    if (item->carried_ms != 0 ? starts_over && !repeats
+                              : sitting != NULL && (repeats || !suits(audit, sitting, NULL))) {
         item->carried_ms = audit->times.now_ms + 1;
     }
     if (sitting != NULL) {
@@ -92,6 +93,22 @@ bool audit_floor_votes_again(const struct audit_authorship *proposal, const stru
                 : strcmp(outcome, "failed") == 0 && poll->cast_count == 0);
 }
 
+bool audit_floor_step_back(struct audit_authorship *proposal)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    struct audit_track_steps track;
+    bool follows_debate = run->step.kind == AUDIT_STEP_VOTE && run->place > 0 &&
+                          run->begun[run->place] == 1 && proposal->election.group == NULL &&
+                          audit_file_steps(audit_steps_track(proposal), &track) &&
+                          track.all[run->place - 1].kind == AUDIT_STEP_DISCUSSION &&
+                          value_get(track.all[run->place - 1].map, "meeting") != NULL &&
+                          audit_route_onward(&track, run->place - 1) == run->place;
+    if (follows_debate) {
+        run->begun[run->place--] = 0;
+    }
+    return follows_debate;
+}
+
 /* --- The order of items --- */
 
 static bool is_waiting(const struct audit_authorship *proposal)
@@ -118,9 +135,13 @@ static const char *take(const struct audit *audit, struct audit_sitting *sitting
     if (!is_waiting(proposal) || !suits(audit, sitting, proposal)) {
         return "the item did not wait for this meeting";
     }
+    /* A hidden vote holds the floor only for its first round. */
     const struct audit_authorship *last = item_of(sitting);
     if (last != NULL &&
-        (last->run.poll == NULL || audit->times.now_ms <= last->run.poll->closes_ms)) {
+        (last->run.poll == NULL ||
+         audit->times.now_ms <=
+             last->run.item.floor_ms + value_u64(value_get(last->run.step.map, "open_for"), 0) ||
+         (last->run.poll->hidden == NULL && audit->times.now_ms <= last->run.poll->closes_ms))) {
         return "another item had the floor";
     }
     for (const struct audit_authorship *other = audit->rights.first_proposal; other != NULL;
@@ -157,6 +178,9 @@ static const char *carry(struct audit *audit, const struct audit_meeting *meetin
     run->late = false;
     run->awaits_meeting = run->step.kind == AUDIT_STEP_DISCUSSION;
     audit_run_set_timer(audit, proposal);
+    if (had_floor && !item->is_put && audit_floor_step_back(proposal)) {
+        audit_steps_turn(audit, proposal, AUDIT_TURN_REPEAT);
+    }
     return NULL;
 }
 

@@ -27,6 +27,9 @@ void audit_floor_begin(const struct audit *audit, struct audit_authorship *propo
 bool audit_floor_votes_again(const struct audit_authorship *proposal,
                              const struct audit_poll *poll);
 
+/* Makes the debate before an undecided vote the step to repeat. Returns false if there is none. */
+bool audit_floor_step_back(struct audit_authorship *proposal);
+
 /* Recognize and check meeting.take-up, meeting.open-vote and meeting.close. */
 bool audit_floor_is_command(struct slice kind);
 enum conclave_code audit_floor_apply(struct audit_case *command) MUST_USE;

@@ -281,6 +281,7 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
                                                   poll->cast_count < poll->hidden->settings.least);
         matter->in_force = false;
     } else if (audit_floor_votes_again(proposal, poll)) {
+        (void)audit_floor_step_back(proposal);
         audit_steps_turn(audit, proposal, AUDIT_TURN_REPEAT);
         matter->in_force = false;
     } else {

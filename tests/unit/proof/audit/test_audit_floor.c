@@ -63,6 +63,7 @@ static void forged_acts_are_disputed(void **state)
               machine_submit(&audited, rows[i].author, rows[i].kind, "%s", rows[i].body));
     }
     meet();
+    machine_ok(&audited, "cy", "proposal.withdraw", "{'id':'b'}");
     machine_ok(&audited, "chair", "meeting.close", MEETING);
     FORGE("had been closed", machine_submit(&audited, "bob", "meeting.attend", MEETING));
 }

@@ -34,6 +34,7 @@ powers:
 
 # A policy says how a vote is counted. The first two policies are for meetings, at which a fifth of
 # the voters (`roll`) must be `present`. A member is present after voting or pressing "I am here".
+# A third of those must vote, because people go home without saying so.
 # The other policies are for votes between meetings ("by mail"), in which a fifth of the voters must
 # cast a ballot. These votes change members and rules, so their conditions keep a few members from
 # deciding while the others abstain.
@@ -41,10 +42,12 @@ powers:
 policies:
   majority:
     method: yesno
-    conditions: ["present >= 1/5 of roll else no_quorum", "yes > no"]
+    conditions: ["present >= 1/5 of roll else no_quorum", "yes > no",
+                 "yes + no + abstain >= 1/3 of present else no_quorum"]
   two-thirds:
     method: yesno
-    conditions: ["present >= 1/5 of roll else no_quorum", "yes >= 2/3 of yes + no"]
+    conditions: ["present >= 1/5 of roll else no_quorum", "yes >= 2/3 of yes + no",
+                 "yes + no + abstain >= 1/3 of present else no_quorum"]
   majority-by-mail: {method: yesno, pass: [1, 2, ">"], quorum: [1, 5, heads],
                      conditions: ["yes > abstain", "yes >= 1/10 of roll", "yes >= 2"]}
   two-thirds-by-mail: {method: yesno, pass: [2, 3, ">="], quorum: [1, 5, heads],
@@ -134,6 +137,7 @@ tracks:
 
   rescind: # undoes an adopted motion, which its author names with `--replaces`
     title: Rescind a motion
+    max_open: 1
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject}
@@ -142,6 +146,7 @@ tracks:
 
   appeal: # overrules the president. `may` lets the proposal use these two powers
     title: Appeal against the president
+    max_open: 1
     may: [moderate, "group:committee"]
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,

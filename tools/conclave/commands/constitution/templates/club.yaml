@@ -39,11 +39,14 @@ policies:
   admission: {title: Admission, method: yesno, pass: [2, 3, ">="],
               conditions: ["present > 1/4 of roll else no_quorum", "yes > no", "yes > abstain"]}
   # At a meeting, a member is `present` after voting or pressing "I am here".
+  # A third of those must vote, because people go home without saying so.
   meeting-majority: {title: Majority at a meeting, method: yesno,
-                     conditions: ["present >= 1/4 of roll else no_quorum", "yes > no"]}
+                     conditions: ["present >= 1/4 of roll else no_quorum", "yes > no",
+                                  "yes + no + abstain >= 1/3 of present else no_quorum"]}
   meeting-two-thirds: {title: Two thirds at a meeting, method: yesno,
                        conditions: ["present >= 1/4 of roll else no_quorum",
-                                    "yes >= 2/3 of yes + no"]}
+                                    "yes >= 2/3 of yes + no",
+                                    "yes + no + abstain >= 1/3 of present else no_quorum"]}
   # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
   # EDIT: an election is secret if its policy has `hidden`. Without trustees, or three members of
   # equal weight, `constitution apply` warns you and removes that key.
@@ -115,6 +118,13 @@ tracks:
          meeting: {notice: 10d, name: annual}, takes: [close-debate]}
       - {name: vote, kind: vote, by: [members], policy: meeting-majority, open_for: 5m,
          meeting: {notice: 10d, name: annual}}
+
+  special-meeting: # a quarter of the members call a meeting, which the board cannot cancel
+    title: Ask for a special meeting
+    may: [meeting.call]
+    steps:
+      - {name: petition, kind: review, by: [members], conditions: ["approve >= 1/4 of roll"],
+         objections: ignore, self_review: true, within: 30d, late: reject}
 
   admit:
     title: Admit an applicant
