@@ -171,6 +171,7 @@ async function amendMotion(_, club) {
   await second(club, bob, await submitted(eve), 'Go to the vote');
   await club.see(alice, 'The motion about it is decided first.');
   await voteInRoom(club, ['Yes', 'No', 'Yes']);
+  await club.pass(2 * MINUTES); // the shortest debate
   await openVote(club);
   await voteInRoom(club, ['Yes', 'Abstain', 'Yes']);
 }
@@ -179,7 +180,8 @@ async function elect(_, club) {
   const { alice, bob, cleo, dan, eve } = club;
   for (const person of [alice, bob, dan, eve]) {
     await club.go(person, MEETING, 'Election: Board');
-    for (const { name } of person === eve ? [eve] : [bob, cleo, dan]) await tick(person.page, name);
+    for (const { name } of person === eve ? [bob, eve] : [bob, cleo, dan])
+      await tick(person.page, name);
     await club.tap(person, 'Review my ballot', 'Cast my vote');
     await club.see(person, 'Your vote is in.', 'secret');
   }

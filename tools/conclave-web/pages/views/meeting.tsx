@@ -100,6 +100,7 @@ function About({ meeting }: { meeting: Api.Meeting }) {
     () => rememberMeeting(isAtWork ? { page, untilMs: Number(sitting.until) } : null),
     [sitting],
   );
+  const hasMotions = isAtWork || Boolean(sitting?.waiting.length);
   const span = cluster && !cluster.constitution && heldSpan(meeting);
   const actions = (
     <>
@@ -132,7 +133,7 @@ function About({ meeting }: { meeting: Api.Meeting }) {
       <div class="columns facts-first">
         <Circumstances meeting={meeting} />
         <div class="stack wide">
-          <Agenda meeting={meeting} />
+          {(meeting.agenda.length > 0 || !hasMotions) && <Agenda meeting={meeting} />}
           {sitting && !isAtWork && <Awaiting sitting={sitting} />}
           <Withhold texts={[title, meeting.place, ...meeting.agenda, meeting.reason]} />
           {span && <Attendance meeting={meeting} span={span} />}

@@ -52,7 +52,18 @@ function Running({ sitting }: Props) {
   const { current = [], polls = [], decisions = [] } = useBusiness(sitting).value ?? {};
   const [latest] = decisions;
   if (current.length > 0)
-    return current.map((motion) => <Question key={motion.proposal.id} {...motion} />);
+    return (
+      <>
+        {current.map((motion) => (
+          <Question key={motion.proposal.id} {...motion} />
+        ))}
+        {latest && (
+          <p>
+            <bdi>{latest.tally.title}</bdi> · <b>{outcomeOf(latest)}</b>
+          </p>
+        )}
+      </>
+    );
   return (
     <>
       {latest && (
