@@ -104,10 +104,12 @@ function sourcesOf(entries) {
   }
   return [...reached].flatMap((name) => Object.keys(bundle.metafile.outputs[name]?.inputs ?? {}));
 }
+// app.tsx contains Home, which loads its own part when it is shown.
+const isOfHome = (file) => /^(views\/home|parts\/first_run)/.test(file);
 const parts = {
   home: sourcesOf(['app.tsx']),
   join: sourcesOf(['app.tsx', 'views/join.tsx', 'views/sign_in.tsx']),
-  poll: sourcesOf(['app.tsx', 'views/poll.tsx']),
+  poll: sourcesOf(['app.tsx', 'views/poll.tsx']).filter((file) => !isOfHome(file)),
   all: sources(),
 };
 const catalogues = languages().flatMap((language) =>
