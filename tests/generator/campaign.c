@@ -424,6 +424,20 @@ static void hold_debate(struct campaign *campaign)
     }
 }
 
+/* Brings a new item through the next meeting. */
+static void hold_meeting(struct campaign *campaign)
+{
+    char id[LIMIT_ID_BYTES + 1];
+    (void)snprintf(id, sizeof id, "item-%" PRIu64, ++campaign->history->serial);
+    begin_body(campaign, 4, id);
+    put_text(&campaign->body, "title", id);
+    put_text(&campaign->body, "body", id);
+    put_text(&campaign->body, "category", "item");
+    if (send_as_members(campaign, "proposal.submit", 1)) {
+        carry_through(campaign, id);
+    }
+}
+
 void campaign_play(struct history *history)
 {
     static const unsigned turnouts[] = {100, 100, 100, 100, 100, 100, 60, 0};
@@ -435,6 +449,10 @@ void campaign_play(struct history *history)
     campaign.wait_most_ms = chance(&history->random, 70) ? WAIT_MAX_MS : 0;
     if (debates_are_held(history) && chance(&history->random, 15)) {
         hold_debate(&campaign);
+    }
+    if (debates_are_held(history) && history->version >= STATE_VERSION_6 &&
+        campaign.wait_most_ms != 0 && chance(&history->random, 15)) {
+        hold_meeting(&campaign);
     }
     for (unsigned i = 0; i < LOOKS; i++) {
         const struct name *name = names_pick(&history->names, "proposal", &history->random);

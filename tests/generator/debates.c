@@ -52,7 +52,7 @@ static const struct entry {
       "{'method':'yesno','conditions':['yes >= 9','present >= 1/2 of roll else no_quorum']}",
       "{'method':'yesno','conditions':['yes >= 3 by affiliation','yes in guests > no in "
       "guests']}"}},
-    {"file powers", "preside", {"[]", "['members']", "['guests']"}},
+    {"file powers", "preside", {"[]", "['members']", "['members']", "['guests']"}},
     {"file meetings",
      "assembly",
      {"{'title':'Assembly','at':1767225600000,'for_ms':86400000,'repeat':'weekly'}"}},

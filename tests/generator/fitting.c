@@ -29,6 +29,7 @@ static const struct range presences[] = {
     {"file", "default_category", 60, 0},
     {"file", "confirm_joins", 80, 0},
     {"file", "groups", 100, 0},
+    {"file", "meetings", 90, 0},
     {"file", "powers", 97, 0},
     {"file_group", "seats", 65, 0},
     {"file_group", "term", 60, 0},
