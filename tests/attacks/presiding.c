@@ -232,6 +232,7 @@ ATTACK(pass_the_accounts_at_another_meeting_or_a_sudden_continuation)
     REFUSED("file_step_meeting",
             propose("ada", "drop", AMENDMENT, amended("meetings.annual", "group", "'committee'")));
     meet("annual", "ada bob");
+    take_up("ada", "annual", "accounts");
     REFUSED("adjourn_early",
             act("ada", "meeting.close", "{'id':'annual','resume_at':%llu}", time_in(9 * DAY)));
     act("ada", "meeting.close", "{'id':'annual','resume_at':%llu}", time_in(11 * DAY));
