@@ -1,6 +1,7 @@
 /* Who may hold a seat, under further/seats.yaml. Terms last 100 days. At first m1 is the head, m2
  * the auditor, m3 sits on the panel, and the guild is m1, m3 and m4. ada does anything by hand. */
 #include "clauses/elections.h"
+#include "support/constitution.h"
 #include "unit/support/machine_audit.h"
 
 #define HEAD(number_) "election.head." #number_
@@ -241,4 +242,18 @@ STORY(seat_rules_come_with_version_6)
     stand("early", HEAD(1)); /* version 5 has recorded only the registration */
     win("early", HEAD(1));
     expect_status("m2." HEAD(1), "withdrawn");
+}
+
+STORY(founder_is_seated_after_log_time_was_set_back)
+{
+    wait_for(DAY);
+    admit("bob");
+    stage_sign_as("ada");
+    machine_set_back_as(&stage.machine, "ada", HOUR);
+    json_t *file = stage_read_template("club"); /* `adopt` waits, which needs an unchanged clock */
+    json_t *keys = machine_json("{'initial':['ada','bob'],'member_for':864000000}");
+    json_t *board = json_object_get(json_object_get(file, "groups"), "board");
+    assert_int_equal(json_object_update_new(board, keys), 0);
+    act("ada", "constitution.apply", "%s", constitution_body(&stage.machine, json_incref(file)));
+    expect_holders("board", "ada bob");
 }

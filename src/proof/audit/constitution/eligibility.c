@@ -105,8 +105,10 @@ const char *audit_eligibility_object(const struct audit *audit, const struct aud
          !audit_defends_term(group, person, &group->election->election.stake))) {
         return "the member had served too many terms";
     }
-    return wait_ms > 0 && person->since_ms > audit->constitution.first->time_ms &&
-                   now_ms < person->since_ms + wait_ms
+    /* If log time was set back, a member at the first adoption can seem to have joined after it. */
+    uint64_t founded_ms = audit->constitution.first->time_ms;
+    bool is_founder = person->since_ms <= founded_ms || now_ms == founded_ms;
+    return wait_ms > 0 && !is_founder && now_ms < person->since_ms + wait_ms
                ? "the member was too new"
                : NULL;
 }
