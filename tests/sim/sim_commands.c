@@ -169,7 +169,8 @@ const char *sim_command_policy(struct sim *sim, struct buffer *body, unsigned nu
 
 const char *sim_command_open(struct sim *sim, struct buffer *body, unsigned number)
 {
-    static const char *const presets[] = {"simple-majority", "super-majority-80", "unanimous"};
+    static const char *const presets[] = {"simple-majority", "super-majority-80", "unanimous",
+                                          "yes-or-no"};
     char name[SIM_NAME];
     (void)snprintf(name, sizeof name, "poll-%u", number);
     bool some = draw(sim, 4) == 0;
@@ -204,7 +205,7 @@ const char *sim_command_open(struct sim *sim, struct buffer *body, unsigned numb
             (void)snprintf(name, sizeof name, "policy-%u", (unsigned)policy);
             pair(body, "policy", name);
         } else {
-            pair(body, "policy", presets[draw(sim, 3)]);
+            pair(body, "policy", presets[draw(sim, proposal == NULL ? 4 : 3)]);
         }
     }
     pair_number(body, "open_for_ms",

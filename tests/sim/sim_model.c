@@ -263,7 +263,7 @@ const struct sim_poll *sim_model_ask(struct sim *sim, struct sim_proposal *propo
                                      const struct sim_step *step, const char *policy)
 {
     struct sim_model *model = sim->model;
-    const struct sim_policy *asked = sim_policy_of(model, slice_of_text(policy));
+    const struct sim_policy *asked = sim_policy_of_question(model, slice_of_text(policy));
     ASSERT(asked != NULL);
     if (sim_options_needed(&asked->rule)) {
         return NULL;
@@ -310,8 +310,8 @@ static const char *open_poll(struct sim *sim, const msgpack_object *body)
         const msgpack_object *question = unpack_item(questions, i);
         sim_model_name(poll->questions[i], unpack_get(question, "id"));
         sim_model_name(poll->policies[i], unpack_get(question, "policy"));
-        struct sim_policy *policy =
-            sim_policy_of(model, unpack_bytes(unpack_get(question, "policy")));
+        const struct sim_policy *policy =
+            sim_policy_of_question(model, unpack_bytes(unpack_get(question, "policy")));
         if (policy == NULL) {
             free(poll);
             return i == 0 && unpack_get(question, "proposal") == NULL ? "unknown_policy" : "?";

@@ -98,14 +98,14 @@ bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, b
                          struct sim_agenda *agenda)
 {
     static const char letters[] = "abcd";
-    static const char *const policies[] = {"approval",  "ranked",    "ranked-election",
-                                           "seats",     "contest-0", "contest-1",
-                                           "contest-1", "contest-1"};
+    static const char *const policies[] = {
+        "approval",  "ranked",    "ranked-election", "seats",          "contest-0", "contest-1",
+        "contest-1", "contest-1", "choose-one",      "choose-several", "rank"};
     if (sim->model->rules < SIM_OPTIONS_FROM || draw(sim, 3) == 0) {
         return false;
     }
-    const char *policy = early ? "contest-0" : policies[draw(sim, 8)];
-    const struct sim_policy *known = sim_policy_of(sim->model, slice_of_text(policy));
+    const char *policy = early ? "contest-0" : policies[draw(sim, 11)];
+    const struct sim_policy *known = sim_policy_of_question(sim->model, slice_of_text(policy));
     if (known == NULL) {
         return false;
     }
@@ -113,7 +113,8 @@ bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, b
     uint32_t first = (uint32_t)draw(sim, SIM_OPTIONS); /* so that the listed order varies */
     bool has_gates = known->rule.veto || known->rule.experts;
     bool several = draw(sim, 4) < (known->rule.stv ? 3 : 1) && (!has_gates || draw(sim, 10) == 0);
-    bool of_proposals = draw(sim, 4) != 0;
+    bool is_quick = sim_policy_of(sim->model, slice_of_text(policy)) == NULL;
+    bool of_proposals = draw(sim, 4) != 0 && !is_quick;
     codec_write_map(body, several ? 5 : 4);
     pair(body, "id", id);
     pair(body, "title", "Which?");

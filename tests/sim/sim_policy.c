@@ -7,6 +7,8 @@
 /* The first state machine version that refuses policies that can never pass. */
 #define POSSIBLE 4u
 
+#define QUICK_FROM 6u /* the first state machine version with quick questions */
+
 void sim_model_name(char name[SIM_NAME], const msgpack_object *value)
 {
     struct slice text = unpack_bytes(value);
@@ -23,6 +25,25 @@ struct sim_policy *sim_policy_of(struct sim_model *model, struct slice id)
         }
     }
     return NULL;
+}
+
+const struct sim_policy *sim_policy_of_question(struct sim_model *model, struct slice id)
+{
+    /* as docs/reference/SEMANTICS.md has them */
+    static const struct sim_policy quick[] = {
+        {"yes-or-no", {.base = 'd', .pass = {1, 2}, .max = 1}},
+        {"choose-one",
+         {.approval = true, .most = 1, .base = 'd', .pass = {0, 1}, .at_least = true, .max = 1}},
+        {"choose-several",
+         {.approval = true, .base = 'd', .pass = {0, 1}, .at_least = true, .max = 1}},
+        {"rank", {.ranked = true, .pass = {1, 2}, .max = 1}},
+    };
+    for (size_t i = 0; model->rules >= QUICK_FROM && i < sizeof quick / sizeof quick[0]; i++) {
+        if (slice_is_text(id, quick[i].id)) {
+            return &quick[i];
+        }
+    }
+    return sim_policy_of(model, id);
 }
 
 static struct sim_share share_of(const msgpack_object *array)

@@ -10,6 +10,9 @@ void sim_model_name(char name[SIM_NAME], const msgpack_object *value);
 /* Returns the policy with this id, or NULL. */
 struct sim_policy *sim_policy_of(struct sim_model *model, struct slice id);
 
+/* Like sim_policy_of, but also knows the policies of quick questions, which no track can name. */
+const struct sim_policy *sim_policy_of_question(struct sim_model *model, struct slice id);
+
 /* Applies policy.put. Returns the result code. */
 const char *sim_policy_put(struct sim_model *model, const msgpack_object *body);
 
