@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "clauses/elections.h"
+#include "client/words/election.h"
 #include "unit/support/key_steps.h"
 
 #define REVOKE(member_) "{'member.revoke':{'id':'" member_ "'}}"
@@ -90,6 +91,70 @@ STORY(template_club_elects_without_its_silent_members)
         wait_for(MOMENT);
     }
     expect_holders("board", "ada bob cy");
+}
+
+#define FIRST_ELECTION "election.board.1"
+
+static void begin_secret_election(const char *leavers)
+{
+    admit("bob cy");
+    hide("policies.election", "secret");
+    write_in("policies.second-vote", "hidden", "'secret'");
+    adopt("club");
+    stand("ada bob", FIRST_ELECTION);
+    act(leavers, "member.leave", "{}");
+    wait_for_step(FIRST_ELECTION);
+    wait_for(MOMENT);
+}
+
+/* Two members make elections open, and then elect a board. */
+static void expect_open_election(void)
+{
+    expect_status(FIRST_ELECTION, "rejected");
+    const char *told = words_election(stage_ask("proposal.get", "{'id':'" FIRST_ELECTION "'}"));
+    assert_non_null(strstr(told, "makes elections public"));
+    propose("bob", "open", AMENDMENT,
+            amended("policies", "election", "{'method':'approval','pass':[1,2,'>']}"));
+    wait_for_step("open");
+    settle("open", "ada bob", "");
+    expect_status("open", "accepted");
+    wait_for(DAY + MOMENT);
+    const char *next =
+        answer_text(stage_ask("group.get", "{'group':'board'}"), "election.proposal");
+    stand("ada bob", next);
+    wait_for_step(next);
+    vote("ada bob", "['ada','bob']", next);
+    wait_for_count(next);
+    wait_for(MOMENT);
+    expect_holders("board", "ada bob");
+}
+
+STORY(template_club_of_two_gets_a_board)
+{
+    begin_secret_election("cy");
+    expect_proposal(FIRST_ELECTION, "step.reason", "'secret_roll_small'");
+    expect_open_election();
+}
+
+STORY(template_club_without_trustees_gets_a_board)
+{
+    begin_secret_election("");
+    wait_for(4 * DAY);
+    expect_result(FIRST_ELECTION, "not_opened");
+    expect_proposal(FIRST_ELECTION, "step.reason", "'vote_not_opened'");
+    expect_open_election();
+}
+
+STORY(template_club_with_two_secret_ballots_gets_a_board)
+{
+    begin_secret_election("");
+    for (unsigned i = 0; i < 2; i++) {
+        vote_hidden("ada bob", "['ada','bob']", FIRST_ELECTION);
+        wait_for_step(FIRST_ELECTION);
+        wait_for(MOMENT);
+    }
+    expect_proposal(FIRST_ELECTION, "step.reason", "'vote_too_few'");
+    expect_open_election();
 }
 
 STORY(template_club_gives_no_weight_by_abstentions)

@@ -71,6 +71,20 @@ struct answer words_chosen(struct answer tally)
                      words_seated_instead(tally)[0] != '\0' ? "election.seated" : "result.winners");
 }
 
+/* Advises a group whose election has failed only because its ballots are hidden. */
+static const char *way_out(struct answer proposal)
+{
+    static const char *const reasons[] = {"hidden_no_trustees", "hidden_roll_large",
+                                          "secret_roll_small",  "secret_weights",
+                                          "vote_not_opened",    "vote_too_few"};
+    for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
+        if (answer_is(proposal, "step.reason", reasons[i])) {
+            return words_say(proposal.scope, "election.way_out");
+        }
+    }
+    return "";
+}
+
 const char *words_election(struct answer proposal)
 {
     struct scope *scope = proposal.scope;
@@ -85,11 +99,11 @@ const char *words_election(struct answer proposal)
     bool has_empty_seats = answer_is(proposal, "stage", "rejected") ||
                            (answer_is(proposal, "stage", "accepted") &&
                             answer_count(election, "seated") < answer_u64(election, "seats"));
-    return words_sentences(scope, about,
-                           answer_has(election, "rest") && answer_has(election, "vacant")
-                               ? words_say(scope, "election.rest")
-                               : "",
-                           about_members(election, "seated", "election.seated"),
-                           words_skipped(election),
-                           has_empty_seats ? words_say(scope, "election.repeated") : "");
+    return words_sentences(
+        scope, about,
+        answer_has(election, "rest") && answer_has(election, "vacant")
+            ? words_say(scope, "election.rest")
+            : "",
+        about_members(election, "seated", "election.seated"), words_skipped(election),
+        has_empty_seats ? words_say(scope, "election.repeated") : "", way_out(proposal));
 }

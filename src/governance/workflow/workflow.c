@@ -6,6 +6,7 @@
 #include "governance/poll/call.h"
 #include "governance/proposal/proposal_record.h"
 #include "governance/run/discussed.h"
+#include "governance/run/election_record.h"
 #include "governance/state/outage.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/floor.h"
@@ -88,6 +89,13 @@ static enum conclave_code undecided(struct workflow *workflow, enum workflow_run
 
 static enum conclave_code without_quorum(struct workflow *workflow)
 {
+    const struct poll *poll = workflow->context->poll;
+    uint32_t least = poll->hidden.hiding.least;
+    if (workflow->context->head.state_version >= STATE_VERSION_6 &&
+        workflow_run_is_election(&workflow->run) && poll->cast_heads < least) {
+        refusal_pack(&workflow->run.why, REFUSAL_VOTE_TOO_FEW,
+                     &(struct refusal_details){.poll = poll->id, .least = least});
+    }
     return undecided(workflow, STUCK_NO_QUORUM);
 }
 
@@ -103,7 +111,7 @@ static enum conclave_code not_opened(struct workflow *workflow)
     if (workflow->run.state == RUN_ACTIVE && workflow->run.kind == STEP_VOTE) {
         note_not_opened(workflow);
     }
-    return without_quorum(workflow);
+    return undecided(workflow, STUCK_NO_QUORUM);
 }
 
 /* Handles a vote on several options that chose another proposal, or none because of a tie. Under

@@ -133,7 +133,8 @@ tracks:
 
   # The cluster begins an election six weeks before the terms end, or when two seats are vacant.
   # After a tie, the members vote again on the tied candidates. If too few vote, a second vote
-  # needs no quorum, only three ballots if it is secret.
+  # needs no quorum, but a secret one needs three ballots and running trustees. A failed election is
+  # repeated. The track `amend` has open ballots, so the members can always remove `hidden`.
   election:
     title: Election
     elects: {group: board, before: 42d}
