@@ -189,7 +189,7 @@ async function call({ team, next, site }) {
     '2. “Keep bees”',
     `${site}/meetings/annual`,
   );
-  has(await next('mira', /^Einladung: Annual meeting/), 'Wo: Club house', `${site}/join#`);
+  has(await next('mira', /^Einladung: Jahresversammlung/), 'Wo: Club house', `${site}/join#`);
   await team.submit('ada', 'meeting.update', { id: 'annual', place: 'Town hall' });
   has(
     await next('bob', /^Changed: Annual meeting/),
@@ -310,7 +310,7 @@ async function wait({ cluster, clock, relay, team, next }) {
   await relay.restartMailer();
   has(await next('bob', /^Reminder: Annual meeting/), inTokyo(91), 'Town hall');
   assert.doesNotMatch(
-    (await next('mira', /^Erinnerung: Annual meeting/)).text,
+    (await next('mira', /^Erinnerung: Jahresversammlung/)).text,
     /join#/,
     'the link has expired',
   );

@@ -162,6 +162,11 @@ async function readInGerman({ site, page }) {
     'Aus dem Vorstand abberufen',
     'Mehrheit in der Versammlung',
   );
+  for (const where of ['/', '/calendar']) {
+    await page.goto(site + where);
+    await sees(page, 'Jahresversammlung');
+    assert.doesNotMatch(await textOf(page), /Annual meeting/);
+  }
   await page.evaluate(() => localStorage.removeItem('conclave-language'));
 }
 

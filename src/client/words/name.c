@@ -131,8 +131,7 @@ static const char *ask(struct scope *scope, const struct lookup *lookup, const c
     return name;
 }
 
-/* Returns the title of a part of the rules, translated if it is a template's. */
-static const char *translated(struct scope *scope, const char *name, const char *title)
+const char *words_of_part(struct scope *scope, const char *name, const char *title)
 {
     struct builder key = builder_begin(scope);
     for (const char *at = words_folded(scope, title); *at != '\0'; at++) {
@@ -172,7 +171,7 @@ const char *words_name(struct scope *scope, enum words_object object, const char
     }
     if (object == WORDS_GROUP || object == WORDS_MEETING || object == WORDS_TRACK ||
         object == WORDS_POLICY) {
-        name = translated(scope, id, name);
+        name = words_of_part(scope, id, name);
     }
     return lookup->is_quoted ? words_say(scope, "text.title", "title", words_of_title(scope, name))
                              : name;

@@ -32,6 +32,9 @@ bool words_have_names(void);
  * none, or if words_use_names is not in force. */
 const char *words_name(struct scope *scope, enum words_object object, const char *id);
 
+/* Returns the title of a part of the rules, translated if it is a template's. */
+const char *words_of_part(struct scope *scope, const char *name, const char *title);
+
 /* Translates the title that the state machine gives to an election. Returns others as they are. */
 const char *words_of_title(struct scope *scope, const char *title);
 

@@ -374,7 +374,8 @@ struct answer meeting_minutes_make(struct source *source,
                param_text("kind",
                           words_capital(
                               scope, words_say(scope, is_over ? "minutes.kind" : "minutes.draft"))),
-               compose_text_at("title", taker.sitting, "title"),
+               param_text("title", words_of_part(scope, answer_text(taker.sitting, "meeting"),
+                                                 answer_text(taker.sitting, "title"))),
                compose_value("facts", facts_of(&taker)), compose_value("sections", sections),
                param_text("record", words_capital(scope, words_say(scope, "minutes.record")))));
     add_written(&taker, request->revision, minutes);

@@ -1,6 +1,7 @@
 // Links to proposals, polls, decisions, meetings and groups by their titles.
 import { useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
+import { titleWords } from '../lib/steps.ts';
 import { pageOf } from '../lib/todo.ts';
 
 const ROUTES = {
@@ -20,7 +21,8 @@ export async function titleOf(on: string) {
     return (await get('decisions/{poll}/{question}', { poll: id, question, words })).tally.title;
   if (kind === 'group') return (await get('groups/{group}', { group: id, words })).title || id;
   const route = kind === 'proposal' || kind === 'poll' ? ROUTES[kind] : ROUTES.meeting;
-  return (await get(route, { id, words })).title;
+  const { title } = await get(route, { id, words });
+  return kind === 'meeting' ? titleWords(id, title) : title;
 }
 
 /** Shows the title of a subject. If it cannot be loaded, its id stands in. */

@@ -10,6 +10,7 @@ import { maySome, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { navigate } from '../lib/router.ts';
 import { saveAnswer } from '../lib/save.ts';
+import { titleWords } from '../lib/steps.ts';
 import { clockTime, dayOf, Time, timeZone } from '../lib/time.tsx';
 import {
   Action,
@@ -58,7 +59,7 @@ async function loadEvents(member: string | undefined): Promise<Dated[]> {
     list('meetings', { coming: true }, 'id'),
   ]);
   const coming = meetings.flatMap(({ id, title, next, repeat, place }) =>
-    next ? { uid: `meeting-${id}@`, title, at: next, place, repeat } : [],
+    next ? { uid: `meeting-${id}@`, title: titleWords(id, title), at: next, place, repeat } : [],
   );
   const deadlines = calendar.items.filter(
     ({ uid, cancelled }) => !uid.startsWith('meeting-') && !cancelled,

@@ -6,6 +6,7 @@ import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
 import { seatedOf } from '../lib/options.ts';
 import { useCloseProofs } from '../lib/own_proofs.ts';
+import { titleWords } from '../lib/steps.ts';
 import { isAdopted } from '../lib/tally.ts';
 import { dayAndMonth, DateTile, dayAndTime } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
@@ -101,7 +102,7 @@ export function NextMeeting() {
         <Item
           lead={<DateTile at={at} />}
           href={`/${pathOf('meetings', meeting.id)}`}
-          title={meeting.title}
+          title={titleWords(meeting.id, meeting.title)}
         >
           {dayAndTime(at)}
           {meeting.place && (

@@ -3,6 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
+import { titleWords } from '../lib/steps.ts';
 import { dateTime, dayAndMonth, dayAndTime, fullTime, timeLeft } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { capital } from '../lib/words.ts';
@@ -159,7 +160,8 @@ function Recovery({ item, isOwn }: { item: Api.TodoItem; isOwn: boolean }) {
 /** The kinds whose title is an English text of the cluster. Their description takes its place. */
 const UNTITLED = ['asks', 'apply'];
 
-function titleOf({ kind, title, words }: Api.TodoItem) {
+function titleOf({ kind, id, title, words }: Api.TodoItem) {
+  if (['meeting', 'moved', 'cancelled'].includes(kind)) return titleWords(id, title);
   if (kind === 'notices') return t('Unread notices');
   if (kind === 'restored') return t('Our records were restored from a backup.');
   if (kind === 'restorer') return t('Get a recovery code');

@@ -5,7 +5,6 @@ import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { language, t } from '../lib/language.tsx';
 import { saveAnswer } from '../lib/save.ts';
-import { titleWords } from '../lib/steps.ts';
 import { toLocalInput, timeZone } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Action, Heading, Loaded, Section } from '../parts/parts.tsx';
@@ -117,7 +116,7 @@ function Document({ minutes }: { minutes: Api.Minutes }) {
       <Heading
         title={
           <>
-            {kind}: <bdi>{titleWords(meeting, title)}</bdi>
+            {kind}: <bdi>{title}</bdi>
           </>
         }
         actions={actions}

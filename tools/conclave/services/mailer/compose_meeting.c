@@ -4,6 +4,7 @@
 
 #include "client/answer/fields.h"
 #include "client/report/timezone.h"
+#include "client/words/name.h"
 #include "client/words/time.h"
 #include "services/mailer/draft.h"
 #include "shared/todo/meetings.h"
@@ -85,13 +86,13 @@ const char *compose_meeting(struct draft *draft, struct answer item, struct answ
     uint64_t off_ms = find_cancelled(meeting, listed, was_ms);
     bool is_off = off_ms != 0;
     uint64_t at_ms = is_off ? off_ms : answer_u64(meeting, "next");
+    const char *title = words_of_part(scope, answer_text(meeting, "id"), safe(meeting, "title"));
     const char *subject = words_say(scope,
                                     is_off        ? "mail.meeting.cancelled"
                                     : has_changed ? "mail.meeting.changed"
                                     : was_ms != 0 ? "mail.meeting.reminder"
                                                   : "mail.meeting.called",
-                                    "title", safe(meeting, "title"), "time",
-                                    words_date(scope, at_ms));
+                                    "title", title, "time", words_date(scope, at_ms));
     struct answer lines = words_list(scope);
     words_add(lines, subject);
     if (has_changed && !is_off) {
