@@ -75,6 +75,40 @@ ATTACK(rush_a_vote_past_the_debate_and_its_amendment)
     REFUSED("floor_taken", open_vote("ada", "a"));
 }
 
+ATTACK(open_the_vote_before_anybody_can_write_an_amendment)
+{
+    found("a");
+    expect_proposal("a", "debate.takes.0.track", "'amend-motion'");
+    assert_int_equal(answer_count(stage_ask("proposal.get", "{'id':'a'}"), "debate.takes"), 1);
+    REFUSED("attached_track", attach("ada", "enough", "a", "close-debate"));
+    attach_seconded("eve", "change", "amend-motion");
+    expect_proposal("a", "debate.waits_for", "null");
+    wait_for(400 * DAY);
+    meet("regular", "ada cy");
+    wait_for(3 * MINUTE);
+    REFUSED("floor_taken", open_vote("ada", "a"));
+    settle("change", "cy eve", "ada");
+    expect_proposal("a", "body", "'change'");
+}
+
+/* Each vote takes five minutes, and the next motion is always seconded before it ends. */
+ATTACK(use_up_the_time_of_an_amendment_with_postponements)
+{
+    found("a");
+    meet("regular", "ada cy");
+    take_up("ada", "regular", "a");
+    wait_for(MINUTE);
+    attach_seconded("m1", "later-0", "postpone");
+    attach_seconded("eve", "change", "amend-motion");
+    for (int i = 1; i <= 4; i++) { /* at minutes 1, 6, 11 and 16 of 60 */
+        attach_seconded(i % 2 == 0 ? "m1" : "m2", TEXT("later-%d", i), "postpone");
+        settle(TEXT("later-%d", i - 1), "", "cy eve");
+    }
+    settle("change", "cy eve", "ada");
+    expect_proposal("a", "body", "'change'");
+    expect_status("later-4", "voting at vote");
+}
+
 ATTACK(stall_a_meeting_alone)
 {
     found("a b");
@@ -202,6 +236,27 @@ ATTACK(hold_up_a_meeting_by_not_counting_a_secret_vote)
     expect_status("a", "accepted");
 }
 
+ATTACK(hold_up_a_meeting_with_the_second_round_of_a_sealed_vote)
+{
+    write_in("tracks", "quick",
+             "{'categories':['quick'],'steps':[{'name':'vote','kind':'vote','policy':'majority',"
+             "'open_for':600000,'second':3600000,'meeting':{}}]}");
+    hide("tracks.quick.steps.0", "sealed");
+    found("b");
+    propose("cy", "a", CATEGORY("quick"));
+    meet("regular", "ada m1..m3");
+    take_up("ada", "regular", "a");
+    put_to_vote("ada", "regular", "a");
+    vote_hidden("m1..m3", "yes", "a");
+    wait_for_opening("a");
+    trustees_work(TRUSTEES, "a");
+    vote_hidden("m1 m2", "no", "a");
+    take_up("ada", "regular", "b");
+    wait_for_opening("a");
+    expect_status("a", "rejected");
+    expect_floor("b");
+}
+
 ATTACK(let_an_empty_room_reject_a_motion)
 {
     found("a");
@@ -243,16 +298,52 @@ ATTACK(pass_the_accounts_at_another_meeting_or_a_sudden_continuation)
     expect_status("accounts", "accepted");
 }
 
-ATTACK(close_the_meeting_that_the_members_have_called)
+static void petition(void)
 {
-    found("a");
     propose("cy", "petition",
             EFFECTS("{'meeting.call':{'id':'special','title':'T','at':%llu,'for_ms':3600000}}"),
             time_in(11 * DAY));
+}
+
+ATTACK(close_the_meeting_that_the_members_have_called)
+{
+    found("a");
+    petition();
     approve("ada bob cy dee eve m1..m5", "petition");
     meet("special", "ada cy");
     REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
     take_up("cy", "special", "a");
+}
+
+ATTACK(park_an_item_elsewhere_to_close_the_members_meeting)
+{
+    found("a");
+    petition();
+    approve("ada bob cy dee eve m1..m5", "petition");
+    act("ada", "meeting.call", "{'id':'side','title':'T','at':%llu,'for_ms':7200000}",
+        time_in(11 * DAY + MINUTE));
+    meet("side", "ada");
+    take_up("ada", "side", "a");
+    act("ada cy", "meeting.attend", "{'id':'special'}");
+    REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
+    act("ada", "meeting.close", "{'id':'side'}");
+    wait_for(MOMENT);
+    REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
+    take_up("cy", "special", "a");
+    put_to_vote("ada", "special", "a");
+    act("ada", "meeting.close", "{'id':'special'}");
+}
+
+ATTACK(skip_a_running_meeting)
+{
+    write_in("meetings.regular", "skippable", "true");
+    found("a");
+    meet("regular", "ada cy");
+    REFUSED("meeting_in_session", act("ada", "meeting.set-occurrence",
+                                      "{'id':'regular','day':'2027-01-12','status':'cancelled'}"));
+    wait_for(DAY);
+    act("ada", "meeting.set-occurrence",
+        "{'id':'regular','day':'2027-02-12','status':'cancelled'}");
 }
 
 ATTACK(use_up_an_overdue_item_at_a_meeting_in_the_night)
@@ -301,12 +392,38 @@ ATTACK(flood_a_meeting)
     expect_proposal("flood-159", "step.meeting.carried", "true");
 }
 
-ATTACK(keep_a_club_from_passing_a_resolution)
+static void found_club(void)
 {
     stage_run_until(DECEMBER_MS);
     admit("bob cy dee eve m1..m3");
     seat("board", "ada bob");
     adopt("club");
+}
+
+ATTACK(keep_a_club_from_meeting)
+{
+    found_club();
+    move("a", CATEGORY("resolution"));
+    attach_seconded("eve", "change", "amend-motion");
+    petition();
+    approve("cy", "petition");
+    expect_status("petition", "submitted at petition");
+    approve("dee", "petition"); /* 2 of 8 */
+    wait_for(MOMENT);
+    REFUSED("meeting_of_effect", act("ada", "meeting.cancel", "{'id':'special'}"));
+    meet("special", "cy dee");
+    expect_status("change", "submitted at vote");
+    take_up("cy", "special", "a");
+    wait_for(MOMENT);
+    settle("change", "cy dee", "");
+    put_to_vote("cy", "special", "a");
+    settle("a", "cy dee", "");
+    expect_status("a", "accepted");
+}
+
+ATTACK(keep_a_club_from_passing_a_resolution)
+{
+    found_club();
     meet("annual", "ada cy");
     expect_answer("meeting.sitting", "{'id':'annual'}", "quorum.0.met", "true"); /* 2 of 8 */
     move("a", CATEGORY("resolution"));

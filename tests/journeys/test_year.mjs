@@ -110,6 +110,7 @@ async function prepareMeeting(_, club) {
   ]) {
     const address = await move(club, dan, 'resolution', title, text);
     await second(club, eve, address, 'This waits for the meeting');
+    await club.see(eve, 'Propose an amendment');
   }
   await club.pass(14);
 }

@@ -43,6 +43,12 @@ struct slice meeting_group_of(const struct meeting_call_body *body);
 enum conclave_code meeting_check_power(struct machine_context *context,
                                        const struct command *command, struct slice group) MUST_USE;
 
+/* Like meeting_check_power, but also refuses an officer while the meeting runs with items. Ending
+ * it by a change would avoid the checks of meeting.close. */
+enum conclave_code meeting_check_reschedule(struct machine_context *context,
+                                            const struct command *command,
+                                            const struct meeting *meeting) MUST_USE;
+
 /* Refuses the command unless it may change more than the agenda of the meeting. */
 enum conclave_code meeting_check_change(struct machine_context *context,
                                         const struct command *command,

@@ -28,8 +28,14 @@ enum conclave_code meeting_check_change(struct machine_context *context,
     if (meeting->origin == MEETING_BY_EFFECT && command->enactment == NULL) {
         return refuse(context, REFUSAL_MEETING_OF_EFFECT, .meeting = meeting->id);
     }
+    return meeting_check_reschedule(context, command, meeting);
+}
+
+enum conclave_code meeting_check_reschedule(struct machine_context *context,
+                                            const struct command *command,
+                                            const struct meeting *meeting)
+{
     TRY(meeting_check_power(context, command, meeting->group));
-    /* Ending a presided meeting in this way would avoid the checks of meeting.close. */
     struct key key;
     uint64_t at_ms = 0;
     bool has_business = false;

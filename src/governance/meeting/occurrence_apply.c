@@ -136,7 +136,7 @@ static enum conclave_code set(struct machine_context *context, const struct comm
     TRY(meeting_load_coming(context, body->id, copy, &was));
     bool skips = was.skippable && wanted.status != OCCURRENCE_MOVED;
     bool moves = !skips && was.movable_ms > 0 && wanted.status != OCCURRENCE_CANCELLED;
-    TRY(skips || moves ? meeting_check_power(context, command, was.group)
+    TRY(skips || moves ? meeting_check_reschedule(context, command, &was)
                        : meeting_check_change(context, command, &was));
     TRY(check_wanted(context, &was, body->day, &wanted));
     if (moves) {

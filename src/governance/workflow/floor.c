@@ -261,21 +261,13 @@ enum conclave_code floor_tend_ended(struct machine_context *context)
 {
     struct key prefix;
     struct scan scan;
-    struct slice rest;
-    struct slice notice;
     struct room room;
     meeting_queue_sitting_key(&prefix, NULL);
     scan_begin(&scan, &prefix);
     do {
-        TRY(scan_next(context->transaction, &scan, &rest, &notice));
-        if (rest.size <= 8 || rest.size > 8 + LIMIT_ID_BYTES || notice.size != 8) {
-            return CONCLAVE_CORRUPT;
-        }
-        const struct sitting_id id =
-            sitting_id_of(slice_of(rest.data + 8, rest.size - 8), load_be64(rest.data));
-        TRY(load_room(context, &id, &room));
+        TRY(room_next(context->transaction, &scan, context->head.time_ms, &room));
+        timer_add_load(context, 1);
     } while (room.takes_items);
-    room.given.notice_ms = load_be64(notice.data);
     TRY(meeting_queue_backlog(context->transaction, &room.given, &room.backlog));
     uint32_t item = room_is_debating(&room) ? room.floor.number : room.backlog.fresh;
     return item != 0 ? move_item(context, &room, item) : finish(context, &room);

@@ -78,6 +78,22 @@ enum conclave_code room_load(struct kv_transaction *transaction, const struct si
     return load_floor(room);
 }
 
+enum conclave_code room_next(struct kv_transaction *transaction, struct scan *scan, uint64_t now_ms,
+                             struct room *room)
+{
+    struct slice rest;
+    struct slice notice;
+    TRY(scan_next(transaction, scan, &rest, &notice));
+    if (rest.size <= 8 || rest.size > 8 + LIMIT_ID_BYTES || notice.size != 8) {
+        return CONCLAVE_CORRUPT;
+    }
+    const struct sitting_id id =
+        sitting_id_of(slice_of(rest.data + 8, rest.size - 8), load_be64(rest.data));
+    TRY(room_load(transaction, &id, now_ms, room));
+    room->given.notice_ms = load_be64(notice.data);
+    return CONCLAVE_OK;
+}
+
 enum conclave_code room_needed_notice(const struct room *room, uint64_t *notice_ms)
 {
     struct workflow_view view;
@@ -241,20 +257,36 @@ enum conclave_code presiding_check_item(const struct room *room, const struct me
     return CONCLAVE_OK;
 }
 
-/* Returns 0, or an unfinished item that the members' own meeting has to decide, or that came first
- * at an earlier meeting which was closed. Otherwise closing would be a veto. */
+/* Returns 0, or an unfinished item that came first at an earlier meeting which was closed.
+ * Otherwise closing would be a veto. */
 static uint32_t find_overdue(const struct room *room)
 {
     uint64_t closed_ms = room->put_off_ms;
     uint64_t carried_ms = room->floor.carried_ms;
-    if (room_is_debating(room) &&
-        (room->by_members || (carried_ms != 0 && carried_ms <= closed_ms))) {
+    if (room_is_debating(room) && carried_ms != 0 && carried_ms <= closed_ms) {
         return room->floor.number;
     }
-    if (room->due != 0 && (room->by_members || room->backlog.carried_ms <= closed_ms)) {
-        return room->due;
+    return room->backlog.carried_ms <= closed_ms ? room->due : 0;
+}
+
+/* Sets `item` to an item that the members' own meeting may still have to decide, or to 0. The
+ * body's other meetings count too, because an officer could park an item there. */
+static enum conclave_code find_unfinished(const struct room *room, uint32_t *item)
+{
+    struct key prefix;
+    struct scan scan;
+    struct room other;
+    enum conclave_code code = CONCLAVE_OK;
+    *item = room_is_debating(room) ? room->floor.number : room->backlog.first;
+    meeting_queue_sitting_key(&prefix, NULL);
+    scan_begin(&scan, &prefix);
+    while (*item == 0 &&
+           (code = room_next(room->transaction, &scan, room->now_ms, &other)) == CONCLAVE_OK) {
+        if (room_is_debating(&other) && slice_equal(other.given.group, room->given.group)) {
+            *item = other.floor.number;
+        }
     }
-    return room->by_members ? room->backlog.fresh : 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 /* Sets `item` to the current item if it names the member, or to one of the first waiting items that
@@ -287,7 +319,9 @@ enum conclave_code presiding_check_close(const struct room *room, const struct m
     }
     TRY(find_naming(room, member, item));
     bool named = *item != 0;
-    if (!named) {
+    if (!named && room->by_members) {
+        TRY(find_unfinished(room, item));
+    } else if (!named) {
         *item = find_overdue(room);
     }
     *obstacle = named ? REFUSAL_PRESIDE_NAMED : *item != 0 ? REFUSAL_CLOSE_OVERDUE : REFUSAL_NONE;

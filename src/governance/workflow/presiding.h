@@ -41,6 +41,11 @@ enum conclave_code room_load(struct kv_transaction *transaction, const struct si
                              uint64_t now_ms, struct room *room) MUST_USE;
 enum conclave_code room_find_presiders(struct room *room) MUST_USE;
 
+/* Loads the next sitting with business, in a scan of meeting_queue_sitting_key's prefix. It has the
+ * notice with which it began. Returns NOT_FOUND at the end. */
+enum conclave_code room_next(struct kv_transaction *transaction, struct scan *scan, uint64_t now_ms,
+                             struct room *room) MUST_USE;
+
 /* Returns whether an item has the floor and no poll yet. */
 static inline bool room_is_debating(const struct room *room)
 {

@@ -430,6 +430,10 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     if (!is_left && meeting->origin > action->origin) {
         return audit_action_wrong(action, "the constitution or a vote had set the meeting");
     }
+    if ((is_single || !is_left) && action->origin == AUDIT_BY_HAND &&
+        audit_convening_has_item(action, meeting)) {
+        return audit_action_wrong(action, "an item had the floor");
+    }
     if (cancels) {
         meeting->cancelled = true;
         return CONCLAVE_OK;

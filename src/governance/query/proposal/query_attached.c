@@ -88,9 +88,8 @@ static enum conclave_code find_takes(const struct query *query, const struct wor
     enum conclave_code code = query_now(query, &now_ms);
     code = code == CONCLAVE_OK ? track_load(query->transaction, run->track, 0, NULL, &newest)
                                : code;
-    if (code == CONCLAVE_OK && newest.version == run->version &&
-        attached_are_taken(run, track, now_ms)) {
-        *takes = track->steps[run->step].takes;
+    if (code == CONCLAVE_OK && newest.version == run->version) {
+        code = attached_find_takes(query->transaction, run, track, now_ms, takes);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -113,7 +112,8 @@ static enum conclave_code write_debate(const struct query *query, const struct w
     TRY(find_awaited(transaction, run->number, &awaited));
     TRY(attached_any(transaction, run->number, ATTACHED_OPTIONS, &has_options));
     struct codec_map map = codec_map_begin(buffer);
-    pair_string_or_nil(buffer, "waits_for", discusses ? awaited : slice_of("", 0));
+    pair_string_or_nil(buffer, "waits_for",
+                       discusses && run->awaits_meeting == 0 ? awaited : slice_of("", 0));
     pair_bool(buffer, "locked",
               (discusses && awaited.size > 0) || (has_options && attached_can_lock(run)));
     TRY(write_takes(transaction, &takes, buffer));

@@ -25,8 +25,14 @@ struct workflow;
 
 /* --- attached_place.c --- */
 
-/* Returns whether the present step of the workflow run takes attached proposals now. */
+/* Returns whether the present step of the workflow run has begun, and takes attached proposals. */
 bool attached_are_taken(const struct workflow_run *run, const struct track *track, uint64_t now_ms);
+
+/* Sets `takes` to the tracks whose proposals can be attached now. An item that waits for its call
+ * takes all but motions, so that the presiding member cannot cut off amendments by a quick vote. */
+enum conclave_code attached_find_takes(struct kv_transaction *transaction,
+                                       const struct workflow_run *run, const struct track *track,
+                                       uint64_t now_ms, struct labels *takes) MUST_USE;
 
 /* Notes the main proposal of a request in the placement, and sets `track` to the id of the attached
  * proposal's track, which may point into the store. Refuses the request if the main proposal does

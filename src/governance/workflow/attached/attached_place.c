@@ -5,6 +5,7 @@
 #include "governance/workflow/attached/attached.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/placement.h"
+#include "governance/workflow/presiding.h"
 #include "governance/workflow/workflow_step.h"
 
 enum conclave_code attached_open_main(struct workflow *main_workflow,
@@ -27,6 +28,26 @@ bool attached_are_taken(const struct workflow_run *run, const struct track *trac
     return !is_late || track_route(track, run->step, ROUTE_LATE) == ROUTE_DEFAULT;
 }
 
+enum conclave_code attached_find_takes(struct kv_transaction *transaction,
+                                       const struct workflow_run *run, const struct track *track,
+                                       uint64_t now_ms, struct labels *takes)
+{
+    const struct labels *all = &track->steps[run->step].takes;
+    bool awaits_call = false;
+    *takes = attached_are_taken(run, track, now_ms) ? *all : (struct labels){0};
+    if (run->state == RUN_ACTIVE && run->awaits_meeting != 0) {
+        TRY(presiding_in_force(transaction, &awaits_call));
+    }
+    for (uint32_t i = 0; awaits_call && i < all->count; i++) {
+        struct track_version taken;
+        TRY(track_load(transaction, all->items[i], 0, NULL, &taken));
+        if (taken.track.attaches != ATTACHES_MOVE) {
+            takes->items[takes->count++] = all->items[i];
+        }
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code attached_choose_track(struct machine_context *context,
                                          const struct placement_request *request,
                                          struct placement *placement, struct slice *track)
@@ -42,11 +63,14 @@ enum conclave_code attached_choose_track(struct machine_context *context,
     code = code == CONCLAVE_OK ? workflow_run_load(transaction, proposal.number, NULL, &run) : code;
     /* If the track has a newer version, the proposal is about to start again. */
     code = code == CONCLAVE_OK ? track_load(transaction, run.track, 0, NULL, &version) : code;
+    struct labels open = {0};
+    if (code == CONCLAVE_OK && run.version == version.version) {
+        code = attached_find_takes(transaction, &run, &version.track, context->head.time_ms, &open);
+    }
     if (store_failed(code)) {
         return code;
     }
-    if (code != CONCLAVE_OK || run.version != version.version ||
-        !attached_are_taken(&run, &version.track, context->head.time_ms)) {
+    if (code != CONCLAVE_OK || open.count == 0) {
         return refuse(context, REFUSAL_ATTACHED_NOT_NOW, .proposal = request->main);
     }
     if (request->main_revision != 0 && request->main_revision != proposal.revision) {
@@ -55,10 +79,10 @@ enum conclave_code attached_choose_track(struct machine_context *context,
     }
     const struct labels *takes = &version.track.steps[run.step].takes;
     *track = request->track.size == 0 && takes->count == 1 ? takes->items[0] : request->track;
-    if (!labels_have(takes, *track) || request->category.size > 0) {
+    if (!labels_have(&open, *track) || request->category.size > 0) {
         char names[PLACEMENT_NAMES_BYTES];
         return refuse(context, REFUSAL_ATTACHED_TRACK, .proposal = request->main,
-                      .value = placement_join_names(takes, names));
+                      .value = placement_join_names(&open, names));
     }
     placement->main = proposal.number;
     placement->main_revision = proposal.revision;

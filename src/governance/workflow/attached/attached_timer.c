@@ -115,21 +115,42 @@ static enum conclave_code take_turn(struct workflow *workflow)
     return workflow_vote_enqueue(workflow);
 }
 
-/* Lets the first vote of the queue open, unless another proposal still has its turn. */
-static enum conclave_code give_turn(struct machine_context *context, uint32_t main_number)
+/* Sets `next` to the proposal whose vote comes next, or to 0. The queue has motions first, and then
+ * the oldest. On the floor, a motion that is seconded after the first quarter of the debate waits
+ * in line. Otherwise two members could use up the time of the amendments with motions. */
+static enum conclave_code find_next(const struct workflow *workflow, uint32_t *next)
 {
-    struct workflow_run first;
+    const struct workflow_run *run = &workflow->run;
+    uint64_t quarter_ms = run->floor_ms + workflow->version.track.steps[run->step].within_ms / 4;
+    struct workflow_run each;
+    struct scan scan;
+    enum conclave_code code;
+    *next = 0;
+    attached_scan(&scan, run->number, ATTACHED_QUEUE);
+    while ((code = workflow_run_next(workflow->context->transaction, &scan, &each)) ==
+           CONCLAVE_OK) {
+        bool moves = each.attaches == ATTACHES_MOVE;
+        bool overtakes = moves && (run->floor == FLOOR_NONE || each.since_ms <= quarter_ms);
+        *next = overtakes || *next == 0 || each.number < *next ? each.number : *next;
+        if (overtakes || !moves) {
+            break;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Lets the next vote of the queue open, unless another proposal still has its turn. */
+static enum conclave_code give_turn(const struct workflow *workflow)
+{
+    struct machine_context *context = workflow->context;
+    uint32_t next;
     bool is_taken = false;
-    TRY(attached_any(context->transaction, main_number, ATTACHED_TURN, &is_taken));
+    TRY(attached_any(context->transaction, workflow->run.number, ATTACHED_TURN, &is_taken));
     if (is_taken && !MUTANT(attached_votes_overlap)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        attached_first(context->transaction, main_number, ATTACHED_QUEUE, &first);
-    if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-    }
-    return workflow_with_run(context, first.number, take_turn);
+    TRY(find_next(workflow, &next));
+    return next == 0 ? CONCLAVE_OK : workflow_with_run(context, next, take_turn);
 }
 
 /* Lets the next attached vote open, or ends the discussion if nothing holds it any more. */
@@ -141,7 +162,7 @@ static enum conclave_code go_on(struct workflow *workflow)
         return CONCLAVE_OK;
     }
     if (attached_are_taken(run, &workflow->version.track, workflow->context->head.time_ms)) {
-        TRY(give_turn(workflow->context, run->number));
+        TRY(give_turn(workflow));
         return workflow_try(workflow, &moved);
     }
     if (run->late == 0 || workflow_target(workflow, ROUTE_LATE) == ROUTE_DEFAULT) {

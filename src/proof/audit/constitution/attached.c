@@ -1,6 +1,7 @@
 /* See attached.h. */
 #include "proof/audit/constitution/attached.h"
 
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
@@ -207,8 +208,10 @@ const char *audit_attached_object(const struct audit *audit,
     }
     const struct audit_workflow_run *run = &target->run;
     bool is_late = run->late || audit->times.now_ms > run->since_ms + run->step.within_ms;
-    if (!is_at(target, AUDIT_STEP_DISCUSSION) || run->awaits_meeting ||
-        (is_late && ends_when_late(target)) ||
+    bool is_in_time = run->awaits_meeting
+                          ? audit_floor_in_force(audit) && kind != AUDIT_ATTACHES_MOTION
+                          : !is_late || !ends_when_late(target);
+    if (!is_at(target, AUDIT_STEP_DISCUSSION) || !is_in_time ||
         !value_lists_text(value_get(run->step.map, "takes"), id)) {
         return "its main proposal was not in a discussion that takes it";
     }
@@ -278,17 +281,29 @@ bool audit_attached_is_released(const struct audit_authorship *proposal)
 
 /* --- Votes --- */
 
+/* Returns true for a motion, unless it came after the first quarter of a presided debate. */
+static bool overtakes(const struct audit_authorship *attached)
+{
+    const struct audit_authorship *item = attached->attachment.main;
+    return attached->attachment.kind == AUDIT_ATTACHES_MOTION &&
+           (audit_floor_of(item) == NULL ||
+            attached->run.since_ms <= item->run.item.floor_ms + item->run.step.within_ms / 4);
+}
+
 /* Returns true if `other` should have been voted on before `voted`. Only a proposal that reached
  * its vote before the log entry `turn_index` counts. */
 static bool was_passed_over(const struct audit_authorship *other,
                             const struct audit_authorship *voted, uint64_t turn_index)
 {
-    bool moves = other->attachment.kind == AUDIT_ATTACHES_MOTION;
-    bool comes_first = moves != (voted->attachment.kind == AUDIT_ATTACHES_MOTION)
-                           ? moves
-                           : other->number < voted->number;
-    return comes_first && is_at(other, AUDIT_STEP_VOTE) && !other->run.stuck && !is_closed(other) &&
-           other->attachment.step_index < turn_index;
+    /* If the item has changed meetings, the turn may have been given in the earlier order. */
+    const struct audit_authorship *item = voted->attachment.main;
+    bool is_carried =
+        other->attachment.kind == AUDIT_ATTACHES_MOTION && item->run.item.floor_ms != 0 &&
+        (audit_floor_of(item) == NULL || other->run.since_ms < item->run.item.floor_ms);
+    bool comes_first = overtakes(other) != overtakes(voted) ? overtakes(other)
+                                                            : other->number < voted->number;
+    return comes_first && !is_carried && is_at(other, AUDIT_STEP_VOTE) && !other->run.stuck &&
+           !is_closed(other) && other->attachment.step_index < turn_index;
 }
 
 static const char *object_to_vote(const struct audit *audit, const struct audit_authorship *voted)

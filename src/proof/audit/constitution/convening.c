@@ -150,6 +150,15 @@ struct audit_sitting *audit_convening_running(const struct audit *audit,
     return at_ms <= now_ms && sitting != NULL && !sitting->closed ? sitting : NULL;
 }
 
+bool audit_convening_has_item(const struct audit_action *action,
+                              const struct audit_meeting *meeting)
+{
+    const struct audit_sitting *sitting = audit_sittings_find(
+        &action->rights->sittings, meeting, current_of(meeting, (int64_t)action->time_ms));
+    return sitting != NULL && !sitting->closed && sitting->last_item != NULL &&
+           sitting->last_item->run.poll == NULL && audit_floor_of(sitting->last_item) == sitting;
+}
+
 bool audit_convening_suits(const struct audit *audit, const struct audit_sitting *sitting,
                            const struct audit_authorship *proposal)
 {

@@ -60,4 +60,8 @@ bool audit_convening_suffices(const struct audit_rights *rights,
 /* Keeps the exceptions of a meeting if a new file has the same times, and still allows them. */
 void audit_convening_keep_skips(const struct audit_meeting *was, struct audit_meeting *meeting);
 
+/* Returns whether the meeting is running, with an item on the floor that has no poll yet. */
+bool audit_convening_has_item(const struct audit_action *action,
+                              const struct audit_meeting *meeting);
+
 #endif

@@ -20,6 +20,8 @@
     "'motion':{'managers':['author'],'steps':[" DEBATE(",'takes':['change','enough','later']") \
     "," MEETING_VOTE(",'routes':{'failed':'debate'}") "]}," \
     "'oust':{'effects':[{'member.update':{'id':'chair','weight':2}}]," VOTE_ONLY "," \
+    "'call':{'may':['meeting.call'],'steps':[{'name':'sign','kind':'review','by':['members']," \
+    "'approvals':1,'within':864000000}]}," \
     "'change':{'effects':[{'proposal.amend':{}}]," VOTE_ONLY "," \
     "'enough':{'effects':[{'proposal.move':{'to':'vote'}}]," VOTE_ONLY "," \
     "'later':{'effects':[{'proposal.move':{'to':'postpone'}}]," VOTE_ONLY "}"
@@ -51,6 +53,9 @@ static void forged_acts_are_disputed(void **state)
         {"a", "cy", "meeting.take-up", ITEM("b"), "another item had the floor"},
         {"a", "chair", "meeting.open-vote", ITEM("a"), "could not end yet"},
         {"b", "chair", "meeting.close", MEETING, "put to the vote first"},
+        {"a", "chair", "meeting.cancel", MEETING, "an item had the floor"},
+        {"a", "chair", "meeting.set-occurrence",
+         "{'id':'m','day':'1970-01-21','status':'cancelled'}", "an item had the floor"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -68,6 +73,24 @@ static void forged_acts_are_disputed(void **state)
     FORGE("had been closed", machine_submit(&audited, "bob", "meeting.attend", MEETING));
 }
 
+static void closing_the_members_meeting_over_a_parked_item_is_disputed(void **state)
+{
+    (void)state;
+    audited_adopt(FILE_WITH("'clerk'"));
+    sittings_call("m", FIRST, "");
+    machine_ok(&audited, "cy", "proposal.submit", SUBMIT("a", ""));
+    machine_ok(&audited, "cy", "proposal.submit",
+               "{'id':'p','title':'T','body':'','track':'call','effects':[{'meeting.call':"
+               "{'id':'own','title':'T','at':1728000000,'for_ms':3600000}}]}");
+    machine_ok(&audited, "bob", "proposal.review", "{'id':'p','verdict':'approve'}");
+    sittings_run_until(FIRST);
+    sittings_arrive("chair", "m");
+    sittings_arrive("chair", "own");
+    machine_ok(&audited, "chair", "meeting.take-up", ITEM("a"));
+    FORGE("put to the vote first",
+          machine_submit(&audited, "chair", "meeting.close", "{'id':'own'}"));
+}
+
 static void a_debate_that_nobody_called_is_disputed(void **state)
 {
     (void)state;
@@ -78,6 +101,18 @@ static void a_debate_that_nobody_called_is_disputed(void **state)
     audited_hold_back();
     machine_ok(&audited, "cy", "proposal.submit", SUBMIT("a", ""));
     audited_expect_broken(NULL, "steps", "began without a meeting");
+}
+
+static void an_early_amendment_is_disputed_unless_somebody_presides(void **state)
+{
+    (void)state;
+    audited_adopt(FILE_WITH(""));
+    audited_amend_secretly(FILE_WITH("'clerk'"));
+    machine_ok(&audited, "cy", "proposal.submit", SUBMIT("a", ""));
+    audited_hold_back();
+    machine_ok(&audited, "bob", "proposal.submit",
+               "{'id':'c','title':'T','body':'New','track':'change','main':'a'}");
+    audited_expect_broken(NULL, "steps", "not in a discussion that takes it");
 }
 
 /* --- Random meetings --- */
@@ -164,7 +199,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         AUDITED_TEST(forged_acts_are_disputed),
+        AUDITED_TEST(closing_the_members_meeting_over_a_parked_item_is_disputed),
         AUDITED_TEST(a_debate_that_nobody_called_is_disputed),
+        AUDITED_TEST(an_early_amendment_is_disputed_unless_somebody_presides),
         AUDITED_TEST(random_meetings_pass_the_audit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

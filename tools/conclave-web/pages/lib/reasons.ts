@@ -16,6 +16,7 @@ export const byReason = (): Partial<Record<string, string>> => ({
   group_held_already: t('This member has a seat already.'),
   group_not_held: t('This member does not hold that office.'),
   meeting_closed: t('The meeting is closed.'),
+  meeting_in_session: t('The meeting is running. Close or adjourn it first.'),
   options_of_member_full: t('You can add only one candidate or text for each seat.'),
   track_max_open: t('Wait until one of your proposals of this kind is decided.'),
   track_needs_effects: t('A text is not enough here. Choose what it changes or replaces.'),

@@ -264,7 +264,7 @@ const InDebate = ({ proposal: { debate } }: Props) => (
     <b>
       {debate?.waits_for
         ? tx('First we decide on {link}.', { link: <ProposalLink id={debate.waits_for} /> })
-        : t('Its vote opens when the votes before it are over.')}
+        : t('Its vote opens when its turn comes in the debate.')}
     </b>
   </Status>
 );
