@@ -23,6 +23,8 @@ import { Agenda, Attendance, heldSpan } from './meeting_record.tsx';
 import { OwnAttendance, Presence } from './meeting_sitting.tsx';
 import { PastMinutes } from './meeting_written.tsx';
 
+const RESULTS_STAY_MS = 6 * 3_600_000;
+
 function Place({ place }: { place: string }) {
   const isLink = /^https?:\/\//.test(place) && URL.canParse(place);
   return isLink ? (
@@ -95,7 +97,9 @@ function About({ meeting }: { meeting: Api.Meeting }) {
   const cluster = useConstitution().value;
   const sitting = useSitting(cluster?.constitution ? id : null).value;
   const page = `/${pathOf('meetings', id)}`;
-  const isAtWork = sitting && (sitting.state === 'running' || sitting.floor !== undefined);
+  const isJustClosed = Date.now() < Number(sitting?.closed ?? 0) + RESULTS_STAY_MS;
+  const isAtWork =
+    sitting && (sitting.state === 'running' || sitting.floor !== undefined || isJustClosed);
   useEffect(
     () => rememberMeeting(isAtWork ? { page, untilMs: Number(sitting.until) } : null),
     [sitting],

@@ -19,7 +19,7 @@ type Props = { sitting: Api.Sitting };
 const proposalPage = (id: string) => `/${pathOf('proposals', id)}`;
 
 /** Shows what a proposal waits for, or the button for its open vote. */
-function Standing({ proposal: { id, step, words } }: { proposal: Api.Proposal }) {
+function Standing({ proposal: { id, step, words, debate } }: { proposal: Api.Proposal }) {
   const reader = useReader();
   const poll = step?.kind === 'vote' && !step.stuck ? step.poll : null;
   const own = useAnswer(
@@ -27,10 +27,12 @@ function Standing({ proposal: { id, step, words } }: { proposal: Api.Proposal })
     { id: poll ?? '', member: reader.id, words: undefined },
     (event) => event.poll === poll && event.member === reader.id,
   ).value?.items[0];
+  const isAmendable = debate?.takes.some(({ kind }) => kind === 'amendment');
   const invitation =
     step?.kind === 'review'
       ? t('Read and second it')
-      : step?.kind === 'discussion' && t('Read, discuss or amend it');
+      : step?.kind === 'discussion' &&
+        (isAmendable ? t('Read, discuss or amend it') : t('Read and discuss it'));
   if (!step || !poll)
     return (
       <p>
@@ -107,7 +109,8 @@ export function Business({ sitting }: Props) {
         <>
           <Section title={t('Current motions')}>
             {sitting.quorum.map(
-              ({ met }, i) => !met && <p class="note warn">{sitting.words?.quorum[i]}</p>,
+              ({ met }, i) =>
+                !met && !sitting.closed && <p class="note warn">{sitting.words?.quorum[i]}</p>,
             )}
             {current.length === 0 ? (
               <Empty>{t('No motion is under way.')}</Empty>
@@ -132,7 +135,7 @@ export function Business({ sitting }: Props) {
               </Item>
             ))}
           </Listed>
-          {reader.active && track && (
+          {reader.active && track && !sitting.closed && (
             <div>
               <a class="button" href={`/submit?track=${encodeURIComponent(track)}`}>
                 {t('Make a motion')}
