@@ -201,7 +201,9 @@ static void pair(struct matching *matching, struct listed *person, enum evidence
         }
     }
     if (found.json != NULL) {
-        (void)answer_field_array(found, "paired");
+        if (json_object_set_new(found.json, "paired", json_true()) != 0) {
+            scope_fail(&matching->scope);
+        }
         person->member = found.json;
         bool is_elsewhere =
             (evidence == BY_ID ? json_array_size(person->owners) > 0 : person->owners != NULL) &&
