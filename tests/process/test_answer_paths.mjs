@@ -5,7 +5,7 @@
 // literals. The test does not know which answer a path is applied to. So it accepts a path that leads somewhere from any object in
 // the OpenAPI document. A front end also reads JSON that it has built. So the test also accepts a key that is written by the
 // same program, or by a library in src. Two things are not in OpenAPI: the answers of queries without a route, whose fields come
-// from their descriptions, and the bodies of requests to the mailer, whose fields come from the manual.
+// from their descriptions, and the bodies of requests to the mailer and about lists, whose fields come from the manual.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -105,9 +105,9 @@ function describedAnswers() {
   return rows.map((row) => objectWith([...row.matchAll(/^ {8}(?:F|MAY)\("(\w+)"/gm)].map((match) => match[1])));
 }
 
-// Returns the fields in the column `body` of the tables about the mailer.
-function mailRequestKeys() {
-  const rows = read('docs/reference/HTTP.md').split(/^## /m).find((section) => section.startsWith('Mail\n')).match(/^\|`.*/gm);
+// Returns the fields in the column `body` of the tables in the section that has `text`.
+function requestKeys(text) {
+  const rows = read('docs/reference/HTTP.md').split(/^## /m).find((section) => section.includes(text)).match(/^\|`.*/gm);
   return rows.flatMap((row) => row.split('|')[2].match(/`[^`]*`/g) ?? []).flatMap((code) => code.match(/\w+/g));
 }
 
@@ -123,7 +123,8 @@ function check(sources, exists) {
   const result = { unknown: [], count: 0 };
   for (const source of sources.filter(({ file }) => !EXEMPT.test(file))) {
     const ownKeys = new Set(written.filter(({ program }) => program.startsWith('src/') || program === programOf(source)).flatMap(({ keys }) => keys));
-    if (source.file.startsWith('tools/conclave/services/mailer/request')) mailRequestKeys().forEach((key) => ownKeys.add(key));
+    if (source.file.startsWith('tools/conclave/services/mailer/request')) requestKeys('|`owners`|').forEach((key) => ownKeys.add(key));
+    if (source.file.endsWith('api/people.c')) requestKeys('|`people/match`|').forEach((key) => ownKeys.add(key));
     for (const { text, offset } of pathsIn(source, readers)) {
       result.count++;
       if (!exists(text, new Set()) && !exists(text, ownKeys)) result.unknown.push(`${source.file}:${source.code.slice(0, offset).split('\n').length}: ${text}`);

@@ -13,6 +13,7 @@ import { binaryDirectory, Cluster, until } from './support/cluster.mjs';
 import { commandsOf } from './support/recount.mjs';
 
 const stored = fileURLToPath(new URL('stored', import.meta.url));
+const WEEK_MS = 7 * 86_400_000;
 const ARCHIVE = /\.tar\.[gx]z$/;
 
 // The nodes of an archive, with their disks.
@@ -81,7 +82,10 @@ async function expectPrinted(cluster) {
   for (const [words, before] of fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : []) {
     delete before['applied' in before ? 'applied' : 'index'];
     if (words[0] === 'meeting') delete before.next;
-    assert.deepEqual(restrict(await cluster.json(words), before), before, `conclave ${words.join(' ')}`);
+    const now = await cluster.json(words);
+    // Releases left a meeting off the to-do list until its last week.
+    if (words[0] === 'todo') now.items = now.items.filter(({ kind, due }) => kind !== 'meeting' || Number(due) < Date.now() + WEEK_MS);
+    assert.deepEqual(restrict(now, before), before, `conclave ${words.join(' ')}`);
   }
 }
 

@@ -286,7 +286,7 @@ static void the_track_says_what_follows_a_binding_tie(void **state)
                   "['a and b are tied for 1 seat, so the proposal was rejected']");
     expect_result(AFTER("a_later_word"), true, "[" TIE "]");
     expect_result("{'constitution': 1, 'straw': true, " TIED, true,
-                  "[" TIE ", 'to decide, vote again on a and b, or on all options']");
+                  "['a and b are tied', 'to decide, vote again on a and b, or on all options']");
 }
 
 static void an_enacted_amendment_is_not_called_unenacted(void **state)

@@ -137,7 +137,9 @@ static void each_worded_reason_is_a_refusal(void **state)
     assert_true(json_object_size(messages) > 0);
     json_object_foreach(messages, id, message)
     {
-        assert_int_not_equal(refusal_from_name(slice_of_text(id + strlen("why."))), REFUSAL_NONE);
+        struct slice name = slice_of_text(id + strlen("why."));
+        name.size -= strstr(id, "_plain") != NULL ? strlen("_plain") : 0;
+        assert_int_not_equal(refusal_from_name(name), REFUSAL_NONE);
     }
     scope_clear(&scope);
 }
