@@ -1,10 +1,11 @@
 // Who is told of meetings and of what concerns them personally, and in which language. The clock is set forward. CONCLAVE_MAILS=FILE keeps the mails.
 import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
+import { createHash, randomBytes, sign } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
+import { keyOf } from '../chaos/lib/rpc.mjs';
 import { setTime } from '../mcp/support/time.mjs';
 import { Clock } from '../process/support/clock.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
@@ -77,6 +78,15 @@ const file = {
     },
     nominate: { effects: [{ 'option.add': { member: '$member' } }], steps: [] },
     urgent: { categories: ['urgent'], steps: [{ ...vote, meeting: {} }] },
+    twice: {
+      categories: ['twice'],
+      steps: [
+        { ...vote, by: ['members'], routes: { passed: 'enact', failed: 'again' } },
+        { ...vote, name: 'again' },
+      ],
+    },
+    debated: { categories: ['debated'], steps: [{ ...nominations, takes: ['amend'] }, vote] },
+    amend: { effects: [{ 'proposal.amend': {} }], steps: [vote] },
     bylaws: { may: ['rules'], steps: [vote] },
   },
 };
@@ -319,6 +329,78 @@ async function wait({ cluster, clock, relay, team, next }) {
   assert.equal(relay.all('bob@example.org', /Party/).length, 2);
 }
 
+async function castAll({ team }, id, a) {
+  for (const member of ['ada', 'bob', 'chair', 'eva'])
+    await team.submit(member, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a }] });
+}
+
+async function voteTwice(world) {
+  const { cluster, team, next, site } = world;
+  await team.submit('ada', 'proposal.submit', {
+    id: 'two',
+    title: 'Election: Board',
+    body: 'x',
+    category: 'twice',
+  });
+  assert.doesNotMatch((await next('bob', /^Election: Board$/)).text, /Earlier ballots/);
+  await next('eva', /^Wahl: Vorstand$/);
+  await team.submit('ada', 'meeting.call', {
+    id: 'now',
+    title: 'Now',
+    at: Date.now() + 60_000,
+    for_ms: HOUR_MS,
+  });
+  await setTime(cluster, world.clock, 61_000);
+  await castAll(world, 'two', 'no');
+  has(await next('bob', /^Result: Election/), 'A further vote follows', `${site}/polls/two-vote-2`);
+  has(await next('bob', /^Election: Board \(further vote\)$/), 'Earlier ballots do not count');
+  const { out } = await cluster.conclave(['meeting', 'minutes', 'now']);
+  assert.match(out, /Other votes that were open.*Board.*Yes 0, no 4.*Board.*Not decided yet/s);
+}
+
+async function amend(world) {
+  const { cluster, team, next, site } = world;
+  const submit = (id, title, more) =>
+    team.submit('bob', 'proposal.submit', { id, title, body: title, ...more });
+  await submit('shed', 'Shed', { category: 'debated' });
+  await submit('cheap', 'Cheaper', { main: 'shed', track: 'amend' });
+  await next('bob', /^Cheaper \(amendment, attached to “Shed”\)$/);
+  await castAll(world, 'cheap', 'yes');
+  await next('bob', /^Result: Cheaper .*“Shed”/);
+  await next('bob', /^Your proposal “Cheaper” .*“Shed”.* was accepted$/);
+
+  const replaces = Buffer.from((await cluster.json(['constitution', 'show'])).sha256, 'hex');
+  const effects = [{ 'constitution.apply': { file: { ...file, title: 'Rules' }, replaces } }];
+  await submit('name', 'New name', { track: 'bylaws', effects });
+  await castAll(world, 'name', 'yes');
+  has(await next('bob', /has new rules$/), '“New name”', `${site}/proposals/name`);
+}
+
+async function borrow({ team, next }) {
+  const { publicKey: key, privateKey } = keyOf(randomBytes(32));
+  const parts = ['conclave member.add-key v1\n', team.cluster, key, 'bob'];
+  const proof = sign(null, Buffer.concat(parts.map((part) => Buffer.from(part))), privateKey);
+  await team.submit('bob', 'member.add-key', { key, proof, name: 'Borrowed device' });
+  has(await next('bob', /^A borrowed device can vote for you/), "If that wasn't you");
+  await team.submit('bob', 'member.remove-key', { key });
+}
+
+async function resign({ cluster, clock, relay, team, next, site }) {
+  await team.submit('eva', 'group.remove', { group: 'board', members: ['eva'] });
+  has(await next('bob', /^Eva Muster has resigned: Board$/), `${site}/groups/board`);
+  await team.submit('ada', 'member.leave', {});
+  await next('eva', /^Ada Lind ist kein Mitglied mehr.*: Vorstand$/);
+  assert.deepEqual(relay.all('eva@example.org', /zurückgetreten/), []);
+  await setTime(cluster, clock, DAY_MS + HOUR_MS);
+  await relay.restartMailer();
+  const { text } = await until('the digest', () =>
+    relay
+      .all('bob@example.org')
+      .find((mail) => mail.text.includes('The borrowed device can no longer')),
+  );
+  assert.doesNotMatch(text, /reason: “New name”/);
+}
+
 test('every event has a row that says who is told', () => {
   const read = (name) => fs.readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8');
   const events = read('docs/reference/PROTOCOL.md')
@@ -334,7 +416,7 @@ test('every event has a row that says who is told', () => {
   );
 });
 
-test('whoever is concerned is told', async (t) => {
+async function begin(t, ids) {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-told-'));
   const clock = new Clock(path.join(directory, 'clock'));
   const cluster = await Cluster.start(t, 3, { web: true, environment: clock.environment });
@@ -342,9 +424,9 @@ test('whoever is concerned is told', async (t) => {
   const site = cluster.webUrl();
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
-  for (const [id, name] of Object.entries(NAMES)) {
+  for (const id of ['ada', ...ids]) {
     await team.admit(id, {
-      name,
+      name: NAMES[id],
       kind: 'person',
       status: id === 'noa' ? 'applicant' : 'active',
       roles: id === 'eva' ? ['chair'] : [],
@@ -359,11 +441,28 @@ test('whoever is concerned is told', async (t) => {
     relay,
     next: (id, subject) => relay.next(`${id}@example.org`, subject),
   };
-  for (const id of ['bob', 'eva', 'kim', 'noa'])
+  for (const id of ids)
     await subscribe(site, team, relay, id, undefined, {
       zone: 'Asia/Tokyo',
       language: id === 'eva' ? 'de' : 'en',
     });
+  return world;
+}
+
+test('news says what it is about', async (t) => {
+  const world = await begin(t, ['bob', 'eva']);
+  await world.team.submit('chair', 'constitution.apply', { file });
+  await world.next('bob', /has new rules$/);
+  await t.test('a further vote, also in the minutes', () => voteTwice(world));
+  await t.test('an amendment, and new rules', () => amend(world));
+  await t.test('a borrowed device', () => borrow(world));
+  await t.test('an officer who resigns or leaves', () => resign(world));
+  world.relay.mails.forEach(assertPlainMail);
+});
+
+test('whoever is concerned is told', async (t) => {
+  const world = await begin(t, ['bob', 'eva', 'kim', 'noa']);
+  const { cluster, site, team, relay } = world;
   await askMailer(site, team, 'bob', 'change', { choices: { votes: 'digest', digest: 'weekly' } });
   await cluster.json(
     ['invite', '--name', 'Mira Primer', '--mail', 'mira@example.org', '--site', site],

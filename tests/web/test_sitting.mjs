@@ -127,7 +127,8 @@ async function decide(world) {
 }
 
 async function readMinutes({ cluster, page, site }) {
-  const parts = ['4 of 4 attended.', 'Welcome', 'Keep bees by the orchard', 'Moved by Ben Sample, seconded by Carla Muster.', 'Amendment “Three hives”: passed.',
+  const parts = ['4 of 4 attended.', 'Welcome', 'Members who voted count as present',
+    'Keep bees by the orchard', 'Moved by Ben Sample, seconded by Carla Muster.', 'Amendment “Three hives”: passed.',
     'Yes 3, no 1, abstentions 0.', 'Vote on the motion as amended: passed.', 'Yes 3, no 0, abstentions 1.', 'Adopted, and in force since', 'Paint the gate',
     'Postponed.'];
   const hasParts = (text) => parts.reduce((from, part) => {

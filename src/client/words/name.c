@@ -180,8 +180,14 @@ const char *words_name(struct scope *scope, enum words_object object, const char
 const char *words_of_title(struct scope *scope, const char *title)
 {
     static const char election[] = "Election: ";
-    return strncmp(title, election, strlen(election)) == 0
-               ? words_say(scope, "text.election", "group", title + strlen(election))
+    static const char nomination[] = "Nomination of ";
+    if (strncmp(title, election, strlen(election)) == 0) {
+        const char *group = title + strlen(election);
+        return words_say(scope, "text.election", "group",
+                         words_of_part(scope, words_folded(scope, group), group));
+    }
+    return strncmp(title, nomination, strlen(nomination)) == 0
+               ? words_say(scope, "text.nomination", "name", title + strlen(nomination))
                : title;
 }
 

@@ -5,9 +5,15 @@
 #include "client/words/name.h"
 #include "client/words/restore.h"
 
+static bool begins_term(struct answer notice)
+{
+    return answer_is(notice, "kind", "term") &&
+           answer_field(answer_at(notice, "effect"), "group.elect").json != NULL;
+}
+
 const char *words_notice_kind(struct answer notice)
 {
-    const char *kind = answer_text(notice, "kind");
+    const char *kind = begins_term(notice) ? "election" : answer_text(notice, "kind");
     return words_lookup(notice.scope, "notices.kind.", kind, words_label(kind));
 }
 
@@ -17,7 +23,7 @@ static struct answer effect_body(struct answer notice)
         notice.scope, json_object_iter_value(json_object_iter(answer_at(notice, "effect").json)));
 }
 
-static const char *ended_term(struct answer notice)
+static const char *term_words(struct answer notice)
 {
     struct answer body = effect_body(notice);
     struct answer members = words_list(notice.scope);
@@ -25,8 +31,10 @@ static const char *ended_term(struct answer notice)
         words_add(members, words_name(notice.scope, WORDS_MEMBER, answer_text(member, "")));
     }
     bool steps_in = answer_field(answer_at(notice, "effect"), "group.add").json != NULL;
-    return words_say(notice.scope, steps_in ? "notices.steps_in" : "notices.term", "members",
-                     words_and_all(members), "group",
+    const char *id = steps_in              ? "notices.steps_in"
+                     : begins_term(notice) ? "notices.new_term"
+                                           : "notices.term";
+    return words_say(notice.scope, id, "members", words_and_all(members), "group",
                      words_name(notice.scope, WORDS_GROUP, answer_text(body, "group")));
 }
 
@@ -82,7 +90,7 @@ static const char *event_words(struct answer notice, const char *by, const char 
     if (answer_is(notice, "kind", "election")) {
         return words_say(scope, "notices.election", "group", group, "proposal", proposal);
     }
-    return answer_is(notice, "kind", "term") ? ended_term(notice) : NULL;
+    return answer_is(notice, "kind", "term") ? term_words(notice) : NULL;
 }
 
 const char *words_notice_act(struct answer notice, const char *effect)
@@ -122,9 +130,11 @@ const char *words_notice_for_agent(struct answer notice, struct answer texts)
             return text;
         }
     }
-    return reason[0] == '\0' ? text
-                             : words_say(notice.scope, "notices.reason", "text", text, "reason",
-                                         words_member_text(texts, reason));
+    /* The reason of an amendment is its title. */
+    bool is_said = answer_is(notice, "kind", "amendment") && words_have_names();
+    return reason[0] == '\0' || is_said ? text
+                                        : words_say(notice.scope, "notices.reason", "text", text,
+                                                    "reason", words_member_text(texts, reason));
 }
 
 const char *words_notice(struct answer notice)

@@ -237,8 +237,15 @@ static void add_motions(struct minute_taker *taker, struct answer sections)
     struct scope *scope = taker->scope;
     struct answer motions =
         minute_taker_motions(taker, list_of_sitting(taker, "meeting.business", BUSINESS_MAX));
-    const char *text = answer_count(motions, "") > 0 ? "" : words_say(scope, "minutes.no_motions");
+    const char *text = answer_count(motions, "") == 0 ? words_say(scope, "minutes.no_motions")
+                       : answer_count(taker->polls, "") > 0
+                           ? words_say(scope, "minutes.voters_present")
+                           : "";
     add_section(sections, "motions", "minutes.motions", text, compose_value("motions", motions));
+    struct answer votes = minute_taker_other_votes(taker);
+    if (answer_count(votes, "") > 0) {
+        add_section(sections, "votes", "minutes.votes", "", compose_value("entries", votes));
+    }
     struct answer carried = words_list(scope);
     answer_foreach (item, taker->sitting, "carried_over") {
         words_add(carried, answer_text(item, "title"));
@@ -355,7 +362,7 @@ struct answer meeting_minutes_make(struct source *source,
                                    const struct meeting_minutes_request *request)
 {
     struct scope *scope = source->scope;
-    struct minute_taker taker = {.source = source, .scope = scope};
+    struct minute_taker taker = {.source = source, .scope = scope, .polls = words_list(scope)};
     struct answer sections = compose_array(scope);
     if (!begin(&taker, request)) {
         return answer_borrow(scope, NULL);

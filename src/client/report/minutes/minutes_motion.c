@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
+#include "client/answer/pager.h"
 #include "client/report/compose.h"
 #include "client/report/minutes/minutes_parts.h"
 #include "client/words/effect.h"
@@ -15,6 +16,7 @@
 #define REVIEWS_MAX  1000u
 #define STEPS_MAX    5000u
 #define ATTACHED_MAX 500u
+#define VOTES_MAX    200u
 /* A step that ends within this time after the last vote still belongs to the sitting. */
 #define CONSEQUENCE_MS 60000u
 
@@ -142,6 +144,7 @@ static struct answer ask_poll(struct minute_taker *taker, struct answer item)
     struct answer poll =
         source_ask(taker->source, "poll.get", PARAMS(param_text("id", answer_text(item, "poll"))));
     taker->has_failed = poll.json == NULL;
+    words_add(taker->polls, answer_text(item, "poll"));
     return poll;
 }
 
@@ -167,14 +170,66 @@ static const char *verdict_of(struct answer poll)
     return verdict_on(poll, answer_at(poll, "questions.0"));
 }
 
+static bool is_theirs(const struct minute_taker *taker, struct answer poll)
+{
+    return answer_has(taker->sitting, "group")
+               ? answer_contains(poll, "electorate", answer_text(taker->sitting, "group"))
+               : answer_count(poll, "electorate") == 0;
+}
+
+static void add_other_vote(struct minute_taker *taker, struct answer entries, struct answer listed)
+{
+    struct scope *scope = taker->scope;
+    struct answer lines = minute_taker_entry(taker, entries, answer_u64(listed, "opened_at"),
+                                             words_of_title(scope, answer_text(listed, "title")),
+                                             "");
+    if (answer_is(listed, "state", "open") ||
+        answer_u64(listed, "closed_at") > answer_u64(taker->sitting, "until")) {
+        bool is_over = answer_is(taker->sitting, "state", "over");
+        words_add(lines, words_sentence(scope, words_say(scope, is_over ? "minutes.undecided"
+                                                                        : "minutes.vote_open")));
+        return;
+    }
+    struct answer poll =
+        ask_poll(taker, compose_object(scope, PARAMS(compose_text_at("poll", listed, "id"))));
+    words_add_all(lines, words_poll_outcomes(poll));
+    if (answer_count(poll, "questions") == 1) {
+        add_figures(lines, poll);
+    }
+}
+
+struct answer minute_taker_other_votes(struct minute_taker *taker)
+{
+    struct answer entries = compose_array(taker->scope);
+    uint64_t at_ms = answer_u64(taker->sitting, "at");
+    struct pager polls =
+        pager_open(taker->source, "id", "poll.list",
+                   PARAMS(param_number("since", at_ms), param_flag("binding", true)));
+    if (taker->has_failed) {
+        return entries;
+    }
+    pager_foreach (poll, &polls) {
+        if (answer_u64(poll, "opened_at") >= answer_u64(taker->sitting, "until") ||
+            answer_u64(poll, "closes_at") <= at_ms || !is_theirs(taker, poll) ||
+            answer_contains(taker->polls, "", answer_text(poll, "id"))) {
+            continue;
+        }
+        if (answer_count(entries, "") == VOTES_MAX) {
+            taker->is_cut = true;
+            break;
+        }
+        add_other_vote(taker, entries, poll);
+    }
+    taker->has_failed = taker->has_failed || polls.code != CONCLAVE_OK;
+    compose_sort(entries, "time", "");
+    return entries;
+}
+
 void minute_taker_straw_poll(struct minute_taker *taker, struct answer entries, struct answer event)
 {
     struct scope *scope = taker->scope;
     struct answer poll = ask_poll(taker, event);
-    bool is_theirs = answer_has(taker->sitting, "group")
-                         ? answer_contains(poll, "electorate", answer_text(taker->sitting, "group"))
-                         : answer_count(poll, "electorate") == 0;
-    if (!answer_has(poll, "straw") || !is_theirs) {
+    if (!answer_has(poll, "straw") || !is_theirs(taker, poll)) {
         return;
     }
     answer_foreach (tally, poll, "questions") {

@@ -8,6 +8,7 @@ struct minute_taker {
     struct source *source;
     struct scope *scope;
     struct answer sitting; /* the answer to meeting.sitting */
+    struct answer polls;   /* the ids of those that were read for the minutes so far */
     const char *zone;
     bool has_failed; /* a query has failed */
     bool is_cut;     /* the minutes omit something, because of a limit or archiving */
@@ -36,5 +37,9 @@ struct answer minute_taker_motions(struct minute_taker *taker, struct answer bus
  * of those who meet. */
 void minute_taker_straw_poll(struct minute_taker *taker, struct answer entries,
                              struct answer event);
+
+/* Returns entries for the binding votes of those who meet that were open during the sitting. Call
+ * it after minute_taker_motions, whose votes it leaves out. */
+struct answer minute_taker_other_votes(struct minute_taker *taker) MUST_USE;
 
 #endif

@@ -288,7 +288,7 @@ const struct shape shapes_of_reports[] = {
         F("sections", LIST(NAMED("minutes_section")), ""),
         F("foot", TEXT, "")),
     GATEWAY("minutes_section", "",
-        F("id", WORD("attendance, agenda, motions, polls, carried, notes or tasks"), ""),
+        F("id", WORD("attendance, agenda, motions, votes, polls, carried, notes or tasks"), ""),
         F("heading", TEXT, ""),
         F("text", TEXT, ""),
         MAY("names", LIST(TEXT), ""),

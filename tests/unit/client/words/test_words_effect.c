@@ -142,6 +142,9 @@ static void notices_say_who_and_why(void **state)
     assert_string_equal(words_notice(parse("{'kind': 'term', 'effect': {'group.remove': {'group': "
                                            "'council', 'members': ['cy']}}}")),
                         "the term of cy in the group council has ended");
+    assert_string_equal(words_notice(parse("{'kind': 'term', 'effect': {'group.elect': {'group': "
+                                           "'council', 'members': ['cy']}}}")),
+                        "cy was elected, and has begun a new term in the group council");
     assert_string_equal(
         words_notice(parse("{'kind': 'constitution', 'by': 'ada', 'version': 1, 'reason': 'Go'}")),
         "ada put version 1 of the constitution in force, by hand (reason: “Go”)");

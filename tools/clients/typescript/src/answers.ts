@@ -2901,6 +2901,7 @@ export type MinutesSection = {
     | 'attendance'
     | 'agenda'
     | 'motions'
+    | 'votes'
     | 'polls'
     | 'carried'
     | 'notes'

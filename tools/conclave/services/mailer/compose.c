@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "client/trouble/trouble.h"
+#include "client/words/attached.h"
 #include "client/words/catalogue.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
@@ -99,6 +100,29 @@ static struct answer ask_voter(struct draft *draft, struct answer item)
                      "items.0");
 }
 
+/* Returns the proposal whose track has opened the poll. It is missing for other polls. */
+static struct answer ask_matter(struct draft *draft, struct answer poll)
+{
+    return poll.json == NULL || !answer_is(poll, "author", "")
+               ? answer_borrow(draft->scope, NULL)
+               : ask(draft, "proposal.get",
+                     PARAMS(param_text("id", answer_text(poll, "questions.0.question")),
+                            param_flag("brief", true)));
+}
+
+/* The steps may be archived, which must not hold up the mail. */
+static bool had_vote(struct draft *draft, struct answer proposal)
+{
+    struct answer steps = mailer_ask(draft->mailer, draft->scope, "proposal.steps",
+                                     PARAMS(param_text("id", answer_text(proposal, "id"))));
+    answer_foreach (step, steps, "items") {
+        if (answer_is(step, "kind", "vote") && !answer_is(step, "outcome", "")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *say_result(struct draft *draft, struct answer item)
 {
     struct scope *scope = draft->scope;
@@ -110,13 +134,15 @@ static const char *say_result(struct draft *draft, struct answer item)
     if (answer_is(poll, "state", "open") || (!has_asked && ask_voter(draft, item).json == NULL)) {
         return NULL;
     }
+    struct answer matter = ask_matter(draft, poll);
+    const char *title = words_note(scope, title_of(poll), words_attachment(matter));
     if (answer_is(poll, "state", "cancelled")) {
-        const char *text = words_say(scope, "mail.result.cancelled", "title", title_of(poll));
+        const char *text = words_say(scope, "mail.result.cancelled", "title", title);
         say(draft, text, answer_format(item, "/polls/{id}"));
         return text;
     }
     struct builder lines = builder_begin(scope);
-    builder_add(&lines, words_say(scope, "mail.result.text", "title", title_of(poll)));
+    builder_add(&lines, words_say(scope, "mail.result.text", "title", title));
     answer_foreach (outcome, words_poll_outcomes(poll), "") {
         builder_format(&lines, "\n  %s", answer_text(outcome, ""));
     }
@@ -124,7 +150,10 @@ static const char *say_result(struct draft *draft, struct answer item)
         builder_format(&lines, "\n%s", words_sentence(scope, words_poll_kind(poll)));
     }
     say(draft, lines.text, answer_format(item, "/polls/{id}"));
-    return words_say(scope, "mail.result.subject", "title", title_of(poll));
+    if (answer_is(matter, "stage", "voting") && !answer_is(matter, "poll", id)) {
+        say(draft, words_say(scope, "mail.result.further"), answer_format(matter, "/polls/{poll}"));
+    }
+    return words_say(scope, "mail.result.subject", "title", title);
 }
 
 /* Tells the roll of a later deadline, and those who have voted of an option that was withdrawn. */
@@ -183,24 +212,32 @@ static struct answer find_todo(struct draft *draft, struct answer wanted)
     return answer_borrow(draft->scope, NULL);
 }
 
-static void say_vote(struct draft *draft, struct answer item, bool is_reminder)
+static const char *say_vote(struct draft *draft, struct answer item, bool is_reminder)
 {
     struct scope *scope = draft->scope;
     bool is_invitee = answer_has(draft->fields, "inviter");
     struct answer whose = is_invitee ? ask_link(draft) : answer_borrow(scope, NULL);
     if (is_invitee && whose.json == NULL) {
-        return;
+        return "";
     }
+    struct answer matter = ask_matter(
+        draft, ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id")))));
+    bool is_further = matter.json != NULL && had_vote(draft, matter);
+    const char *title =
+        words_note(scope, title_of(item),
+                   words_commas(scope, words_attachment(matter),
+                                is_further ? words_say(scope, "mail.vote.further") : ""));
     const char *text = scope_join(
         scope, "\n",
-        words_say(scope, is_reminder ? "mail.vote.missing" : "mail.vote.opened", "title",
-                  title_of(item)),
+        words_say(scope, is_reminder ? "mail.vote.missing" : "mail.vote.opened", "title", title),
+        is_further ? words_say(scope, "mail.vote.again") : "",
         words_say(scope, "mail.vote.closes", "time", words_date(scope, answer_u64(item, "due"))),
         words_sentence(scope, safe(item, "detail")));
     say(draft, text, is_invitee ? NULL : page_of_todo(item));
     if (is_invitee) {
         say_link(draft, whose);
     }
+    return title;
 }
 
 static const char *say_meeting(struct draft *draft, struct answer wanted, struct answer item)
@@ -241,7 +278,7 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
     const char *title = title_of(item);
     if (answer_is(item, "kind", "vote")) {
         delegate_add(draft->mailer->cli, member, alone);
-        say_vote(draft, item, is_reminder);
+        title = say_vote(draft, item, is_reminder);
     } else {
         notices_add(draft->mailer->cli, member, alone, answer_u64(wanted, "told"));
         mailer_set(item, "title", json_string(is_untitled(item) ? "" : title));

@@ -2,6 +2,7 @@
  * "own.rejected", names its message. The first word says who may read it, and which page it has. */
 #include <string.h>
 
+#include "client/words/attached.h"
 #include "client/words/name.h"
 #include "client/words/time.h"
 #include "services/mailer/allowance.h"
@@ -60,8 +61,11 @@ static const char *say_proposal(struct draft *draft, struct answer item)
         }
         kind = "about.not_elected";
     }
-    return say_news(draft, kind, words_name(draft->scope, WORDS_PROPOSAL, id_of(item)),
-                    answer_text(item, "id"), answer_u64(proposal, "step.meeting.next.at"),
+    const char *title = words_note(draft->scope,
+                                   words_name(draft->scope, WORDS_PROPOSAL, id_of(item)),
+                                   words_attachment(proposal));
+    return say_news(draft, kind, title, answer_text(item, "id"),
+                    answer_u64(proposal, "step.meeting.next.at"),
                     page_of_subject(draft->scope, answer_text(item, "on")));
 }
 
@@ -83,6 +87,17 @@ static const char *say_sitting(struct draft *draft, struct answer item)
                                      : ""));
 }
 
+static const char *say_rules(struct draft *draft, struct answer item)
+{
+    struct scope *scope = draft->scope;
+    const char *subject = say_news(draft, "all.rules", "", "", 0, "/rules");
+    if (id_of(item)[0] != '\0' && answer_is(draft->member, "status", "active")) {
+        (void)say_news(draft, "all.changed_by", words_name(scope, WORDS_PROPOSAL, id_of(item)), "",
+                       0, page_of_subject(scope, answer_text(item, "on")));
+    }
+    return subject;
+}
+
 const char *compose_event(struct draft *draft, struct answer item)
 {
     struct scope *scope = draft->scope;
@@ -93,11 +108,19 @@ const char *compose_event(struct draft *draft, struct answer item)
     if (is_of(item, "meeting.")) {
         return say_sitting(draft, item);
     }
-    const char *title = is_of(item, "office.") ? words_name(scope, WORDS_GROUP, id_of(item))
-                                               : words_subject(scope, on);
+    if (is_of(item, "all.rules")) {
+        return say_rules(draft, item);
+    }
+    bool is_vacancy = is_of(item, "vacancy.");
+    if (is_vacancy && (!answer_is(draft->member, "status", "active") ||
+                       answer_is(draft->member, "id", answer_text(item, "id")))) {
+        return NULL;
+    }
+    const char *title = is_vacancy || is_of(item, "office.")
+                            ? words_name(scope, WORDS_GROUP, id_of(item))
+                            : words_subject(scope, on);
     const char *page = is_of(item, "account.")    ? "/account"
                        : is_of(item, "withheld.") ? "/withheld"
-                       : is_of(item, "all.rules") ? "/rules"
                                                   : page_of_subject(scope, on);
     return say_news(draft, answer_text(item, "kind"), title, answer_text(item, "id"), 0, page);
 }

@@ -34,9 +34,16 @@ static void warn_joined(struct mailer *mailer, struct mailbox *box, struct answe
     }
 }
 
+/* The pages give this name to a guest's key. Anybody can choose it, so it spares no warning. */
+static bool is_borrowed(struct answer event)
+{
+    return answer_is(event, "name", "Borrowed device");
+}
+
 static void warn_key(struct mailer *mailer, struct mailbox *box, struct answer event)
 {
-    letters_warn(mailer, event.scope, box, "key", answer_text(event, "key"));
+    letters_warn(mailer, event.scope, box, is_borrowed(event) ? "borrowed" : "key",
+                 answer_text(event, "key"));
 }
 
 static void warn_spare(struct mailer *mailer, struct mailbox *box, struct answer event)
@@ -168,7 +175,7 @@ static const struct row rows[] = {
     {"poll.closed", ROLL("results", "result")},
     {"poll.extended", ROLL("votes", "extended")},
     {"option.withdrawn", ROLL("votes", "withdrawn")},
-    {"constitution.adopted", NEWS("results", "all.rules", "")},
+    {"constitution.adopted", NEWS("results", "all.rules", "proposal/{proposal}")},
 
     {"member.joined", ACCOUNT(warn_joined)},
     {"member.key-added", ACCOUNT(warn_key)},
@@ -190,6 +197,8 @@ static const struct row rows[] = {
     {"group.changed", "change", "added seated", "member", PERSONAL("office.held", "group/{group}")},
     {"group.changed", "change", "elected removed ended absent", "member",
      PERSONAL("office.{change}", "group/{group}")},
+    {"group.changed", "change", "resigned left",
+     NEWS("results", "vacancy.{change}", "group/{group}")},
 
     {"proposal.changed", "stage", "accepted rejected", PROPOSAL(owners, "own.{stage}")},
     {"proposal.changed", "stage", "submitted voting accepted rejected withdrawn",
@@ -282,6 +291,9 @@ static struct answer item_of(struct mailer *mailer, const struct row *row, struc
     struct answer item = letters_make_item(event.scope, row->topic, answer_format(event, row->kind),
                                            answer_format(event, row->on),
                                            answer_format(event, row->id));
+    if (answer_is(item, "kind", "account.key") && is_borrowed(event)) {
+        mailer_set(item, "kind", json_string("account.borrowed"));
+    }
     if (answer_has(event, "poll")) {
         mailer_set(item, "is_straw",
                    json_boolean(mailer_is_straw(mailer, answer_text(event, "poll"))));

@@ -1395,7 +1395,7 @@ MinutesMotion = TypedDict("MinutesMotion", {"proposal": str, "title": str, "move
     "quote": list[str], "lines": list[str], "entries": list[MinutesEntry], "result": str,
     "tone": Literal["good", "bad", "warn", "plain"]})
 MinutesSection = TypedDict("MinutesSection", {"id": Literal["attendance", "agenda", "motions",
-    "polls", "carried", "notes", "tasks"], "heading": str, "text": str,
+    "votes", "polls", "carried", "notes", "tasks"], "heading": str, "text": str,
     "names": NotRequired[list[str]], "topics": NotRequired[list[str]],
     "motions": NotRequired[list[MinutesMotion]], "entries": NotRequired[list[MinutesEntry]]})
 Minutes = TypedDict("Minutes", {"meeting": str, "at": int, "final": bool, "language": str,
