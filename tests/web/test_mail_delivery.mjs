@@ -99,8 +99,19 @@ test('delivery of mails', async (t) => {
   const scripted = await scriptedRelay(t, cluster.directory);
   const relay = await startMail(t, cluster);
   const reports = (pattern) => until(`the report ${pattern}`, () => pattern.test(relay.log()));
-  const invite = (id, address) =>
-    cluster.conclave(['invite', '--name', id, '--id', id, '--mail', address, '--site', site]);
+  const invite = (id, address, ...more) =>
+    cluster.conclave([
+      'invite',
+      '--name',
+      id,
+      '--id',
+      id,
+      '--mail',
+      address,
+      '--site',
+      site,
+      ...more,
+    ]);
   const testMail = (from, to) =>
     run(path.join(binaryDirectory, 'conclave'), [
       'notify',
@@ -162,8 +173,12 @@ test('delivery of mails', async (t) => {
 
   await t.test('all spellings of a domain are one address', async () => {
     const spellings = ['eva@BÜCHER.example', 'eva@xn--bcher-kva.example', 'Eva@bücher.example'];
-    for (const [i, address] of spellings.entries()) await invite(`eva${i}`, address);
-    assert.match((await invite('eva3', 'eva@bücher。example')).error, /daily limit/);
+    for (const [i, address] of spellings.entries())
+      await invite(`eva${i}`, address, '--new', 'same-address');
+    assert.match(
+      (await invite('eva3', 'eva@bücher。example')).error,
+      /has the address of the member/,
+    );
     // smtp-server decodes the envelope's domain.
     const mail = await relay.next('eva@bücher.example');
     assert.equal(mail.header('To'), 'eva@xn--bcher-kva.example');

@@ -181,8 +181,9 @@ static const struct {
                         "use \"{name}\""},
     [PEOPLE_LONG_NAME] = {"the name \"{cause}\" has more than 128 bytes", NULL},
     [PEOPLE_BAD_ID] = {"\"{cause}\": an id has only letters, digits and . _ - : +", NULL},
-    [PEOPLE_BAD_ADDRESS] = {"\"{cause}\" is not one mail address that the mailer accepts",
-                            "hand the link over yourself"},
+    [PEOPLE_BAD_ADDRESS] =
+        {"\"{cause}\" is not one mail address: {problem|its domain is not public}",
+         "hand the link over yourself"},
     [PEOPLE_SAME_ID] = {"\"{cause}\" has the id of {other}", "add somebody else, with a random id"},
     [PEOPLE_SAME_ADDRESS] = {"\"{cause}\" has the address of {other}", "add somebody else"},
     [PEOPLE_SAME_NAME] = {"\"{cause}\" may be {other}", "add somebody else"},
@@ -247,7 +248,8 @@ static struct answer facts_of(struct scope *scope, const struct listed *person)
             ? scope_format(scope, "\"%s\" in line %u", person->other->cause, person->other->line)
             : answer_format(answer_borrow(scope, person->member), "the member {name} ({id})");
     return answer_own(scope,
-                      json_pack("{s:s, s:s, s:s, s:s, s:s, s:O?}", "cause",
+                      json_pack("{s:s?, s:s, s:s, s:s, s:s, s:s, s:O?}", "problem",
+                                mime_address_problem(person->address), "cause",
                                 scope_safe(scope, scope_format(scope, "%.100s", person->cause)),
                                 "name", person->name, "address", person->address, "row",
                                 row_of(scope, person), "other", other, "member", person->member));
