@@ -6,7 +6,7 @@ export async function editRule(page, title, words, fill) {
   await page.bringToFront();
   await waitFor(page, 'the end of an earlier dialog', () => !document.querySelector('dialog'));
   const button = await waitFor(page, `"${words}" in the rule "${title}"`, (rule, wanted) => [...document.querySelectorAll('.rules > li')]
-    .filter((item) => item.querySelector('h3 bdi').textContent === rule).flatMap((item) => [...item.querySelectorAll('button.value')])
+    .filter((item) => item.querySelector('h3 bdi')?.textContent === rule).flatMap((item) => [...item.querySelectorAll('button.value')])
     .find((each) => each.querySelector('bdi')?.textContent === wanted), title, words);
   await button.focus();
   await page.keyboard.press('Enter');

@@ -168,8 +168,14 @@ function Office({ name, group, isNew }: { name: string; group: Group; isNew: boo
 }
 
 function LostAccess() {
-  const { rules } = useEditing();
+  const { rules, isRestructuring } = useEditing();
   const count = rules.recovery?.officers ?? 2;
+  if (!rules.powers?.recover?.length && !isRestructuring)
+    return (
+      <Rule title={t('Lost access')}>
+        {t('Under our rules only a vote can let you back in. Ask a member to propose it.')}
+      </Rule>
+    );
   return (
     <Rule title={t('Lost access')}>
       <div class="rule-text">
