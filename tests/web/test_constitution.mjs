@@ -7,7 +7,7 @@ import { encode, keyOf } from '../chaos/lib/rpc.mjs';
 import { Cluster, run, sourceDirectory } from '../process/support/cluster.mjs';
 import { choose, confirm, fieldOf, fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { makeReceipt, newKey, publicBytes } from './support/made_receipt.mjs';
-import { linkIn } from './support/people.mjs';
+import { lettersIn, linkIn } from './support/people.mjs';
 import { checker, packages } from './support/schemas.mjs';
 import { Team } from './support/world.mjs';
 
@@ -239,6 +239,12 @@ async function remedy({ bob, team, site, get }) {
   const link = await linkIn(phone, 'Link for the officers');
   await bob.goto(link);
   await sees(bob, 'If officers cannot help, a vote can.');
+  await sees(phone, 'who can propose a vote to let you in.');
+  await press(bob, 'Ask for a vote on this');
+  await fillIn(bob, 'The 16 letters that you hear', await lettersIn(phone));
+  await bob.keyboard.press('Enter');
+  await press(bob, 'Submit the proposal');
+  await sees(bob, 'replaces all devices of cy');
   await bob.goto(`${site}/proposals/boat`);
   await sees(bob, `To appeal, propose to show comment ${comment} again.`);
 

@@ -170,15 +170,22 @@ async function readInGerman({ site, page }) {
   await page.evaluate(() => localStorage.removeItem('conclave-language'));
 }
 
-async function elect({ as, ask, pass, vote }) {
+async function elect({ site, page, as, ask, pass, vote }) {
   const id = 'election.board.1';
   for (const who of NAMES.slice(1)) await as(who, 'proposal', 'nominate', id, who, '--yes');
   assert.equal((await ask('proposal', 'show', id)).title, 'Wahl: Board');
   await as('dan', 'delegate', 'ada');
   pass(14);
   await vote(`${id}-vote`, { ada: 'ben', ben: 'ben' }); // with dan's proxy, this would be a quorum
+  assert.equal((await ask('poll', 'show', `${id}-vote`)).quorum_missing, '1');
+  await page.goto(`${site}/polls/${id}-vote`);
+  await sees(page, '1 more vote is needed.');
   pass(7);
   await vote(`${id}-vote-2`, { ada: 'ben,cleo,dan', ben: 'ben,cleo', cleo: 'ben,dan' });
+  await page.reload();
+  await looks(page, 'failed-vote', 'A further vote on this is open.');
+  await press(page, 'Go to the vote');
+  await looks(page, 'further-vote', 'earlier votes do not count', 'Enough have voted');
   pass(14);
   await vote(`${id}-vote-3`, { ada: 'dan', ben: 'dan', cleo: 'cleo' });
   pass(14);

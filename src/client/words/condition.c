@@ -42,14 +42,30 @@ static struct answer as_map(struct answer text)
                          "else", tally_outcome_name(parsed.outcome)));
 }
 
-/* Names the measures of a sum, in the plural form for `count`: "yes and abstentions". */
-static const char *measures(struct answer sum, uint64_t count)
+static bool has_term(struct answer sum, const char *measure)
+{
+    answer_foreach (term, sum, "") {
+        if (answer_is(term, "measure", measure) && !answer_has(term, "group")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Names the measures of a sum, in the plural form for `count`: "yes and abstentions". Some
+ * languages decline them after "a third of", which `follows_share` selects. */
+static const char *measures(struct answer sum, uint64_t count, bool follows_share)
 {
     struct scope *scope = sum.scope;
+    if (answer_count(sum, "") == 3 && has_term(sum, "yes") && has_term(sum, "no") &&
+        has_term(sum, "abstain")) {
+        return words_count(scope, "measure.ballots", count);
+    }
     struct answer names = words_list(scope);
     answer_foreach (term, sum, "") {
         const char *measure = words_label(answer_text(term, "measure"));
-        const char *id = words_id(scope, "measure.", measure);
+        const char *id = follows_share ? words_id(scope, "measure.of.", measure) : NULL;
+        id = id != NULL ? id : words_id(scope, "measure.", measure);
         const char *name = id == NULL ? measure : words_count(scope, id, count);
         if (answer_has(term, "group")) {
             name = words_say(scope, "condition.in_group", "measure", name, "group",
@@ -62,7 +78,7 @@ static const char *measures(struct answer sum, uint64_t count)
 
 static const char *left_side(struct answer condition, uint64_t count)
 {
-    const char *text = measures(answer_at(condition, "left"), count);
+    const char *text = measures(answer_at(condition, "left"), count, false);
     const char *id = words_id(condition.scope, "condition.by.", answer_text(condition, "by"));
     return id == NULL ? text : words_say(condition.scope, id, "measures", text);
 }
@@ -79,13 +95,14 @@ static const char *bound(struct answer condition, bool with_figure)
 {
     struct scope *scope = condition.scope;
     struct answer fraction = answer_at(condition, "fraction");
+    bool is_share = answer_u64(fraction, "0") < answer_u64(fraction, "1");
     uint64_t of = answer_u64(condition, "of");
     const char *value = words_number(condition, "number");
     if (answer_has(condition, "right")) {
-        value = measures(answer_at(condition, "right"), with_figure ? of : SEVERAL);
+        value = measures(answer_at(condition, "right"), with_figure ? of : SEVERAL, is_share);
         value = with_figure ? counted(scope, of, value) : value;
     }
-    if (answer_u64(fraction, "0") < answer_u64(fraction, "1")) {
+    if (is_share) {
         value = words_say(scope, "share.of", "share", words_share(fraction), "max", value);
     }
     const char *id = answer_is(condition, "comparison", ">")    ? "share.above"

@@ -47,6 +47,19 @@ static void vote_two_to_one(void)
     scene_vote("cy", SCENE_YES);
 }
 
+static void the_missing_votes_respect_the_least_ballots(void **state)
+{
+    (void)state;
+    scene_start(SECRET ",'least':4", SCENE_YESNO);
+    scene_expect_poll("{'quorum_missing':4}");
+    scene_vote("ada", SCENE_YES);
+    scene_vote("bob", SCENE_NO);
+    scene_vote("cy", SCENE_YES);
+    scene_expect_poll("{'quorum_missing':1}");
+    scene_vote("dee", SCENE_YES);
+    scene_expect_poll("{'quorum_missing':0}");
+}
+
 static void only_the_count_is_published(void **state)
 {
     (void)state;
@@ -271,6 +284,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         SCENE_TEST(only_the_count_is_published),
+        SCENE_TEST(the_missing_votes_respect_the_least_ballots),
         SCENE_TEST(sums_and_stv_count_as_with_open_ballots),
         SCENE_TEST(equal_weights_multiply_the_count),
         SCENE_TEST(rankings_are_published_and_illegal_ones_abstain),

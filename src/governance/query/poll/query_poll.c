@@ -31,11 +31,15 @@ void query_write_early(struct buffer *buffer, const struct poll *poll)
 }
 
 /* Returns how many answers, or how much weight, an open poll still needs for its quorums. This is
- * the highest number that any of its questions needs. */
+ * the highest number that any of its questions needs, or that a secret poll needs to be counted. */
 static uint64_t quorum_missing(const struct poll *poll)
 {
-    uint64_t most = 0;
-    for (uint32_t i = 0; poll->state == POLL_STATE_OPEN && i < poll->question_count; i++) {
+    if (poll->state != POLL_STATE_OPEN) {
+        return 0;
+    }
+    uint32_t least = poll->hidden.hiding.least;
+    uint64_t most = poll->voters < least ? least - poll->voters : 0;
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         uint64_t missing = poll_quorum_missing(poll, i);
         most = missing > most ? missing : most;
     }

@@ -24,6 +24,12 @@ function formatter(options: Intl.DateTimeFormatOptions) {
     withoutMarks((format ??= new Intl.DateTimeFormat(LANGUAGE, options)).format(ms));
 }
 
+/** Like `formatter`, but adds the year to a time that is more than half a year away. */
+function withYearIfFar(options: Intl.DateTimeFormatOptions) {
+  const [near, far] = [formatter(options), formatter({ ...options, year: 'numeric' })];
+  return (ms: number) => (Math.abs(ms - Date.now()) > 183 * 86_400_000 ? far : near)(ms);
+}
+
 const CLOCK = { hour: 'numeric', minute: '2-digit' } as const;
 const SHORT_DATE = { day: 'numeric', month: 'short', year: 'numeric' } as const;
 const LONG_DAY = { weekday: 'long', day: 'numeric', month: 'long' } as const;
@@ -46,10 +52,15 @@ export function fromNow(ms: number) {
 export const dateTime = formatter({ ...SHORT_DATE, ...CLOCK });
 
 /** Formats "Tue 22 Dec, 14:30". */
-export const dayAndTime = formatter({ weekday: 'short', day: 'numeric', month: 'short', ...CLOCK });
+export const dayAndTime = withYearIfFar({
+  weekday: 'short',
+  day: 'numeric',
+  month: 'short',
+  ...CLOCK,
+});
 
 /** Formats "Tuesday 22 December at 14:30". */
-export const deadlineOf = formatter({ ...LONG_DAY, ...CLOCK });
+export const deadlineOf = withYearIfFar({ ...LONG_DAY, ...CLOCK });
 
 /** Formats "22 December 2026 at 14:30 CET", for records and for paper. */
 export const fullTime = formatter({

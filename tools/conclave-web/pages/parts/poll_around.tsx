@@ -1,5 +1,6 @@
 // What stands around the ballot of a poll: warnings, tools, count, votes and discussion.
 import type * as Api from 'conclave-client/answers.ts';
+import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { useMayEnd } from '../lib/own_ballot.ts';
@@ -9,7 +10,7 @@ import { Carried } from './carried.tsx';
 import { Extend } from './extend.tsx';
 import { Opened } from './hidden_lazy.tsx';
 import { Insight } from './insight.tsx';
-import { Section } from './parts.tsx';
+import { Section, Status } from './parts.tsx';
 import { OpenConcerns, proposalsOf, ProposalTalk } from './proposal_talk.tsx';
 import { AboutQuestion } from './question.tsx';
 import { Remind } from './remind.tsx';
@@ -23,11 +24,60 @@ import { textsOfQuestion, Withhold } from './withhold.tsx';
 
 type Props = { poll: Api.Poll };
 
-/** Shows what voters should know before they vote: open concerns, and withdrawn options. */
+export function Quorum({ poll }: Props) {
+  const count = Number(poll.quorum_missing);
+  const isWeight = poll.questions.some(({ rule }) => rule.quorum?.[2] === 'weight');
+  return (
+    poll.questions.some(({ rule }) => rule.quorum) && (
+      <p class="small">
+        {count === 0
+          ? t('Enough have voted to decide.')
+          : isWeight
+            ? t('The quorum lacks a weight of {count}.', { count })
+            : t(
+                { one: '{count} more vote is needed.', other: '{count} more votes are needed.' },
+                { count },
+              )}
+      </p>
+    )
+  );
+}
+
+/** A track names the polls of a proposal P-1-vote, P-1-vote-2 and so on. */
+const firstVoteOf = (id: string) => id.replace(/-vote-\d+$/, '-vote');
+
+/** Leads from a result to the open vote on the same proposal, if there is one. */
+function NextVote({ poll }: Props) {
+  const next = useAnswer('polls', { state: 'open', binding: true }, ({ type }) =>
+    type.startsWith('poll.'),
+  ).value?.items.find(({ id }) => id !== poll.id && firstVoteOf(id) === firstVoteOf(poll.id));
+  if (!next) return null;
+  return (
+    <Status
+      icon="vote"
+      action={
+        <a class="button main" href={`/${pathOf('polls', next.id)}`}>
+          {t('Go to the vote')}
+        </a>
+      }
+    >
+      {t('A further vote on this is open.')}
+    </Status>
+  );
+}
+
+/** Shows what voters should know before they vote: other votes, concerns, withdrawn options. */
 export function Warnings({ poll }: Props) {
   const proposals = poll.state === 'open' ? proposalsOf(poll.questions) : [];
+  const isBinding = poll.straw === false;
   return (
     <>
+      {isBinding && poll.state !== 'open' && <NextVote poll={poll} />}
+      {isBinding && isVoting(poll) && !poll.casting && firstVoteOf(poll.id) !== poll.id && (
+        <p class="note warn">
+          {t('This is a further vote. Ballots from earlier votes do not count here.')}
+        </p>
+      )}
       {proposals.map((each) => (
         <OpenConcerns key={each.id} {...each} isNamed={proposals.length > 1} />
       ))}

@@ -14,7 +14,7 @@ import { CheckLetters } from './check_letters.tsx';
 import { Loaded } from './parts.tsx';
 import { PassLink } from './pass_link.tsx';
 import { Code } from './qr_code.tsx';
-import { WhoConfirms } from './way_back.tsx';
+import { OrByVote, WhoConfirms } from './way_back.tsx';
 
 const ComeBack = () => (
   <p class="small">
@@ -86,6 +86,7 @@ function ForRecovery({ waiting, found }: { waiting: Waiting; found: Whose | null
           : t('Send the officers this link first. It has no secret.')}
       </p>
       <ToOfficer waiting={waiting} />
+      <OrByVote />
       <ComeBack />
     </>
   );

@@ -13,3 +13,12 @@ export function WhoConfirms() {
     })
   );
 }
+
+export const OrByVote = () =>
+  useHello()?.way_back && (
+    <p>
+      {t(
+        'Too few officers? Send the link to another member, who can propose a vote to let you in.',
+      )}
+    </p>
+  );

@@ -255,7 +255,7 @@ function About({ group }: { group: Api.Group }) {
           </Section>
         )}
         {words && words.powers.length > 0 && (
-          <Section title={t('Each holder can, alone')}>
+          <Section title={t('Without a vote, its holders can')}>
             <ul class="list">
               {words.powers.map((power) => (
                 <li>{power}</li>

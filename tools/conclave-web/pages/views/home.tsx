@@ -45,6 +45,10 @@ function needsOf(count: number, more: boolean) {
 
 /** Suggests what a member can do whose to-do list is empty. */
 function Idle({ reader: { id, member, active, applicant } }: { reader: Reader }) {
+  if (member?.status === 'retired')
+    return (
+      <p class="note">{t('You have left the group. To return, ask a member or an officer.')}</p>
+    );
   if (applicant && member && !onlyOperates(member))
     return (
       <Status

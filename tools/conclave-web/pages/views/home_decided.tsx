@@ -1,6 +1,6 @@
 // The latest decisions and the next meeting, on Home.
 import type * as Api from 'conclave-client/answers.ts';
-import { useAnswer, useLoaded } from '../lib/answer.ts';
+import { useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
@@ -83,12 +83,28 @@ export function Decided() {
   );
 }
 
+/** Returns when a meeting is next, or 0. Its `next` stays until the planned end, even if closed. */
+async function nextTimeOf({ id, next }: Api.Meeting) {
+  const at = Number(next);
+  if (at > Date.now()) return at;
+  const sitting = await get('meetings/{id}/sitting', { id, at }).catch(() => null);
+  if (!sitting?.closed) return at;
+  const { items } = await get('meetings/{id}/occurrences', { id, limit: SHOWN });
+  return Number(items.find((each) => each.status !== 'cancelled' && Number(each.at) > at)?.at ?? 0);
+}
+
+async function loadComing() {
+  const { items } = await get('meetings', { coming: true, limit: 2 });
+  const all = items.map(async (meeting) => ({ meeting, at: await nextTimeOf(meeting) }));
+  return (await Promise.all(all)).filter(({ at }) => at > 0).sort((a, b) => a.at - b.at);
+}
+
 export function NextMeeting() {
-  const meeting = useAnswer('meetings', { coming: true, limit: 1 }, ({ type }) =>
+  const coming = useLoaded('coming meetings', loadComing, ({ type }) =>
     type.startsWith('meeting.'),
-  ).value?.items.at(0);
-  if (!meeting?.next) return null;
-  const at = Number(meeting.next);
+  );
+  if (!coming.value?.length) return null;
+  const [{ meeting, at }] = coming.value;
   return (
     <Section
       title={t('Next meeting')}

@@ -2,11 +2,15 @@
 // has the member's request, or only the member if another officer has confirmed a key.
 import type * as Api from 'conclave-client/answers.ts';
 import { fromHex, toHex } from 'conclave-client/bytes.ts';
+import { useState } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
 import { readRequest, type DeviceRequest } from '../lib/device.ts';
+import { keep } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useName } from '../lib/names.ts';
 import { errorOf } from '../lib/problem.ts';
-import { useReader } from '../lib/reader.ts';
+import { isAmong, useReader } from '../lib/reader.ts';
+import { navigate } from '../lib/router.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
@@ -15,6 +19,7 @@ import { CompareLetters } from '../parts/check_letters.tsx';
 import { Failure, Heading, Loaded, Status } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { isUnderWay, RecoveryWords, useRecoveries } from '../parts/recoveries.tsx';
+import type { Draft } from './submit.tsx';
 
 type Request = Pick<DeviceRequest, 'member' | 'key' | 'proof'>;
 
@@ -61,6 +66,40 @@ function Decide({
   );
 }
 
+/** Drafts the proposal after the letters are compared. No link can fill in that form by itself. */
+function ByVote({ request }: { request: Request }) {
+  const reader = useReader();
+  const name = useName(request.member);
+  const [isChosen, setChosen] = useState(false);
+  const tracks = useAnswer('tracks', { limit: 1000 }).value?.items ?? [];
+  const chosen = ['member.replace-keys', 'recover', 'rules']
+    .flatMap((power) => tracks.filter(({ track }) => track.may?.includes(power)))
+    .find(({ track }) => isAmong(reader, track.from));
+  if (!chosen) return null;
+  const draft = async () => {
+    keep('recovery proposal', {
+      id: '',
+      replaces: '',
+      track: chosen.id,
+      category: chosen.track.categories.at(0) ?? '',
+      title: `${t('Let a member back in')}: ${name}`,
+      body: t('I have heard the letters of the new device from this member, and they match.'),
+      rows: [{ what: 'recover', member: '', value: location.href }],
+    } satisfies Draft);
+    navigate('/submit?recovery');
+  };
+  return (
+    <>
+      <p>{t('If officers cannot help, a vote can.')}</p>
+      {isChosen ? (
+        <CompareLetters of={request.key} label={t('Make a proposal')} confirm={draft} />
+      ) : (
+        <button onClick={() => setChosen(true)}>{t('Ask for a vote on this')}</button>
+      )}
+    </>
+  );
+}
+
 function Review({ member, given }: { member: string; given?: Request }) {
   const answer = useRecoveries(member);
   const { bound } = useReader();
@@ -97,14 +136,7 @@ function Review({ member, given }: { member: string; given?: Request }) {
                 <Decide request={request} recovery={recovery} reload={answer.reload} />
               </ChairsOnly>
             )}
-            {bound && given && (
-              <p class="small">
-                {t(
-                  'If officers cannot help, a vote can. Propose “Let a member back in”, with the link to this page.',
-                )}{' '}
-                <a href="/submit">{t('Make a proposal')}</a>
-              </p>
-            )}
+            {bound && given && <ByVote request={given} />}
           </>
         );
       }}

@@ -34,6 +34,7 @@ type OwnProps = Props & { member: string };
 // Many people arrive here by a link in an email, so all that the ballot does not need loads later.
 const around = () => import('../parts/poll_around.tsx');
 const Warnings = lazy(async () => (await around()).Warnings);
+const Quorum = lazy(async () => (await around()).Quorum);
 const Tools = lazy(async () => (await around()).Tools);
 const Results = lazy(async () => (await around()).Results, <Waiting />);
 const Rest = lazy(async () => (await around()).Rest, <Waiting />);
@@ -170,25 +171,6 @@ function PastBallot({ poll, member }: OwnProps) {
         }
       </Loaded>
     </Section>
-  );
-}
-
-function Quorum({ poll }: Props) {
-  const count = Number(poll.quorum_missing);
-  const isWeight = poll.questions.some(({ rule }) => rule.quorum?.[2] === 'weight');
-  return (
-    poll.questions.some(({ rule }) => rule.quorum) && (
-      <p class="small">
-        {count === 0
-          ? t('Enough have voted to decide.')
-          : isWeight
-            ? t('The quorum lacks a weight of {count}.', { count })
-            : t(
-                { one: '{count} more vote is needed.', other: '{count} more votes are needed.' },
-                { count },
-              )}
-      </p>
-    )
   );
 }
 

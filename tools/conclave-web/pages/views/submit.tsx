@@ -335,10 +335,12 @@ const unplaced = (bound: boolean, track?: Api.Track): Faults =>
 const attaches = (effect?: Api.FixedEffect) =>
   Boolean(effect?.['option.add'] ?? effect?.['proposal.amend'] ?? effect?.['proposal.move']);
 
-/** `wanted` is the id of the track that the link to this page has chosen, if any. */
-function SubmitForm({ tracks, wanted }: { tracks: Api.Track[]; wanted: string | null }) {
+/** The address can choose a `track`, or the separate draft of a `recovery`. */
+function SubmitForm({ tracks, search }: { tracks: Api.Track[]; search: URLSearchParams }) {
+  const wanted = search.get('track');
+  const draftName = search.has('recovery') ? 'recovery proposal' : 'proposal';
   const empty = { id: '', title: '', category: '', track: '', replaces: '', body: '' };
-  const [draft, setDraft] = useKept<Draft>('proposal', empty);
+  const [draft, setDraft] = useKept<Draft>(draftName, empty);
   const reader = useReader();
 
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
@@ -479,7 +481,7 @@ export function Submit({ search }: { search: URLSearchParams }) {
         <SignIn />
       ) : (
         <Loaded from={tracks}>
-          {({ items }) => <SubmitForm tracks={items} wanted={search.get('track')} />}
+          {({ items }) => <SubmitForm tracks={items} search={search} />}
         </Loaded>
       )}
     </>
