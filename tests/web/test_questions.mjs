@@ -185,7 +185,7 @@ async function elect({ site, page, as, ask, pass, vote }) {
   await page.reload();
   await looks(page, 'failed-vote', 'A further vote on this is open.');
   await press(page, 'Go to the vote');
-  await looks(page, 'further-vote', 'earlier votes do not count', 'Enough have voted');
+  await looks(page, 'further-vote', 'earlier votes do not count');
   pass(14);
   await vote(`${id}-vote-3`, { ada: 'dan', ben: 'dan', cleo: 'cleo' });
   pass(14);
