@@ -182,7 +182,7 @@ static const struct {
     [PEOPLE_LONG_NAME] = {"the name \"{cause}\" has more than 128 bytes", NULL},
     [PEOPLE_BAD_ID] = {"\"{cause}\": an id has only letters, digits and . _ - : +", NULL},
     [PEOPLE_BAD_ADDRESS] =
-        {"\"{cause}\" is not one mail address: {problem|its domain is not public}",
+        {"\"{cause}\" is not one mail address: {problem|write it like ada@example.org}",
          "hand the link over yourself"},
     [PEOPLE_SAME_ID] = {"\"{cause}\" has the id of {other}", "add somebody else, with a random id"},
     [PEOPLE_SAME_ADDRESS] = {"\"{cause}\" has the address of {other}", "add somebody else"},
