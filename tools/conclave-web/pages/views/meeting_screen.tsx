@@ -31,7 +31,7 @@ function Turnout({ id }: { id: string }) {
   );
 }
 
-/** Shows the question before the room: a motion about the item while it is voted on, or the item. */
+/** Shows the item, or else the motion about it that is being voted on. */
 function Question({ proposal, attached }: Motion) {
   const shown = attached.find(({ step }) => step?.poll) ?? proposal;
   const { id, step } = shown;

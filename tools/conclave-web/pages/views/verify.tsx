@@ -26,7 +26,7 @@ import { fullTime, Time } from '../lib/time.tsx';
 import { AnswerOf } from '../parts/answer.tsx';
 import { IdInput } from '../parts/input.tsx';
 import { Listed } from '../parts/listed.tsx';
-import { Failure, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Failure, Heading, Loaded, Section, Waiting } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { Subject } from '../parts/subject.tsx';
 
@@ -50,7 +50,9 @@ function ballotIn({ kind, body }: NonNullable<Proof['command']>) {
 
 /** Shows the answers as they were signed. `poll` is given if this cluster has their titles. */
 function Ballot({ answers, poll }: { answers: Given[]; poll: string | null }) {
-  const questions = useAnswer(poll ? 'polls/{id}' : null, { id: poll ?? '' }).value?.questions;
+  const { value, problem } = useAnswer(poll ? 'polls/{id}' : null, { id: poll ?? '' });
+  if (poll && !value && !problem) return <Waiting />;
+  const questions = value?.questions;
   const questionOf = (id: string) => questions?.find(({ question }) => question === id);
   return (
     <ul class="list answers">
