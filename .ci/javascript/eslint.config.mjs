@@ -66,5 +66,5 @@ export default [
   },
   { files: [`${client}/src/answers.ts`], rules: { 'max-len': 'off' } }, // generated
   // Tests run in Node.js, but pass some functions to a browser, which runs them.
-  { files: ['tests/web/**'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
+  { files: ['tests/web/**', 'tests/journeys/**'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

@@ -11,7 +11,7 @@ add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim 
 # Tests for which .ci/run has no time, mostly long stories in browsers and on hosts.
 set(LONG_TESTS
     "web/test_(association|chair|changes|club|constitution|hidden_votes|ids|languages|lost_access|mail_pages|meetings|names|nodes|options)"
-    "web/test_(moving|overview|page_bytes|pages|people|proxies|rules|rules_kept|sitting|veto|withheld)"
+    "web/test_(moving|overview|page_bytes|pages|people|plain_words|proxies|rules|rules_kept|sitting|veto|withheld)"
     "web/test_mailers.*"
     "hosts/test_(acme|ansible|assemblies|last_copy|mail_programs|offsite|old_cluster|queues|terraform|upgrade_settings)"
     "journeys/test_(quarter|restore_release|upgrade)"
@@ -32,7 +32,7 @@ add_custom_target(thread-tests DEPENDS unit-common unit-conclave-web unit-node u
 
 # tests/run gives ctest three slots for each processor. A unit test takes two slots, because it computes all the time. A process test takes one,
 # because it often waits for its cluster. The slow browser tests take two, or they would all start together and starve each other.
-set(SLOW_BROWSER_TESTS "web/test_(association|chair|club|hidden_votes|pages|people|proxies|vote)")
+set(SLOW_BROWSER_TESTS "web/test_(association|chair|club|hidden_votes|pages|people|people_lists|plain_words|proxies|vote)")
 # The tests that take longest start first.
 set(SLOW_TESTS ${SLOW_BROWSER_TESTS} containers/test_helm "hosts/test_(ansible|three_commands)" "journeys/test_.*"
     "process/test_(operations|tls|upgrade.*)"

@@ -199,6 +199,7 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
 
   await t.test('a wait ends through a gateway too', async (t) => {
     const ada = await startAgent(t, cluster, 'ada', '--polls', 'remote', '--endpoint', cluster.webUrl());
+    await ada.call('todo'); // takes the notices of the meetings
     const { woken } = await startWaiting(ada);
     await ada.call('todo_wait', { seconds: 2 });
     await open('remote');
@@ -209,6 +210,7 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
   await t.test('a wait outlasts the node that it watches, where only members read', async (t) => {
     await team.submit('chair', 'cluster.set', { reads: 'members' });
     const ada = await startAgent(t, cluster, 'ada', '--polls', 'failover');
+    await ada.call('todo'); // takes the notices of the meetings
     const { woken } = await startWaiting(ada);
     await ada.call('todo_wait', { seconds: 2 });
     await cluster.local('kill', '1');
@@ -228,6 +230,7 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
 
   await t.test('a wait outlasts the whole cluster, or ends with the reason', async (t) => {
     const ada = await startAgent(t, cluster, 'ada', '--polls', 'outage');
+    await ada.call('todo'); // takes the notices of the meetings
     const { woken } = await startWaiting(ada);
     const short = ada.refusal('todo_wait', { seconds: 3 });
     await ada.client.ping();

@@ -1,6 +1,5 @@
 /* Answers about constitutions, and the form of their files. See rows.h. */
 #include "common/schema/answers/rows.h"
-#include "common/schema/meeting.h"
 
 /* clang-format off */
 const struct shape shapes_of_constitutions[] = {

@@ -8,6 +8,7 @@
 #ifndef SCHEMA_ANSWERS_ROWS_H
 #define SCHEMA_ANSWERS_ROWS_H
 
+#include "common/schema/meeting.h"
 #include "common/schema/shape.h"
 
 extern const struct shape shapes_of_ballots[], shapes_of_cluster[], shapes_of_constitutions[],

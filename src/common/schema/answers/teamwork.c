@@ -1,6 +1,5 @@
 /* Comments, tasks, meetings and the to-do list, in commands and in answers. See rows.h. */
 #include "common/schema/answers/rows.h"
-#include "common/schema/meeting.h"
 
 /* clang-format off */
 #define TASK_STATUS  WORD("open, doing, done or dropped")

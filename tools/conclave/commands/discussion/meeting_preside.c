@@ -25,7 +25,7 @@ static int act_on_item(struct cli *cli, bool opens_vote)
         TRY(cli->status);
         item = opens_vote ? answer_text(sitting, "floor.proposal") : first_waiting(sitting);
     }
-    if (item[0] == '\0') {
+    if (item == NULL || item[0] == '\0') {
         return cli_error(
             cli, CONCLAVE_WRONG_STAGE,
             scope_format(&cli->scope, "`conclave meeting show %s` lists its items", id),
