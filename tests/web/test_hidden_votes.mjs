@@ -248,6 +248,7 @@ async function askAboutOtherTrustees({ page, site, polls }) {
   await press(page, 'Name other trustees');
   await pick(page, 'trustee-ada (ada)');
   await confirm(page, 'Name these trustees', 'Votes that are open keep their trustees.');
+  await press(page, 'Who are the trustees?');
   await looks(page, 'rules', 'trustee-ada, run by Ada Example', 'It takes 3 of them');
   await polls.open('fence', 'Shall we mend the fence?', { hidden: 'sealed' }); // the new trustee does not run, so the others go on without it
   await page.goto(`${site}/polls/fence`);

@@ -38,6 +38,11 @@ export const lettersIn = async (page) => (await waitFor(page, 'letters', () => d
 export async function invite(officer, site, name) {
   await officer.goto(`${site}/people/invite`);
   await fillIn(officer, 'Names and email addresses', name);
+  if (name.includes('<')) { // the page asks about such a name
+    await press(officer, 'Confirm or correct');
+    await fillIn(officer, 'Name', name);
+    await press(officer, 'Include this person');
+  }
   await press(officer, 'Invite 1 person as a member');
   const link = await linkIn(officer, `Link for ${name}`);
   await press(officer, 'All handed over: forget these links');
