@@ -130,7 +130,7 @@ async function readMinutes({ cluster, page, site }) {
   const parts = ['4 of 4 attended.', 'Welcome', 'Members who voted count as present',
     'Keep bees by the orchard', 'Moved by Ben Sample, seconded by Carla Muster.', 'Amendment “Three hives”: passed.',
     'Yes 3, no 1, abstentions 0.', 'Vote on the motion as amended: passed.', 'Yes 3, no 0, abstentions 1.', 'Adopted, and in force since', 'Paint the gate',
-    'Postponed.'];
+    'Postponed.', 'The work day is on 10 April.'];
   const hasParts = (text) => parts.reduce((from, part) => {
     assert.ok(text.includes(part, from), `no "${part}" at its place in:\n${text}`);
     return text.indexOf(part, from);

@@ -111,8 +111,8 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
         "> We keep three hives.\n", "Yes 2, no 1, abstentions 0.",
         "- **18:27** Vote on the motion as amended: passed.\n", "> We keep three hives.\n",
         "Yes 3, no 0, abstentions 1.", "**Adopted, and in force since 18:32.**\n",
-        "### Paint the gate\n", "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n");
-    assert_null(strstr(text, "Thanks to ann"));
+        "### Paint the gate\n", "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n",
+        "## Notes\n\n- **18:03** bob\n\n  > Thanks to ann.\n");
     EXPECT("### Paint the gate\n", "Amendment “Red”: not put to a vote.", "Moved by ann.");
 
     memcpy(first, text, sizeof text);
@@ -263,6 +263,10 @@ static void only_the_secretary_writes_if_there_is_one(void **state)
     sittings_call("m", FIRST, "");
     sittings_run_until(FIRST);
     publish(NULL, "ann", FIRST, 0, "Ours");
+    machine_ok(&audited, "cy", "comment.add", "{'on':'meeting/m','body':'My scarf?'}");
+    write_minutes(FIRST, meeting_minutes_write_markdown);
+    EXPECT("> Ours");
+    assert_null(strstr(text, "scarf"));
     FORGE("did not hold the power `minutes`", publish("power_missing", "chair", FIRST, 1, "Mine"));
 }
 

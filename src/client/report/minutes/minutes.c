@@ -255,10 +255,13 @@ static void add_motions(struct minute_taker *taker, struct answer sections)
     }
 }
 
-/* The notes are the comments on the meeting that were written during the occurrence. Where an
- * officer can write minutes, only the JSON has them. */
+/* The notes are the comments on the meeting that were written during the occurrence. They are left
+ * out if the file says who writes the minutes. */
 static void add_notes(struct minute_taker *taker, struct answer sections)
 {
+    if (answer_is(taker->sitting, "minutes_by", "minutes")) {
+        return;
+    }
     struct scope *scope = taker->scope;
     struct answer entries = compose_array(scope);
     bool was_cut = taker->is_cut;
@@ -278,7 +281,6 @@ static void add_notes(struct minute_taker *taker, struct answer sections)
                                      ? answer_text(note, "body")
                                      : words_say(scope, "minutes.hidden_note"));
     }
-    taker->is_cut = answer_has(taker->sitting, "minutes_by") ? was_cut : taker->is_cut;
     if (answer_count(entries, "") > 0) {
         add_section(sections, "notes", "minutes.notes", "", compose_value("entries", entries));
     }

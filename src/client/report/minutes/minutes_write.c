@@ -179,9 +179,6 @@ static void put_minutes(const struct writer *writer, struct answer minutes)
         put_field(writer, format->record, minutes, "record");
     }
     answer_foreach (section, minutes, "sections") {
-        if (answer_is(section, "id", "notes") && answer_at(minutes, "written").json != NULL) {
-            continue;
-        }
         put(writer, format->section.before);
         put_field(writer, format->heading, section, "heading");
         put_field(writer, format->paragraph, section, "text");

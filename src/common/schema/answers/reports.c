@@ -283,7 +283,7 @@ const struct shape shapes_of_reports[] = {
         F("facts", LIST(TEXT), "When, where, and who met"),
         MAY("written", NULLABLE(OBJECT(N("revision", ""), F("text", TEXT, "Markdown"),
                                        F("signature", TEXT, ""))),
-            "An officer's text. Only without this field are the `notes` part of the minutes"),
+            "An officer's text, where one can be written"),
         F("record", TEXT, "The heading of the sections"),
         F("sections", LIST(NAMED("minutes_section")), ""),
         F("foot", TEXT, "")),

@@ -2927,7 +2927,7 @@ export type Minutes = {
   title: string;
   /** When, where, and who met */
   facts: Array<string>;
-  /** An officer's text. Only without this field are the `notes` part of the minutes */
+  /** An officer's text, where one can be written */
   written?: {
     revision: number;
     /** Markdown */

@@ -91,9 +91,8 @@ const Part = ({ section }: { section: Api.MinutesSection }) => {
 };
 
 function Document({ minutes }: { minutes: Api.Minutes }) {
-  const { meeting, at, kind, title, facts, written, record, foot } = minutes;
+  const { meeting, at, kind, title, facts, written, record, sections, foot } = minutes;
   const takesText = written !== undefined;
-  const sections = minutes.sections.filter(({ id }) => id !== 'notes' || !takesText);
   const sitting = useAnswer(takesText ? 'meetings/{id}/sitting' : null, { id: meeting, at }).value;
   const query = { meeting, at: String(at), format: 'markdown', zone: timeZone(), language };
   const file = `${meeting}-${toLocalInput(at).slice(0, 10)}.md`;
