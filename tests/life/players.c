@@ -285,16 +285,28 @@ static void call_meeting(const msgpack_object *awaited)
                  group[0] == '\0' ? "" : text_of(",'group':'%s'", group));
 }
 
-/* One member comes to the meeting, calls the item, and opens its vote as soon as possible. */
+/* One member comes to the meeting, and calls its next item or opens the vote, if that is possible
+ * now. It may be another item than `matter`, which then gets its turn later. */
 static void preside(struct matter *matter, const msgpack_object *step)
 {
-    bool has_floor = at(step, "floor") != NULL;
-    const char *meeting = text_at(step, has_floor ? "floor" : "meeting.next.id");
+    const char *meeting =
+        text_of("%s", text_at(step, at(step, "floor") != NULL ? "floor" : "meeting.next.id"));
+    const msgpack_object *sitting = cluster_ask("meeting.sitting", "{'id':'%s'}", meeting);
+    bool has_floor = at(sitting, "floor") != NULL;
+    const char *item =
+        text_of("%s", text_at(sitting, has_floor ? "floor.proposal" : "waiting.0.proposal"));
     member_set member = draw_members(world_taking_part(), 1);
     matter->look_ms = cluster_now() + 150 * SECOND;
-    cluster_send(member, "meeting.attend", "{'id':'%s'}", meeting);
+    if (is_at(sitting, "floor.state", "voting") || is_at(sitting, "floor.state", "motion") ||
+        number_at(sitting, "floor.vote_from") > cluster_now()) {
+        return;
+    }
+    if (!cluster_send(member, "meeting.attend", "{'id':'%s'}", meeting)) {
+        matter->look_ms = cluster_now() + DAY; /* arrivals have a daily limit */
+        return;
+    }
     cluster_send(member, has_floor ? "meeting.open-vote" : "meeting.take-up",
-                 "{'id':'%s','proposal':'%s'}", meeting, matter->id);
+                 "{'id':'%s','proposal':'%s'}", meeting, item);
     cluster_send(member, "meeting.attend", "{'id':'%s','leave':true}", meeting);
 }
 
