@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { runSteps } from '../hosts/support/steps.mjs';
+import { press, sees } from '../web/support/browser.mjs';
 import { linkIn } from '../web/support/people.mjs';
+import { editRule, tick } from '../web/support/rules.mjs';
 import { BrowserClub } from './support/browser_club.mjs';
 import * as story from './support/disaster.mjs';
 import { SITE } from './support/internet.mjs';
@@ -21,6 +23,15 @@ async function setUp(_, club) {
   await story.gather(club, link, ({ name }) => linkIn(club.alice.page, `Link for ${name}`));
   await club.visit(club.cleo, '/account');
   await story.getCode(club.cleo);
+}
+
+// The release's pages ask no questions.
+async function adoptRules(_, club) {
+  const page = await club.visit(club.alice, '/rules/start?template=club');
+  await editRule(page, 'Board', 'nobody yet', () => tick(page, 'alice'));
+  await press(page, 'Review the draft');
+  await press(page, 'Adopt these rules');
+  await sees(page, 'Version 1, in force');
 }
 
 async function backUp(_, club) {
@@ -45,7 +56,7 @@ test('a club loses all hosts of the last release', async (t) => {
   await story.rentStore(t, club);
   await runSteps(t, club, [
     ['the release founds three hosts', setUp],
-    ['the club adopts its rules', story.adoptRules],
+    ['the club adopts its rules', adoptRules],
     ['it elects a new board', story.electBoard],
     ['a vote begins', story.beginVote],
     ['the backup is copied by hand', backUp],
