@@ -88,8 +88,11 @@ export async function fillIn(page, label, text) {
 }
 
 // Sets the value of a list or of a time, which a keyboard types differently in each country.
+// A list can get its options after it has appeared.
 export async function choose(page, label, value) {
   const found = await fieldOf(page, label);
+  await waitFor(page, `the option "${value}" of "${label}"`,
+    (field, text) => !field.options || [...field.options].some((option) => option.value === String(text)), found, value);
   await found.evaluate((field, text) => {
     field.value = text;
     for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
