@@ -315,7 +315,7 @@ ATTACK(close_the_meeting_that_the_members_have_called)
     take_up("cy", "special", "a");
 }
 
-ATTACK(park_an_item_elsewhere_to_close_the_members_meeting)
+static void take_an_item_to_a_side_meeting(void)
 {
     found("a");
     petition();
@@ -325,6 +325,24 @@ ATTACK(park_an_item_elsewhere_to_close_the_members_meeting)
     meet("side", "ada");
     take_up("ada", "side", "a");
     act("ada cy", "meeting.attend", "{'id':'special'}");
+}
+
+ATTACK(vote_in_an_empty_room_to_close_the_members_meeting)
+{
+    take_an_item_to_a_side_meeting();
+    put_to_vote("ada", "side", "a");
+    REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
+    act("ada", "meeting.close", "{'id':'side'}");
+    wait_for(MOMENT);
+    REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
+    settle("a", "", "ada");
+    REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
+    take_up("cy", "special", "a");
+}
+
+ATTACK(park_an_item_elsewhere_to_close_the_members_meeting)
+{
+    take_an_item_to_a_side_meeting();
     REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
     act("ada", "meeting.close", "{'id':'side'}");
     wait_for(MOMENT);

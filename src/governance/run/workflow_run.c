@@ -213,6 +213,7 @@ static uint8_t lists_of(const struct workflow_run *run, bool is_5)
     lists |= (open || run->state == RUN_POSTPONED) && run->admits != 0 ? 1u << LIST_APPLICATIONS
                                                                        : 0u;
     if (run->state == RUN_ACTIVE) {
+        lists |= run->floor != FLOOR_NONE ? 1u << LIST_FLOOR : 0u;
         lists |= run->kind == STEP_WORK ? 1u << LIST_AUTHOR : 0u;
         lists |= run->kind == STEP_REVIEW ? 1u << LIST_REVIEWS : 0u;
         lists |= run->kind == STEP_DISCUSSION && is_5 && run->awaits_meeting == 0
@@ -265,7 +266,7 @@ static enum conclave_code update_lists(struct machine_context *context, struct w
                                        uint8_t lists)
 {
     enum conclave_code code = CONCLAVE_OK;
-    for (int list = LIST_REVIEWS; code == CONCLAVE_OK && list <= LIST_NOMINEE; list++) {
+    for (int list = LIST_FLOOR; code == CONCLAVE_OK && list <= LIST_NOMINEE; list++) {
         if (((run->lists ^ lists) & (1u << list)) != 0) {
             struct key key;
             entry_key(&key, (enum workflow_run_list)list, run);

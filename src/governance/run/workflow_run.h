@@ -238,8 +238,9 @@ enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t p
                                   uint32_t number, struct past_step *past) MUST_USE;
 
 enum workflow_run_list {
-    LIST_REVIEWS = 1, /* active workflow runs in a review */
-    LIST_STUCK,       /* active workflow runs that wait for a chair */
+    LIST_FLOOR,   /* workflow runs that have the floor at a meeting */
+    LIST_REVIEWS, /* active workflow runs in a review */
+    LIST_STUCK,   /* active workflow runs that wait for a chair */
     LIST_AUTHOR, /* for each author: workflow runs that wait for a revision, are postponed, are in a
                     work step, or are stuck or in a late review under a constitution */
     LIST_APPLICATIONS, /* for each author: open applications */

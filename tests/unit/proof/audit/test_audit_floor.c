@@ -73,9 +73,8 @@ static void forged_acts_are_disputed(void **state)
     FORGE("had been closed", machine_submit(&audited, "bob", "meeting.attend", MEETING));
 }
 
-static void closing_the_members_meeting_over_a_parked_item_is_disputed(void **state)
+static void park_an_item(void)
 {
-    (void)state;
     audited_adopt(FILE_WITH("'clerk'"));
     sittings_call("m", FIRST, "");
     machine_ok(&audited, "cy", "proposal.submit", SUBMIT("a", ""));
@@ -87,6 +86,17 @@ static void closing_the_members_meeting_over_a_parked_item_is_disputed(void **st
     sittings_arrive("chair", "m");
     sittings_arrive("chair", "own");
     machine_ok(&audited, "chair", "meeting.take-up", ITEM("a"));
+}
+
+static void closing_the_members_meeting_over_a_parked_item_is_disputed(void **state)
+{
+    (void)state;
+    park_an_item();
+    FORGE("put to the vote first",
+          machine_submit(&audited, "chair", "meeting.close", "{'id':'own'}"));
+    park_an_item();
+    sittings_run_until(FIRST + 30 * MINUTE);
+    machine_ok(&audited, "chair", "meeting.open-vote", ITEM("a"));
     FORGE("put to the vote first",
           machine_submit(&audited, "chair", "meeting.close", "{'id':'own'}"));
 }
