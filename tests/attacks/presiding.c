@@ -91,6 +91,26 @@ ATTACK(open_the_vote_before_anybody_can_write_an_amendment)
     expect_proposal("a", "body", "'change'");
 }
 
+ATTACK(outdate_an_amendment_and_vote_before_it_is_rewritten)
+{
+    found("a");
+    attach_seconded("ada", "comma", "amend-motion");
+    attach_seconded("eve", "change", "amend-motion");
+    meet("regular", "ada cy");
+    take_up("ada", "regular", "a");
+    wait_for(MOMENT);
+    settle("comma", "ada cy", "");
+    wait_for(9 * MINUTE);
+    REFUSED("floor_early", open_vote("ada", "a"));
+    act("eve", "proposal.revise", "{'id':'change','body':'Both'}");
+    approve("dee", "change");
+    wait_for(MOMENT);
+    settle("change", "cy eve", "ada");
+    expect_proposal("a", "body", "'Both'");
+    wait_for(2 * MINUTE);
+    open_vote("ada", "a");
+}
+
 /* Each vote takes five minutes, and the next motion is always seconded before it ends. */
 ATTACK(use_up_the_time_of_an_amendment_with_postponements)
 {

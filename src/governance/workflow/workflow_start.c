@@ -11,6 +11,9 @@
 #include "governance/workflow/workflow.h"
 #include "governance/workflow/workflow_step.h"
 
+/* The time that members at a meeting get to fit their amendments to an amended text. */
+#define REWRITE_MS (10u * 60u * 1000u)
+
 /* Counts a workflow run towards the quota (share) of its author. It stays there after a transfer,
  * because the new author has not consented. */
 static enum conclave_code hold_share(struct machine_context *context,
@@ -267,6 +270,20 @@ static enum conclave_code revised(struct workflow *workflow)
     return workflow_to(workflow, first, &departure);
 }
 
+/* Sets `any` to whether an amendment to the proposal waits for its vote. */
+static enum conclave_code has_queued_amendment(const struct workflow *workflow, bool *any)
+{
+    struct scan scan;
+    struct workflow_run each;
+    enum conclave_code code;
+    attached_scan(&scan, workflow->run.number, ATTACHED_QUEUE);
+    do {
+        code = workflow_run_next(workflow->context->transaction, &scan, &each);
+    } while (code == CONCLAVE_OK && each.attaches != ATTACHES_AMEND);
+    *any = code == CONCLAVE_OK;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 /* Like `revised`, after an attached amendment. If no earlier step must be repeated, the discussion
  * goes on, so that amendments cannot put off its deadline. */
 static enum conclave_code amended(struct workflow *workflow)
@@ -278,9 +295,13 @@ static enum conclave_code amended(struct workflow *workflow)
         return revised(workflow);
     }
     const struct track_step *step = &workflow->version.track.steps[run->step];
+    uint64_t for_ms = step->quiet_ms > 0 ? step->quiet_ms : step->at_least_ms;
+    bool needs_longer = false;
+    if (run->floor != FLOOR_NONE && for_ms < REWRITE_MS) {
+        TRY(has_queued_amendment(workflow, &needs_longer));
+    }
     run->begun[run->step] = 1;
-    return workflow_discussion_keep_open(workflow,
-                                         step->quiet_ms > 0 ? step->quiet_ms : step->at_least_ms);
+    return workflow_discussion_keep_open(workflow, needs_longer ? REWRITE_MS : for_ms);
 }
 
 enum conclave_code workflow_revised(struct machine_context *context, uint32_t proposal)

@@ -262,6 +262,18 @@ bool audit_attached_holds(const struct audit *audit, const struct audit_authorsh
     return find(audit, proposal, is_pending) != NULL;
 }
 
+static bool is_queued_amendment(const struct audit_authorship *attached)
+{
+    return attached->attachment.kind == AUDIT_ATTACHES_AMENDMENT && is_pending(attached) &&
+           is_at(attached, AUDIT_STEP_VOTE);
+}
+
+bool audit_attached_has_queued_amendment(const struct audit *audit,
+                                         const struct audit_authorship *proposal)
+{
+    return find(audit, proposal, is_queued_amendment) != NULL;
+}
+
 bool audit_attached_hold_late(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_debate *debate = &proposal->debate;

@@ -65,6 +65,10 @@ bool audit_attached_is_outdated(const struct audit_authorship *proposal);
 /* Returns true if the proposal's discussion must wait for an attached proposal. */
 bool audit_attached_holds(const struct audit *audit, const struct audit_authorship *proposal);
 
+/* Returns true if an amendment to the proposal waits for its vote. */
+bool audit_attached_has_queued_amendment(const struct audit *audit,
+                                         const struct audit_authorship *proposal);
+
 /* Handles the deadline of a step. Returns true if the step must first wait for the open vote on an
  * attached proposal. */
 bool audit_attached_hold_late(struct audit *audit, struct audit_authorship *proposal);

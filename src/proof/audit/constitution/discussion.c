@@ -1,11 +1,14 @@
 /* See discussion.h. */
 #include "proof/audit/constitution/discussion.h"
 
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/constitution.h"
+#include "proof/audit/constitution/floor.h"
 #include "proof/audit/core.h"
 #include "proof/audit/run.h"
 
-#define DAY_MS UINT64_C(86400000)
+#define DAY_MS     UINT64_C(86400000)
+#define REWRITE_MS 600000u /* for the authors of amendments that another one has outdated */
 
 enum conclave_code audit_concern_raise(const struct audit_action *action,
                                        struct audit_comment *concern)
@@ -98,9 +101,13 @@ bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship 
            keep_open(rights, run, now_ms, value_u64(value_get(run->step.map, "quiet"), 0));
 }
 
-void audit_discussion_amended(struct audit_rights *rights, struct audit_authorship *proposal,
-                              uint64_t now_ms)
+void audit_discussion_amended(struct audit *audit, struct audit_authorship *proposal)
 {
+    struct audit_rights *rights = &audit->rights;
+    const uint64_t now_ms = audit->times.now_ms;
+    if (audit_floor_of(proposal) != NULL && audit_attached_has_queued_amendment(audit, proposal)) {
+        (void)keep_open(rights, &proposal->run, now_ms, REWRITE_MS);
+    }
     if (!audit_discussion_stir(rights, proposal, now_ms)) {
         (void)keep_open(rights, &proposal->run, now_ms, proposal->run.step.at_least_ms);
     }

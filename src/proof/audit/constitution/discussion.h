@@ -22,8 +22,7 @@ bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship 
                            uint64_t now_ms);
 
 /* Keeps a discussion open after an attached amendment: for `quiet`, or else for `at_least`. */
-void audit_discussion_amended(struct audit_rights *rights, struct audit_authorship *proposal,
-                              uint64_t now_ms);
+void audit_discussion_amended(struct audit *audit, struct audit_authorship *proposal);
 
 /* Gives the discussions of elections their time back, after a backup that ended at `from_ms`. */
 void audit_nominations_resume(struct audit *audit, uint64_t from_ms);

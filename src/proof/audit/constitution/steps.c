@@ -146,7 +146,7 @@ enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authors
     forget_votes(audit, proposal);
     run->begun[run->place] = 1;
     audit_touch_proposal(audit, proposal);
-    audit_discussion_amended(&audit->rights, proposal, audit->times.now_ms);
+    audit_discussion_amended(audit, proposal);
     return CONCLAVE_OK;
 }
 
