@@ -121,7 +121,7 @@ static enum conclave_code take_turn(struct workflow *workflow)
 static enum conclave_code find_next(const struct workflow *workflow, uint32_t *next)
 {
     const struct workflow_run *run = &workflow->run;
-    uint64_t quarter_ms = run->floor_ms + workflow->version.track.steps[run->step].within_ms / 4;
+    uint64_t quarter_ms = run->since_ms + workflow->version.track.steps[run->step].within_ms / 4;
     struct workflow_run each;
     struct scan scan;
     enum conclave_code code;

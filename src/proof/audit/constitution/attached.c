@@ -299,7 +299,7 @@ static bool overtakes(const struct audit_authorship *attached)
     const struct audit_authorship *item = attached->attachment.main;
     return attached->attachment.kind == AUDIT_ATTACHES_MOTION &&
            (audit_floor_of(item) == NULL ||
-            attached->run.since_ms <= item->run.item.floor_ms + item->run.step.within_ms / 4);
+            attached->run.since_ms <= item->run.since_ms + item->run.step.within_ms / 4);
 }
 
 /* Returns true if `other` should have been voted on before `voted`. Only a proposal that reached
