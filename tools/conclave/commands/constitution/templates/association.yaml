@@ -93,7 +93,7 @@ tracks:
     title: Amend the motion
     effects: [{proposal.amend: {}}]
     steps:
-      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
          meeting: {notice: 10d}, delegation: {}}
