@@ -369,6 +369,8 @@ ATTACK(park_an_item_elsewhere_to_close_the_members_meeting)
     REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
     take_up("cy", "special", "a");
     put_to_vote("ada", "special", "a");
+    REFUSED("close_overdue", act("ada", "meeting.close", "{'id':'special'}"));
+    settle("a", "cy dee", "");
     act("ada", "meeting.close", "{'id':'special'}");
 }
 

@@ -21,12 +21,6 @@ enum conclave_code presiding_in_force(struct kv_transaction *transaction, bool *
     return CONCLAVE_OK;
 }
 
-static bool is_in(const struct room *room, const struct workflow_run *run)
-{
-    return run->sitting.at_ms == room->id.at_ms &&
-           slice_equal(sitting_meeting(&run->sitting), sitting_meeting(&room->id));
-}
-
 /* The sitting's last item may have left the floor since, or have it in another sitting. The meeting
  * does not wait for trustees to count a vote. */
 static enum conclave_code load_floor(struct room *room)
@@ -36,7 +30,8 @@ static enum conclave_code load_floor(struct room *room)
         TRY(workflow_run_load(room->transaction, room->sitting.floor, NULL, run));
     }
     bool is_counted = run->poll.size > 0 && run->due_ms != 0 && room->now_ms > run->due_ms;
-    if (run->floor == FLOOR_NONE || is_counted || !is_in(room, run)) {
+    if (run->floor == FLOOR_NONE || is_counted || run->sitting.at_ms != room->id.at_ms ||
+        !slice_equal(sitting_meeting(&run->sitting), sitting_meeting(&room->id))) {
         run->number = 0;
     }
     return CONCLAVE_OK;
@@ -275,20 +270,20 @@ static uint32_t find_overdue(const struct room *room)
 }
 
 /* Sets `item` to an item that the members' own meeting may still have to decide, or to 0. The
- * body's other meetings count too, because an officer could park an item there, or let its
- * vote miss the quorum there. */
+ * body's other meetings count too, because an officer could park an item there. So does an item
+ * under vote, which comes back if it misses the quorum. */
 static enum conclave_code find_unfinished(const struct room *room, uint32_t *item)
 {
     struct scan scan;
     struct workflow_run run;
     struct sitting other;
     enum conclave_code code = CONCLAVE_OK;
-    *item = room_is_debating(room) ? room->floor.number : room->backlog.first;
+    *item = room->backlog.first;
     workflow_run_scan(&scan, LIST_FLOOR, 0);
     while (*item == 0 &&
            (code = workflow_run_next(room->transaction, &scan, &run)) == CONCLAVE_OK) {
         TRY(sitting_load(room->transaction, &run.sitting, &other));
-        if (!is_in(room, &run) && slice_equal(other.group, room->given.group)) {
+        if (slice_equal(other.group, room->given.group)) {
             *item = run.number;
         }
     }

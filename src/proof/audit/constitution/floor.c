@@ -339,10 +339,9 @@ static const char *close_sitting(const struct audit_case *command, struct audit_
         bool is_first = run->item.is_queued && comes_first(audit, sitting, each);
         bool is_fresh = run->awaits_meeting && run->item.carried_ms == 0 && is_waiting(each) &&
                         suits(audit, sitting, each);
-        const struct audit_sitting *floor = audit_floor_of(each);
         bool is_parked =
             sitting->key.meeting->origin == AUDIT_BY_EFFECT &&
-            (floor != NULL ? floor != sitting : run->item.is_queued && run->poll == NULL) &&
+            (audit_floor_of(each) != NULL || (run->item.is_queued && run->poll == NULL)) &&
             suits(audit, sitting, each);
         if (!is_debated && !is_first && !is_fresh && !is_parked) {
             continue;
