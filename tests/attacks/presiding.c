@@ -111,6 +111,33 @@ ATTACK(outdate_an_amendment_and_vote_before_it_is_rewritten)
     open_vote("ada", "a");
 }
 
+ATTACK(tie_an_author_to_a_motion_for_months)
+{
+    found("a");
+    attach_seconded("eve", "change", "amend-motion");
+    expect_proposal("a", "debate.locked", "false");
+    expect_proposal("a", "debate.text_locked", "true");
+    REFUSED("attached_locks", act("cy", "proposal.revise", "{'id':'a','body':'A comma'}"));
+    act("cy", "proposal.withdraw", "{'id':'a'}");
+    wait_for(MOMENT);
+    expect_proposal("change", "stage", "'withdrawn'");
+}
+
+ATTACK(withdraw_a_motion_during_the_vote_on_its_amendment)
+{
+    found("a");
+    meet("regular", "ada cy");
+    take_up("ada", "regular", "a");
+    attach_seconded("eve", "change", "amend-motion");
+    REFUSED("attached_locks", act("cy", "proposal.withdraw", "{'id':'a'}"));
+    act("ada", "meeting.close", REGULAR);
+    wait_for(MOMENT);
+    act("cy", "proposal.withdraw", "{'id':'a'}");
+    settle("change", "dee eve", "");
+    expect_proposal("a", "stage", "'withdrawn'");
+    expect_proposal("change", "stage", "'withdrawn'");
+}
+
 /* Each vote takes five minutes, and the next motion is always seconded before it ends. */
 ATTACK(use_up_the_time_of_an_amendment_with_postponements)
 {

@@ -2,6 +2,7 @@
 #include "governance/run/attached_index.h"
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/state/timer.h"
 
 #define DEBATE_VERSION 1u
@@ -192,7 +193,8 @@ enum conclave_code attached_is_closed(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code attached_check_unlocked(struct machine_context *context, uint32_t main_number)
+enum conclave_code attached_check_unlocked(struct machine_context *context, uint32_t main_number,
+                                           bool withdraws)
 {
     struct workflow_run run;
     struct workflow_run attached;
@@ -200,7 +202,9 @@ enum conclave_code attached_check_unlocked(struct machine_context *context, uint
     if (code != CONCLAVE_OK || !attached_can_lock(&run) || MUTANT(main_author_unlocked)) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = run.kind == STEP_DISCUSSION
+    bool is_free = withdraws && run.awaits_meeting != 0 &&
+                   context->head.state_version >= STATE_VERSION_6;
+    code = run.kind == STEP_DISCUSSION && !is_free
                ? attached_first(context->transaction, main_number, ATTACHED_PENDING, &attached)
                : CONCLAVE_NOT_FOUND;
     if (code == CONCLAVE_NOT_FOUND) {

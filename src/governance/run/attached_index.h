@@ -70,8 +70,9 @@ static inline bool attached_can_lock(const struct workflow_run *run)
     return run->state == RUN_ACTIVE && (run->kind == STEP_DISCUSSION || run->stuck == STUCK_NOT);
 }
 
-/* Refuses to revise or withdraw a main proposal that is locked. */
-enum conclave_code attached_check_unlocked(struct machine_context *context, uint32_t main_number)
-    MUST_USE;
+/* Refuses to revise or withdraw a main proposal that is locked. From STATE_VERSION_6 on, only
+ * options prevent a withdrawal while the proposal waits for a meeting, which can be months away. */
+enum conclave_code attached_check_unlocked(struct machine_context *context, uint32_t main_number,
+                                           bool withdraws) MUST_USE;
 
 #endif

@@ -112,10 +112,11 @@ static enum conclave_code write_debate(const struct query *query, const struct w
     TRY(find_awaited(transaction, run->number, &awaited));
     TRY(attached_any(transaction, run->number, ATTACHED_OPTIONS, &has_options));
     struct codec_map map = codec_map_begin(buffer);
-    pair_string_or_nil(buffer, "waits_for",
-                       discusses && run->awaits_meeting == 0 ? awaited : slice_of("", 0));
-    pair_bool(buffer, "locked",
-              (discusses && awaited.size > 0) || (has_options && attached_can_lock(run)));
+    bool is_pending = discusses && awaited.size > 0;
+    bool waits = is_pending && run->awaits_meeting == 0;
+    pair_string_or_nil(buffer, "waits_for", waits ? awaited : slice_of("", 0));
+    pair_bool(buffer, "locked", waits || (has_options && attached_can_lock(run)));
+    pair_bool(buffer, "text_locked", is_pending || (has_options && attached_can_lock(run)));
     TRY(write_takes(transaction, &takes, buffer));
     codec_map_end(map);
     return CONCLAVE_OK;

@@ -221,13 +221,6 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* Refuses to revise or withdraw a proposal whose step is over, or that attached proposals lock. */
-static enum conclave_code check_changeable(struct machine_context *context, uint32_t proposal)
-{
-    TRY(workflow_check_in_time(context, proposal));
-    return attached_check_unlocked(context, proposal);
-}
-
 static enum conclave_code revise(struct machine_context *context, const struct command *command,
                                  const struct proposal_body *body, struct proposal *proposal,
                                  struct placement *placement)
@@ -246,7 +239,8 @@ static enum conclave_code revise(struct machine_context *context, const struct c
         TRY(workflow_check_replacing(context, proposal));
     }
     if (has_constitution(context)) {
-        TRY(check_changeable(context, proposal->number));
+        TRY(workflow_check_in_time(context, proposal->number));
+        TRY(attached_check_unlocked(context, proposal->number, false));
     }
     bool categorized = body->category.data != NULL &&
                        !slice_equal(body->category, proposal->category);
@@ -332,7 +326,8 @@ static enum conclave_code withdraw(struct machine_context *context, const struct
     struct proposal proposal;
     TRY(proposal_load_editable(context, command, id, copy, &proposal));
     if (has_constitution(context)) {
-        TRY(check_changeable(context, proposal.number));
+        TRY(workflow_check_in_time(context, proposal.number));
+        TRY(attached_check_unlocked(context, proposal.number, true));
     }
     enum proposal_stage was = proposal.stage;
     ASSERT(proposal_may_move(was, PROPOSAL_WITHDRAWN));

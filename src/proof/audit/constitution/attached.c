@@ -231,11 +231,15 @@ static bool locks(const struct audit_authorship *attached)
 }
 
 enum conclave_code audit_attached_check_unlocked(struct audit *audit,
-                                                 const struct audit_authorship *proposal)
+                                                 const struct audit_authorship *proposal,
+                                                 bool withdraws)
 {
     bool is_under_way = is_at(proposal, AUDIT_STEP_DISCUSSION) ||
                         (proposal->run.state == AUDIT_RUN_ACTIVE && !proposal->run.stuck);
-    const struct audit_authorship *lock = is_under_way ? find(audit, proposal, locks) : NULL;
+    bool is_free = withdraws && proposal->run.awaits_meeting &&
+                   audit->links.rules >= AUDIT_RULES_LIFE;
+    attached_test *test = is_free ? audit_attached_is_qualified : locks;
+    const struct audit_authorship *lock = is_under_way ? find(audit, proposal, test) : NULL;
     return lock == NULL ? CONCLAVE_OK
                         : audit_break(audit, AUDIT_INVARIANT_STEPS,
                                       "proposal \"%s\" was revised or withdrawn, although \"%s\" "

@@ -48,7 +48,8 @@ const char *audit_attached_object(const struct audit *audit,
 /* Checks that no attached proposal has its sponsors, so that the author may still revise or
  * withdraw the main proposal. */
 enum conclave_code audit_attached_check_unlocked(struct audit *audit,
-                                                 const struct audit_authorship *proposal) MUST_USE;
+                                                 const struct audit_authorship *proposal,
+                                                 bool withdraws) MUST_USE;
 
 /* --- Steps --- */
 

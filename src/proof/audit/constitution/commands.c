@@ -68,7 +68,7 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
         if (proposal->run.state != AUDIT_RUN_NONE) {
             audit_steps_turn(audit, proposal, AUDIT_TURN_WITHDRAW);
         }
-        return audit_attached_check_unlocked(audit, proposal);
+        return audit_attached_check_unlocked(audit, proposal, true);
     }
     if (is(command, "proposal.share") || is(command, "proposal.decline")) {
         return CONCLAVE_OK;

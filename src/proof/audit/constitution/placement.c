@@ -397,7 +397,7 @@ enum conclave_code audit_place_revision(struct audit_case *command,
     if (member != NULL && !value_copy_id(proposal->member, value_bytes(member))) {
         proposal->member[0] = '\0';
     }
-    TRY(audit_attached_check_unlocked(audit, proposal));
+    TRY(audit_attached_check_unlocked(audit, proposal, false));
     TRY(audit_attached_place(command, proposal, track, &written));
     uint64_t base = proposal->attachment.revision;
     if (value_u64(value_get(body, "main_revision"), base) != base) {

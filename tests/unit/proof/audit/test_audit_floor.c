@@ -169,6 +169,8 @@ static void act_on(const char *meeting, const char *who, unsigned serial)
         machine_submit(&audited, who, "proposal.revise", "{'id':'%s','body':'%u'}", id, serial);
     } else if (choice == 18) {
         machine_submit(&audited, who, "proposal.repeat", "{'id':'%s'}", id);
+    } else if (serial % 2 == 0) {
+        machine_submit(&audited, who, "proposal.withdraw", "{'id':'%s'}", id);
     } else {
         machine_submit(&audited, who, "proposal.reject", "{'id':'%s','reason':'No'}", id);
     }

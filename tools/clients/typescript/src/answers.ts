@@ -8761,6 +8761,8 @@ export type Debate = {
   waits_for: string | null;
   /** Its author can neither revise nor withdraw it */
   locked: boolean;
+  /** Its author cannot revise it */
+  text_locked: boolean;
 };
 
 export type OptionStep = {

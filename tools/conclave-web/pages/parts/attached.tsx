@@ -221,9 +221,11 @@ export function Debate({ proposal, reader }: { proposal: Api.Proposal; reader: R
       id="attached"
     >
       <Items main={proposal} reader={reader} />
-      {debate?.locked && author === reader.id && (
+      {debate?.text_locked && author === reader.id && (
         <p class="small">
-          {t('You cannot revise or withdraw your proposal now, because these have support.')}
+          {debate.locked
+            ? t('You cannot revise or withdraw your proposal now, because these have support.')
+            : t('You cannot revise your proposal now, because these have support.')}
         </p>
       )}
       {offered.length > 0 && (

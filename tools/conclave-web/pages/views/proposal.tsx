@@ -197,7 +197,7 @@ function Actions({ proposal, reader }: Props & { reader: Reader }) {
           {t('Move to another step')}
         </a>
       )}
-      {mayChange && (
+      {mayChange && !proposal.debate?.text_locked && (
         <a class="button" href={`/${pathOf('proposals', id, 'revise')}`}>
           {t('Revise')}
         </a>

@@ -1092,8 +1092,8 @@ Attachment = TypedDict("Attachment", {"main": str, "kind": Literal["amendment", 
 TakenTrack = TypedDict("TakenTrack", {"track": str, "title": str, "from": list[str],
     "kind": Literal["amendment", "motion", "option", "nomination", "candidacy"],
     "to": Optional[str]})
-Debate = TypedDict("Debate", {"takes": list[TakenTrack], "waits_for": Optional[str],
-    "locked": bool})
+Debate = TypedDict("Debate", {"takes": list[TakenTrack], "waits_for": Optional[str], "locked": bool,
+    "text_locked": bool})
 OptionStep = TypedDict("OptionStep", {"member": Optional[str], "sponsors": Integer,
     "place": Optional[Literal["ready", "outside", "fixed", "left_out"]]})
 SlateOption = TypedDict("SlateOption", {"proposal": str, "member": Optional[str]})
