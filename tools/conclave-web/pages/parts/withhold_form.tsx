@@ -1,7 +1,7 @@
 // The form for text.withhold: which texts, on which ground, and what remains.
 import type * as Api from 'conclave-client/answers.ts';
 import { join, sha256 } from 'conclave-client/bytes.ts';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
@@ -44,7 +44,7 @@ export function WithholdForm({
   const [ground, setGround] = useState<Ground>('personal');
   const [reason, setReason] = useState('');
   const panel = useRef<HTMLDivElement>(null);
-  useEffect(() => panel.current?.focus(), []);
+  useLayoutEffect(() => panel.current?.focus(), []);
   const chosen = texts.filter(({ key }) => !spared.includes(key));
   const toggle = ({ key }: Found) =>
     setSpared(spared.includes(key) ? spared.filter((each) => each !== key) : [...spared, key]);
