@@ -303,14 +303,17 @@ async function wait({ cluster, clock, relay, team, next }) {
   await setTime(cluster, clock, day(11) - Date.now());
   await relay.restartMailer();
   has(await next('bob', /^Invitation: Weekly/), inTokyo(17), inTokyo(24));
-  has(
-    await next('eva', /^Neues bei/),
+  // The hour of the digest can pass between two of these events.
+  for (const part of [
     'Bob Sample',
     'Wardens',
     '„Keep hens“ steht auf der Tagesordnung',
     'von: Kim Park',
     'Das Protokoll von „Short“',
-  );
+  ])
+    await until(part, () =>
+      relay.all('eva@example.org', /^Neues bei/).some(({ text }) => text.includes(part)),
+    );
   await next('eva', /^Wahl: Auditor$/);
   await cluster.json(['vote', (await electionIn(cluster)).poll, 'eva'], {
     key: team.keyFile('ada'),

@@ -91,7 +91,7 @@ async function write({ cluster, team, page, site }) {
   const meeting = (...words) => cluster.conclave(['meeting', ...words]);
   const draft = '## Guests\n\nNoor came, and Ole, who has no phone.';
   await page.goto(`${site}/meetings/regular`);
-  await (await page.waitForSelector('main a[href*="/minutes?at="]')).click();
+  await (await page.waitForSelector('main a[href*="/minutes?at="]')).evaluate((a) => a.click());
   await press(page, 'Write the minutes');
   await fillIn(page, 'Minutes', draft);
   await page.reload();

@@ -23,7 +23,8 @@ export async function tick(page, label) {
 
 // Answers the questions of the club's template: an annual meeting in `days`, and the names of the first board.
 export async function answerClub(page, board, days = 300) {
-  await choose(page, 'Date and time', `${new Date(await page.evaluate(() => Date.now()) + days * 86_400_000).toISOString().slice(0, 10)}T19:00`);
+  const day = new Date(await page.evaluate(() => Date.now()) + days * 86_400_000).toISOString().slice(0, 10);
+  await choose(page, 'Date and time', `${day.replace('-02-29', '-02-28')}T19:00`); // no yearly meeting is on a leap day
   await press(page, 'nobody yet');
   for (const name of board) await tick(page, name);
   await press(page, 'Put it in the draft');
