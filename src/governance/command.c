@@ -315,8 +315,11 @@ static enum conclave_code decide_and_store(struct machine_context *context, stru
         part_begin(context, PART_COMMAND, context->position, command->envelope->bytes);
     if (decided == CONCLAVE_OK) {
         context->power_used[0] = '\0';
+        context->has_resigned = false;
         decided = command_decide(context, command);
-        if (decided == CONCLAVE_OK && context->power_used[0] != '\0') {
+        bool is_noticed = context->power_used[0] != '\0' ||
+                          (context->has_resigned && context->head.state_version >= STATE_VERSION_6);
+        if (decided == CONCLAVE_OK && is_noticed) {
             decided = notice_add_act(context, command->envelope);
         }
     } else if (decided == CONCLAVE_SET_ASIDE) {

@@ -11,6 +11,12 @@ static bool begins_term(struct answer notice)
            answer_field(answer_at(notice, "effect"), "group.elect").json != NULL;
 }
 
+bool words_notice_is_resignation(struct answer notice)
+{
+    return answer_is(notice, "kind", "act") && answer_is(notice, "power", "") &&
+           answer_field(answer_at(notice, "effect"), "group.remove").json != NULL;
+}
+
 const char *words_notice_kind(struct answer notice)
 {
     const char *kind = begins_term(notice) ? "election" : answer_text(notice, "kind");
@@ -78,6 +84,11 @@ static const char *event_words(struct answer notice, const char *by, const char 
     }
     if (answer_is(notice, "kind", "renewal")) {
         return words_say(scope, "notices.renewal", "by", by, "members", renewed_members(notice));
+    }
+    if (words_notice_is_resignation(notice)) {
+        const char *left =
+            words_name(scope, WORDS_GROUP, answer_text(effect_body(notice), "group"));
+        return scope_join(scope, " ", by, words_say(scope, "process.resign", "group", left));
     }
     const char *group = words_name(scope, WORDS_GROUP, answer_text(notice, "group"));
     if (answer_is(notice, "kind", "cap")) {

@@ -346,6 +346,7 @@ enum conclave_code member_change_apply(struct machine_context *context,
     if (is_counted) {
         TRY(daily_check(context, command, DAILY_APPLICANTS, 1));
     }
+    context->has_resigned |= plan.is_own && plan.leaves.count > 0;
     /* Only an addition to a group can be refused after the first write. */
     TRY(plan.joins.count > 0 ? trial_all_or_none(context, write_change, &plan)
                              : write_change(context, &plan));

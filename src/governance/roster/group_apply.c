@@ -230,6 +230,7 @@ enum conclave_code group_apply_remove(struct machine_context *context,
         TRY(read_members(context, body.members, &change));
         change.resigns = command->enactment == NULL && change.members->size == 1 &&
                          slice_equal(id_at(&change, 0), command->envelope->author);
+        context->has_resigned |= change.resigns;
     }
     return apply(context, command, &change);
 }

@@ -100,6 +100,7 @@ struct machine_context {
     bool enactment_due;    /* a closing of this entry has set the timer of an `enact` step to now */
     /* The power that the current command has used by hand, if it needs a notice; otherwise "". */
     char power_used[sizeof "meetings:" + LIMIT_LABEL_BYTES];
+    bool has_resigned; /* the author of the current command has left a group */
 };
 
 /* Returns whether the cluster has a constitution. Then powers replace the chairs. */

@@ -135,7 +135,7 @@ static void describe_key(struct draft *draft)
     draft->is_ordinary = id_of(draft)[0] == '\0' || strcmp(id_of(draft), draft->act.by) == 0;
 }
 
-/* Any other group.remove has a notice. */
+/* Only a resignation before state machine version 6 is a group.remove without a notice. */
 static void describe_resignation(struct draft *draft)
 {
     draft->act.batch = NULL;
@@ -558,7 +558,9 @@ void acts_add_notice(struct acts *acts, struct answer notice)
                       .body = answer_borrow(notice.scope, json_object_iter_value(pair)),
                       .notice = notice,
                       .text = words_notice(notice),
-                      .batch = answer_is(notice, "kind", "term") ? &terms : batch_of(kind)};
+                      .batch = answer_is(notice, "kind", "term")     ? &terms
+                               : words_notice_is_resignation(notice) ? NULL
+                                                                     : batch_of(kind)};
     struct answer shorter = answer_own(notice.scope, json_copy(notice.json));
     if (pair != NULL) {
         compose_set(shorter, PARAMS(compose_value("effect", short_effect(&act))));

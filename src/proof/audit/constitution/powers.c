@@ -118,6 +118,11 @@ static void check_joined(struct use *use, const struct audit_person *person, str
            "it gives an office to a member who had not joined");
 }
 
+static void expect_resignation(struct use *use)
+{
+    use->noticed = use->noticed || use->audit->links.rules >= AUDIT_RULES_LIFE;
+}
+
 /* Requires `group:G` for each group that member.admit or member.update changes. Holders need no
  * power to resign. Returns true if it changes any group. */
 static bool need_groups(struct use *use, const struct audit_person *person)
@@ -136,6 +141,8 @@ static bool need_groups(struct use *use, const struct audit_person *person)
         check_joined(use, joins ? person : NULL, name);
         if (joins || is_effect(use) || person != use->command->author) {
             need(use, "group", name);
+        } else {
+            expect_resignation(use);
         }
     }
     return changes;
@@ -243,7 +250,9 @@ static void check_group(struct use *use)
     for (uint32_t i = 0; is(use, "group.add") && i < value_count(members); i++) {
         check_joined(use, audit_people_find(&use->audit->people, value_name(members, i)), group);
     }
-    if (!resigns) {
+    if (resigns) {
+        expect_resignation(use);
+    } else {
         need(use, "group", group);
     }
 }
