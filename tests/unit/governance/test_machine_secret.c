@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "unit/support/hidden_scene.h"
+#include "unit/support/tracks.h"
 
 #define SECRET  "'hidden':'secret'"
 #define ALL     MACHINE_PLAY_TRUSTEES
@@ -56,8 +57,11 @@ static void the_missing_votes_respect_the_least_ballots(void **state)
     scene_vote("bob", SCENE_NO);
     scene_vote("cy", SCENE_YES);
     scene_expect_poll("{'quorum_missing':1}");
+    scene_pass(2700000, ALL); /* three quarters of its time */
+    tracks_expect_todo(&scene, "chair", "vote p, quorum p");
     scene_vote("dee", SCENE_YES);
     scene_expect_poll("{'quorum_missing':0}");
+    tracks_expect_todo(&scene, "chair", "vote p");
 }
 
 static void only_the_count_is_published(void **state)

@@ -22,11 +22,14 @@ static uint64_t warn_from_ms(const struct poll *poll)
  * `missing` to the answers or weight that it lacks. */
 static uint32_t count_short(const struct poll *poll, uint32_t *first, uint64_t *missing)
 {
+    uint32_t least = poll->hidden.hiding.least; /* a secret poll with fewer is not counted */
+    uint64_t ballots = poll->voters < least ? least - poll->voters : 0;
     uint32_t count = 0;
     *first = 0;
     *missing = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
         uint64_t more = poll_quorum_missing(poll, i);
+        more = more > ballots ? more : ballots;
         if (more > 0 && count++ == 0) {
             *first = i;
             *missing = more;
@@ -40,7 +43,8 @@ static void write_detail(const struct poll *poll, uint32_t count, uint32_t first
                          char text[DETAIL_BYTES])
 {
     const struct poll_question *question = &poll->questions[first];
-    bool by_weight = question->policy.rule.quorum == TALLY_QUORUM_WEIGHT;
+    bool by_weight = question->policy.rule.quorum == TALLY_QUORUM_WEIGHT &&
+                     missing == poll_quorum_missing(poll, first);
     bool one = missing == 1 && !by_weight;
     int size = poll->question_count == 1
                    ? 0
