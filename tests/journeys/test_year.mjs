@@ -70,7 +70,9 @@ async function adoptRules(_, club) {
   await club.tap(alice, 'Adopt these rules');
   await club.see(alice, 'Version 1, in force');
   const { text } = await club.mail.next(club.dan.address, /^Invitation: Annual meeting/);
-  assert.match(text, /The boathouse/);
+  assert.match(text, /The boathouse\s+Agenda:\s+1\. Election: Board/);
+  await club.go(alice, MEETING);
+  await club.see(alice, 'Election: Board');
 }
 
 // Waits until the form has led to the new proposal, and returns its address.

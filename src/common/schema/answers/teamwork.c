@@ -154,6 +154,8 @@ const struct shape shapes_of_teamwork[] = {
         F("business", NUMBER, "The number of items in `meeting.business`"),
         F("waiting", LIST(NAMED("awaiting")), "Up to 100 proposals; none once it is over"),
         F("more_waiting", FLAG, ""),
+        MAY("elections", LIST(TEXT), "The groups whose election is expected to be open for votes "
+            "during it, except those in `waiting`"),
         MAY("presiding", LIST(ID), "The holders of `preside` who are present, at most 16. Only if "
             "the file grants that power, and until the occurrence is over"),
         MAY("floor", NAMED("floor"), "The item before the meeting"),

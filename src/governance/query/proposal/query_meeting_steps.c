@@ -1,6 +1,7 @@
 /* See query_meeting_steps.h. */
 #include "governance/query/proposal/query_meeting_steps.h"
 
+#include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/meeting/meeting_queue.h"
 #include "governance/policy/condition_map.h"
@@ -77,6 +78,70 @@ static enum conclave_code write_waiting(const struct query *query,
     codec_write_array(query->answer, count);
     for (uint32_t i = 0; i < count && !store_failed(code); i++) {
         code = write_one_waiting(query, asked, proposals[i], needed_ms[i]);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* --- The elections during a meeting --- */
+
+/* Returns whether the next vote of a run is open in the sitting, if all steps take their time. */
+static bool votes_in_sitting(const struct meeting_steps_asked *asked, const struct track *track,
+                             const struct workflow_run *run)
+{
+    uint32_t at = run->step;
+    uint64_t from_ms = run->since_ms;
+    for (uint32_t hops = 0;
+         hops < LIMIT_STEPS && at < track->step_count && from_ms < asked->sitting->until_ms;
+         hops++) {
+        const struct track_step *step = &track->steps[at];
+        from_ms = hops == 0 && run->due_ms != 0 ? run->due_ms : from_ms + step->within_ms;
+        if (step->kind == STEP_VOTE) {
+            const struct meeting_need need = meeting_need_of(track, at);
+            return meeting_need_is_met(&need, &asked->room->given) &&
+                   (from_ms > asked->room->id.at_ms || (step->at_meeting && run->poll.size == 0));
+        }
+        at = track_route(track, at, ROUTE_DONE);
+    }
+    return false;
+}
+
+/* Adds the group that a track elects, if its running or next election has a vote in the sitting. */
+static enum conclave_code add_election(struct kv_transaction *transaction,
+                                       const struct meeting_steps_asked *asked, struct slice id,
+                                       struct labels *groups)
+{
+    struct workflow_view view;
+    struct group group;
+    struct election_plan plan;
+    TRY(track_load(transaction, id, 0, NULL, &view.version));
+    const struct slice name = view.version.track.elects_group;
+    if (name.size == 0 || groups->count == LABELS_MAX) {
+        return CONCLAVE_OK;
+    }
+    TRY(group_load(transaction, name, &group));
+    TRY(election_plan_load(transaction, group.number, &plan));
+    view.run = (struct workflow_run){.since_ms = plan.timer_ms};
+    TRY(plan.running == 0 ? CONCLAVE_OK : workflow_view_load(transaction, plan.running, &view));
+    if (view.run.awaits_meeting == 0 && votes_in_sitting(asked, &view.version.track, &view.run)) {
+        groups->items[groups->count++] = name;
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code write_elections(const struct query *query,
+                                          const struct meeting_steps_asked *asked)
+{
+    struct labels groups = {0};
+    struct scan scan;
+    struct slice id;
+    enum conclave_code code = in_file_scan(query->transaction, KEY_TRACK_ID, &scan);
+    while (code == CONCLAVE_OK &&
+           (code = scan_next(query->transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
+        code = add_election(query->transaction, asked, id, &groups);
+    }
+    if (groups.count > 0) {
+        codec_write_text(query->answer, "elections");
+        labels_write(query->answer, &groups);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -189,6 +254,7 @@ enum conclave_code meeting_steps_write(const struct query *query,
                                        const struct meeting_steps_asked *asked)
 {
     TRY(write_waiting(query, asked));
+    TRY(asked->sitting == NULL ? CONCLAVE_OK : write_elections(query, asked));
     return write_quorum(query, asked);
 }
 

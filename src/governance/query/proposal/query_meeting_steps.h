@@ -14,7 +14,7 @@ struct meeting_steps_asked {
     const struct member *member; /* whose rights to tell; NULL: nobody's */
 };
 
-/* Writes the pairs `waiting`, `more_waiting` and `quorum` of meeting.sitting. */
+/* Writes the pairs `waiting`, `more_waiting`, `elections` and `quorum` of meeting.sitting. */
 enum conclave_code meeting_steps_write(const struct query *query,
                                        const struct meeting_steps_asked *asked) MUST_USE;
 

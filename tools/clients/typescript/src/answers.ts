@@ -1547,6 +1547,8 @@ export type MeetingSittingAnswer = {
   /** Up to 100 proposals; none once it is over */
   waiting: Array<Awaiting>;
   more_waiting: boolean;
+  /** The groups whose election is expected to be open for votes during it, except those in `waiting` */
+  elections?: Array<string>;
   /** The holders of `preside` who are present, at most 16. Only if the file grants that power, and until the occurrence is over */
   presiding?: Array<string>;
   /** The item before the meeting */
@@ -9592,6 +9594,8 @@ export type Sitting = {
   /** Up to 100 proposals; none once it is over */
   waiting: Array<Awaiting>;
   more_waiting: boolean;
+  /** The groups whose election is expected to be open for votes during it, except those in `waiting` */
+  elections?: Array<string>;
   /** The holders of `preside` who are present, at most 16. Only if the file grants that power, and until the occurrence is over */
   presiding?: Array<string>;
   /** The item before the meeting */

@@ -105,6 +105,7 @@ function About({ meeting }: { meeting: Api.Meeting }) {
     [sitting],
   );
   const hasMotions = isAtWork || Boolean(sitting?.waiting.length);
+  const elections = sitting?.elections ?? [];
   const span = cluster && !cluster.constitution && heldSpan(meeting);
   const actions = (
     <>
@@ -137,7 +138,9 @@ function About({ meeting }: { meeting: Api.Meeting }) {
       <div class="columns facts-first">
         <Circumstances meeting={meeting} />
         <div class="stack wide">
-          {(meeting.agenda.length > 0 || !hasMotions) && <Agenda meeting={meeting} />}
+          {(meeting.agenda.length + elections.length > 0 || !hasMotions) && (
+            <Agenda meeting={meeting} elections={elections} />
+          )}
           {sitting && !isAtWork && <Awaiting sitting={sitting} />}
           <Withhold texts={[title, meeting.place, ...meeting.agenda, meeting.reason]} />
           {span && <Attendance meeting={meeting} span={span} />}

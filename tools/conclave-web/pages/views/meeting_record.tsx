@@ -8,7 +8,7 @@ import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { useKept } from '../lib/kept.ts';
-import { locale, t } from '../lib/language.tsx';
+import { locale, t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { useNames } from '../lib/names.ts';
 import { readList } from '../lib/pages.ts';
@@ -91,13 +91,13 @@ function Undecided({ id }: { id: string }) {
   );
 }
 
-export function Agenda({ meeting }: { meeting: Api.Meeting }) {
+export function Agenda({ meeting, elections }: { meeting: Api.Meeting; elections: string[] }) {
   const topics = useTopics(meeting);
   return (
     <Section title={t('Agenda')}>
       <Loaded from={topics}>
         {(items) =>
-          items.length === 0 ? (
+          items.length + elections.length === 0 ? (
             <Empty>{t('There is no agenda yet.')}</Empty>
           ) : (
             <ol class="topics">
@@ -113,6 +113,9 @@ export function Agenda({ meeting }: { meeting: Api.Meeting }) {
                     </ul>
                   )}
                 </li>
+              ))}
+              {elections.map((group) => (
+                <li>{tx('Election: {group}', { group: <Subject on={`group/${group}`} /> })}</li>
               ))}
             </ol>
           )

@@ -153,7 +153,7 @@ void reading_meeting_get(struct agent *agent, const struct agent_tool *tool,
         return;
     }
     json_t *shown = json_object();
-    quote_words(shown, sitting, "meeting state group presiding");
+    quote_words(shown, sitting, "meeting state group presiding elections");
     quote_texts(shown, sitting, "title place", QUOTE_SOMEBODY);
     quote_times(shown, sitting, "at until");
     if (answer_has(sitting, "floor")) {

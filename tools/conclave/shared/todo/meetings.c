@@ -23,6 +23,10 @@ struct answer meetings_ask(struct cli *cli, struct answer item)
             words_add(answer_at(meeting, "agenda"), topic);
         }
     }
+    answer_foreach (group, sitting, "elections") {
+        (void)json_array_append_new(answer_at(meeting, "agenda").json,
+                                    json_pack("{s:O}", "elects", group.json));
+    }
     return sitting.json == NULL ? sitting : meeting;
 }
 
@@ -58,11 +62,14 @@ struct answer meetings_lines(struct answer meeting, struct answer item)
                                 words_length(scope, answer_u64(meeting, "for_ms"))));
     add_text(lines, "mail.meeting.where", meeting, "place");
     answer_foreach (topic, meeting, "agenda") {
-        const char *title = words_subject(scope, answer_text(topic, ""));
+        const char *text = answer_text(topic, "");
+        const char *group = words_name(scope, WORDS_GROUP, answer_text(topic, "elects"));
+        const char *title = answer_has(topic, "elects")
+                                ? words_say(scope, "text.election", "group", group)
+                                : words_subject(scope, text);
         words_add(lines, topic_index == 0 ? words_say(scope, "mail.meeting.agenda") : "");
-        words_add(lines,
-                  scope_format(scope, "  %zu. %s", topic_index + 1,
-                               title != NULL ? title : scope_safe(scope, answer_text(topic, ""))));
+        words_add(lines, scope_format(scope, "  %zu. %s", topic_index + 1,
+                                      title != NULL ? title : scope_safe(scope, text)));
     }
     answer_foreach (time, item, "later") {
         words_add(lines, words_say(scope, "mail.meeting.later", "time", date_at(time, "")));
@@ -87,7 +94,10 @@ struct answer meetings_lines(struct answer meeting, struct answer item)
 void meetings_add(struct cli *cli, struct answer item)
 {
     if (todo_is_meeting(item)) {
+        struct scope names = {.parent = item.scope};
+        words_use_names(&names, cli_source(cli));
         (void)json_object_set(item.json, "lines",
                               meetings_lines(meetings_ask(cli, item), item).json);
+        scope_clear(&names);
     }
 }

@@ -4,8 +4,8 @@
 
 #include "shell/frame/cli.h"
 
-/* Returns the answer of meeting.get, whose agenda also has the proposals that wait for the meeting.
- * It is missing if a query fails. */
+/* Returns the answer of meeting.get, whose agenda also has the proposals that wait for the meeting,
+ * and its elections as {elects: GROUP}. It is missing if a query fails. */
 struct answer meetings_ask(struct cli *cli, struct answer item) MUST_USE;
 
 /* Returns a list of lines. A member's text never begins one. */
