@@ -255,7 +255,8 @@ async function notify({ cluster }) {
   );
   await cluster.conclave(['notify', '--once', '--state', state, '--command', `cat > ${out}`]);
   const { items } = JSON.parse(fs.readFileSync(out, 'utf8'));
-  assert.ok(items.find(({ id }) => id === 'annual').lines.includes('Where: Town hall'));
+  const { lines } = items.find(({ id }) => id === 'annual');
+  has({ text: lines.join('\n') }, 'Where: Town hall', '2. “Keep bees”');
   const { status } = await cluster.conclave([
     'agent',
     '--once',
@@ -369,6 +370,7 @@ async function amend(world) {
   await submit('cheap', 'Cheaper', { main: 'shed', track: 'amend' });
   await next('bob', /^Cheaper \(amendment, attached to “Shed”\)$/);
   await castAll(world, 'cheap', 'yes');
+  await next('bob', /^We have your vote: Cheaper .*“Shed”/);
   await next('bob', /^Result: Cheaper .*“Shed”/);
   await next('bob', /^Your proposal “Cheaper” .*“Shed”.* was accepted$/);
 
@@ -391,6 +393,8 @@ async function borrow({ team, next }) {
 async function resign({ cluster, clock, relay, team, next, site }) {
   await team.submit('eva', 'group.remove', { group: 'board', members: ['eva'] });
   has(await next('bob', /^Eva Muster has resigned: Board$/), `${site}/groups/board`);
+  const notices = await cluster.conclave(['notice', 'list']);
+  assert.match(notices.out, /eva resigns from the group board/);
   await team.submit('ada', 'member.leave', {});
   await next('eva', /^Ada Lind ist kein Mitglied mehr.*: Vorstand$/);
   assert.deepEqual(relay.all('eva@example.org', /zurückgetreten/), []);
@@ -402,6 +406,38 @@ async function resign({ cluster, clock, relay, team, next, site }) {
       .find((mail) => mail.text.includes('The borrowed device can no longer')),
   );
   assert.doesNotMatch(text, /reason: “New name”/);
+}
+
+// Nominations take ten days from the adoption, and the vote three more.
+async function announceElection({ team, next }) {
+  for (const [id, days, isListed] of [
+    ['before', 9, false],
+    ['during', 12, true],
+    ['after', 14, false],
+  ]) {
+    const at = Date.now() + days * DAY_MS;
+    await team.submit('ada', 'meeting.call', { id, title: id, at, for_ms: HOUR_MS });
+    const { text } = await next('eva', new RegExp(`^Einladung: ${id}`));
+    assert.equal(text.includes('1. Wahl: Auditor'), isListed, text);
+  }
+}
+
+async function report({ cluster, relay }) {
+  // A test that runs at midnight gets two reports.
+  const read = (id, subject, last) =>
+    until('the report', () => {
+      const text = relay
+        .all(`${id}@example.org`, subject)
+        .map((mail) => mail.text)
+        .join('');
+      return text.includes(last) && { text };
+    });
+  const english = await read('bob', /^Report of/, 'Eva Muster resigns from the group Board');
+  const german = await read('eva', /^Bericht/, 'Eva Muster tritt aus der Gruppe Vorstand');
+  has(english, 'Decided', 'Who took part');
+  has(german, 'Entschieden', 'angenommen: Cheaper');
+  assert.doesNotMatch(german.text, /\b(the|of|and|by|due|closed)\b/);
+  assert.equal((await cluster.conclave(['report', '--letter', 'xx'])).status, 2);
 }
 
 test('every event has a row that says who is told', () => {
@@ -456,10 +492,14 @@ test('news says what it is about', async (t) => {
   const world = await begin(t, ['bob', 'eva']);
   await world.team.submit('chair', 'constitution.apply', { file });
   await world.next('bob', /has new rules$/);
+  for (const id of ['bob', 'eva'])
+    await askMailer(world.site, world.team, id, 'change', { choices: { report: 'daily' } });
+  await t.test('an election during a meeting', () => announceElection(world));
   await t.test('a further vote, also in the minutes', () => voteTwice(world));
   await t.test('an amendment, and new rules', () => amend(world));
   await t.test('a borrowed device', () => borrow(world));
   await t.test('an officer who resigns or leaves', () => resign(world));
+  await t.test('a report in each language', () => report(world));
   world.relay.mails.forEach(assertPlainMail);
 });
 

@@ -7,7 +7,35 @@
 #include "client/report/label.h"
 #include "client/report/compose.h"
 #include "client/words/figures.h"
+#include "client/words/name.h"
 #include "client/words/outcome.h"
+
+/* Returns a message with one value, or "" if the value is "". */
+static const char *describe(const struct layout *layout, const char *id, const char *name,
+                            const char *value)
+{
+    return value[0] == '\0' ? "" : words_say(layout->scope, id, name, value);
+}
+
+/* Returns a message with the day at a path, such as "due 24 Dec 2026", or "" for the time 0. */
+static const char *describe_day(const struct layout *layout, const char *id, struct answer item,
+                                const char *path)
+{
+    return describe(layout, id, "time",
+                    answer_u64(item, path) == 0 ? "" : layout_day(layout, item, path));
+}
+
+static const char *name_member(struct answer item, const char *path)
+{
+    const char *id = answer_text(item, path);
+    return words_have_names() ? words_name(item.scope, WORDS_MEMBER, id) : id;
+}
+
+static const char *name_subject(const struct layout *layout, const char *subject)
+{
+    const char *title = words_subject(layout->scope, subject);
+    return title == NULL ? subject : title;
+}
 
 /* --- Decisions --- */
 
@@ -31,10 +59,12 @@ static const char *describe_fitting(struct answer decision, const char *list)
     answer_foreach (part, decision, list) {
         if (text.size + strlen(answer_text(part, "")) > LIST_BYTES) {
             builder_add_item(&text, "; ",
-                             scope_format(decision.scope,
-                                          "%zu more %s are in `conclave decision show %s`",
-                                          answer_count(decision, list) - part_index, list,
-                                          answer_text(decision, "id")));
+                             words_have_names()
+                                 ? "…"
+                                 : scope_format(decision.scope,
+                                                "%zu more %s are in `conclave decision show %s`",
+                                                answer_count(decision, list) - part_index, list,
+                                                answer_text(decision, "id")));
             return text.text;
         }
         builder_add_item(&text, "; ", answer_text(part, ""));
@@ -52,14 +82,14 @@ static const char *describe_voters(struct answer decision)
     }
     return answer_count(groups, "") == 0
                ? ""
-               : scope_format(decision.scope, "could vote: %s; %s", answer_text(voters, "0"),
-                              words_and(groups));
+               : words_say(decision.scope, "report.voters", "all", answer_text(voters, "0"),
+                           "groups", words_and(groups));
 }
 
 static const char *describe_effects(struct answer decision)
 {
     const char *effects = describe_fitting(decision, "effects");
-    return effects[0] == '\0' ? "" : scope_format(decision.scope, "effects: %s", effects);
+    return effects[0] == '\0' ? "" : words_say(decision.scope, "report.effects", "text", effects);
 }
 
 static void write_decision(struct layout *layout, struct answer decision)
@@ -69,22 +99,24 @@ static void write_decision(struct layout *layout, struct answer decision)
     answer_foreach (text, decision, "arithmetic") {
         builder_add_item(&sums, "; ", answer_text(text, ""));
     }
-    const char *facts =
-        scope_format(layout->scope, "closed %s%s", layout_day(layout, decision, "closed"),
-                     answer_format(decision, "[, proposal {proposal}][, replaces {replaces:list}]"
-                                             "[, under version {constitution} of the constitution]"
-                                             "[; in force: {force}]"));
+    const char *facts = scope_join(
+        layout->scope, "", describe_day(layout, "report.closed", decision, "closed"),
+        layout->form->is_letter
+            ? ""
+            : answer_format(decision, "[, proposal {proposal}][, replaces {replaces:list}]"
+                                      "[, under version {constitution} of the constitution]"));
+    const char *force = describe(layout, "report.force", "text", answer_text(decision, "force"));
     bool is_straw = answer_has(decision, "straw");
     const struct layout_item item = {
         .title = answer_text(decision, "title"),
         .id = answer_text(decision, "id"),
         .status = words_note(layout->scope, words_outcome(decision.scope, outcome),
-                             is_straw ? "straw poll" : ""),
+                             is_straw ? words_say(layout->scope, "report.straw") : ""),
         .tone = is_straw ? LAYOUT_PLAIN : tone_of(outcome),
-        .details = {
-            sums.text, describe_fitting(decision, "stages"), describe_voters(decision),
-            describe_effects(decision),
-            scope_join(layout->scope, "; ", facts, is_straw ? "" : words_poll_kind(decision))}};
+        .details = {sums.text, describe_fitting(decision, "stages"), describe_voters(decision),
+                    describe_effects(decision),
+                    scope_join(layout->scope, "; ", facts, force,
+                               is_straw ? "" : words_poll_kind(decision))}};
     layout->form->item(layout, &item);
 }
 
@@ -93,19 +125,9 @@ static uint64_t votes_of(struct answer decision)
     return answer_u64(decision, "voted");
 }
 
-/* Writes only the number of imported decisions, because old minutes can have hundreds of them. */
-static void write_imported(struct layout *layout, uint64_t imported, uint64_t passed)
-{
-    layout_paragraph(
-        layout, "%s imported: %s passed. The report as JSON has %s.",
-        phrase_count(layout->scope, imported, "earlier decision was", "earlier decisions were"),
-        phrase_number(layout->scope, passed), imported == 1 ? "it" : "them");
-}
-
 static void write_unvoted_item(struct layout *layout, struct answer proposal)
 {
-    const char *facts = scope_format(layout->scope, "enacted without a vote on %s",
-                                     layout_day(layout, proposal, "time"));
+    const char *facts = describe_day(layout, "report.unvoted", proposal, "time");
     const struct layout_item item = {.title = answer_text(proposal, "title"),
                                      .id = answer_text(proposal, "id"),
                                      .details = {facts}};
@@ -126,7 +148,7 @@ static void write_decided(struct layout *layout)
             long_list_add(answer_has(decision, "straw") ? straw : decided, decision.json);
         }
     }
-    layout->form->section(layout, "decided", "Decided");
+    layout->form->section(layout, "decided", words_say(layout->scope, "report.decided"));
     struct layout_choice choice = layout_choose(decided, votes_of);
     layout_keep_order(&choice);
     layout_write_list(layout, &choice, write_decision);
@@ -136,26 +158,31 @@ static void write_decided(struct layout *layout)
         layout_write_list(layout, &unvoted, write_unvoted_item);
         layout_write_rest(layout, &unvoted, "that were enacted first");
     } else if (choice.count == 0) {
-        layout_paragraph(layout, "Nothing was decided in this period.");
+        layout_say(layout, "report.no_decisions");
     }
     choice = layout_choose(straw, votes_of);
     if (choice.count > 0) {
         layout_keep_order(&choice);
-        layout_paragraph(layout, "Straw polls, which bind nobody:");
+        layout_say(layout, "report.straw_polls");
         layout_write_list(layout, &choice, write_decision);
         layout_write_rest(layout, &choice, "straw polls with the most votes");
     }
     if (imported > 0) {
-        write_imported(layout, imported, passed);
+        /* Only their number, because old minutes can have hundreds of decisions. */
+        layout->form->paragraph(layout, words_count(layout->scope, "report.imported", imported,
+                                                    "passed", words_figure(layout->scope, passed)));
     }
     layout->form->section_end(layout);
 }
 
 static void write_superseded_item(struct layout *layout, struct answer decision)
 {
-    const char *facts = scope_format(layout->scope, "superseded by %s on %s",
-                                     answer_text(decision, "by"),
-                                     layout_day(layout, decision, "time"));
+    const char *later = !layout->form->is_letter ? answer_text(decision, "by")
+                        : answer_has(decision, "by_title")
+                            ? answer_text(decision, "by_title")
+                            : name_subject(layout, answer_format(decision, "decision/{by}"));
+    const char *facts = words_say(layout->scope, "report.superseded_by", "later", later, "time",
+                                  layout_day(layout, decision, "time"));
     const struct layout_item item = {.title = answer_text(decision, "title"),
                                      .id = answer_text(decision, "id"),
                                      .details = {facts}};
@@ -167,7 +194,7 @@ static void write_superseded(struct layout *layout)
     struct answer superseded = answer_at(layout->report, "superseded");
     struct layout_choice choice = layout_choose(superseded, NULL);
     if (choice.count > 0) {
-        layout->form->section(layout, "superseded", "No longer in force");
+        layout->form->section(layout, "superseded", words_say(layout->scope, "report.superseded"));
         layout_write_list(layout, &choice, write_superseded_item);
         layout_write_rest(layout, &choice, "that lost their force first");
         layout->form->section_end(layout);
@@ -177,20 +204,14 @@ static void write_superseded(struct layout *layout)
 /* --- Open polls and proposals --- */
 
 /* Returns how many members will probably vote, or "" if there is no forecast. */
-static const char *describe_expected(struct answer expected)
+static const char *describe_expected(const struct layout *layout, struct answer expected)
 {
-    return answer_format(expected, answer_u64(expected, "from") == answer_u64(expected, "to")
-                                       ? "[{to:number} expected]"
-                                       : "{from:number} to {to:number} expected");
-}
-
-/* Returns a label and the day at a path, such as "due 24 Dec 2026". Returns "" for the time 0. */
-static const char *describe_day(const struct layout *layout, const char *label, struct answer item,
-                                const char *path)
-{
-    return answer_u64(item, path) == 0
-               ? ""
-               : scope_join(layout->scope, " ", label, layout_day(layout, item, path));
+    const char *to = answer_format(expected, "[{to:number}]");
+    return describe(layout, "report.expected", "number",
+                    answer_u64(expected, "from") == answer_u64(expected, "to")
+                        ? to
+                        : words_say(layout->scope, "report.range", "from",
+                                    words_number(expected, "from"), "to", to));
 }
 
 static void write_poll(struct layout *layout, struct answer poll)
@@ -205,7 +226,7 @@ static void write_poll(struct layout *layout, struct answer poll)
         has_closed ? ""
                    : words_say(scope, "time.closes", "time", layout_time(layout, poll, "closes")),
         words_voted_share(scope, answer_u64(poll, "voted"), answer_u64(poll, "of")),
-        describe_expected(answer_at(poll, "expected")),
+        describe_expected(layout, answer_at(poll, "expected")),
         lacks_quorum
             ? words_say(scope, "count.quorum_needs", "needed", words_number(poll, "quorum_missing"))
             : "",
@@ -228,18 +249,20 @@ static bool is_late(struct answer proposal)
 
 static void write_proposal(struct layout *layout, struct answer proposal)
 {
-    const char *facts = scope_join(layout->scope, ", ", answer_format(proposal, "[by {author}]"),
-                                   describe_day(layout, "since", proposal, "since"),
-                                   describe_day(layout, "due", proposal, "due"));
-    const struct layout_item item = {.title = answer_text(proposal, "title"),
-                                     .id = answer_text(proposal, "id"),
-                                     .status = answer_has(proposal, "stuck")  ? "stuck"
-                                               : answer_has(proposal, "late") ? "late"
-                                               : answer_has(proposal, "passed")
-                                                   ? "passed"
-                                                   : answer_text(proposal, "stage"),
-                                     .tone = is_late(proposal) ? LAYOUT_WARN : LAYOUT_PLAIN,
-                                     .details = {answer_text(proposal, "state"), facts}};
+    const char *facts = words_commas(
+        layout->scope, describe(layout, "report.by", "name", name_member(proposal, "author")),
+        describe_day(layout, "report.since", proposal, "since"),
+        describe_day(layout, "time.due", proposal, "due"));
+    const char *status = answer_has(proposal, "stuck")    ? "stuck"
+                         : answer_has(proposal, "late")   ? "late"
+                         : answer_has(proposal, "passed") ? "passed"
+                                                          : answer_text(proposal, "stage");
+    const struct layout_item item = {
+        .title = answer_text(proposal, "title"),
+        .id = answer_text(proposal, "id"),
+        .status = words_lookup(layout->scope, "report.status.", status, status),
+        .tone = is_late(proposal) ? LAYOUT_WARN : LAYOUT_PLAIN,
+        .details = {answer_text(proposal, "state"), facts}};
     layout->form->item(layout, &item);
 }
 
@@ -259,21 +282,19 @@ static void write_open(struct layout *layout)
 {
     struct layout_choice polls = layout_choose(answer_at(layout->report, "open.polls"), NULL);
     struct layout_choice proposals = layout_choose(proposals_by_lateness(layout, false), NULL);
-    layout->form->section(layout, "open", "Open");
+    layout->form->section(layout, "open", words_say(layout->scope, "report.open"));
     if (polls.count + proposals.count == 0) {
-        layout_paragraph(layout, "No poll and no proposal is open.");
+        layout_say(layout, "report.nothing_open");
     }
     if (polls.count > 0) {
-        layout_paragraph(layout, "%s:",
-                         phrase_count(layout->scope, answer_count(polls.list, ""), "poll",
-                                      "polls, the next to close first"));
+        layout->form->paragraph(
+            layout, words_count(layout->scope, "report.polls", answer_count(polls.list, "")));
         layout_write_list(layout, &polls, write_poll);
         layout_write_rest(layout, &polls, "polls that close first");
     }
     if (proposals.count > 0) {
-        layout_paragraph(layout, "%s:",
-                         phrase_count(layout->scope, answer_count(proposals.list, ""), "proposal",
-                                      "proposals, the soonest deadline first"));
+        layout->form->paragraph(layout, words_count(layout->scope, "report.proposals",
+                                                    answer_count(proposals.list, "")));
         layout_write_list(layout, &proposals, write_proposal);
         layout_write_rest(layout, &proposals, "proposals with the soonest deadlines");
     }
@@ -285,7 +306,7 @@ static void write_late(struct layout *layout)
     struct answer proposals = proposals_by_lateness(layout, true);
     struct layout_choice choice = layout_choose(proposals, NULL);
     if (choice.count > 0) {
-        layout->form->section(layout, "late", "Late");
+        layout->form->section(layout, "late", words_say(layout->scope, "report.late"));
         layout_write_list(layout, &choice, write_proposal);
         layout_write_rest(layout, &choice, "proposals that have waited longest");
         layout->form->section_end(layout);
@@ -299,21 +320,20 @@ static void write_task(struct layout *layout, struct answer task)
     uint64_t due_ms = answer_u64(task, "due");
     bool is_done = answer_is(task, "status", "done");
     bool overdue = !is_done && due_ms != 0 && due_ms < answer_u64(layout->report, "now");
-    const char *facts = scope_join(layout->scope, ", ", answer_text(task, "owner"),
-                                   describe_day(layout, "due", task, "due"),
-                                   answer_format(task, "[for {on}]"));
+    const char *status = overdue ? "overdue" : answer_text(task, "status");
+    const char *facts = words_commas(
+        layout->scope, name_member(task, "owner"), describe_day(layout, "time.due", task, "due"),
+        describe(layout, "report.for", "subject", name_subject(layout, answer_text(task, "on"))));
     const char *note =
-        scope_join(layout->scope, ": ", answer_text(task, "note_by"), answer_text(task, "note"));
-    const struct layout_item item = {.title = answer_text(task, "title"),
-                                     .id = answer_text(task, "id"),
-                                     .status = overdue ? "overdue"
-                                               : answer_is(task, "status", "doing")
-                                                   ? "in progress"
-                                                   : answer_text(task, "status"),
-                                     .tone = overdue   ? LAYOUT_WARN
-                                             : is_done ? LAYOUT_GOOD
-                                                       : LAYOUT_PLAIN,
-                                     .details = {facts, note}};
+        scope_join(layout->scope, ": ", name_member(task, "note_by"), answer_text(task, "note"));
+    const struct layout_item item = {
+        .title = answer_text(task, "title"),
+        .id = answer_text(task, "id"),
+        .status = words_lookup(layout->scope, "report.status.", status, status),
+        .tone = overdue   ? LAYOUT_WARN
+                : is_done ? LAYOUT_GOOD
+                          : LAYOUT_PLAIN,
+        .details = {facts, note}};
     layout->form->item(layout, &item);
 }
 
@@ -321,16 +341,16 @@ static void write_tasks(struct layout *layout)
 {
     struct answer tasks = answer_at(layout->report, "tasks");
     struct layout_choice choice = layout_choose(answer_at(tasks, "items"), NULL);
-    layout->form->section(layout, "tasks", "Tasks");
+    layout->form->section(layout, "tasks", words_say(layout->scope, "report.tasks"));
     if (answer_u64(tasks, "added") + answer_u64(tasks, "finished") + answer_u64(tasks, "open") ==
         0) {
-        layout_paragraph(layout, "There are no tasks.");
+        layout_say(layout, "report.no_tasks");
     } else {
-        layout_paragraph(
-            layout, "%s, and %s",
-            phrase_count(layout->scope, answer_u64(tasks, "added"), "new task", "new tasks"),
-            answer_format(tasks, "{finished:number} finished. Now {open:number} open, "
-                                 "{overdue:number} of them overdue."));
+        layout->form->paragraph(layout, words_count(layout->scope, "report.task_counts",
+                                                    answer_u64(tasks, "added"), "finished",
+                                                    words_number(tasks, "finished"), "open",
+                                                    words_number(tasks, "open"), "overdue",
+                                                    words_number(tasks, "overdue")));
         layout_write_list(layout, &choice, write_task);
         layout_write_rest(layout, &choice, "most urgent tasks");
     }
@@ -342,18 +362,20 @@ static void write_roadmap(struct layout *layout)
     if (answer_count(layout->report, "roadmap") == 0) {
         return;
     }
-    layout->form->section(layout, "roadmap", "Roadmap");
+    layout->form->section(layout, "roadmap", words_say(layout->scope, "report.roadmap"));
     answer_foreach (goal, layout->report, "roadmap") {
         struct layout_choice choice = layout_choose(answer_at(goal, "milestones"), NULL);
-        layout_paragraph(
-            layout, "%s %s, due %s%s:", phrase_title(layout->scope, answer_text(goal, "title")),
-            answer_format(goal, "({on}), {done:number} of {of:number} done"),
-            layout_day(layout, goal, "due"),
-            choice.count < answer_u64(goal, "of") ? ", among them" : "");
+        const char *title = words_note(layout->scope,
+                                       phrase_title(layout->scope, answer_text(goal, "title")),
+                                       layout->form->is_letter ? "" : answer_text(goal, "on"));
+        layout_say(layout,
+                   choice.count < answer_u64(goal, "of") ? "report.goal_partly" : "report.goal",
+                   "title", title, "done", words_number(goal, "done"), "of",
+                   words_number(goal, "of"), "time", layout_day(layout, goal, "due"));
         layout_write_list(layout, &choice, write_task);
     }
     if (answer_has(layout->report, "more_goals")) {
-        layout_paragraph(layout, "There are more goals: see `conclave task list`.");
+        layout_say(layout, "report.more_goals");
     }
     layout->form->section_end(layout);
 }
@@ -411,8 +433,11 @@ static void write_foot(struct layout *layout)
     bool is_utc = layout->zone == NULL || strcmp(layout->zone, "UTC") == 0;
     const char *text = scope_format(
         layout->scope, "%s, %s. Times are in %s.%s",
-        answer_format(layout->report,
-                      "Made from the log of cluster {cluster} up to entry {log.index:number}"),
+        answer_format(
+            layout->report,
+            layout->form->is_letter
+                ? "Made from our records"
+                : "Made from the log of cluster {cluster} up to entry {log.index:number}"),
         layout_time(layout, layout->report, "log.time"),
         is_utc ? "UTC" : answer_format(layout->report, "the time zone {period.zone}"),
         answer_has(layout->report, "operations") ? "" : " Availability was not measured.");
@@ -428,8 +453,11 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
                             .report = answer_borrow(&texts, report.json),
                             .zone = label_zone(answer_at(report, "period")),
                             .out = out};
-    write_head(&layout);
-    form->summary(&layout, answer_at(layout.report, "summary"));
+    layout.is_translated = form->is_letter && strcmp(words_say(&texts, "language"), "en") != 0;
+    if (!layout.is_translated) {
+        write_head(&layout);
+        form->summary(&layout, answer_at(layout.report, "summary"));
+    }
     write_decided(&layout);
     write_open(&layout);
     write_late(&layout);
@@ -437,13 +465,18 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
     layout_write_process(&layout);
     write_roadmap(&layout);
     write_tasks(&layout);
-    layout_write_measures(&layout);
-    layout_write_people(&layout);
-    layout_write_rationales(&layout);
-    layout_write_insight(&layout);
-    write_alerts(&layout);
-    layout_write_operations(&layout);
-    write_foot(&layout);
+    if (!layout.is_translated) {
+        layout_write_measures(&layout);
+        layout_write_people(&layout);
+        layout_write_rationales(&layout);
+        layout_write_insight(&layout);
+        write_alerts(&layout);
+        layout_write_operations(&layout);
+        write_foot(&layout);
+    } else {
+        form->foot(&layout, words_say(&texts, "report.see_page", "alerts",
+                                      words_figure(&texts, answer_count(report, "alerts"))));
+    }
     if (texts.failed) {
         out->status = CONCLAVE_NO_MEMORY;
     }

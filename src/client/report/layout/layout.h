@@ -65,13 +65,15 @@ struct layout_form {
     void (*row)(struct layout *layout, const char *const *cells);
     void (*table_end)(struct layout *layout);
     void (*foot)(struct layout *layout, const char *text);
+    bool is_letter; /* a mail to a member: it has no ids, and refers to the pages */
 };
 
 struct layout {
     const struct layout_form *form;
     struct scope *scope; /* the scope of `report`; owns the texts until the report is written */
     struct answer report;
-    const char *zone; /* the report's time zone (timezone.h) */
+    const char *zone;   /* the report's time zone (timezone.h) */
+    bool is_translated; /* a letter without the parts that exist only in English */
     struct buffer *out;
     const struct layout_column *columns; /* the columns of the current table */
     size_t column_count;
@@ -132,6 +134,10 @@ void layout_set_columns(struct layout *layout, const struct layout_column *colum
 void layout_put(struct layout *layout, const char *text);
 void layout_format(struct layout *layout, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+/* Writes a message of the catalogue as a paragraph: see words_say. */
+#define layout_say(layout_, ...) \
+    (layout_)->form->paragraph(layout_, words_say((layout_)->scope, __VA_ARGS__))
 
 /* Writes a formatted paragraph. */
 void layout_paragraph(struct layout *layout, const char *format, ...)

@@ -102,7 +102,11 @@ static void write_person(struct layout *layout, struct answer person)
                                         "reviews", "proposals", "tasks"};
     const char *id = answer_text(person, "id");
     const char *cells[COUNT(names) + 2] = {
-        answer_is(person, "name", id) ? id : answer_format(person, "{id}[ ({name})]"),
+        answer_is(person, "name", id)
+            ? id
+            : answer_format(person, layout->form->is_letter && answer_has(person, "name")
+                                        ? "{name}"
+                                        : "{id}[ ({name})]"),
         answer_format(person, "{ballots:number} of {of:number}")};
     for (size_t i = 0; i < COUNT(names); i++) {
         cells[i + 2] = phrase_number(layout->scope, answer_u64(person, names[i]));

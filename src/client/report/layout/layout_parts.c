@@ -5,6 +5,8 @@
 #include "client/report/layout/layout.h"
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
+#include "client/report/timezone.h"
+#include "client/words/time.h"
 
 void layout_set_columns(struct layout *layout, const struct layout_column *columns, size_t count,
                         const char *names[LAYOUT_COLUMNS_MAX])
@@ -35,12 +37,16 @@ void layout_format(struct layout *layout, const char *format, ...)
 
 const char *layout_day(const struct layout *layout, struct answer item, const char *path)
 {
-    return label_day(layout->scope, layout->zone, answer_u64(item, path));
+    return layout->is_translated ? layout_time(layout, item, path)
+                                 : label_day(layout->scope, layout->zone, answer_u64(item, path));
 }
 
 const char *layout_time(const struct layout *layout, struct answer item, const char *path)
 {
-    return label_time(layout->scope, layout->zone, answer_u64(item, path));
+    uint64_t time_ms = answer_u64(item, path);
+    return layout->is_translated
+               ? words_date_of(layout->scope, timezone_clock(layout->zone, time_ms))
+               : label_time(layout->scope, layout->zone, time_ms);
 }
 
 void layout_paragraph(struct layout *layout, const char *format, ...)
@@ -92,7 +98,9 @@ void layout_keep_order(struct layout_choice *choice)
 void layout_write_rest(struct layout *layout, const struct layout_choice *choice, const char *shown)
 {
     size_t rest = long_list_count(choice->list, "") - choice->count;
-    if (rest > 0) {
+    if (rest > 0 && layout->form->is_letter) {
+        layout_say(layout, "report.more", "number", words_figure(layout->scope, rest));
+    } else if (rest > 0) {
         layout_paragraph(layout, "These are the %zu %s. The report as JSON has %s more.",
                          choice->count, shown, phrase_number(layout->scope, rest));
     }

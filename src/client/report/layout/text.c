@@ -6,6 +6,7 @@
 #include "common/codec/text.h"
 #include "client/report/layout/layout.h"
 #include "client/report/report.h"
+#include "client/words/name.h"
 
 #define WIDTH    78u
 #define INDENT   2u
@@ -95,17 +96,19 @@ static void write_nothing(struct layout *layout)
 
 static void write_item(struct layout *layout, const struct layout_item *item)
 {
-    const char *title =
-        scope_join(layout->scope, ": ", layout_has(item->status) ? item->status : "", item->title);
+    const char *title = scope_join(layout->scope, ": ",
+                                   layout_has(item->status) ? item->status : "",
+                                   words_of_title(layout->scope, item->title));
     put_words(layout, INDENT,
-              layout_has(item->id) ? scope_format(layout->scope, "%s [%s]", title, item->id)
-                                   : title);
+              layout_has(item->id) && !layout->form->is_letter
+                  ? scope_format(layout->scope, "%s [%s]", title, item->id)
+                  : title);
     for (size_t i = 0; i < LAYOUT_DETAILS; i++) {
         if (layout_has(item->details[i])) {
             put_words(layout, 3 * INDENT, item->details[i]);
         }
     }
-    if (layout_has(item->command)) {
+    if (layout_has(item->command) && !layout->form->is_letter) {
         put_spaces(layout, 3 * INDENT);
         layout_put(layout, item->command);
         layout_put(layout, "\n");
@@ -168,17 +171,18 @@ static void write_foot(struct layout *layout, const char *text)
 
 void report_write_text(struct answer report, struct buffer *buffer)
 {
-    static const struct layout_form form = {.head = write_head,
-                                            .summary = write_summary,
-                                            .section = write_section,
-                                            .section_end = write_nothing,
-                                            .paragraph = write_paragraph,
-                                            .list = write_list,
-                                            .item = write_item,
-                                            .list_end = write_nothing,
-                                            .table = write_table,
-                                            .row = write_row,
-                                            .table_end = write_nothing,
-                                            .foot = write_foot};
+    const struct layout_form form = {.head = write_head,
+                                     .summary = write_summary,
+                                     .section = write_section,
+                                     .section_end = write_nothing,
+                                     .paragraph = write_paragraph,
+                                     .list = write_list,
+                                     .item = write_item,
+                                     .list_end = write_nothing,
+                                     .table = write_table,
+                                     .row = write_row,
+                                     .table_end = write_nothing,
+                                     .foot = write_foot,
+                                     .is_letter = words_have_names()};
     layout_write(&form, report, buffer);
 }

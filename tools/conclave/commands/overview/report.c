@@ -13,6 +13,8 @@
 #include "client/report/operations/operations.h"
 #include "client/report/period.h"
 #include "client/report/operations/prometheus.h"
+#include "client/words/catalogue.h"
+#include "client/words/name.h"
 
 #define REPORT_BYTES (256u * 1024u * 1024u)
 
@@ -244,7 +246,14 @@ static int run_report(struct cli *cli)
     }
     TRY(choose_form(cli, &form));
     TRY(choose_zone(cli, form, own, &zone));
+    const char *language = args_text(&cli->args, "letter");
+    if (language != NULL && (form != &forms[0] || !words_set_language(&cli->scope, language))) {
+        return cli_usage(cli, "--letter %s: a letter is text, in en, de, pt or ar", language);
+    }
     TRY(choose_period(cli, zone, &period));
+    if (language != NULL) {
+        words_use_names(&cli->scope, cli_source(cli));
+    }
     struct answer report = make_report(cli, &period);
     if (report.json != NULL) {
         TRY(put_report(cli, form, report));
@@ -269,6 +278,7 @@ static const struct args_option report_options[] = {
     {.name = "format",
      .argument = "FORM",
      .help = "text, markdown, html or json (default: by the name of --out, else text)"},
+    {.name = "letter", .argument = "LANGUAGE", .help = "Write as in a mail: en, de, pt or ar"},
     {.name = "out", .argument = "FILE", .help = "Write to this file, and replace it as a whole"},
     {.name = "prometheus",
      .argument = "URL",
@@ -279,7 +289,7 @@ static const struct args_option report_options[] = {
 static const struct command report_commands[] = {
     {.summary = "Show what was decided in a period, what is open or late, and who took part",
      .usage = "[--period PERIOD | --since TIME] [--until TIME] [--zone ZONE] [--format FORM] "
-              "[--out FILE] "
+              "[--letter LANGUAGE] [--out FILE] "
               "[--prometheus URL]",
      .details = "The report begins with a summary, and compares the period with the one before. "
                 "The HTML is one file with charts, which can be sent by mail and printed.",

@@ -100,14 +100,40 @@ static struct answer ask_voter(struct draft *draft, struct answer item)
                      "items.0");
 }
 
-/* Returns the proposal whose track has opened the poll. It is missing for other polls. */
-static struct answer ask_matter(struct draft *draft, struct answer poll)
+/* Returns the id of the proposal whose track has opened the poll, or "". */
+static const char *matter_of(struct answer poll)
 {
-    return poll.json == NULL || !answer_is(poll, "author", "")
-               ? answer_borrow(draft->scope, NULL)
-               : ask(draft, "proposal.get",
-                     PARAMS(param_text("id", answer_text(poll, "questions.0.question")),
-                            param_flag("brief", true)));
+    return answer_is(poll, "author", "") ? answer_text(poll, "questions.0.question") : "";
+}
+
+/* Like matter_of for a to-do item, with one query for all mails. The key has the time of opening,
+ * because another poll can get the same id after a restore. */
+static const char *matter_of_item(struct draft *draft, struct answer item)
+{
+    struct answer known = answer_borrow(draft->scope, draft->mailer->polls);
+    const char *key = answer_format(item, "{id} {since}");
+    if (answer_field(known, key).json == NULL) {
+        struct answer poll =
+            ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
+        if (poll.json != NULL) {
+            mailer_set(known, key, json_string(matter_of(poll)));
+        }
+    }
+    return answer_text(answer_field(known, key), "");
+}
+
+static struct answer ask_matter(struct draft *draft, const char *id)
+{
+    return id[0] == '\0' ? answer_borrow(draft->scope, NULL)
+                         : ask(draft, "proposal.get",
+                               PARAMS(param_text("id", id), param_flag("brief", true)));
+}
+
+/* Returns the title of a poll, with the motion that it would amend. */
+static const char *full_title(struct draft *draft, struct answer poll)
+{
+    return words_note(draft->scope, title_of(poll),
+                      words_attachment(ask_matter(draft, matter_of(poll))));
 }
 
 /* The steps may be archived, which must not hold up the mail. */
@@ -134,7 +160,7 @@ static const char *say_result(struct draft *draft, struct answer item)
     if (answer_is(poll, "state", "open") || (!has_asked && ask_voter(draft, item).json == NULL)) {
         return NULL;
     }
-    struct answer matter = ask_matter(draft, poll);
+    struct answer matter = ask_matter(draft, matter_of(poll));
     const char *title = words_note(scope, title_of(poll), words_attachment(matter));
     if (answer_is(poll, "state", "cancelled")) {
         const char *text = words_say(scope, "mail.result.cancelled", "title", title);
@@ -167,7 +193,7 @@ static const char *say_change(struct draft *draft, struct answer item)
         answer_is(poll, "hidden.phase", "opening")) {
         return NULL;
     }
-    const char *title = title_of(poll);
+    const char *title = full_title(draft, poll);
     say(draft,
         words_say(scope, is_extended ? "mail.vote.extended" : "mail.vote.withdrawn", "title", title,
                   "time", words_date(scope, answer_u64(poll, "closes_at"))),
@@ -184,11 +210,12 @@ static const char *say_receipt(struct draft *draft, struct answer item)
     if (poll.json == NULL || is_lost) {
         return NULL;
     }
+    const char *title = full_title(draft, poll);
     say(draft,
-        words_say(scope, "mail.receipt.text", "title", title_of(poll), "time",
+        words_say(scope, "mail.receipt.text", "title", title, "time",
                   words_date(scope, answer_u64(item, "time")), "entry", answer_text(item, "on")),
         answer_format(item, "/polls/{id}"));
-    return words_say(scope, "mail.receipt.subject", "title", title_of(poll));
+    return words_say(scope, "mail.receipt.subject", "title", title);
 }
 
 /* Returns the item as the member's to-do list has it now. It is missing if it is settled. */
@@ -220,8 +247,7 @@ static const char *say_vote(struct draft *draft, struct answer item, bool is_rem
     if (is_invitee && whose.json == NULL) {
         return "";
     }
-    struct answer matter = ask_matter(
-        draft, ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id")))));
+    struct answer matter = ask_matter(draft, matter_of_item(draft, item));
     bool is_further = matter.json != NULL && had_vote(draft, matter);
     const char *title =
         words_note(scope, title_of(item),
@@ -338,7 +364,8 @@ static void write_report(struct draft *draft)
                                         "period", answer_text(draft->letter, "key"));
         draft->mail->subject = subject;
         say(draft, subject, answer_format(draft->letter, "/reports?period={key}"));
-        builder_format(&draft->text, "%s\n", reports_text(draft->mailer, draft->letter));
+        builder_format(&draft->text, "%s\n",
+                       reports_text(draft->mailer, draft->fields, draft->letter));
     }
 }
 

@@ -100,7 +100,7 @@ struct answer mailer_ask_link(struct mailer *mailer, struct scope *scope, const 
 bool mailer_is_straw(struct mailer *mailer, const char *poll)
 {
     struct scope scope = {.parent = &mailer->cli->scope};
-    struct answer known = answer_borrow(&scope, mailer->straw);
+    struct answer known = answer_borrow(&scope, mailer->polls);
     if (answer_field(known, poll).json == NULL) {
         struct answer asked =
             mailer_ask(mailer, &scope, "poll.get", PARAMS(param_text("id", poll)));
@@ -266,7 +266,7 @@ static int work(void *context, uint64_t wait_ms)
     if (mailer_now_ms(mailer) >= running->tidy_ms) {
         running->tidy_ms = mailer_now_ms(mailer) + TIDY_GAP_MS;
         mailbox_tidy_all(mailer);
-        (void)json_object_clear(mailer->straw);
+        (void)json_object_clear(mailer->polls);
     }
     reports_work(mailer);
     bool has_more = post_next(mailer);
@@ -312,7 +312,7 @@ static int open_parts(struct running *running)
     }
     mailer->base = event_base_new();
     running->timer = mailer->base == NULL ? NULL : evtimer_new(mailer->base, wake, NULL);
-    mailer->straw = scope_json(&cli->scope, json_object());
+    mailer->polls = scope_json(&cli->scope, json_object());
     mailer->reports.texts = scope_json(&cli->scope, json_object());
     mailer->index = scope_json(&cli->scope, json_object());
     mailer->assembly = scope_json(&cli->scope, json_object());

@@ -72,14 +72,14 @@ struct mailer {
     struct deadlines unsaved; /* of mailboxes: see struct mailbox */
     json_t *index;            /* see index.h */
     json_t *limits;           /* what was sent to unconfirmed addresses: see allowance.h */
-    json_t *straw;            /* a cache of mailer_is_straw, by the id of the poll */
+    json_t *polls;            /* a cache of mailer_is_straw, and of matter_of_item in compose.c */
 
     struct mailer_reports { /* see reports.h */
-        json_t *texts;      /* by period */
+        json_t *texts;      /* by period and language */
         struct program program;
-        int output; /* the program's standard output */
-        char period[sizeof "2026-12-24"];
-        uint64_t ended_ms; /* of the last attempt; monotonic */
+        int output;                          /* the program's standard output */
+        char key[sizeof "2026-12-24 in en"]; /* of the text that the program makes */
+        uint64_t ended_ms;                   /* of the last attempt; monotonic */
         bool has_failed;
         bool are_held; /* no report is due while the program runs, or pauses after a failure */
     } reports;

@@ -211,8 +211,9 @@ bool post_next(struct mailer *mailer)
     struct answer letter = choose_letter(mailer, &scope, box, now_ms);
     if (answer_is(letter, "kind", "warning") && !answer_has(letter, "to")) {
         letters_address_warning(mailer, box, letter);
-    } else if (answer_is(letter, "kind", "report") && reports_text(mailer, letter) == NULL) {
-        reports_make(mailer, letter);
+    } else if (answer_is(letter, "kind", "report") &&
+               reports_text(mailer, mailbox_fields(&scope, box), letter) == NULL) {
+        reports_make(mailer, mailbox_fields(&scope, box), letter);
     } else if (queue_has_failed(&mailer->queue) && letters_merge_old(mailer, box, letter)) {
         fprintf(mailer->cli->output.error,
                 "conclave: a mail to %s has failed for 30 days, and is %s\n", box->recipient.member,

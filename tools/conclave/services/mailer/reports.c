@@ -7,6 +7,7 @@
 #include "client/answer/fields.h"
 #include "client/report/period.h"
 #include "client/report/timezone.h"
+#include "client/words/catalogue.h"
 #include "common/base/clock.h"
 #include "services/mailer/letters.h"
 #include "shared/session/target.h"
@@ -66,9 +67,20 @@ void reports_plan(struct mailer *mailer, struct mailbox *box, uint64_t day)
     scope_clear(&scope);
 }
 
-const char *reports_text(const struct mailer *mailer, struct answer letter)
+static const char *language_of(struct answer fields)
 {
-    return json_string_value(json_object_get(mailer->reports.texts, answer_text(letter, "key")));
+    const struct catalogue *catalogue = catalogue_of(answer_text(fields, "language"));
+    return catalogue == NULL ? "en" : catalogue->language;
+}
+
+static const char *key_of(struct answer fields, struct answer letter)
+{
+    return scope_join(letter.scope, " in ", answer_text(letter, "key"), language_of(fields));
+}
+
+const char *reports_text(const struct mailer *mailer, struct answer fields, struct answer letter)
+{
+    return json_string_value(json_object_get(mailer->reports.texts, key_of(fields, letter)));
 }
 
 static void end_attempt(struct mailer *mailer, struct scope *scope, const char *problem)
@@ -79,16 +91,15 @@ static void end_attempt(struct mailer *mailer, struct scope *scope, const char *
     reports->has_failed = text[0] == '\0' || !WIFEXITED(reports->program.status);
     if (reports->has_failed) {
         fprintf(mailer->cli->output.error, "conclave: cannot make the report %s: %s\n",
-                reports->period, problem == NULL ? "it is empty" : problem);
+                reports->key, problem == NULL ? "it is empty" : problem);
     } else {
-        mailer_set(answer_borrow(scope, reports->texts), reports->period,
-                   json_string_nocheck(text));
+        mailer_set(answer_borrow(scope, reports->texts), reports->key, json_string_nocheck(text));
     }
     reports->program.id = 0;
     reports->ended_ms = clock_monotonic_ms(&clock_system);
 }
 
-void reports_make(struct mailer *mailer, struct answer letter)
+void reports_make(struct mailer *mailer, struct answer fields, struct answer letter)
 {
     struct mailer_reports *reports = &mailer->reports;
     struct scope *scope = letter.scope;
@@ -101,16 +112,14 @@ void reports_make(struct mailer *mailer, struct answer letter)
             builder_add_item(&endpoints, ",", answer_text(address, ""));
         }
     }
-    (void)snprintf(reports->period, sizeof reports->period, "%s", answer_text(letter, "key"));
+    (void)snprintf(reports->key, sizeof reports->key, "%s", key_of(fields, letter));
     /* The child finds the cluster as this process did: by these options, and the environment. */
     static const char *const passed[] = {"context", "cluster", "key", "ca", "cert", "cert-key"};
-    const char *words[8 + sizeof passed / sizeof passed[0]] = {portable_own_program("conclave"),
-                                                               "report",
-                                                               "--period",
-                                                               reports->period,
-                                                               "--zone",
-                                                               mailer->zone};
+    const char *words[9 + sizeof passed / sizeof passed[0]] = {
+        portable_own_program("conclave"), "report", "--period",
+        answer_text(letter, "key"),       "--zone", mailer->zone};
     size_t count = 6;
+    words[count++] = scope_format(scope, "--letter=%s", language_of(fields));
     if (mailer->cli->context == NULL) {
         words[count++] = scope_format(scope, "--endpoint=%s", endpoints.text);
     }

@@ -4,7 +4,7 @@
  * write that removes it adds the next one, so restarts and takeovers neither skip nor repeat a
  * period.
  *
- * A child process, `conclave report`, makes one text for all members, because that can take longer
+ * A child process, `conclave report`, makes one text per language, because that can take longer
  * than the other mailers wait for this one. If it fails, the letters wait for another attempt. */
 #ifndef MAILER_REPORTS_H
 #define MAILER_REPORTS_H
@@ -15,9 +15,10 @@
  * `day` (timezone.h), or today if that is 0. */
 void reports_plan(struct mailer *mailer, struct mailbox *box, uint64_t day);
 
-/* Returns the text for a letter, or NULL if reports_make must make it first. */
-const char *reports_text(const struct mailer *mailer, struct answer letter);
-void reports_make(struct mailer *mailer, struct answer letter);
+/* Returns the text for a letter of the mailbox with these fields, or NULL if reports_make must make
+ * it first. */
+const char *reports_text(const struct mailer *mailer, struct answer fields, struct answer letter);
+void reports_make(struct mailer *mailer, struct answer fields, struct answer letter);
 
 /* Takes the result of the child process, and ends pauses. Does not wait. */
 void reports_work(struct mailer *mailer);
