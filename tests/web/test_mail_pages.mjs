@@ -128,7 +128,11 @@ test('mail in the pages', async (t) => {
     await relay.next('mira@example.org', /^Convocação: Spring/);
     await team.submit('ada', 'proposal.submit', { id: 'board', title: 'Election: Board', body: 'Titled as the cluster does.' });
     await phone.goto(`${site}/proposals/board`);
-    await sees(phone, 'Eleição: Board');
+    await sees(phone, 'Eleição: Diretoria');
+    for (const [tag, title] of [['de', 'Wahl: Vorstand'], ['ar', 'انتخاب: مجلس الإدارة']]) {
+      await phone.locator('select:has(option[lang=pt])').fill(tag);
+      await sees(phone, title);
+    }
     await phone.close();
   });
 

@@ -2,6 +2,7 @@
 // escapes from src/common/codec/text.c, and tests/web/test_hidden_text.mjs compares the two.
 import { options } from 'preact';
 import { t } from './language.tsx';
+import { titleWords } from './steps.ts';
 
 const INVISIBLE = /[^\P{Cc}\n\t]|[\p{Default_Ignorable_Code_Point}\u2028\u2029\ufff9-\ufffc]/u
   .source;
@@ -68,7 +69,9 @@ const withMarksInWords = (text: string) =>
 
 /** Translates the title that the cluster gives to an election. */
 const withElectionInWords = (text: string) =>
-  text.replace(/^Election: (.+)/, (_, group: string) => t('Election: {group}', { group }));
+  text.replace(/^Election: (.+)/, (_, group: string) =>
+    t('Election: {group}', { group: titleWords(group.toLowerCase(), group) }),
+  );
 
 /**
  * Installs a rendering hook that escapes the invisible characters of every text, so no page can
