@@ -181,11 +181,13 @@ async function elect({ site, page, as, ask, pass, vote }) {
   await page.goto(`${site}/polls/${id}-vote`);
   await sees(page, '1 more vote is needed.');
   pass(7);
-  await vote(`${id}-vote-2`, { ada: 'ben,cleo,dan', ben: 'ben,cleo', cleo: 'ben,dan' });
+  await vote(`${id}-vote-2`, { ada: 'ben,cleo,dan', ben: 'ben,cleo' });
   await page.reload();
   await looks(page, 'failed-vote', 'A further vote on this is open.');
   await press(page, 'Go to the vote');
-  await looks(page, 'further-vote', 'earlier votes do not count');
+  await looks(page, 'further-vote', 'earlier votes do not count', '1 more vote is needed.');
+  await vote(`${id}-vote-2`, { cleo: 'ben,dan' });
+  await sees(page, 'Enough have voted to decide.');
   pass(14);
   await vote(`${id}-vote-3`, { ada: 'dan', ben: 'dan', cleo: 'cleo' });
   pass(14);

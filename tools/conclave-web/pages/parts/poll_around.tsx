@@ -24,11 +24,12 @@ import { textsOfQuestion, Withhold } from './withhold.tsx';
 
 type Props = { poll: Api.Poll };
 
+/** Says how many votes are missing. A secret vote needs some even without a quorum. */
 export function Quorum({ poll }: Props) {
   const count = Number(poll.quorum_missing);
   const isWeight = poll.questions.some(({ rule }) => rule.quorum?.[2] === 'weight');
   return (
-    poll.questions.some(({ rule }) => rule.quorum) && (
+    (poll.hidden?.mode === 'secret' || poll.questions.some(({ rule }) => rule.quorum)) && (
       <p class="small">
         {count === 0
           ? t('Enough have voted to decide.')
