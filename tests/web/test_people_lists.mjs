@@ -119,6 +119,7 @@ test('lists of people', async (t) => {
 
   await t.test('wrong files and options are named, and strangers get no answer', async () => {
     assert.match(await refusal(invite('PK\x03\x04\x14\x00')), /save it as CSV/);
+    assert.match(await refusal(admit('id,modle\nann,big')), /did you mean model/);
     assert.match(await refusal(invite('Any text\nhas lines')), /--columns 1=name/);
     assert.match(await refusal(invite('name\nAnn', '--skip', '7')), /--skip: "7"/);
     assert.match(await refusal(invite('name\nAnn', '--columns', '2=name')), /numbers up to 1/);

@@ -10,6 +10,16 @@
     for (struct list_column *column_ = (table_)->columns; \
          column_ < (table_)->columns + (table_)->column_count; column_++)
 
+#define GONE                                                                             \
+    "resigned deceased died expelled lapsed inactive ausgetreten verstorben gekündigt " \
+    "falecido falecida inativo مستقيل متوفى"
+/* "On" is missing, because it also means Ontario. */
+#define STATUSES                                                                                  \
+    GONE " active current enabled member full applicant pending invited paid unpaid "             \
+         "suspended retired left former expired cancelled canceled disabled deactivated blocked " \
+         "banned "                                                                                \
+         "deleted removed archived aktiv ativo yes no y n true false 1 0 off"
+
 const struct list_field people_fields[PEOPLE_FIELDS] = {
     [PEOPLE_ID] = {"id member memberid handle login username"},
     [PEOPLE_FIRST_NAME] = {"firstname first givenname forename vorname primeironome nomepróprio "
@@ -50,6 +60,14 @@ static bool has_any(struct slice text, const char *bytes)
     return text.size > 0;
 }
 
+static bool begins_with_word(struct slice value, const char *words)
+{
+    char text[LIST_NAME_BYTES];
+    (void)snprintf(text, sizeof text, "%.*s", (int)value.size, (const char *)value.data);
+    text[strcspn(text, " ")] = '\0';
+    return list_is_word(text, words);
+}
+
 static void survey(struct list_table *table, const struct csv_row *row)
 {
     while (table->header_line == 0 && table->column_count < row->count &&
@@ -69,6 +87,7 @@ static void survey(struct list_table *table, const struct csv_row *row)
         column->addresses += memchr(value.data, '@', value.size) != NULL;
         column->spaced += memchr(value.data, ' ', value.size) != NULL;
         column->words += !has_any(value, "@0123456789") && people_has_letter(value);
+        column->statuses += column->field == PEOPLE_STATUS && begins_with_word(value, STATUSES);
     }
 }
 
@@ -97,12 +116,12 @@ static unsigned field_in_context(struct list_table *table, const struct list_col
 {
     /* Microsoft Forms numbers the answers, and may call everybody "anonymous". */
     bool is_form = has_title(table, "completiontime fertigstellungszeit horadeconclusão");
+    bool is_postal = has_title(table, "city zip zipcode postcode");
     if (column->filled == 0 ||
         (is_form && (column->field == PEOPLE_ID ||
                      list_is_word(column->sample, "anonymous anonym anônimo"))) ||
         (list_is_word(column->title, "state") &&
-         (has_title(table, "city zip zipcode postcode") ||
-          (strlen(column->sample) == 2 && people_truth(column->sample) < 0))) ||
+         column->statuses <= (is_postal ? column->filled / 2 : 0)) ||
         (list_is_word(column->title, "type membertype") &&
          column_for(table, PEOPLE_ADDRESS) != NULL &&
          !list_is_word(column->sample, "person model service"))) {
@@ -187,8 +206,6 @@ static bool survey_untitled(struct list_table *table)
 /* Adds a row. A remark such as "resigned in May" counts in any column that is not used. */
 static void add_row(struct list_table *table, const struct csv_row *row)
 {
-    static const char gone[] = "resigned deceased died expelled lapsed inactive ausgetreten "
-                               "verstorben gekündigt falecido falecida inativo مستقيل متوفى";
     list_table_add(table, row);
     for (size_t i = 0; i < row->count && i < table->column_count; i++) {
         struct slice value = list_trim(csv_field(row, i));
@@ -198,8 +215,7 @@ static void add_row(struct list_table *table, const struct csv_row *row)
         char text[LIST_NAME_BYTES];
         (void)snprintf(text, sizeof text, "%.*s", (int)value.size, (const char *)value.data);
         bool is_outside = list_is_word(text, "former formermember prospective ehemalig");
-        text[strcspn(text, " ")] = '\0';
-        if (is_outside || list_is_word(text, gone)) {
+        if (is_outside || begins_with_word(value, GONE)) {
             list_add_cell(table->list, PEOPLE_LEFT, row->line, value, false);
         }
     }

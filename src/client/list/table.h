@@ -18,9 +18,9 @@ struct list_column {
     const char *title;
     unsigned field;
     /* Only for lists of people: the first value, the number of values, and how many of these have
-     * an @, have letters but no digits, and have a space. */
+     * an @, have letters but no digits, have a space, and tell a membership status. */
     const char *sample;
-    size_t filled, addresses, words, spaced;
+    size_t filled, addresses, words, spaced, statuses;
 };
 
 struct list_table {

@@ -322,6 +322,26 @@ export const LISTS = {
     'Name,Email,City,State,Type\nAnn Lee,ann@example.org,Troy,NY,Family',
     ANN,
   ],
+  'states in full, without a town': [
+    'Name,Email,State\nAnn Lee,ann@example.org,Texas\nBob Ray,bob@example.org,New York',
+    ANN,
+    BOB,
+  ],
+  Ontario: ['Name,Email,State\nAnn Lee,ann@example.org,ON\nBob Ray,bob@example.org,BC', ANN, BOB],
+  'a state of membership': [
+    'Name,Email,State\nCy Old,cy@example.org,dormant\nAnn Lee,ann@example.org,active',
+    '?inactive',
+    ANN,
+  ],
+  'a state of membership beside a town': [
+    'Name,Email,City,State\nAnn Lee,ann@example.org,Troy,active\nCy Old,cy@example.org,Troy,suspended',
+    ANN,
+    '?inactive',
+  ],
+  'titles that are no typos': [
+    'Name,Email,Mode,Height,Game\nAnn Lee,ann@example.org,Online,170,Chess',
+    ANN,
+  ],
   'member numbers': ['Member #,Name,Email\nM-101,Ann Lee,ann@example.org', ANN],
   'member numbers, and no known name': [
     { file: 'ID,Who,Email\n101,Ann Lee,ann@example.org', columns: '2=name' },

@@ -13,6 +13,9 @@
 
 #define OWNERS_AT_ONCE 400u
 #define TYPED_COLUMNS  20u /* a wider table is a program's export, whose titles have no typos */
+/* These titles resemble those of fields, such as "model" or "weight", but are words of their own.
+ */
+#define NO_TYPOS "mode height game choir holes rules states special"
 
 void people_file_open(struct people_file *file, const struct list_field *own, size_t field_count)
 {
@@ -121,6 +124,7 @@ static bool read_text(struct people_file *file, struct slice text)
             continue;
         }
         if (chosen == NULL && table.column_count <= TYPED_COLUMNS &&
+            !list_is_word(table.columns[i].title, NO_TYPOS) &&
             list_field_named(&file->list, title) == LIST_NO_FIELD) {
             list_note_unused(&file->list, title, table.header_line, file->problems);
         } else {
