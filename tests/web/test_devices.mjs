@@ -66,6 +66,36 @@ const storeAsReleased = (page) =>
 const hasThought = () =>
   [...document.querySelectorAll('textarea')].some(({ value }) => value === 'Private thought');
 
+// Bert votes without a connection and closes his tab. Anna's tab was open meanwhile, or opens later.
+async function leaveQueued({ site, polls }, anna) {
+  await polls.open('gate', 'A new gate?');
+  for (const id of ['gate', 'secret']) {
+    const staysOpen = id === 'gate';
+    await (staysOpen ? anna.setOfflineMode(true) : anna.goto('about:blank'));
+    const bert = await open(anna.browserContext(), `${site}/polls/${id}`);
+    await press(bert, 'I’m Bert Berg');
+    await sees(bert, 'You vote as Bert Berg.');
+    await pick(bert, 'No');
+    await bert.setOfflineMode(true);
+    await press(bert, 'Cast my vote: No');
+    await sees(bert, 'it goes on when you return');
+    const name = `conclave-ballot bert ${id}`;
+    assert.ok(await bert.evaluate((key) => localStorage[key], name));
+    await bert.goto('about:blank');
+    await bert.close();
+    const ballots = async () => (await polls.get(`polls/${id}/ballots`)).items;
+    assert.deepEqual(await ballots(), []);
+
+    await (staysOpen ? anna.setOfflineMode(false) : anna.goto(site));
+    await sees(anna, 'Signed in as Anna Berg');
+    await waitFor(anna, 'an empty queue', (key) => !localStorage[key], name);
+    assert.deepEqual(
+      (await ballots()).map(({ member, ballot, answers }) => [member, ballot, answers[0]?.a]),
+      [['bert', '1', id === 'gate' ? 'no' : undefined]],
+    );
+  }
+}
+
 async function share(world) {
   const { site, links, browser } = world;
   const tablet = await browser.createBrowserContext();
@@ -111,6 +141,10 @@ async function share(world) {
   await mailed.goto(`${site}/verify`);
   await sees(mailed, 'A longer lunch? Bert Berg');
   assert.doesNotMatch(await textOf(mailed), /lunch\? Anna/);
+
+  await bert.close();
+  await mailed.close();
+  await leaveQueued(world, anna);
 
   await anna.goto(`${site}/account`);
   await press(anna, 'Sign out');

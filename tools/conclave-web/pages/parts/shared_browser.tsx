@@ -2,7 +2,7 @@
 import { useEffect } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { PAUSE_FOR_OFFICERS_MS, useWhose } from '../lib/asking.ts';
-import { allPending } from '../lib/draft.ts';
+import { resumeFirst } from '../lib/cast.ts';
 import { whose } from '../lib/enrol.ts';
 import {
   signWith,
@@ -17,14 +17,18 @@ import { isBorrowed } from '../lib/storage.ts';
 import { Heading, Status } from './parts.tsx';
 import { Name } from './person.tsx';
 
+const OCCASIONS = ['online', 'visibilitychange'];
+
 /** Asks for the name with the member's own key, because this tab may have none to read with. */
 function Switch({ to, look }: { to: Identity; look?: string }) {
   const { member } = to;
   const { value, problem } = useLoaded(`holder ${member}`, () => whose(to));
   // A signed ballot expires, so it cannot wait for its member to return.
   useEffect(() => {
-    if (allPending(member).length > 0)
-      import('../lib/cast.ts').then(({ resumeFirst }) => resumeFirst(member)).catch(console.warn);
+    const resend = () => resumeFirst(member).catch(console.warn);
+    resend();
+    OCCASIONS.forEach((type) => addEventListener(type, resend));
+    return () => OCCASIONS.forEach((type) => removeEventListener(type, resend));
   }, [member]);
   if (value === undefined && !problem) return null;
   return (
