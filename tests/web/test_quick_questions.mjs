@@ -105,6 +105,14 @@ test('any member of a club asks quick questions', { timeout: 300_000 }, async (t
     await page.goto(`${site}/polls/yes-or-no`);
     await sees(page, 'A straw poll');
     await look('even');
+    await page.goto(site);
+    await sees(page, 'Results of quick questions');
+    await sees(page, 'Chosen: c');
+    await as('dee', 'poll open tea --title Tea? --policy yes-or-no --for 1h');
+    await as('ada', 'vote tea yes');
+    await as('dee', 'poll close tea --yes');
+    await sees(page, 'Straw poll, 1 to 0');
+    await look('home');
     await until('the mail of the result', () =>
       relay.mails.some(({ text }) => /Tied\s+A straw poll, which decides nothing/.test(text)),
     );

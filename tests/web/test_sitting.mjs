@@ -7,11 +7,13 @@ import test from 'node:test';
 import { askAgent, call } from '../mcp/support/ask.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { fieldOf, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
+import { settled } from './support/looks.mjs';
 import { Team } from './support/world.mjs';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 const NAMES = { ada: 'Ada Example', ben: 'Ben Sample', carla: 'Carla Muster' };
+const AMENDS = 'Amendment to “Keep bees by the orchard”';
 const pictures = process.env.CONCLAVE_SCREENSHOTS;
 
 const second = { name: 'second', kind: 'review', by: ['members'], approvals: 1, objections: 'ignore', within: DAY_MS, keep_reviews: true };
@@ -95,21 +97,35 @@ async function arrive({ cluster, team, page }) {
   assert.deepEqual(minutes.structuredContent.sections[0].text, { quote: '4 of 4 attended.', by: 'the cluster' });
 }
 
+async function seesAmended({ page, site }, name, ...addresses) {
+  for (const address of addresses) {
+    await page.goto(site + address);
+    await sees(page, AMENDS);
+    await settled(page);
+    await check(page, name + address.replaceAll(/\W/g, '-'));
+  }
+  await page.goto(`${site}/meetings/spring`);
+}
+
 async function decide(world) {
-  const { cluster, team, page, site } = world;
-  await move(world, 'carla', 'chair', { id: 'three', main: 'bees', track: 'amend-motion', title: 'Three hives', body: 'We keep three hives behind the hedge.' });
+  const { cluster, team, page } = world;
+  await team.submit('carla', 'proposal.submit', { id: 'three', main: 'bees', track: 'amend-motion', title: 'Three hives', body: 'We keep three hives behind the hedge.' });
+  await seesAmended(world, 'moved', '/');
+  await team.submit('chair', 'proposal.review', { id: 'three', verdict: 'approve' });
   await sees(page, 'Amendment: Three hives');
   await sees(page, 'Vote now');
   await check(page, 'running');
+  await seesAmended(world, 'asked', '/', '/polls');
   await press(page, 'Vote now');
   await (await fieldOf(page, 'Yes')).click();
   await press(page, 'Cast my vote: Yes');
   await sees(page, 'Your receipt proves');
-  await page.goto(`${site}/meetings/spring`);
+  await seesAmended(world, 'voted', '/');
   await sees(page, 'You voted');
   await cast(world, 'three', { chair: 'yes', ben: 'no', carla: 'yes' });
   await sees(page, 'Adopted, 3 to 1');
   await stands(world, 'three', 'done');
+  await seesAmended(world, 'amended', '/', '/polls', '/polls/three-vote', '/decisions?all', '/meetings/spring');
 
   await move(world, 'ben', 'ada', { id: 'enough', main: 'bees', track: 'close-debate', title: 'Close the debate' });
   await cast(world, 'enough', ALL_YES);

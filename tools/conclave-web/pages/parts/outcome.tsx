@@ -6,6 +6,7 @@ import { seatedOf } from '../lib/options.ts';
 import { votesOn } from '../lib/tally.ts';
 import { tallyTone } from '../lib/tone.ts';
 import { capital } from '../lib/words.ts';
+import { Amends } from './amends.tsx';
 import { Glyph } from './icon.tsx';
 import { Item } from './parts.tsx';
 
@@ -61,6 +62,7 @@ export const DecisionItem = ({ decision }: { decision: Api.Decision }) => (
     href={decisionPage(decision)}
     title={decision.tally.title}
   >
+    <Amends tally={decision.tally} />
     {outcomeOf(decision)}
   </Item>
 );

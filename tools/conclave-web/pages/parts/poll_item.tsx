@@ -5,6 +5,7 @@ import { t, tx } from '../lib/language.tsx';
 import { isOpening, isSecondRound } from '../lib/phase.ts';
 import { longDate, Time } from '../lib/time.tsx';
 import { tallyTone } from '../lib/tone.ts';
+import { Amends, WouldAmend } from './amends.tsx';
 import { Glyph } from './icon.tsx';
 import { Badge, Item } from './parts.tsx';
 
@@ -66,6 +67,8 @@ export const PollItem = ({
     title={poll.title}
     end={poll.state === 'open' ? <Own state={own} /> : <Outcomes decisions={decisions} />}
   >
+    {poll.state === 'open' && <WouldAmend on={`poll/${poll.id}`} />}
+    <Amends tally={decisions.at(0)?.tally} />
     {poll.straw && `${t('Straw poll')} · `}
     {poll.hidden && `${kindOf(poll)} · `}
     {isOpening(poll)

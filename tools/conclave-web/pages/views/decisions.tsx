@@ -12,6 +12,7 @@ import { navigate } from '../lib/router.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { longDate } from '../lib/time.tsx';
 import { tallyTone } from '../lib/tone.ts';
+import { Amends } from '../parts/amends.tsx';
 import { Glyph } from '../parts/icon.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
 import { Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
@@ -73,6 +74,7 @@ function Decision({ decision }: { decision: Api.Decision }) {
       title={tally.title}
       end={end}
     >
+      <Amends tally={tally} />
       {hasPassed && !decision.straw ? outcomeOf(decision) : <Quoting text={words?.reason} />} ·{' '}
       {date}
     </Item>

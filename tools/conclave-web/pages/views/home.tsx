@@ -16,7 +16,7 @@ import { Loaded, Section, Status } from '../parts/parts.tsx';
 import { IfLost } from '../parts/restored.tsx';
 import { SpareOffer } from '../parts/spare_offer.tsx';
 import { Troubles, useTroubles } from '../parts/troubles.tsx';
-import { Decided, NextMeeting } from './home_decided.tsx';
+import { Answered, Decided, NextMeeting } from './home_decided.tsx';
 import { Todo } from './home_todo.tsx';
 import { UnderWay } from './home_under_way.tsx';
 
@@ -82,6 +82,7 @@ function Idle({ reader: { id, member, active, applicant } }: { reader: Reader })
 const Aside = () => (
   <div class="stack wide">
     <Decided />
+    <Answered />
     <NextMeeting />
   </div>
 );

@@ -1,4 +1,4 @@
-// The latest decisions and the next meeting, on Home.
+// The latest decisions, results of quick questions and the next meeting, on Home.
 import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
@@ -9,6 +9,7 @@ import { useCloseProofs } from '../lib/own_proofs.ts';
 import { titleWords } from '../lib/steps.ts';
 import { isAdopted } from '../lib/tally.ts';
 import { dayAndMonth, DateTile, dayAndTime } from '../lib/time.tsx';
+import { Amends } from '../parts/amends.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { DecisionItem, decisionPage, outcomeOf } from '../parts/outcome.tsx';
 import { Empty, Item, Loaded, Section } from '../parts/parts.tsx';
@@ -16,6 +17,8 @@ import { Faces } from '../parts/person.tsx';
 
 const SHOWN = 5;
 const FACES = 5;
+const ANSWERED_SHOWN = 3;
+const ANSWERED_MS = 14 * 86_400_000;
 
 /** Returns the latest decisions. Straw polls are left out, or any member could bury these. */
 async function loadDecisions() {
@@ -46,10 +49,13 @@ const Latest = ({ decision }: { decision: Api.Decision }) => (
     <span class="question">
       <bdi>{decision.tally.title}</bdi>
     </span>
+    <Amends tally={decision.tally} />
     <Elected tally={decision.tally} />
     <span class="small">{outcomeOf(decision)}</span>
   </a>
 );
+
+const itemOf = (decision: Api.Decision) => <DecisionItem key={decision.id} decision={decision} />;
 
 export function Decided() {
   const decisions = useLoaded(
@@ -72,14 +78,25 @@ export function Decided() {
     <section class="stack tight">
       <h2 class={latest ? 'unseen' : ''}>{latest ? t('Decided') : t('Ended')}</h2>
       {latest && <Latest decision={latest} />}
-      <ul class="list bare">
-        {all
-          .filter((decision) => decision !== latest)
-          .map((decision) => (
-            <DecisionItem key={decision.id} decision={decision} />
-          ))}
-      </ul>
+      <ul class="list bare">{all.filter((decision) => decision !== latest).map(itemOf)}</ul>
     </section>
+  );
+}
+
+async function loadAnswered() {
+  const since = Date.now() - ANSWERED_MS;
+  const { items } = await get('polls', { recent: true, state: 'closed', since, limit: 4 * SHOWN });
+  const latest = items.filter(({ straw }) => straw).slice(0, ANSWERED_SHOWN);
+  return (await decisionsOf(latest)).flat().slice(0, ANSWERED_SHOWN);
+}
+
+export function Answered() {
+  const { value } = useLoaded('answered', loadAnswered, ({ type }) => type === 'poll.closed');
+  if (!value?.length) return null;
+  return (
+    <Section title={t('Results of quick questions')}>
+      <ul class="list bare">{value.map(itemOf)}</ul>
+    </Section>
   );
 }
 

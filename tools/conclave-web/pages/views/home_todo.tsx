@@ -7,6 +7,7 @@ import { titleWords } from '../lib/steps.ts';
 import { dateTime, dayAndMonth, dayAndTime, fullTime, timeLeft } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { capital } from '../lib/words.ts';
+import { Amends, WouldAmend } from '../parts/amends.tsx';
 import { Glyph, Icon, type IconName } from '../parts/icon.tsx';
 import { Badge, Item, Shortened } from '../parts/parts.tsx';
 import { Face, Faces, Name } from '../parts/person.tsx';
@@ -89,6 +90,7 @@ function NextVote({ item }: { item: Api.TodoItem }) {
           <h2 class="question" id="next-vote">
             <bdi>{title}</bdi>
           </h2>
+          <Amends tally={poll?.questions[0]} />
           {detail && <small>{capital(words?.what ?? '')}</small>}
         </div>
         <div class="row wrap">
@@ -201,6 +203,7 @@ const Waiting = ({ item }: { item: Api.TodoItem }) => (
     title={titleOf(item)}
     end={<Due item={item} />}
   >
+    <WouldAmend on={['vote', 'quorum'].includes(item.kind) ? `poll/${item.id}` : item.on} />
     {detailOf(item)}
   </Item>
 );

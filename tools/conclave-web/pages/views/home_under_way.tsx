@@ -7,6 +7,7 @@ import { isOpening } from '../lib/phase.ts';
 import type { Reader } from '../lib/reader.ts';
 import { awaitsPoll } from '../lib/steps.ts';
 import { dayAndMonth, Time } from '../lib/time.tsx';
+import { WouldAmend } from '../parts/amends.tsx';
 import { Glyph, type IconName } from '../parts/icon.tsx';
 import { Badge, Empty, Item, Loaded, Section } from '../parts/parts.tsx';
 import { Faces } from '../parts/person.tsx';
@@ -30,6 +31,7 @@ const OpenVote = ({ poll }: { poll: OpenPoll }) => (
     title={poll.title}
     end={poll.straw && <Badge>{t('Straw poll')}</Badge>}
   >
+    <WouldAmend on={`poll/${poll.id}`} />
     {isOpening(poll)
       ? t('Being counted')
       : tx('{count} of {roll} voted. Closes {time}', {
@@ -81,6 +83,7 @@ function Proposal({ proposal, mayStart }: { proposal: OpenProposal; mayStart: bo
     );
   return (
     <Item lead={<Glyph name={icon} />} href={`/${pathOf('proposals', id)}`} title={title} end={end}>
+      <WouldAmend on={`proposal/${id}`} />
       {state}
     </Item>
   );

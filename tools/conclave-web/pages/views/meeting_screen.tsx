@@ -7,6 +7,7 @@ import { urlOf } from '../lib/root.ts';
 import { useBusiness, useSitting, type Motion } from '../lib/sitting.ts';
 import { titleWords } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
+import { Amends } from '../parts/amends.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
 import { Heading, Loaded } from '../parts/parts.tsx';
@@ -60,6 +61,7 @@ function Running({ sitting }: Props) {
         {latest && (
           <p>
             <bdi>{latest.tally.title}</bdi> · <b>{outcomeOf(latest)}</b>
+            <Amends tally={latest.tally} />
           </p>
         )}
       </>
@@ -69,6 +71,7 @@ function Running({ sitting }: Props) {
       {latest && (
         <section>
           <bdi>{latest.tally.title}</bdi>
+          <Amends tally={latest.tally} />
           <h2>{outcomeOf(latest)}</h2>
         </section>
       )}
