@@ -111,6 +111,25 @@ ATTACK(outdate_an_amendment_and_vote_before_it_is_rewritten)
     open_vote("ada", "a");
 }
 
+ATTACK(outdate_an_amendment_during_its_vote)
+{
+    write_in("tracks", "friendly",
+             "{'effects':[{'proposal.amend':{}}],'steps':[{'name':'second','kind':'review',"
+             "'by':['members'],'approvals':1,'within':86400000}]}");
+    write_in("tracks.motion.steps.1", "takes",
+             "['friendly','amend-motion','postpone','refer','close-debate']");
+    found("a");
+    meet("regular", "ada cy");
+    take_up("ada", "regular", "a");
+    attach_seconded("eve", "change", "amend-motion");
+    attach_seconded("ada", "comma", "friendly");
+    settle("change", "cy eve", "ada");
+    expect_proposal("a", "body", "'comma'");
+    REFUSED("floor_early", open_vote("ada", "a"));
+    wait_for(5 * MINUTE);
+    open_vote("ada", "a");
+}
+
 ATTACK(tie_an_author_to_a_motion_for_months)
 {
     found("a");

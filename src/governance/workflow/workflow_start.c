@@ -270,16 +270,16 @@ static enum conclave_code revised(struct workflow *workflow)
     return workflow_to(workflow, first, &departure);
 }
 
-/* Sets `any` to whether an amendment to the proposal waits for its vote. */
+/* Sets `any` to whether an amendment to the proposal waits for its vote, or is in it. */
 static enum conclave_code has_queued_amendment(const struct workflow *workflow, bool *any)
 {
     struct scan scan;
     struct workflow_run each;
     enum conclave_code code;
-    attached_scan(&scan, workflow->run.number, ATTACHED_QUEUE);
+    attached_scan(&scan, workflow->run.number, ATTACHED_PENDING);
     do {
         code = workflow_run_next(workflow->context->transaction, &scan, &each);
-    } while (code == CONCLAVE_OK && each.attaches != ATTACHES_AMEND);
+    } while (code == CONCLAVE_OK && (each.attaches != ATTACHES_AMEND || each.kind != STEP_VOTE));
     *any = code == CONCLAVE_OK;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

@@ -66,7 +66,7 @@ bool audit_attached_is_outdated(const struct audit_authorship *proposal);
 /* Returns true if the proposal's discussion must wait for an attached proposal. */
 bool audit_attached_holds(const struct audit *audit, const struct audit_authorship *proposal);
 
-/* Returns true if an amendment to the proposal waits for its vote. */
+/* Returns true if an amendment to the proposal waits for its vote, or is in it. */
 bool audit_attached_has_queued_amendment(const struct audit *audit,
                                          const struct audit_authorship *proposal);
 
