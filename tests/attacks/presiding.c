@@ -151,10 +151,8 @@ ATTACK(withdraw_a_motion_during_the_vote_on_its_amendment)
     REFUSED("attached_locks", act("cy", "proposal.withdraw", "{'id':'a'}"));
     act("ada", "meeting.close", REGULAR);
     wait_for(MOMENT);
-    act("cy", "proposal.withdraw", "{'id':'a'}");
-    settle("change", "dee eve", "");
-    expect_proposal("a", "stage", "'withdrawn'");
-    expect_proposal("change", "stage", "'withdrawn'");
+    REFUSED("attached_locks", act("cy", "proposal.withdraw", "{'id':'a'}"));
+    expect_proposal("a", "debate.locked", "true");
 }
 
 /* Each vote takes five minutes, and the next motion is always seconded before it ends. */

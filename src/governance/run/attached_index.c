@@ -202,7 +202,7 @@ enum conclave_code attached_check_unlocked(struct machine_context *context, uint
     if (code != CONCLAVE_OK || !attached_can_lock(&run) || MUTANT(main_author_unlocked)) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    bool is_free = withdraws && run.awaits_meeting != 0 &&
+    bool is_free = withdraws && attached_main_is_unheard(&run) &&
                    context->head.state_version >= STATE_VERSION_6;
     code = run.kind == STEP_DISCUSSION && !is_free
                ? attached_first(context->transaction, main_number, ATTACHED_PENDING, &attached)

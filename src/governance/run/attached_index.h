@@ -70,8 +70,14 @@ static inline bool attached_can_lock(const struct workflow_run *run)
     return run->state == RUN_ACTIVE && (run->kind == STEP_DISCUSSION || run->stuck == STUCK_NOT);
 }
 
-/* Refuses to revise or withdraw a main proposal that is locked. From STATE_VERSION_6 on, only
- * options prevent a withdrawal while the proposal waits for a meeting, which can be months away. */
+/* Returns whether the proposal waits for its first meeting, which can be months away. From
+ * STATE_VERSION_6 on, amendments do not prevent its withdrawal then. */
+static inline bool attached_main_is_unheard(const struct workflow_run *run)
+{
+    return run->awaits_meeting != 0 && run->carried_ms == 0;
+}
+
+/* Refuses to revise or withdraw a main proposal that is locked. */
 enum conclave_code attached_check_unlocked(struct machine_context *context, uint32_t main_number,
                                            bool withdraws) MUST_USE;
 

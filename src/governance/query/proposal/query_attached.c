@@ -115,7 +115,9 @@ static enum conclave_code write_debate(const struct query *query, const struct w
     bool is_pending = discusses && awaited.size > 0;
     bool waits = is_pending && run->awaits_meeting == 0;
     pair_string_or_nil(buffer, "waits_for", waits ? awaited : slice_of("", 0));
-    pair_bool(buffer, "locked", waits || (has_options && attached_can_lock(run)));
+    pair_bool(buffer, "locked",
+              (is_pending && !attached_main_is_unheard(run)) ||
+                  (has_options && attached_can_lock(run)));
     pair_bool(buffer, "text_locked", is_pending || (has_options && attached_can_lock(run)));
     TRY(write_takes(transaction, &takes, buffer));
     codec_map_end(map);

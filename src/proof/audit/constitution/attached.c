@@ -237,7 +237,7 @@ enum conclave_code audit_attached_check_unlocked(struct audit *audit,
     bool is_under_way = is_at(proposal, AUDIT_STEP_DISCUSSION) ||
                         (proposal->run.state == AUDIT_RUN_ACTIVE && !proposal->run.stuck);
     bool is_free = withdraws && proposal->run.awaits_meeting &&
-                   audit->links.rules >= AUDIT_RULES_LIFE;
+                   proposal->run.item.carried_ms == 0 && audit->links.rules >= AUDIT_RULES_LIFE;
     attached_test *test = is_free ? audit_attached_is_qualified : locks;
     const struct audit_authorship *lock = is_under_way ? find(audit, proposal, test) : NULL;
     return lock == NULL ? CONCLAVE_OK
