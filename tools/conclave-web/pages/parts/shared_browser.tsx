@@ -18,6 +18,7 @@ import { Heading, Status } from './parts.tsx';
 import { Name } from './person.tsx';
 
 const OCCASIONS = ['online', 'visibilitychange'];
+const RESEND_MS = 30_000; // no event says that the servers are back
 
 /** Asks for the name with the member's own key, because this tab may have none to read with. */
 function Switch({ to, look }: { to: Identity; look?: string }) {
@@ -28,7 +29,11 @@ function Switch({ to, look }: { to: Identity; look?: string }) {
     const resend = () => resumeFirst(member).catch(console.warn);
     resend();
     OCCASIONS.forEach((type) => addEventListener(type, resend));
-    return () => OCCASIONS.forEach((type) => removeEventListener(type, resend));
+    const timer = setInterval(resend, RESEND_MS);
+    return () => {
+      clearInterval(timer);
+      OCCASIONS.forEach((type) => removeEventListener(type, resend));
+    };
   }, [member]);
   if (value === undefined && !problem) return null;
   return (
