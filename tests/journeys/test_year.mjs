@@ -177,6 +177,9 @@ async function amendMotion(_, club) {
   await club.pass(2 * MINUTES); // the shortest debate
   await openVote(club);
   await voteInRoom(club, ['Yes', 'Abstain', 'Yes']);
+  await club.go(eve, '/decisions', 'All');
+  await club.see(eve, 'Only 30');
+  assert.doesNotMatch(await textOf(eve.page), /Not enacted/);
 }
 
 async function elect(_, club) {

@@ -44,6 +44,10 @@ export const isInForce = (decision: Api.Decision) =>
   decision.in_force ??
   (decision.outcome === 'passed' && !decision.superseded_by && !decision.replaced_by);
 
+/** Returns true for a vote that only amends or moves a motion. It is never in force by itself. */
+export const isSubsidiary = ({ effects = [] }: Api.Tally) =>
+  effects.some((effect) => 'proposal.amend' in effect || 'proposal.move' in effect);
+
 /** Returns true if a proposal has passed its vote, but was not enacted so far. */
 export const isUnenacted = (decision: Api.Decision) =>
   decision.outcome === 'passed' &&

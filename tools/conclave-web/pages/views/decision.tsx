@@ -6,7 +6,7 @@ import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useCloseProofs } from '../lib/own_proofs.ts';
 import { urlOf } from '../lib/root.ts';
-import { isInForce, isUnenacted } from '../lib/tally.ts';
+import { isInForce, isSubsidiary, isUnenacted } from '../lib/tally.ts';
 import { fullTime } from '../lib/time.tsx';
 import { Carried } from '../parts/carried.tsx';
 import { Decided, Ended } from '../parts/decided.tsx';
@@ -79,7 +79,7 @@ function Circumstances({ decision, poll }: Props) {
   const { constitution: version, roll_changes: changes, words } = decision;
   return (
     <Facts>
-      <Standing decision={decision} />
+      {!isSubsidiary(decision.tally) && <Standing decision={decision} />}
       <Fact icon="calendar" title={t('When')}>
         <small>{t('The vote opened on {time}.', { time: fullTime(Number(poll.opened_at)) })}</small>
         <small>

@@ -9,7 +9,7 @@ import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
 import { listFields } from '../lib/pages.ts';
 import { navigate } from '../lib/router.ts';
-import { isInForce, isUnenacted } from '../lib/tally.ts';
+import { isInForce, isSubsidiary, isUnenacted } from '../lib/tally.ts';
 import { longDate } from '../lib/time.tsx';
 import { tallyTone } from '../lib/tone.ts';
 import { Amends } from '../parts/amends.tsx';
@@ -62,7 +62,7 @@ function Decision({ decision }: { decision: Api.Decision }) {
   const date = longDate(Number(time));
   const end = decision.straw ? (
     <Badge>{t('Straw poll')}</Badge>
-  ) : hasPassed && !isInForce(decision) ? (
+  ) : hasPassed && !isInForce(decision) && !isSubsidiary(tally) ? (
     <Badge>{isUnenacted(decision) ? t('Not enacted') : t('Replaced')}</Badge>
   ) : (
     !hasPassed && <Badge tone={tallyTone(tally)}>{words?.outcome}</Badge>
