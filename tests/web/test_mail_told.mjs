@@ -409,7 +409,7 @@ async function resign({ cluster, clock, relay, team, next, site }) {
 }
 
 // Nominations take ten days from the adoption, and the vote three more.
-async function announceElection({ team, next }) {
+async function announceElection({ cluster, team, next }) {
   for (const [id, days, isListed] of [
     ['before', 9, false],
     ['during', 12, true],
@@ -419,6 +419,8 @@ async function announceElection({ team, next }) {
     await team.submit('ada', 'meeting.call', { id, title: id, at, for_ms: HOUR_MS });
     const { text } = await next('eva', new RegExp(`^Einladung: ${id}`));
     assert.equal(text.includes('1. Wahl: Auditor'), isListed, text);
+    const { out } = await cluster.conclave(['meeting', 'show', id]);
+    assert.equal(/Elections during the meeting\s+auditor/.test(out), isListed, out);
   }
 }
 

@@ -71,6 +71,12 @@ void meeting_sitting_print(struct cli *cli, const char *id)
     if (answer_has(sitting, "more_waiting")) {
         print_line(output, "and more: conclave proposal list");
     }
+    if (answer_count(sitting, "elections") > 0) {
+        output_print(output, OUTPUT_BOLD, "\nElections during the meeting\n");
+    }
+    answer_foreach (group, sitting, "elections") {
+        print_line(output, answer_text(group, ""));
+    }
     if (!answer_has(sitting, "arrival") ||
         answer_u64(sitting, "arrival") > own_clock_cluster_ms(cli)) {
         return;
