@@ -22,6 +22,8 @@ import { Ballots } from './voters.tsx';
 import { AboutOptions, Withdraw, Withdrawn } from './withdraw.tsx';
 import { textsOfQuestion, Withhold } from './withhold.tsx';
 
+export { Decided, Ended } from './decided.tsx';
+
 type Props = { poll: Api.Poll };
 
 /** Says how many votes are missing. A secret vote needs some even without a quorum. */

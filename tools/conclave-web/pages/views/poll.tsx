@@ -15,7 +15,6 @@ import { nameWords } from '../lib/steps.ts';
 import { deadlineOf } from '../lib/time.tsx';
 import { Answers } from '../parts/answer.tsx';
 import { Ballot, Counted, OwnAnswers } from '../parts/ballot.tsx';
-import { Decided, Ended } from '../parts/decided.tsx';
 import { NoBallot, Progress } from '../parts/hidden_lazy.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { lazy } from '../parts/lazy.tsx';
@@ -36,6 +35,8 @@ const around = () => import('../parts/poll_around.tsx');
 const Warnings = lazy(async () => (await around()).Warnings);
 const Quorum = lazy(async () => (await around()).Quorum);
 const Tools = lazy(async () => (await around()).Tools);
+const Decided = lazy(async () => (await around()).Decided);
+const Ended = lazy(async () => (await around()).Ended);
 const Results = lazy(async () => (await around()).Results, <Waiting />);
 const Rest = lazy(async () => (await around()).Rest, <Waiting />);
 const PollRules = lazy(
