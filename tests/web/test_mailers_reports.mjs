@@ -13,7 +13,7 @@ test('reports by mail', async (t) => {
   const assembly = await Assembly.found(t, '--alarm-after', '2');
   const { hosts, relay } = assembly;
   const step = steps(t);
-  const today = Math.floor(Date.now() / DAY_MS);
+  const today = Math.floor((Date.now() - 60_000) / DAY_MS); // a day's report is due at 00:01
   const choose = (member, report) => assembly.ask(2, member, 'change', { choices: { report } });
   const planned = (member, choice) =>
     assembly.copies(
