@@ -41,6 +41,13 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
     assert.deepEqual((await cluster.json(['track', 'show', 'k'])).track, { ...before[1], steps: [{ ...before[1].steps[0], open_for: String(3 * DAY_MS) }] });
   });
 
+  await t.test('a draft does not vanish unnoticed when the rules change', async () => {
+    await editRule(chair, 'Quick', '3 days', () => fillIn(chair, 'How many', '4'));
+    await team.submit('chair', 'policy.put', { id: 'p', policy: { title: '2028', method: 'yesno', pass: [1, 2, '>'] } });
+    await sees(chair, 'The rules have changed since you began your draft.');
+    await press(chair, 'Discard it');
+  });
+
   await t.test('a chair adds a way of counting, and chooses who reviews and votes', async () => {
     await press(chair, 'Change the rules');
     await press(chair, 'Add a way of counting');

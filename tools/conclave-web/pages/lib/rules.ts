@@ -204,13 +204,18 @@ export function freeName(title: string, taken: object = {}) {
 
 /**
  * Returns a draft that survives a reload, and a function that replaces or (null) discards it. A
- * draft of other rules than `base` is ignored, or it would undo what has changed since.
+ * draft of other rules than `base` is ignored, or it would undo what has changed since. The third
+ * value is true then.
  */
-export function useRulesDraft(name: string, base: Rules): [Rules, (next: Rules | null) => void] {
+export function useRulesDraft(
+  name: string,
+  base: Rules,
+): [Rules, (next: Rules | null) => void, boolean] {
   const of = packedText(base);
   const [kept, setKept] = useKept(`rules ${name}`, { of: '', draft: '' });
   return [
     kept.of === of ? rulesOfText(kept.draft) : base,
     (next) => setKept(next && { of, draft: packedText(next) }),
+    kept.of !== of && kept.draft !== kept.of,
   ];
 }

@@ -45,7 +45,7 @@ function Drafting({
 }) {
   const reader = useReader();
   const { file: base, sha256 } = inForce;
-  const [draft, change] = useRulesDraft(reader.id, base);
+  const [draft, change, isOutdated] = useRulesDraft(reader.id, base);
   const [isRestructuring, restructure] = useState(false);
   const rules = mayEdit ? draft : base;
   const isChanged = !isSame(rules, base);
@@ -75,6 +75,15 @@ function Drafting({
       </Heading>
       {status}
       <div role="status">
+        {mayEdit && isOutdated && (
+          <Status
+            tone="warn"
+            icon="info"
+            action={<button onClick={discard}>{t('Discard it')}</button>}
+          >
+            {t('The rules have changed since you began your draft. Make your changes again.')}
+          </Status>
+        )}
         {isRestructuring && (
           <Status icon="pencil">{t('Tap a marked word to change it, or add a part.')}</Status>
         )}
