@@ -135,6 +135,7 @@ static void a_return_after_an_amendment_needs_a_reason(void **state)
         spoil(
             &(struct spoiling){NULL, "ann", "group.remove", "{'group':'board','members':['ann']}"},
             secretly);
+        auditor->summary.notices += secretly ? 1u : 0u; /* that of the hidden resignation */
         audited_adopt(DISCUSSED("'from':['board'],"));
         expect_return(state, 1, secretly, "ended without a reason");
     }
