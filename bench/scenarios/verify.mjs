@@ -24,7 +24,7 @@ const NO_CHECKPOINT = 8; // an exit status of conclave
 const LIBSODIUM = { CONCLAVE_LIB25519: 'off' };
 const LIB25519 = {
   CONCLAVE_LIB25519: 'auto',
-  LD_LIBRARY_PATH: [process.env.LD_LIBRARY_PATH ?? [], source('build/servers/lib25519')]
+  LD_LIBRARY_PATH: [process.env.LD_LIBRARY_PATH ?? [], source('build/lib/conclave')]
     .flat()
     .join(':'),
 };

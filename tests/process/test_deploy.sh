@@ -58,6 +58,11 @@ while read -r library; do
         fail "conclave loads $library of $owner, which is neither needed nor recommended"
     fi
 done < <(grep -rhoE 'library_load\("[^"]+' "$source_dir/src" --include='*.c' | sed 's/.*"//')
+if [[ -d $source_dir/build/lib/conclave ]]; then
+    diff -r "$source_dir/build/lib/conclave" "$work/unpacked/usr/lib/conclave" || fail "the package lacks Debian's lib25519, or its copyright"
+elif grep -qx VERSION_CODENAME=trixie /etc/os-release; then
+    dpkg-deb -f "$package" Depends | grep -qF lib25519-1 || fail "the package does not depend on lib25519"
+fi
 # Debian 12 has only an older libraft, so the package must not depend on it.
 ! dpkg-deb -f "$package" Depends | grep -qF libraft || fail "the package needs libraft, which a plain Debian 12 does not have"
 unit=$work/unpacked/usr/lib/systemd/system/conclaved.service

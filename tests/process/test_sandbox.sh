@@ -82,9 +82,8 @@ for program in conclaved conclave-web; do # both units allow the same system cal
     printf '#!/bin/sh\nexec %s %s "$@"\n' "$work/sandbox" "$work/bin/$program.real" >"$work/bin/$program"
 done
 chmod 755 "$work/bin"/* "$work/sandbox" "$work/cluster/local"
-unpacked=$source_dir/build/servers/lib25519 # by tools/setup, on Debian 12
-[[ ! -d $unpacked ]] || install -D -m 644 -t "$work/lib" "$unpacked"/*
-export LD_LIBRARY_PATH=$work/lib
+unpacked=$source_dir/build/lib/conclave # by tools/setup, on Debian 12
+[[ ! -d $unpacked ]] || install -D -m 644 -t "$work/lib/conclave" "$unpacked"/*
 if [[ $(id -u) = 0 ]]; then
     chown 65534:65534 "$work/home"
     as=(setpriv --reuid=65534 --regid=65534 --clear-groups)

@@ -38,6 +38,9 @@ if(NOT CONCLAVE_PROGRAMS)
     return()
 endif()
 
+# lib25519, if tools/setup has unpacked it: see src/common/base/private_library.h.
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/build/lib/conclave" DESTINATION lib OPTIONAL COMPONENT runtime)
+
 foreach(SECTION IN ITEMS 1 5 7 8)
     file(GLOB PAGES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/docs/man/*.${SECTION}")
     install(FILES ${PAGES} DESTINATION "${CMAKE_INSTALL_MANDIR}/man${SECTION}" COMPONENT runtime)

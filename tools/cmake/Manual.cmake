@@ -8,7 +8,7 @@ endif()
 # Runs a program of this build. A wrong value in one of these variables would stop any command of conclave, and LeakSanitizer fails in
 # sandboxes that forbid ptrace.
 set(RUN "${CMAKE_COMMAND}" -E env --unset=CONCLAVE_CATALOGUE --unset=CONCLAVE_CERT --unset=CONCLAVE_CERT_KEY --unset=CONCLAVE_CHAIR_KEY
-    --unset=CONCLAVE_ENDPOINTS ASAN_OPTIONS=detect_leaks=0 ${CMAKE_CROSSCOMPILING_EMULATOR})
+    --unset=CONCLAVE_ENDPOINTS --unset=CONCLAVE_LIB25519 ASAN_OPTIONS=detect_leaks=0 ${CMAKE_CROSSCOMPILING_EMULATOR})
 
 set(TEMPLATE "${PROJECT_SOURCE_DIR}/docs/man/conclave.1.in")
 add_executable(conclave-manual "${PROJECT_SOURCE_DIR}/tools/dev/conclave-manual/main.c")

@@ -59,8 +59,15 @@ set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SHLIBDEPS ON)
 # names are listed. The certificates are those of mail relays and ACME servers.
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers, libcurl4t64 | libcurl4, libical3t64 | libical3, libidn2-0, tzdata, ca-certificates")
 # `conclave host --also` runs ssh, and the gateway runs certbot if it gets its certificate by ACME. rclone copies backups.
-# lib25519 speeds up signature checks. Debian 12 lacks it, and apt then ignores the recommendation.
-set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "lib25519-1, openssh-client, certbot, rclone")
+set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "openssh-client, certbot, rclone")
+# Debian 12 lacks lib25519, so its package has a private copy, and apt ignores the recommendation.
+cmake_host_system_information(RESULT CODENAME QUERY DISTRIB_VERSION_CODENAME)
+if(CODENAME STREQUAL trixie)
+    string(APPEND CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS ", lib25519-1")
+else()
+    string(APPEND CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS ", lib25519-1")
+endif()
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS "${PROJECT_SOURCE_DIR}/build/lib/conclave")
 set(CPACK_DEBIAN_CONCLAVE_DESCRIPTION "Three or five nodes keep one governance log by Raft: every proposal, ballot
 and decision is durable on a majority before anyone is told so. conclaved is a
 node, conclave the command line, and conclave-web serves pages for voters.")

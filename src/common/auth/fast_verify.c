@@ -6,9 +6,10 @@
 #include <stdatomic.h>
 #include <stdio.h>
 
-#include "common/base/library.h"
+#include "common/base/private_library.h"
 
-#define POINT_BYTES 32u
+#define POINT_BYTES           32u
+#define CHECKS_BEFORE_LOADING 64 /* so many faster checks save the time that loading takes */
 
 /* The type is written out, so that building needs no header of lib25519. It is that of
  * lib25519_sign_open, which belongs to the library's stable API. */
@@ -18,6 +19,7 @@ static struct {
 } lib25519;
 
 static _Atomic enum fast_verify_state state = FAST_VERIFY_MISSING;
+static atomic_int checks_until_loading; /* positive while loading is pending */
 static char reason[LIBRARY_PROBLEM_BYTES];
 
 /* --- Checking --- */
@@ -64,6 +66,11 @@ static bool accepts(const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES], struct slic
 bool fast_verify_accepts(const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES], struct slice message,
                          const uint8_t signature[AUTH_SIGNATURE_BYTES])
 {
+    const char *problem;
+    if (checks_until_loading > 0 && --checks_until_loading == 0 &&
+        fast_verify_start(&problem) != FAST_VERIFY_ON) {
+        return false;
+    }
     return state == FAST_VERIFY_ON && accepts(public_key, message, signature);
 }
 
@@ -116,7 +123,11 @@ static bool agrees_with_libsodium(const struct probe *probe)
 static void load(void)
 {
     static const struct library_symbol symbol = {"lib25519_sign_ed25519_open"};
-    if (!library_load("lib25519.so.1", &symbol, 1, &lib25519, reason)) {
+    bool is_loaded = library_load("lib25519.so.1", &symbol, 1, &lib25519, reason) ||
+                     (private_library_open("librandombytes-kernel.so.1", reason) &&
+                      private_library_open("lib25519.so.1", reason) &&
+                      library_load("lib25519.so.1", &symbol, 1, &lib25519, reason));
+    if (!is_loaded) {
         return;
     }
     for (size_t i = 0; i < sizeof probes / sizeof probes[0]; i++) {
@@ -139,4 +150,16 @@ enum fast_verify_state fast_verify_start(const char **problem)
     ASSERT(rv == 0);
     *problem = reason;
     return state;
+}
+
+bool fast_verify_choose(const char *use)
+{
+    bool is_auto = use == NULL || use[0] == '\0' || strcmp(use, "auto") == 0;
+    checks_until_loading = is_auto ? CHECKS_BEFORE_LOADING : 0;
+    return is_auto || strcmp(use, "off") == 0;
+}
+
+const char *fast_verify_library(void)
+{
+    return state == FAST_VERIFY_ON ? "lib25519" : "libsodium";
 }

@@ -41,6 +41,13 @@ enum fast_verify_state {
  * Thread-safe. */
 enum fast_verify_state fast_verify_start(const char **problem) MUST_USE;
 
+/* With `use` "auto", empty or NULL, lib25519 is started once the program has checked a few dozen
+ * signatures, so short commands do not pay for it. Returns false unless it is that, or "off". */
+bool fast_verify_choose(const char *use);
+
+/* Returns the library that checks ordinary signatures now: "lib25519" or "libsodium". */
+const char *fast_verify_library(void);
+
 /* Returns true if lib25519 is in use and the signature is ordinary and valid. False does not mean
  * that the signature is invalid: use auth_verify. */
 bool fast_verify_accepts(const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES], struct slice message,

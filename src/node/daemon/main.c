@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "common/auth/auth.h"
+#include "common/auth/fast_verify.h"
 #include "common/auth/process.h"
 #include "common/base/file_owner.h"
 #include "common/base/version.h"
@@ -58,6 +59,7 @@ static int start(const struct config *config)
         (void)fputs("conclaved: the process could not be set up\n", stderr);
         return NODE_FAILED;
     }
+    (void)fast_verify_choose(config->lib25519 ? "auto" : "off"); /* for the replay at the start */
     logger_configure(config->log_level, config->log_format, config->node_id);
     bool is_new = log_file[0] != '\0' && access(log_file, F_OK) != 0;
     if (log_file[0] != '\0' && logger_open(log_file) != CONCLAVE_OK) {

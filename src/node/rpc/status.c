@@ -3,6 +3,7 @@
 
 #include "node/rpc/answer.h"
 #include "node/rpc/view.h"
+#include "common/auth/fast_verify.h"
 #include "common/codec/writer.h"
 
 static const char *state_name(enum replica_state state)
@@ -297,6 +298,8 @@ void status_handle(struct rpc_request *request)
     write_u64(answer, "rules_max", status.state_version_max);
     codec_write_text(answer, "ballot_checks");
     codec_write_text(answer, status.checks_ballots ? "every_node" : "receiver");
+    codec_write_text(answer, "signature_library");
+    codec_write_text(answer, fast_verify_library());
     codec_write_text(answer, "digest");
     codec_write_bytes(answer, slice_of(status.digest, sizeof status.digest));
     write_record(answer, &status);

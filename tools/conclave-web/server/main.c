@@ -8,6 +8,7 @@
 
 #include "client/words/catalogue.h"
 #include "common/auth/auth.h"
+#include "common/auth/fast_verify.h"
 #include "common/auth/process.h"
 #include "common/base/file_owner.h"
 #include "common/base/logger.h"
@@ -306,6 +307,9 @@ int main(int argc, char **argv)
     enum exit_status status = problem == NULL ? EXIT_STOPPED : EXIT_CONFIG;
     if (problem != NULL) {
         (void)fprintf(stderr, "conclave-web: " CATALOGUE_VARIABLE ": %s\n", problem);
+    } else if (!fast_verify_choose(getenv("CONCLAVE_LIB25519"))) {
+        (void)fputs("conclave-web: CONCLAVE_LIB25519 must be auto or off\n", stderr);
+        status = EXIT_CONFIG;
     } else if (config.action != SETTINGS_CHECK) {
         status = start(&config, &error);
     }

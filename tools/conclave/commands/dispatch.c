@@ -7,6 +7,7 @@
 #include "client/answer/format.h"
 #include "client/words/catalogue.h"
 #include "commands/commands.h"
+#include "common/auth/fast_verify.h"
 #include "common/json/convert.h"
 #include "shared/receipts/receipts.h"
 #include "shared/session/target.h"
@@ -255,6 +256,10 @@ static int dispatch(struct cli *cli, int argc, char **argv)
     size_t places[2];
     TRY(find_command(cli, argc, argv, places));
     TRY(parse_options(cli, argc, argv, places));
+    const char *use = getenv("CONCLAVE_LIB25519");
+    if (!fast_verify_choose(use)) {
+        return cli_usage(cli, "CONCLAVE_LIB25519 %s: must be auto or off", use);
+    }
     bool help = args_given(&cli->args, "help");
     if (args_given(&cli->args, "version")) {
         cli->group = cli_find_group("version");

@@ -93,6 +93,7 @@ const struct shape shapes_of_sessions[] = {
         F("rules", NUMBER, "The version in force"),
         F("rules_max", NUMBER, "The latest that the program knows"),
         F("ballot_checks", WORD("every_node or receiver"), ""),
+        MAY("signature_library", WORD("lib25519 or libsodium"), "Missing before release 1.0"),
         F("digest", BYTES(16), "The state's digest"),
         F("record", OBJECT(
             F("size", NUMBER, ""),

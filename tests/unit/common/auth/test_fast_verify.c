@@ -180,6 +180,31 @@ static void empty_and_long_messages_are_left_to_libsodium(void **state)
     for_each_seed(1, check_sizes);
 }
 
+static const char *library_after(const char *use, unsigned checks)
+{
+    struct choices choices;
+    struct signed_message made;
+    choose(&choices, &made, 1);
+    sign(&made, &choices, 0);
+    assert_true(fast_verify_choose(use));
+    for (unsigned i = 0; i < checks; i++) {
+        assert_true(auth_verify(made.key, made.message, made.signature));
+    }
+    return fast_verify_library();
+}
+
+/* Must run first, because the library stays loaded. */
+static void the_library_is_loaded_for_many_checks(void **state)
+{
+    (void)state;
+    assert_false(fast_verify_choose("no"));
+    assert_string_equal(library_after("off", 100), "libsodium");
+    assert_string_equal(library_after("auto", 10), "libsodium");
+    const char *library = library_after(NULL, 100);
+    real_lib25519_start(); /* skips the rest if there is none */
+    assert_string_equal(library, "lib25519");
+}
+
 static int prepare(void **state)
 {
     (void)state;
@@ -195,6 +220,7 @@ static int prepare(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_library_is_loaded_for_many_checks),
         cmocka_unit_test(ordinary_signatures_are_accepted_until_they_are_altered),
         cmocka_unit_test(points_of_mixed_order_are_judged_alike),
         cmocka_unit_test(points_of_small_order_are_refused),

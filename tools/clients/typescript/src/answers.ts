@@ -3053,6 +3053,8 @@ export type Status = {
   /** The latest that the program knows */
   rules_max: Integer;
   ballot_checks: 'every_node' | 'receiver';
+  /** Missing before release 1.0 */
+  signature_library?: 'lib25519' | 'libsodium';
   /** The state's digest */
   digest: Hex;
   record: {

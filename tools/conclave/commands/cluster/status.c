@@ -2,6 +2,7 @@
  *
  * One endpoint is enough: its answer to `hello` has all nodes, and each of them is then asked for
  * its status. If no endpoint answers, the endpoints are shown with the reasons. */
+#include <inttypes.h>
 #include <string.h>
 
 #include "client/library/connection.h"
@@ -49,6 +50,23 @@ static void print_ballot_checks(const struct output *output, const struct cluste
         output_print(output, OUTPUT_DIM,
                      "only the receiving node checks a ballot: for all, conclave cluster set "
                      "--ballot-checks every_node\n");
+    }
+}
+
+/* Names the nodes that use `library`. Nodes of releases before 1.0 do not report theirs. */
+static void print_library(struct cli *cli, const struct cluster_view *view, const char *library)
+{
+    const char *nodes = "";
+    size_t count = 0;
+    for (size_t i = 0; i < view->node_count; i++) {
+        if (answer_is(view->nodes[i].status, "signature_library", library)) {
+            nodes = scope_format(&cli->scope, "%s%s %" PRIu64, nodes, count++ > 0 ? "," : "",
+                                 answer_u64(view->nodes[i].status, "node"));
+        }
+    }
+    if (count > 0) {
+        output_print(&cli->output, OUTPUT_DIM, "signatures are checked with %s on node%s%s\n",
+                     library, count > 1 ? "s" : "", nodes);
     }
 }
 
@@ -143,6 +161,8 @@ static int show_status(struct cli *cli, struct cluster_view *view)
         print_constitution(&cli->output, view, cluster);
         cluster_rules_print(&cli->output, view);
         print_ballot_checks(&cli->output, view);
+        print_library(cli, view, "lib25519");
+        print_library(cli, view, "libsodium");
         cluster_view_print_time(&cli->output, &cli->scope, view);
         cluster_view_print_security(&cli->output, &cli->scope, view);
         print_troubles(&cli->output, troubles);

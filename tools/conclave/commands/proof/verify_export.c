@@ -382,20 +382,14 @@ static int print_fault(struct cli *cli, const struct verify_fault *fault, const 
                      fault->text);
 }
 
-/* Uses lib25519 if it is installed, unless CONCLAVE_LIB25519 is "off", as a node does. */
-static int choose_library(struct cli *cli)
+static void warn_of_faulty_library(struct cli *cli)
 {
     const char *use = getenv("CONCLAVE_LIB25519");
     const char *problem;
-    if (use != NULL && use[0] != '\0' && strcmp(use, "auto") != 0) {
-        return strcmp(use, "off") == 0
-                   ? 0
-                   : cli_usage(cli, "CONCLAVE_LIB25519 %s: must be auto or off", use);
-    }
-    if (fast_verify_start(&problem) == FAST_VERIFY_DISAGREES) {
+    bool is_off = use != NULL && strcmp(use, "off") == 0;
+    if (!is_off && fast_verify_start(&problem) == FAST_VERIFY_DISAGREES) {
         warnings_now(cli, "%s, so signatures are checked with libsodium alone", problem);
     }
-    return 0;
 }
 
 int verify_export(struct cli *cli, const struct verify_wish *wish)
@@ -403,7 +397,7 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
     ASSERT(cli != NULL && wish != NULL && cli->args.word_count >= wish->first_receipt);
     struct verify_fault first = {.text = ""};
     struct verify_fault second = {.text = ""};
-    TRY(choose_library(cli));
+    warn_of_faulty_library(cli);
     int status = read_file(cli, wish, NULL, &first);
     if (first.code == CONCLAVE_OK) {
         return status;
