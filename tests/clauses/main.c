@@ -1,6 +1,6 @@
 /* Runs the scenario of each row of docs/reference/CLAUSES.md, and so keeps that page true. It fails
- * if a row that "works" has no passing scenario, if a scenario has no such row, or if the page's
- * counts are wrong. It also runs the stories.
+ * if a row that "works" has no passing scenario, if a scenario's row is "left out", or if the
+ * page's counts are wrong. A clause of a template needs no row. It also runs the stories.
  * `clauses 'K*'` runs only some. */
 #include <regex.h>
 #include <stdio.h>
@@ -82,6 +82,29 @@ static void read_page(struct scope *scope, FILE *page)
     regfree(&pattern);
 }
 
+static bool has_row(char body, unsigned long number)
+{
+    for (size_t i = 0; i < row_count; i++) {
+        if (rows[i].id[0] == body && strtoul(rows[i].id + 1, NULL, 10) == number) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds the clauses that the first part counts but does not list, because they need no remark. */
+static void add_unlisted_rows(void)
+{
+    for (const struct scenario *each = scenarios; each != NULL; each = each->next) {
+        if (!each->is_story && !has_row(each->id[0], strtoul(each->id + 1, NULL, 10))) {
+            ASSERT(row_count < ROWS_MAX);
+            rows[row_count++] = (struct row){each->id, "works"};
+            parts[0].clauses++;
+            parts[0].working++;
+        }
+    }
+}
+
 static void row_is_true(void **state)
 {
     const struct row *row = *state;
@@ -122,11 +145,10 @@ static void each_scenario_has_one_row(void **state)
 static void the_counts_are_true(void **state)
 {
     (void)state;
-    unsigned long number = 0;
     for (size_t i = 0; i < row_count; i++) {
-        number = i > 0 && rows[i].id[0] == rows[i - 1].id[0] ? number + 1 : 1;
-        if (strtoul(rows[i].id + 1, NULL, 10) != number) {
-            fail_msg("the row %s must have the number %lu", rows[i].id, number);
+        unsigned long number = strtoul(rows[i].id + 1, NULL, 10);
+        if (number != 1 && !has_row(rows[i].id[0], number - 1)) {
+            fail_msg("the clause before %s has neither a row nor a scenario", rows[i].id);
         }
         if (!works(&rows[i]) && strncmp(rows[i].result, "**left out:** ", 14) != 0) {
             fail_msg("the result of %s must begin with \"works\" or \"**left out:**\"", rows[i].id);
@@ -189,6 +211,7 @@ int main(int argument_count, char **arguments)
     struct scope scope = {0};
     read_page(&scope, page);
     (void)fclose(page);
+    add_unlisted_rows();
 
     struct CMUnitTest tests[3 + ROWS_MAX] = {
         cmocka_unit_test(each_scenario_has_one_row), cmocka_unit_test(the_counts_are_true),
