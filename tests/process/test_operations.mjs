@@ -23,7 +23,7 @@ const runsBefore = { 'Add a node with a ticket': 'Standbys and the leader', 'Res
 const forChairs = ['A cluster on three machines', 'Who may read', 'A chair has lost the key', 'A member floods the others'];
 // These tasks use a chair's powers, or read what a chair has done, so they cannot run under a constitution.
 const needChairs = [...forChairs, 'Who did what', 'ConclavePollOverdue, ConclavePollSlow'];
-const votingGuides = ['docs/start/FIRST_VOTE.md', 'docs/guides/VOTES.md']; // the second continues the first
+const votingGuides = ['docs/guides/START.md', 'docs/guides/VOTES.md']; // the second continues the first
 const constitutionPages = ['docs/guides/CONSTITUTION.md', 'docs/reference/CONSTITUTION.md'];
 const hiddenSteps = 'tests/process/support/runbook_steps.md';
 const read = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
@@ -274,6 +274,13 @@ test('the index lists every page', () => {
   const index = read('docs/README.md');
   const pages = pagesIn('docs').map((page) => path.relative('docs', page));
   assert.deepEqual(pages.filter((page) => page !== 'README.md' && !index.includes(`](${page})`)), []);
+});
+
+test('the manual has at most 40 pages and 65,000 words, besides PROTOCOL', () => {
+  const pages = ['README.md', ...pagesIn('docs')].filter((page) => page !== 'docs/reference/PROTOCOL.md');
+  const words = pages.flatMap((page) => read(page).match(/\S+/g)).length; // as `wc -w` counts them
+  assert.ok(pages.length <= 40, `${pages.length} pages: merge some`);
+  assert.ok(words <= 65_000, `${words} words: leave out what is said twice, or what --help says`);
 });
 
 test('a missing line is noticed', () => {

@@ -1,5 +1,5 @@
 /* Compares how the voters of several polls answered the same questions. docs/guides/REPORTS.md
- * describes the methods, with examples counted by hand. */
+ * and chance.h describe the methods. */
 #ifndef REPORT_INSIGHT_AGREEMENT_H
 #define REPORT_INSIGHT_AGREEMENT_H
 
