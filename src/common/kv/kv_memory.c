@@ -19,7 +19,8 @@ struct item {
  * belongs to a single tree. */
 struct node {
     uint32_t references;
-    uint64_t priority;
+    uint32_t priority;
+    uint64_t prefix; /* of the item's key */
     struct item *item;
     struct node *left;
     struct node *right;
@@ -62,6 +63,29 @@ static struct slice item_key(const struct item *item)
 static struct slice item_value(const struct item *item)
 {
     return slice_of(item->bytes + item->key_size, item->value_size);
+}
+
+/* A key with its first 8 bytes as a number, which decides most comparisons without the item. */
+struct wanted {
+    struct slice key;
+    uint64_t prefix;
+};
+
+static struct wanted wanted_of(struct slice key)
+{
+    uint64_t prefix = 0;
+    if (key.size > 0) {
+        memcpy(&prefix, key.data, key.size < sizeof prefix ? key.size : sizeof prefix);
+    }
+    return (struct wanted){key, __builtin_bswap64(prefix)}; /* the machine is little-endian */
+}
+
+static inline int compare(const struct wanted *wanted, const struct node *node)
+{
+    if (wanted->prefix != node->prefix) {
+        return wanted->prefix < node->prefix ? -1 : 1;
+    }
+    return slice_compare(wanted->key, item_key(node->item));
 }
 
 static struct item *item_create(struct slice key, struct slice value)
@@ -161,27 +185,30 @@ static void rotate_right_child_up(struct node **link)
 }
 
 /* Stores `item`. The tree takes over its reference only on success. */
-static enum conclave_code node_insert(struct node **link, struct item *item)
+static enum conclave_code node_insert(struct node **link, const struct wanted *wanted,
+                                      struct item *item)
 {
     if (*link == NULL) {
         struct node *node = memory_allocate(sizeof *node);
         if (node == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
-        *node = (struct node){
-            .references = 1, .priority = XXH3_64bits(item->bytes, item->key_size), .item = item};
+        *node = (struct node){.references = 1,
+                              .priority = (uint32_t)XXH3_64bits(item->bytes, item->key_size),
+                              .prefix = wanted->prefix,
+                              .item = item};
         *link = node;
         return CONCLAVE_OK;
     }
     TRY(node_own(link));
     struct node *node = *link;
-    int order = slice_compare(item_key(item), item_key(node->item));
+    int order = compare(wanted, node);
     if (order == 0) {
         item_release(node->item);
         node->item = item;
         return CONCLAVE_OK;
     }
-    TRY(node_insert(order < 0 ? &node->left : &node->right, item));
+    TRY(node_insert(order < 0 ? &node->left : &node->right, wanted, item));
     if (order < 0 && node->left->priority > node->priority) {
         rotate_left_child_up(link);
     } else if (order > 0 && node->right->priority > node->priority) {
@@ -215,8 +242,9 @@ static enum conclave_code node_cut(struct node **link)
 
 static const struct node *node_find(const struct node *node, struct slice key)
 {
+    const struct wanted wanted = wanted_of(key);
     while (node != NULL) {
-        int order = slice_compare(key, item_key(node->item));
+        int order = compare(&wanted, node);
         if (order == 0) {
             return node;
         }
@@ -288,8 +316,9 @@ static enum conclave_code memory_seek(struct kv_transaction *base, struct slice 
     ASSERT(key != NULL);
     const struct node *found = NULL;
     const struct node *node = transaction_of(base)->root;
+    const struct wanted wanted = wanted_of(from);
     while (node != NULL) {
-        if (slice_compare(item_key(node->item), from) >= 0) {
+        if (compare(&wanted, node) <= 0) {
             found = node;
             node = node->left;
         } else {
@@ -305,8 +334,9 @@ static enum conclave_code memory_seek_last(struct kv_transaction *base, struct s
     ASSERT(key != NULL);
     const struct node *found = NULL;
     const struct node *node = transaction_of(base)->root;
+    const struct wanted wanted = wanted_of(before);
     while (node != NULL) {
-        if (slice_compare(item_key(node->item), before) < 0) {
+        if (compare(&wanted, node) > 0) {
             found = node;
             node = node->right;
         } else {
@@ -328,7 +358,8 @@ static enum conclave_code memory_put(struct kv_transaction *base, struct slice k
         transaction->failure = CONCLAVE_NO_MEMORY;
         return CONCLAVE_NO_MEMORY;
     }
-    enum conclave_code rv = node_insert(&transaction->root, item);
+    const struct wanted wanted = wanted_of(item_key(item));
+    enum conclave_code rv = node_insert(&transaction->root, &wanted, item);
     if (rv != CONCLAVE_OK) {
         item_release(item);
         transaction->failure = rv;

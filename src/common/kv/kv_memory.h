@@ -1,5 +1,5 @@
-/* The in-memory backend of kv.h, in which `conclaved recover` replays a log. A store may only be
- * used by one thread.
+/* The in-memory backend of kv.h. A store may only be used by one thread, but others may get and
+ * seek in an open read transaction.
  *
  * It is a persistent treap (Seidel and Aragon, "Randomized Search Trees", 1996). Nodes have
  * reference counts, a write transaction copies the path to each change, and a snapshot is a root.
