@@ -26,10 +26,7 @@ include(Compiler)     # language, warnings, hardening, sanitizers
 include(Dependencies) # PkgConfig::<NAME> for every library we use
 include(Layers)       # conclave_layer(): one static library for one folder of src/
 
-if(NOT IS_LINUX)
-    set(ONLY_FOR_NODES file_cache.c)
-endif()
-conclave_layer(common/base EXCEPT ${ONLY_FOR_NODES} DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
+conclave_layer(common/base DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
 set_source_files_properties(src/common/base/version.c PROPERTIES
     COMPILE_DEFINITIONS "CONCLAVE_VERSION=\"${CONCLAVE_VERSION}\";CONCLAVE_COMMIT=\"${CONCLAVE_COMMIT}\"")
 if(CONCLAVE_POSIX)
@@ -54,7 +51,7 @@ if(NOT CONCLAVE_PROGRAMS)
 endif()
 
 conclave_layer(common/service DEPENDS conclave_base PkgConfig::INIH)
-conclave_layer(common/kv DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
+conclave_layer(common/kv DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH Threads::Threads)
 conclave_layer(governance/tally DEPENDS conclave_base)
 # The same count for elections with more options than a poll has: see src/governance/tally/contest_set.h.
 add_library(conclave_tally_wide STATIC

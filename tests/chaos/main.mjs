@@ -142,6 +142,9 @@ function difference(entry, other) {
 
 async function check(world, historyFile) {
   const settled = await settle(world);
+  for (const node of world.members().filter((one) => !one.damaged && world.rebuilds(one) > one.rebuildsAllowed)) {
+    world.violations.push(`node ${node.id} rebuilt a state that was not damaged`);
+  }
   const finals = [];
   let log = null;
   for (const one of settled) {

@@ -26,7 +26,7 @@ endif()
 
 # What the long tier repeats under ThreadSanitizer. Add a test when you add a kind of thread.
 set(THREAD_TESTS
-    "test_(daemon|log_journal.*|logger|metric|net_peers_named|scrub|sha256|web_watchdog)"
+    "test_(daemon|kv_buffered|log_journal.*|logger|metric|net_peers_named|scrub|sha256|web_watchdog)"
     "process/test_(backup|catch_up|import|restarts|shared_certificates|trustees|web_events)" "web/test_(mail_relay|mailers)")
 add_custom_target(thread-tests DEPENDS unit-common unit-conclave-web unit-node unit-replaced conclave conclaved conclave-web chaos-clock)
 

@@ -197,13 +197,12 @@ if "${as[@]}" mount -t tmpfs none /dev 2>/dev/null; then # needs a mount namespa
         "${as[@]}" bash -c "mount -t tmpfs none /dev && exec '$bin/conclaved' --version"
 fi
 
-# --- Restarts: with the same genesis, after a kill, and as after a machine failure ---
+# --- Restarts: with the same genesis, after a kill, and after a crash of an earlier release ---
 start two --node-id 1 --data-dir "$data" --bootstrap "$genesis"
 check 'the same genesis again is harmless' wait_for 120 started two
 check 'and is said' has_line two.log 'bootstrapped already with this genesis'
 kill -9 "$pid"
 check 'killed' ended_with "$pid" 137
-check 'the state is as of this boot' test "$(head -n 1 "$data/state/TRUST")" = "$(cat /proc/sys/kernel/random/boot_id)"
 start three --node-id 1 --data-dir "$data"
 check 'starts after a kill' wait_for 120 started three
 check 'without making the state anew' eval '! has_line three.log "rebuilt from the log"'
@@ -211,7 +210,7 @@ kill -INT "$pid"
 check 'SIGINT ends it with 0' ended_with "$pid" 0
 printf '00000000-0000-0000-0000-000000000000\n' >"$data/state/TRUST"
 start four --node-id 1 --data-dir "$data"
-check 'starts after a loss of power' wait_for 120 started four
+check 'starts with a state that was not synced' wait_for 120 started four
 check 'and says that the state is made anew' has_line four.log 'rebuilt from the log'
 check 'and still has what was acknowledged' wait_for 120 conclave member show alice
 check 'all of it' has_line conclave.out Alice

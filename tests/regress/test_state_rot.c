@@ -138,8 +138,69 @@ static void test_every_flipped_bit_is_detected(void **state)
     scratch_remove(above);
 }
 
+/* Looks for each key of `count`. Returns how many searches noticed damage. None may be misled. */
+static unsigned search_all(struct kv *kv, unsigned count)
+{
+    unsigned noticed = 0;
+    for (unsigned i = 0; i < 3 * count; i++) {
+        struct kv_transaction *transaction;
+        char name[16];
+        const size_t size = (size_t)snprintf(name, sizeof name, "key %03u", i / 3);
+        struct slice key = text_slice(name);
+        assert_int_equal(kv_begin(kv, false, &transaction), CONCLAVE_OK);
+        enum conclave_code code =
+            i % 3 == 0   ? kv_get(transaction, key, NULL)
+            : i % 3 == 1 ? kv_seek(transaction, slice_of(name, size), &key, NULL)
+                         : kv_seek_last(transaction, slice_of(name, size + 1), &key, NULL);
+        assert_true(code == CONCLAVE_CORRUPT || (code == CONCLAVE_OK && slice_is_text(key, name)));
+        noticed += code == CONCLAVE_CORRUPT;
+        kv_abort(transaction);
+    }
+    return noticed;
+}
+
+/* The leaves of a large state are not checked when it is opened. So bits flip here while it is
+ * open, in the keys of leaves and of their branch. */
+static void test_no_flipped_key_misleads_a_search(void **state)
+{
+    (void)state;
+    static const uint8_t value[300];
+    const unsigned count = 60;
+    char path[SCRATCH_PATH_BYTES], name[16];
+    struct kv *kv;
+    struct kv_transaction *transaction;
+    unsigned keys = 0;
+    scratch_make(directory);
+    scratch_join(path, directory, "data.mdb");
+    assert_int_equal(kv_lmdb_open(directory, 0, &kv), CONCLAVE_OK);
+    assert_int_equal(kv_begin(kv, true, &transaction), CONCLAVE_OK);
+    for (unsigned i = 0; i < count; i++) {
+        (void)snprintf(name, sizeof name, "key %03u", i);
+        assert_int_equal(kv_put(transaction, text_slice(name), slice_of(value, sizeof value)),
+                         CONCLAVE_OK);
+    }
+    assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
+    int file = open(path, O_RDWR);
+    const ssize_t size = pread(file, file_bytes, sizeof file_bytes, 0);
+    for (off_t offset = 0; offset + 7 <= size; offset++) {
+        unsigned noticed = 0;
+        for (unsigned bit = 0; bit < 24 && memcmp(file_bytes + offset, "key ", 4) == 0; bit++) {
+            flip(file, offset + 4 + bit / 8, bit % 8);
+            noticed += search_all(kv, count);
+            flip(file, offset + 4 + bit / 8, bit % 8);
+        }
+        keys += noticed > 0;
+    }
+    assert_true(keys > count); /* those of the branch too */
+    assert_int_equal(search_all(kv, count), 0);
+    assert_int_equal(close(file), 0);
+    kv_close(kv);
+    scratch_remove(directory);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_every_flipped_bit_is_detected)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_every_flipped_bit_is_detected),
+                                       cmocka_unit_test(test_no_flipped_key_misleads_a_search)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

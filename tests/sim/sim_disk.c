@@ -46,7 +46,7 @@ struct sim_disk {
     struct countdown state_trouble;
     bool full;
     uint64_t full_until_ms; /* when disk space becomes free again */
-    /* the state as the kernel last wrote it back (a snapshot), or NULL */
+    /* the state as it was last written back (a snapshot), or NULL */
     struct kv_transaction *written_back;
     uint64_t rot_index; /* index of the damaged entry; 0: none */
     size_t rot_bit;
@@ -325,7 +325,7 @@ static enum conclave_code frozen_seek_last(struct kv_transaction *transaction, s
     return rv;
 }
 
-/* Sometimes notes the state as written back by the kernel. */
+/* Sometimes notes the state as written back to the disk. */
 static void write_back(struct sim_disk *disk)
 {
     if (draw(disk, 40) != 0) {

@@ -3,8 +3,8 @@
  * When a node crashes within an event, its disk is frozen: the code runs on to the end of the
  * event, but its writes do not reach the disk. For a write that was in progress, the fate of each
  * sector of 512 bytes is random: written or lost. Recovery keeps the valid entries before the first
- * invalid one. The state is not synced. A power loss therefore leaves the state that the kernel had
- * written back by then, or a damaged one, which is thrown away as in the daemon.
+ * invalid one. A power loss leaves the state of an earlier commit, or a damaged one, which is
+ * thrown away as in the daemon.
  */
 #ifndef TESTS_SIM_DISK_H
 #define TESTS_SIM_DISK_H
@@ -34,7 +34,7 @@ enum conclave_code sim_disk_write(struct sim_disk *disk, const struct replica_wr
 /* Decides how much of a write is on the disk after a crash. */
 void sim_disk_interrupt(struct sim_disk *disk, const struct replica_write *write);
 
-/* Replaces the state with the one that the kernel wrote back last, or empties it. */
+/* Replaces the state with the one that was written back last, or empties it. */
 void sim_disk_power_loss(struct sim_disk *disk);
 void sim_disk_wipe_state(struct sim_disk *disk);
 

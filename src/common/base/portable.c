@@ -142,9 +142,9 @@ bool portable_random(void *bytes, size_t size)
     return getrandom(bytes, size, 0) == (ssize_t)size; /* up to 256 bytes come in full */
 }
 
-bool portable_uptime(struct timespec *time)
+void portable_read_ahead(int file, off_t offset, off_t size)
 {
-    return clock_gettime(CLOCK_BOOTTIME, time) == 0;
+    (void)posix_fadvise(file, offset, size, POSIX_FADV_WILLNEED);
 }
 
 unsigned portable_processors(void)
@@ -351,9 +351,11 @@ bool portable_random(void *bytes, size_t size)
     return getentropy(bytes, size) == 0;
 }
 
-bool portable_uptime(struct timespec *time)
+void portable_read_ahead(int file, off_t offset, off_t size)
 {
-    return clock_gettime(CLOCK_MONOTONIC, time) == 0;
+    (void)file;
+    (void)offset;
+    (void)size;
 }
 
 unsigned portable_processors(void)

@@ -119,8 +119,8 @@ const char *portable_error_text(int error, char *text, size_t size);
 /* Fills at most 256 bytes from the system's random generator. */
 bool portable_random(void *bytes, size_t size) MUST_USE;
 
-/* Gets the time since the machine was started. The fallback may omit the time that it slept. */
-bool portable_uptime(struct timespec *time) MUST_USE;
+/* Asks the system to read a part of a file in the background. The fallback does nothing. */
+void portable_read_ahead(int file, off_t offset, off_t size);
 
 /* Returns the number of processors that the process may use, at least 1. */
 unsigned portable_processors(void);

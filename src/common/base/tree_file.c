@@ -5,11 +5,9 @@
 #include <fcntl.h>
 #include <stdbool.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "common/base/logger.h"
-#include "common/base/portable.h"
 #include "common/base/tree_meta.h"
 
 /* If EARLY_EXITS processes in a row ended within EARLY_S seconds of opening a file, the file may
@@ -19,14 +17,6 @@
 
 #define MARK_MODE 0640
 #define DATA_MODE 0640
-
-/* Returns true if the file was written since the machine was started. */
-static bool is_of_this_boot(const struct stat *data)
-{
-    struct timespec now, up;
-    return clock_gettime(CLOCK_REALTIME, &now) == 0 && portable_uptime(&up) &&
-           data->st_mtime > now.tv_sec - up.tv_sec;
-}
 
 /* Counts the processes in a row that ended soon after opening the data file. The marker file's
  * modification time is that of the last opening. The marker's file size stores the count before
@@ -111,7 +101,7 @@ static enum conclave_code prepare_file(int folder, int file)
     }
     bool has_large = false;
     off_t young_deaths = count_early_exits(folder, &status);
-    bool skips = is_of_this_boot(&status) && young_deaths < EARLY_EXITS;
+    bool skips = young_deaths < EARLY_EXITS;
     TRY(walk(file, skips, &has_large));
     if (!has_large) {
         /* Remove a marker left from when the file was larger, or was wrongly suspected of

@@ -4,13 +4,13 @@
  * Nearly all pages of a large tree are at the bottom: leaves and long values. Ten million ballots
  * are 7 GB, which take seconds to read. So the upper levels are always checked, and the bottom of a
  * large tree only in these cases:
- * - The machine was restarted after the last write, so the data comes from the disk.
  * - The last three processes died within a minute of opening the file, so it may be damaged.
  * - Damage was found or suspected before.
  *
  * If the leaves are skipped, one kind of damage to the upper levels goes unnoticed: a changed key
- * that still sorts between its neighbours, but hides entries below it. The scrub finds it, because
- * it checks the whole file step by step while the store is open (node/daemon/scrub.h).
+ * that still sorts between its neighbours, but hides entries below it. The stores notice that when
+ * they look for such an entry. The scrub checks the whole file step by step while the store is open
+ * (node/daemon/scrub.h).
  */
 #ifndef BASE_TREE_FILE_H
 #define BASE_TREE_FILE_H

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "common/base/memory.h"
+#include "common/base/portable.h"
 #include "common/base/slice_order.h"
 #include "common/base/tree_meta.h"
 
@@ -295,6 +296,19 @@ static bool visit_leaf(struct walk *walk, const struct tree_node *node)
 static bool walk_page(struct walk *walk, uint64_t number, unsigned depth,
                       const struct bounds *bounds);
 
+/* Requests all children of a branch at once, because a disk reads many pages in parallel. */
+static void read_ahead(const struct look *look, const uint8_t *page)
+{
+    for (uint16_t i = 0; i < tree_page_count(page); i++) {
+        struct tree_node node = tree_page_node(page, (size_t)look->page_bytes, i);
+        uint64_t child = tree_node_child(&node);
+        if (child < look->page_count) {
+            portable_read_ahead(look->file, (off_t)(child * look->page_bytes),
+                                (off_t)look->page_bytes);
+        }
+    }
+}
+
 static bool walk_branch(struct walk *walk, const uint8_t *page, unsigned depth,
                         const struct bounds *bounds)
 {
@@ -302,6 +316,9 @@ static bool walk_branch(struct walk *walk, const uint8_t *page, unsigned depth,
     uint16_t count = tree_page_count(page);
     size_t page_bytes = (size_t)walk->look->page_bytes;
     walk->met.branch_pages++;
+    if (walk->look->is_whole && (depth + 1 < walk->tree.depth || !walk->skips_leaves)) {
+        read_ahead(walk->look, page);
+    }
     for (uint16_t i = 0; i < count && !walk->look->enough; i++) {
         struct tree_node node = tree_page_node(page, page_bytes, i);
         struct bounds within = *bounds;

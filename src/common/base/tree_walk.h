@@ -25,9 +25,9 @@
 
 #include "common/base/assert.h"
 
-/* A tree is large if it has more leaves, or more pages of long values, than this. That is 128 MB,
- * which take a tenth of a second to check. */
-#define TREE_WALK_LARGE_PAGES 32768u
+/* A tree is large if it has more leaves, or more pages of long values, than this. That is 16 MB,
+ * which take a tenth of a second to read from a disk. */
+#define TREE_WALK_LARGE_PAGES 4096u
 
 struct tree_found {
     bool has_large; /* a tree exceeds TREE_WALK_LARGE_PAGES */

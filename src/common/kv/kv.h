@@ -1,5 +1,4 @@
-/* An ordered key-value store with transactions. It has two backends, LMDB and memory, behind a
- * table of functions.
+/* An ordered key-value store with transactions. Its backends are behind a table of functions.
  *
  * Keys have 1 to KV_KEY_BYTES bytes, in the order of memcmp. A key sorts before longer keys that
  * begin with it. Values have 0 to KV_VALUE_BYTES bytes. The caller ensures that there is only one
@@ -51,6 +50,7 @@ struct kv_operations {
     enum conclave_code (*commit)(struct kv_transaction *transaction);
     void (*abort)(struct kv_transaction *transaction);
     enum conclave_code (*sync)(struct kv *kv);
+    enum conclave_code (*clear)(struct kv *kv); /* NULL: the keys are removed one by one */
     /* The next four may be NULL in a store that is not on a disk. */
     void (*usage)(struct kv *kv, struct kv_usage *usage);
     enum conclave_code (*reserve)(struct kv *kv, uint64_t bytes);
@@ -138,7 +138,10 @@ static inline void kv_abort(struct kv_transaction *transaction)
     transaction->operations->abort(transaction);
 }
 
-/* Makes committed data durable. The state is opened without fsync: see kv_lmdb.h. */
+/* Removes all keys, or none after an error. No transaction may be open. */
+enum conclave_code kv_clear(struct kv *kv) MUST_USE;
+
+/* Makes committed data durable. */
 static inline MUST_USE enum conclave_code kv_sync(struct kv *kv)
 {
     return kv->operations->sync(kv);

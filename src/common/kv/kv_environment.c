@@ -192,14 +192,16 @@ enum conclave_code kv_environment_open(struct kv_environment *environment, const
     rv = mdb_env_set_mapsize(environment->env, first_map_bytes(map_bytes));
     if (rv == 0) {
         /* Without MDB_WRITEMAP, because with it a full disk ends the process with SIGBUS. */
-        rv = mdb_env_open(environment->env, directory,
-                          MDB_NOSYNC | MDB_NOMETASYNC | MDB_NOTLS | MDB_NORDAHEAD, FILE_MODE);
+        rv = mdb_env_open(environment->env, directory, MDB_NOTLS | MDB_NORDAHEAD, FILE_MODE);
     }
     if (rv == 0) {
         rv = mdb_reader_check(environment->env, &dead_readers);
     }
     if (rv == 0) {
         rv = extend_data_file(environment);
+    }
+    if (rv == 0) { /* a killed process may have left its last commit in the page cache */
+        rv = mdb_env_sync(environment->env, 1);
     }
     if (rv == 0) {
         rv = open_database(environment);

@@ -1,7 +1,7 @@
 /* The LMDB backend of kv.h.
  *
  * The happy path is: begin a transaction (a read reuses a cached one) -> each operation is one call
- * of LMDB -> commit writes to the page cache. The failure modes are: a full map (the transaction
+ * of LMDB -> commit writes and syncs. The failure modes are: a full map (the transaction
  * fails, and the next write begins with a larger map), a full or broken disk (LMDB aborts the whole
  * transaction), and a damaged data file. A truncated file is extended when it is opened, so that no
  * read causes SIGBUS. LMDB detects some damage itself. Each value ends with a checksum of key and
@@ -16,8 +16,8 @@
 #include <unistd.h>
 #include <xxhash.h>
 
-#include "common/base/file_cache.h"
 #include "common/base/memory.h"
+#include "common/base/slice_order.h"
 #include "common/base/tree_file.h"
 #include "common/kv/kv_environment.h"
 
@@ -26,7 +26,7 @@
 struct lmdb_transaction {
     struct kv_transaction base;
     MDB_txn *txn;
-    MDB_cursor *cursor;         /* opened at the first seek */
+    MDB_cursor *cursor;         /* opened at the first read */
     enum conclave_code failure; /* first failure of a write, or OK */
 };
 
@@ -285,82 +285,88 @@ static enum conclave_code open_cursor(struct lmdb_transaction *transaction)
     return kv_environment_code(rv);
 }
 
-static enum conclave_code return_pair(struct lmdb_transaction *transaction, int rv,
-                                      MDB_val found_key, MDB_val found_value, struct slice *key,
-                                      struct slice *value)
+/* A pair that the cursor has found. Its key is empty if there is none. */
+struct pair {
+    struct slice key, value;
+};
+
+/* Moves the cursor, and checks the pair there. */
+static enum conclave_code move_cursor(struct lmdb_transaction *transaction, MDB_cursor_op step,
+                                      struct slice wanted, struct pair *pair)
 {
+    MDB_val key = val_of(wanted), value = {0};
+    *pair = (struct pair){0};
+    int rv = mdb_cursor_get(transaction->cursor, &key, &value, step);
     if (rv != 0) {
-        return read_result(transaction, rv);
+        return rv == MDB_NOTFOUND ? CONCLAVE_OK : read_result(transaction, rv);
     }
-    *key = slice_of(found_key.mv_data, found_key.mv_size);
-    return strip_checksum(transaction, *key, found_value, value);
+    pair->key = slice_of(key.mv_data, key.mv_size);
+    return strip_checksum(transaction, pair->key, value, &pair->value);
 }
 
-/* Checks the two neighbours of a key that was not found. If a bit of the stored key has flipped,
- * the search fails, but the damaged key is one of the neighbours. Returns NOT_FOUND if both are
- * valid. */
-static enum conclave_code check_neighbours(struct lmdb_transaction *transaction, struct slice key)
+/* Finds the first pair from `key` on. */
+static enum conclave_code find_after(struct lmdb_transaction *transaction, struct slice key,
+                                     struct pair *after)
 {
-    static const MDB_cursor_op steps[] = {MDB_SET_RANGE, MDB_PREV};
-    enum conclave_code rv = open_cursor(transaction);
-    MDB_val found_key = val_of(key);
-    for (size_t i = 0; i < 2 && (rv == CONCLAVE_OK || rv == CONCLAVE_NOT_FOUND); i++) {
-        struct slice ignored;
-        MDB_val found;
-        MDB_cursor_op step = rv == CONCLAVE_NOT_FOUND ? MDB_LAST : steps[i];
-        rv = return_pair(transaction, mdb_cursor_get(transaction->cursor, &found_key, &found, step),
-                         found_key, found, &ignored, NULL);
+    TRY(open_cursor(transaction));
+    return move_cursor(transaction, key.size == 0 ? MDB_FIRST : MDB_SET_RANGE, key, after);
+}
+
+/* Steps back from the result of find_after. A flipped bit in any stored key can mislead LMDB's
+ * search. Then one of the two pairs has a wrong checksum, or is on the wrong side of `key`. */
+static enum conclave_code find_before(struct lmdb_transaction *transaction, struct slice key,
+                                      const struct pair *after, struct pair *before)
+{
+    TRY(move_cursor(transaction, after->key.size == 0 ? MDB_LAST : MDB_PREV, key, before));
+    if ((before->key.size > 0 && slice_compare(before->key, key) >= 0) ||
+        (after->key.size > 0 && slice_compare(after->key, key) < 0)) {
+        return read_result(transaction, MDB_CORRUPTED);
     }
-    return rv == CONCLAVE_OK ? CONCLAVE_NOT_FOUND : rv;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code return_pair(const struct pair *pair, struct slice *key,
+                                      struct slice *value)
+{
+    ASSERT(key != NULL);
+    if (pair->key.size == 0) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    *key = pair->key;
+    if (value != NULL) {
+        *value = pair->value;
+    }
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code lmdb_get(struct kv_transaction *base, struct slice key,
                                    struct slice *value)
 {
-    struct lmdb_transaction *transaction = transaction_of(base);
-    if (key.size == 0) {
-        return CONCLAVE_NOT_FOUND;
+    struct pair before, after;
+    TRY(find_after(transaction_of(base), key, &after));
+    if (slice_equal(after.key, key)) {
+        return return_pair(&after, &key, value);
     }
-    MDB_val wanted = val_of(key);
-    MDB_val found;
-    int rv = mdb_get(transaction->txn, lmdb_of(base->kv)->environment.database, &wanted, &found);
-    if (rv == 0) {
-        return strip_checksum(transaction, key, found, value);
-    }
-    return rv == MDB_NOTFOUND && !base->write ? check_neighbours(transaction, key)
-                                              : read_result(transaction, rv);
+    TRY(find_before(transaction_of(base), key, &after, &before));
+    return CONCLAVE_NOT_FOUND;
 }
 
 static enum conclave_code lmdb_seek(struct kv_transaction *base, struct slice from,
                                     struct slice *key, struct slice *value)
 {
-    ASSERT(key != NULL);
-    struct lmdb_transaction *transaction = transaction_of(base);
-    TRY(open_cursor(transaction));
-    MDB_val found_key = val_of(from);
-    MDB_val found_value = {0};
-    int found = mdb_cursor_get(transaction->cursor, &found_key, &found_value,
-                               from.size == 0 ? MDB_FIRST : MDB_SET_RANGE);
-    return return_pair(transaction, found, found_key, found_value, key, value);
+    struct pair before, after;
+    TRY(find_after(transaction_of(base), from, &after));
+    TRY(find_before(transaction_of(base), from, &after, &before));
+    return return_pair(&after, key, value);
 }
 
-static enum conclave_code lmdb_seek_last(struct kv_transaction *base, struct slice before,
+static enum conclave_code lmdb_seek_last(struct kv_transaction *base, struct slice end,
                                          struct slice *key, struct slice *value)
 {
-    ASSERT(key != NULL);
-    struct lmdb_transaction *transaction = transaction_of(base);
-    if (before.size == 0) {
-        return CONCLAVE_NOT_FOUND;
-    }
-    TRY(open_cursor(transaction));
-    MDB_val found_key = val_of(before);
-    MDB_val found_value = {0};
-    int found = mdb_cursor_get(transaction->cursor, &found_key, &found_value, MDB_SET_RANGE);
-    if (found == 0 || found == MDB_NOTFOUND) {
-        found = mdb_cursor_get(transaction->cursor, &found_key, &found_value,
-                               found == 0 ? MDB_PREV : MDB_LAST);
-    }
-    return return_pair(transaction, found, found_key, found_value, key, value);
+    struct pair before, after;
+    TRY(find_after(transaction_of(base), end, &after));
+    TRY(find_before(transaction_of(base), end, &after, &before));
+    return return_pair(&before, key, value);
 }
 
 /* --- Writing --- */
@@ -448,12 +454,8 @@ static enum conclave_code lmdb_remove(struct kv_transaction *base, struct slice 
 
 static enum conclave_code lmdb_sync(struct kv *kv)
 {
-    struct kv_lmdb *lmdb = lmdb_of(kv);
-    lock(lmdb);
-    bool map_lost = lmdb->environment.map_lost;
-    unlock(lmdb);
-    return map_lost ? CONCLAVE_NO_MEMORY
-                    : kv_environment_code(mdb_env_sync(lmdb->environment.env, 1));
+    (void)kv;
+    return CONCLAVE_OK; /* each commit is synced */
 }
 
 static void lmdb_usage(struct kv *kv, struct kv_usage *usage)
@@ -512,10 +514,6 @@ static enum conclave_code lmdb_check_trees(struct kv *kv, struct tree_place *pla
     rv = mdb_env_get_path(lmdb_of(kv)->environment.env, &directory);
     ASSERT(rv == 0);
     *bytes = 0;
-    if (file_cache_lost_writes(store.file)) {
-        /* After a lost write, pages may have reverted to old contents that pass every check. */
-        return CONCLAVE_CORRUPT;
-    }
     TRY(lmdb_begin(kv, false, &transaction));
     store.context = transaction_of(transaction);
     enum conclave_code code = tree_file_check_part(directory, &store, place, bytes);

@@ -1,9 +1,7 @@
 /* The LMDB backend of kv.h: one environment in a directory, with the unnamed database.
  *
- * It is opened without fsync (MDB_NOSYNC). Committed data survives the end of the process, because
- * the page cache keeps it. It survives a crash of the machine only after kv_sync. The caller
- * decides whether the contents can be trusted (node/daemon/state_trust.h). The map grows before it
- * is full. On a full disk the result is DISK_FULL.
+ * A commit is durable when it returns. The map grows before it is full. On a full disk the result
+ * is DISK_FULL.
  */
 #ifndef KV_KV_LMDB_H
 #define KV_KV_LMDB_H

@@ -30,7 +30,6 @@
 #include "node/daemon/settings.h"
 #include "node/daemon/state_trust.h"
 #include "governance/machine.h"
-#include "common/kv/kv_lmdb.h"
 #include "node/log/log_archive.h"
 #include "node/log/log_journal.h"
 #include "proof/tlog/tree.h"
@@ -247,18 +246,12 @@ static enum conclave_code read_state(struct archiving *archiving, uint64_t final
 
 static enum conclave_code open_state(struct archiving *archiving)
 {
-    char boot_id[STATE_TRUST_BOOT_ID_BYTES];
-    bool wiped = false;
     uint64_t final_size;
-    state_trust_boot_id(boot_id);
     enum conclave_code code = read_saved(archiving, &final_size);
     if (code != CONCLAVE_OK) {
         return fail(archiving, "what the node has signed (checkpoint) cannot be read", code);
     }
-    code = state_trust_begin(archiving->directory.state, boot_id, &wiped);
-    if (code == CONCLAVE_OK) {
-        code = kv_lmdb_open(archiving->directory.state, 0, &archiving->kv);
-    }
+    code = state_trust_open(archiving->directory.state, &archiving->kv);
     if (code == CONCLAVE_OK) {
         code = read_state(archiving, final_size);
     }
@@ -405,21 +398,13 @@ static enum conclave_code move(struct archiving *archiving)
     return CONCLAVE_OK;
 }
 
-static enum conclave_code close_all(struct archiving *archiving)
+static void close_all(struct archiving *archiving)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    if (archiving->kv != NULL) {
-        code = kv_sync(archiving->kv);
-        kv_close(archiving->kv);
-        if (code == CONCLAVE_OK) {
-            code = state_trust_end(archiving->directory.state);
-        }
-    }
+    kv_close(archiving->kv);
     log_close(archiving->log);
     if (archiving->held) {
         data_dir_close(&archiving->directory);
     }
-    return code;
 }
 
 int archive_run(int argc, char **argv)
@@ -440,10 +425,6 @@ int archive_run(int argc, char **argv)
     if (code == CONCLAVE_OK) {
         code = move(&archiving);
     }
-    enum conclave_code closed = close_all(&archiving);
-    if (code == CONCLAVE_OK && closed != CONCLAVE_OK) {
-        code = fail(&archiving, "its state could not be closed, and is rebuilt by the next start",
-                    closed);
-    }
+    close_all(&archiving);
     return code == CONCLAVE_OK ? ARCHIVE_DONE : refuse(&archiving, code);
 }

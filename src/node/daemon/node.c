@@ -21,6 +21,7 @@
 #include "common/auth/fast_verify.h"
 #include "common/base/state_version.h"
 #include "common/base/version.h"
+#include "common/kv/kv_buffered.h"
 #include "node/daemon/port_holder.h"
 #include "common/service/notify.h"
 
@@ -268,6 +269,10 @@ static void node_iterate(void *context)
     disk_space_update(&node->disk_space);
     announce_update(node);
     node_run_signatures(node);
+    enum conclave_code code = kv_buffered_run(node->storage.kv, uv_now(&node->loop));
+    if (code != CONCLAVE_OK) {
+        host_failed(node, code, "cannot store the state");
+    }
     monitoring_update(node);
     node_save_log_positions(node);
     if (node->phase > NODE_PHASE_RUNNING) {
@@ -518,7 +523,8 @@ static enum conclave_code node_open(struct node *node)
     /* Listen first, because a node that cannot be reached must not take part in the cluster. */
     code = listen_all(node);
     if (code == CONCLAVE_OK && node->probes->http != NULL) {
-        monitoring_server_show_stores(node->probes->http, node->storage.log, node->storage.kv);
+        monitoring_server_show_stores(node->probes->http, node->storage.log,
+                                      node->storage.durable_kv);
     }
     probes_start(node->probes, "looking for committed entries");
     TRY(code);
@@ -626,7 +632,7 @@ static enum node_status run_once(struct node *node, bool *again)
     }
     loop_time_close(&node->loop_time);
     if (storage_close_clean(&node->storage) != CONCLAVE_OK) {
-        LOG_WARN("cannot sync the state: it will be rebuilt if the machine stops now");
+        LOG_WARN("cannot store the state: the next start applies the last entries again");
     }
     LOG_INFO("stopped");
     return status;

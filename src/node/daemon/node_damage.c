@@ -159,7 +159,7 @@ enum conclave_code node_open_scrub(struct node *node)
 {
     const struct scrub_config config = {.loop = &node->loop,
                                         .log = node->storage.log,
-                                        .kv = node->storage.kv,
+                                        .kv = node->storage.durable_kv,
                                         .instruments = &node->probes->instruments,
                                         .bytes_a_second = LIMIT_SCRUB_BYTES_A_SECOND,
                                         .tree_bytes_a_second = LIMIT_SCRUB_TREE_BYTES_A_SECOND,

@@ -261,12 +261,10 @@ static enum conclave_code load_applied(struct kv *kv, struct recover_survivor *s
 static void read_state(struct recover_survivor *survivor)
 {
     char path[2 * DATA_DIR_PATH_BYTES], copy[2 * DATA_DIR_PATH_BYTES];
-    char boot_id[STATE_TRUST_BOOT_ID_BYTES];
     struct kv *kv;
     join(path, survivor->path, "state");
     join(copy, survivor->copy, "state");
-    state_trust_boot_id(boot_id);
-    if (!state_trust_holds(path, boot_id) || kv_lmdb_open(copy, 0, &kv) != CONCLAVE_OK) {
+    if (!state_trust_holds(path) || kv_lmdb_open(copy, 0, &kv) != CONCLAVE_OK) {
         return;
     }
     if (load_applied(kv, survivor) != CONCLAVE_OK) {

@@ -15,7 +15,7 @@
 #include "node/daemon/restore_log.h"
 #include "node/daemon/start_note.h"
 #include "node/daemon/state_trust.h"
-#include "common/kv/kv_lmdb.h"
+#include "common/kv/kv_buffered.h"
 #include "node/log/log_journal.h"
 
 /* How far the time in a new genesis may be ahead of this machine's clock. Log time begins at that
@@ -449,28 +449,9 @@ static enum conclave_code open_log(const struct config *config, struct storage *
 static enum conclave_code open_state(struct storage *storage, struct settings_error *error)
 {
     const char *directory = storage->data_dir.state;
-    char boot_id[STATE_TRUST_BOOT_ID_BYTES];
-    bool wiped = false;
-    state_trust_boot_id(boot_id);
-    enum conclave_code code = state_trust_begin(directory, boot_id, &wiped);
-    if (code != CONCLAVE_OK) {
-        return refuse(error, directory, code);
-    }
-    if (wiped) {
-        LOG_WARN(
-            "the state on disk cannot be trusted (the machine crashed, the volume was unmounted, a "
-            "write failed, or the state was damaged): it is rebuilt from the log");
-    }
-    code = kv_lmdb_open(directory, 0, &storage->kv);
-    if (code == CONCLAVE_CORRUPT) {
-        LOG_WARN("the state is damaged: it is rebuilt from the log");
-        code = state_trust_wipe(directory, &wiped);
-        if (code == CONCLAVE_OK) {
-            code = state_trust_begin(directory, boot_id, &wiped);
-        }
-        if (code == CONCLAVE_OK) {
-            code = kv_lmdb_open(directory, 0, &storage->kv);
-        }
+    enum conclave_code code = state_trust_open(directory, &storage->durable_kv);
+    if (code == CONCLAVE_OK) {
+        code = kv_buffered_open(storage->durable_kv, &storage->kv);
     }
     return code == CONCLAVE_OK ? code : refuse(error, directory, code);
 }
@@ -502,6 +483,7 @@ void storage_close(struct storage *storage)
 {
     ASSERT(storage != NULL);
     kv_close(storage->kv);
+    kv_close(storage->durable_kv);
     log_close(storage->log);
     genesis_file_close(&storage->genesis);
     data_dir_close(&storage->data_dir);
@@ -511,11 +493,6 @@ enum conclave_code storage_close_clean(struct storage *storage)
 {
     ASSERT(storage != NULL && storage->kv != NULL);
     enum conclave_code code = kv_sync(storage->kv);
-    kv_close(storage->kv);
-    storage->kv = NULL;
-    if (code == CONCLAVE_OK) {
-        code = state_trust_end(storage->data_dir.state);
-    }
     copy_check_note(storage->data_dir.log, false);
     storage_close(storage);
     return code;

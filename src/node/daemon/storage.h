@@ -12,7 +12,8 @@
 struct storage {
     struct data_dir data_dir;
     struct log *log;
-    struct kv *kv;
+    struct kv *kv;         /* the state; only for the event loop (common/kv/kv_buffered.h) */
+    struct kv *durable_kv; /* its part on disk, which any thread may read */
     struct replica_identity identity;
     struct genesis_file genesis; /* lists no nodes if this node has joined and its log is empty */
     bool joined;                 /* the node joined with `ticket` */
@@ -51,11 +52,10 @@ enum conclave_code storage_set_nodes(struct storage *storage, const char *data_d
 /* Deletes a log that was never used, and opens an empty one. Errors are those of the log. */
 enum conclave_code storage_start_log_over(struct storage *storage) MUST_USE;
 
-/* Closes everything after a failure. Does not mark the state as clean. */
+/* Closes everything after a failure. */
 void storage_close(struct storage *storage);
 
-/* Syncs the state, closes everything, and marks the state as clean. After IO or DISK_FULL
- * everything is closed, and the state is rebuilt when the machine has restarted. */
+/* Flushes the state, and closes everything, also after IO or DISK_FULL. */
 enum conclave_code storage_close_clean(struct storage *storage) MUST_USE;
 
 #endif

@@ -1,12 +1,10 @@
 // The nodes of a run on hosts of their own: namespaces with a network and disks that can fail.
-import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { Helper, run } from './process.mjs';
 import { World } from './world.mjs';
 
 const prefix = '10.77.0'; // any private network, because the run has its own namespaces
-const bootIdFile = '/proc/sys/kernel/random/boot_id';
 
 export class HostWorld extends World {
   async openMachines(seed) {
@@ -19,7 +17,6 @@ export class HostWorld extends World {
       fs.mkdirSync(backing);
       node.disk = await start('chaos-disk', node.mountPoint, backing);
       node.namespace = await this.lan.tell(`namespace ${node.id}`);
-      this.newBoot(node);
       await this.openHost(node.namespace, node.id);
     }
   }
@@ -36,29 +33,12 @@ export class HostWorld extends World {
   }
 
   launcher(node) {
-    const script = `mount --bind "$0" ${bootIdFile} && exec "$@"`;
-    return [
-      'nsenter',
-      `--net=${node.namespace}`,
-      'unshare',
-      '--mount',
-      'sh',
-      '-c',
-      script,
-      node.bootFile,
-    ];
-  }
-
-  // Gives the machine a new boot id, as after a restart. A state that was not synced is then not
-  // trusted.
-  newBoot(node) {
-    fs.writeFileSync(node.bootFile, `${randomUUID()}\n`);
+    return ['nsenter', `--net=${node.namespace}`];
   }
 
   // Simulates a power cut and the restart of a machine. Kills the node's process if it still runs.
   async cutPower(node, keepPercent, seed) {
     await this.kill(node);
-    this.newBoot(node);
     return node.disk.tell(`cut ${keepPercent} ${seed}`);
   }
 

@@ -4,6 +4,7 @@
 //
 // All faults are within the fault model (docs/operating/FAULT_MODEL.md): fewer than half of the disks lie or
 // are damaged in a run, and a node whose disk has lost synced data never returns.
+import fs from 'node:fs';
 import { sleep, until } from './time.mjs';
 
 const stopTimeoutMs = 30_000;
@@ -276,8 +277,8 @@ const bitRot = {
 };
 
 // Flips bits of the state while the machine is off. Damage is found when it is read, and the state
-// is then rebuilt from the log. Damage that was not read disappears at the machine's next restart,
-// for which the fault does not wait.
+// is then rebuilt from the log. The scrub may need minutes for damage that was not read, so
+// the fault then discards the state itself.
 const stateRot = {
   name: 'state-rot',
   async begin(world, { random }) {
@@ -286,15 +287,17 @@ const stateRot = {
     await world.kill(node);
     await node.disk.tell(`cut 100 ${random.between(1, 2 ** 31)}`); // all data had been written back
     await node.disk.tell(`flip /data/state/data.mdb ${bits} ${random.between(1, 2 ** 31)}`);
+    const rebuilds = world.rebuilds(node);
     node.mayStop = true;
+    node.rebuildsAllowed++;
     world.start(node);
-    return { node, text: `${label(node)}, ${bits} bits of its state` };
+    return { node, rebuilds, text: `${label(node)}, ${bits} bits of its state` };
   },
   async end(world, plan, what) {
     const { node } = what;
     what.text += node.up ? '' : ', it found the damage and stopped';
     await world.kill(node);
-    world.newBoot(node);
+    if (world.rebuilds(node) === what.rebuilds) fs.rmSync(`${node.dataDir}/state/TRUST`, { force: true });
     node.mayStop = false;
     await startAll(world);
   },

@@ -16,7 +16,6 @@ class Node {
     this.directory = directory;
     this.mountPoint = path.join(directory, 'disk');
     this.dataDir = path.join(this.mountPoint, 'data');
-    this.bootFile = path.join(directory, 'boot_id');
     this.clockFile = path.join(directory, 'clock');
     this.logFile = path.join(directory, 'log');
     this.child = null;
@@ -24,6 +23,7 @@ class Node {
     this.out = null; // the reason why the node does not return
     this.mayStop = false; // a current fault may make the node stop itself
     this.bootstrapped = false;
+    this.rebuildsAllowed = 0; // one for each time that its state was damaged
   }
 
   get up() {
@@ -118,6 +118,11 @@ export class World {
   lastLine(node) {
     const lines = fs.readFileSync(node.logFile, 'utf8').trim().split('\n').filter((line) => !/ level=(info|debug) /.test(line));
     return lines.at(-1) ?? '';
+  }
+
+  // Returns how often the node has thrown its state away.
+  rebuilds(node) {
+    return fs.readFileSync(node.logFile, 'utf8').split('it is rebuilt from the log').length - 1;
   }
 
   async kill(node, signal = 'SIGKILL') {

@@ -264,25 +264,14 @@ uint64_t halt_limit(struct replica *replica, uint64_t last_index)
 
 /* --- Rebuilding --- */
 
-/* Removes every key, in one transaction, so that a crash leaves either the old state or an empty
- * one. */
 static enum conclave_code empty_store(struct replica *replica)
 {
     struct kv_transaction *transaction;
-    struct slice key;
-    TRY(kv_begin(replica->config.kv, true, &transaction));
-    enum conclave_code rv = CONCLAVE_OK;
-    while (rv == CONCLAVE_OK &&
-           (rv = kv_seek(transaction, slice_of("", 0), &key, NULL)) == CONCLAVE_OK) {
-        rv = kv_remove(transaction, key);
-        rv = rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
-    }
-    rv = rv == CONCLAVE_NOT_FOUND ? apply_refresh(replica, transaction) : rv;
-    if (rv != CONCLAVE_OK) {
-        kv_abort(transaction);
-        return rv;
-    }
-    return kv_commit(transaction);
+    TRY(kv_clear(replica->config.kv));
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = apply_refresh(replica, transaction);
+    kv_abort(transaction);
+    return rv;
 }
 
 void halt_rebuild(struct replica *replica, uint64_t index)

@@ -363,14 +363,13 @@ static enum conclave_code walk_open(struct kv *kv)
     return code;
 }
 
-/* The leaves of a large tree are checked only after three processes have ended early, after a
- * reboot, or after damage was found while the store was open. The branches are always checked. */
+/* The leaves of a large tree are checked only after three processes have ended early, or
+ * after damage was found while the store was open. The branches are always checked. */
 static void test_large_files(void **state)
 {
     (void)state;
     char scratch[SCRATCH_PATH_BYTES], directory[SCRATCH_PATH_BYTES];
     char path[SCRATCH_PATH_BYTES], mark[SCRATCH_PATH_BYTES];
-    struct timespec up;
     struct stat info;
     struct kv *kv;
     off_t at;
@@ -391,9 +390,6 @@ static void test_large_files(void **state)
     set_age(mark, 3600);
     assert_int_equal(check(directory), CONCLAVE_OK); /* open for an hour */
     set_age(mark, 3600);
-    assert_int_equal(clock_gettime(CLOCK_BOOTTIME, &up), 0);
-    set_age(path, up.tv_sec + 10);
-    assert_int_equal(check(directory), CONCLAVE_CORRUPT); /* written before the reboot */
     assert_int_equal(pwrite(file, &former, sizeof former, at), sizeof former);
     assert_int_equal(check(directory), CONCLAVE_OK);
 

@@ -269,7 +269,7 @@ static enum conclave_code get(struct kv *kv, const uint8_t *key)
 
 /* Changes the parent's key between two leaves to another one that is still in order. One leaf then
  * seems to begin later or to end earlier. LMDB no longer finds the entry in between, and reports no
- * error. */
+ * error. The store looks at the next and the previous entry, so it is not misled. */
 static void hide_entry(struct store *store, struct spot *spot, bool raise)
 {
     size_t at = node_at(&spot->above, spot->index) + NODE_HEAD;
@@ -277,7 +277,7 @@ static void hide_entry(struct store *store, struct spot *spot, bool raise)
                                   : key_at(&spot->left, count_of(&spot->left) - 1);
     assert_int_equal(get(store->kv, hidden), CONCLAVE_OK);
     overwrite(store, &spot->above, at, raise ? key_at(&spot->right, 1) : hidden, KEY_BYTES);
-    assert_int_equal(get(store->kv, hidden), CONCLAVE_NOT_FOUND);
+    assert_int_equal(get(store->kv, hidden), raise ? CONCLAVE_OK : CONCLAVE_CORRUPT);
 }
 
 static void raise_separator(struct store *store, struct spot *spot)

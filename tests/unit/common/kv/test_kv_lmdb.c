@@ -228,9 +228,6 @@ static void test_disk_full(void **state)
     expect_pages(kv, 10);
     assert_int_equal(put_pages(kv, 10, 10), CONCLAVE_OK);
     expect_pages(kv, 20);
-    disk_faults_arm(1, EIO);
-    assert_int_equal(kv_sync(kv), CONCLAVE_IO);
-    disk_faults_arm(0, 0);
     kv_close(kv);
 }
 

@@ -159,11 +159,54 @@ static void every_allocation_can_fail(void **state)
     close_store(below);
 }
 
+/* A transaction that counts the seeks in another one. */
+struct counting {
+    struct kv_transaction base;
+    struct kv_transaction *below;
+    unsigned seeks;
+};
+
+static enum conclave_code counting_get(struct kv_transaction *base, struct slice key,
+                                       struct slice *value)
+{
+    return kv_get(((struct counting *)base)->below, key, value);
+}
+
+static enum conclave_code counting_seek(struct kv_transaction *base, struct slice from,
+                                        struct slice *key, struct slice *value)
+{
+    struct counting *counting = (struct counting *)base;
+    counting->seeks++;
+    return kv_seek(counting->below, from, key, value);
+}
+
+static void emptying_a_queue_takes_linear_time(void **state)
+{
+    (void)state;
+    static const struct kv_operations operations = {.get = counting_get, .seek = counting_seek};
+    struct counting queue = {.base.operations = &operations, .below = open_store()};
+    struct kv_overlay overlay;
+    struct slice key;
+    for (uint8_t i = 0; i < 200; i++) {
+        assert_int_equal(kv_put(queue.below, slice_of(&i, 1), slice_of("", 0)), CONCLAVE_OK);
+    }
+    assert_int_equal(kv_overlay_open(&overlay, &queue.base), CONCLAVE_OK);
+    for (uint8_t i = 0; i < 200; i++) {
+        assert_int_equal(kv_seek(&overlay.base, slice_of("", 0), &key, NULL), CONCLAVE_OK);
+        assert_int_equal(key.data[0], i);
+        assert_int_equal(kv_remove(&overlay.base, key), CONCLAVE_OK);
+    }
+    assert_in_range(queue.seeks, 200, 3 * 200);
+    kv_overlay_close(&overlay);
+    close_store(queue.below);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(nested_overlays_read_like_a_store_and_leave_no_trace),
         cmocka_unit_test(an_overlay_that_is_written_down_leaves_the_same_pairs),
+        cmocka_unit_test(emptying_a_queue_takes_linear_time),
         cmocka_unit_test(every_allocation_can_fail),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
