@@ -3,6 +3,10 @@
 
 #include "common/base/memory.h"
 
+/* Most searches are for a new signature. An empty bucket answers them without a cache miss in the
+ * ring. */
+#define BUCKETS_PER_RESULT 4u
+
 struct signature_result {
     uint8_t hash[AUTH_SHA256_BYTES];
     uint8_t signature[AUTH_SIGNATURE_BYTES];
@@ -16,7 +20,7 @@ enum conclave_code results_open(struct signature_results *results, uint32_t capa
     ASSERT(results != NULL && capacity > 0);
     *results = (struct signature_results){
         .ring = memory_allocate(capacity * sizeof *results->ring),
-        .buckets = memory_allocate_zeroed(capacity, sizeof *results->buckets),
+        .buckets = memory_allocate_zeroed(capacity, BUCKETS_PER_RESULT * sizeof *results->buckets),
         .capacity = capacity,
         .secret = secret | 1,
     };
@@ -36,9 +40,10 @@ void results_close(struct signature_results *results)
 
 static uint32_t *bucket_of(const struct signature_results *results, const uint8_t *hash)
 {
+    const uint64_t bucket_count = (uint64_t)BUCKETS_PER_RESULT * results->capacity;
     uint64_t number;
     memcpy(&number, hash, sizeof number);
-    return &results->buckets[(number * results->secret >> 32) % results->capacity];
+    return &results->buckets[(number * results->secret >> 32) % bucket_count];
 }
 
 void results_add(struct signature_results *results, const uint8_t hash[AUTH_SHA256_BYTES],

@@ -13,7 +13,7 @@ struct signature_result;
 struct signature_results {
     struct signature_result *ring;
     uint32_t *buckets; /* position in `ring` of each bucket's newest result, plus 1; 0: none */
-    uint32_t capacity; /* number of elements in `ring` and in `buckets` */
+    uint32_t capacity; /* number of elements in `ring` */
     uint64_t added;
     uint64_t secret; /* random factor of the hash, so that an author cannot aim at one bucket */
 };
