@@ -2,8 +2,7 @@
  * signatures in a rebuild of the state (struct replica_checked).
  *
  * The file only saves time, so it is ignored if it is damaged. It names the cluster and the disk,
- * so it is also ignored when the log was lost, restored or recovered. It is synced, because a power
- * failure is the usual cause of a rebuild. */
+ * so it is also ignored when the log was lost, restored or recovered. */
 #ifndef DAEMON_CHECKED_FILE_H
 #define DAEMON_CHECKED_FILE_H
 
