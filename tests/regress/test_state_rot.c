@@ -191,7 +191,12 @@ static void test_no_flipped_key_misleads_a_search(void **state)
         }
         keys += noticed > 0;
     }
-    assert_true(keys > count); /* those of the branch too */
+    assert_true(keys > count);         /* those of the branch too */
+    const off_t lower = 2 * 4096 + 12; /* in the first leaf, the end of the list of its nodes */
+    const uint8_t one_less = (uint8_t)(file_bytes[lower] - 2);
+    assert_int_equal(pwrite(file, &one_less, 1, lower), 1);
+    assert_true(search_all(kv, count) > 0);
+    assert_int_equal(pwrite(file, file_bytes + lower, 1, lower), 1);
     assert_int_equal(search_all(kv, count), 0);
     assert_int_equal(close(file), 0);
     kv_close(kv);

@@ -1,5 +1,5 @@
 /* Reads single pages of an LMDB 0.9 data file: struct MDB_page, MDB_node and MDB_db in mdb.c. Only
- * for the checks described in tree_walk.h. */
+ * for finding damage (tree_walk.h). */
 #ifndef BASE_TREE_PAGE_H
 #define BASE_TREE_PAGE_H
 

@@ -5,6 +5,7 @@
 #include <stdatomic.h>
 
 #include "common/base/memory.h"
+#include "common/base/portable.h"
 #include "common/kv/kv_memory.h"
 #include "common/kv/kv_overlay.h"
 
@@ -24,6 +25,8 @@ struct kv_buffered {
     uint32_t transaction_count;       /* open transactions */
     uint64_t due_ms;                  /* earliest time of the next flush */
     enum conclave_code failure;       /* the final error of a flush, or OK */
+    bool is_full;                     /* the last flush found no space */
+    uint64_t refused_bytes;           /* what could not be reserved lately, or UINT64_MAX */
 
     bool is_flushing; /* `thread` has not been joined yet */
     pthread_t thread;
@@ -64,13 +67,20 @@ static void layer_close(struct layer *layer)
 
 static enum conclave_code layer_open(struct layer *layer)
 {
+    uint64_t seed;
     *layer = (struct layer){0};
+    if (!portable_random(&seed, sizeof seed)) {
+        return CONCLAVE_IO;
+    }
     TRY(kv_memory_open(&layer->written));
     enum conclave_code code = kv_memory_open(&layer->removed);
     if (code != CONCLAVE_OK) {
         layer_close(layer);
+        return code;
     }
-    return code;
+    kv_memory_seed(layer->written, seed);
+    kv_memory_seed(layer->removed, seed);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code layer_begin(struct layer *layer, bool write, struct kv_changes *changes)
@@ -135,6 +145,7 @@ static void *flush_thread(void *context)
 
 static enum conclave_code end_flush(struct kv_buffered *buffered, enum conclave_code code)
 {
+    buffered->is_full = code == CONCLAVE_DISK_FULL;
     if (code == CONCLAVE_OK) {
         drop_frozen(buffered);
     } else if (code != CONCLAVE_DISK_FULL) {
@@ -152,6 +163,10 @@ static enum conclave_code start_flush(struct kv_buffered *buffered)
         TRY(freeze(buffered));
     }
     ASSERT(buffered->frozen.bytes > 0);
+    /* An empty write lets LMDB's map grow, before this thread reads again. */
+    struct kv_transaction *empty;
+    TRY(kv_begin(buffered->durable, true, &empty));
+    kv_abort(empty);
     atomic_store(&buffered->has_flushed, false);
     buffered->is_flushing = pthread_create(&buffered->thread, NULL, flush_thread, buffered) == 0;
     return buffered->is_flushing ? CONCLAVE_OK : end_flush(buffered, write_frozen(buffered));
@@ -335,19 +350,28 @@ static enum conclave_code buffered_clear(struct kv *kv)
     return kv_clear(buffered_of(kv)->durable);
 }
 
+/* Reserving may write zeros behind the end of the file. So during a flush this only repeats the
+ * last answer. */
 static enum conclave_code buffered_reserve(struct kv *kv, uint64_t bytes)
 {
     struct kv_buffered *buffered = buffered_of(kv);
-    if (kv_reserved_left(buffered->durable) >= bytes) {
-        return CONCLAVE_OK;
+    if (buffered->is_full || buffered->is_flushing) {
+        return buffered->is_full || bytes >= buffered->refused_bytes ? CONCLAVE_DISK_FULL
+                                                                     : CONCLAVE_OK;
     }
-    TRY(await_flush(buffered)); /* reserving may write zeros behind the end of the file */
-    return kv_reserve(buffered->durable, bytes);
+    enum conclave_code code = kv_reserve(buffered->durable, bytes);
+    if (code == CONCLAVE_DISK_FULL) {
+        buffered->refused_bytes = bytes;
+    } else if (bytes >= buffered->refused_bytes) {
+        buffered->refused_bytes = UINT64_MAX;
+    }
+    return code;
 }
 
 static uint64_t buffered_reserved_left(struct kv *kv)
 {
-    return kv_reserved_left(buffered_of(kv)->durable);
+    const struct kv_buffered *buffered = buffered_of(kv);
+    return buffered->is_full ? 0 : kv_reserved_left(buffered->durable);
 }
 
 static void buffered_close(struct kv *kv)
@@ -380,10 +404,12 @@ enum conclave_code kv_buffered_open(struct kv *durable, struct kv **kv)
 {
     ASSERT(durable != NULL && kv != NULL);
     struct kv_buffered *buffered = memory_allocate_zeroed(1, sizeof *buffered);
-    if (buffered == NULL || layer_open(&buffered->recent) != CONCLAVE_OK) {
+    enum conclave_code code = buffered == NULL ? CONCLAVE_NO_MEMORY : layer_open(&buffered->recent);
+    if (code != CONCLAVE_OK) {
         memory_free(buffered);
-        return CONCLAVE_NO_MEMORY;
+        return code;
     }
+    buffered->refused_bytes = UINT64_MAX;
     buffered->base.operations = &buffered_operations;
     buffered->durable = durable;
     *kv = &buffered->base;

@@ -8,9 +8,9 @@
  * durable store. The middle layer never changes, so both threads may read it. It is dropped only
  * after the durable store has it, and while no transaction is open.
  *
- * The failure modes are: a full disk (the flush is repeated), a slow disk (beyond a limit of
- * memory, kv_begin of a write waits for the flush, and returns its error), and other errors of a
- * flush (they are final: no write begins any more).
+ * The failure modes are: a full disk (the flush is repeated, and no space counts as reserved
+ * meanwhile), a slow disk (beyond a limit of memory, kv_begin of a write waits for the flush, and
+ * returns its error), and other errors of a flush (they are final: no write begins any more).
  *
  * The store is for one thread. Others may read the durable store. */
 #ifndef KV_KV_BUFFERED_H
@@ -22,7 +22,7 @@
 #define KV_BUFFERED_BYTES_MAX (16u * 1024u * 1024u) /* of recent commits, plus one transaction */
 
 /* `durable` is not owned, and nobody else may write to it. kv_sync flushes all commits, and
- * kv_close drops those that were not flushed. Errors: NO_MEMORY. */
+ * kv_close drops those that were not flushed. Errors: NO_MEMORY, IO. */
 enum conclave_code kv_buffered_open(struct kv *durable, struct kv **kv) MUST_USE;
 
 /* Collects a flush that has ended, and starts one that is due. Never waits. Call it often, outside

@@ -1,7 +1,7 @@
 /* The LMDB backend of kv.h.
  *
- * The happy path is: begin a transaction (a read reuses a cached one) -> each operation is one call
- * of LMDB -> commit writes and syncs. The failure modes are: a full map (the transaction
+ * The happy path is: begin a transaction (a read reuses a cached one) -> get, seek, put and
+ * remove -> commit writes and syncs. The failure modes are: a full map (the transaction
  * fails, and the next write begins with a larger map), a full or broken disk (LMDB aborts the whole
  * transaction), and a damaged data file. A truncated file is extended when it is opened, so that no
  * read causes SIGBUS. LMDB detects some damage itself. Each value ends with a checksum of key and
@@ -19,15 +19,18 @@
 #include "common/base/memory.h"
 #include "common/base/slice_order.h"
 #include "common/base/tree_file.h"
+#include "common/base/tree_page.h"
 #include "common/kv/kv_environment.h"
 
 #define CHECKSUM_BYTES sizeof(XXH64_canonical_t)
+#define VALID_LEAVES   32u
 
 struct lmdb_transaction {
     struct kv_transaction base;
     MDB_txn *txn;
-    MDB_cursor *cursor;         /* opened at the first read */
-    enum conclave_code failure; /* first failure of a write, or OK */
+    MDB_cursor *cursor;                        /* opened at the first read */
+    enum conclave_code failure;                /* first failure of a write, or OK */
+    const uint8_t *valid_leaves[VALID_LEAVES]; /* some that check_leaf has passed */
 };
 
 struct kv_lmdb {
@@ -117,6 +120,7 @@ static struct lmdb_transaction *renew(struct lmdb_transaction *spare)
         discard_transaction(spare);
         return NULL;
     }
+    memset(spare->valid_leaves, 0, sizeof spare->valid_leaves);
     return spare;
 }
 
@@ -304,6 +308,23 @@ static enum conclave_code move_cursor(struct lmdb_transaction *transaction, MDB_
     return strip_checksum(transaction, pair->key, value, &pair->value);
 }
 
+/* Checks the page of a pair, because damage to its header can hide other pairs. In a read, a key
+ * points into the map. That is aligned to the machine's pages, so larger ones cannot be located. */
+static enum conclave_code check_leaf(struct lmdb_transaction *transaction, const struct pair *pair)
+{
+    const size_t page_bytes = lmdb_of(transaction->base.kv)->environment.page_bytes;
+    if (transaction->base.write || pair->key.size == 0 || page_bytes != TREE_FILE_PAGE_BYTES) {
+        return CONCLAVE_OK;
+    }
+    const uint8_t *leaf = pair->key.data - (uintptr_t)pair->key.data % page_bytes;
+    const uint8_t **known = &transaction->valid_leaves[(uintptr_t)leaf / page_bytes % VALID_LEAVES];
+    if (*known != leaf && !tree_page_is_valid(leaf, page_bytes, TREE_PAGE_LEAF)) {
+        return read_result(transaction, MDB_CORRUPTED);
+    }
+    *known = leaf;
+    return CONCLAVE_OK;
+}
+
 /* Finds the first pair from `key` on. */
 static enum conclave_code find_after(struct lmdb_transaction *transaction, struct slice key,
                                      struct pair *after)
@@ -322,7 +343,8 @@ static enum conclave_code find_before(struct lmdb_transaction *transaction, stru
         (after->key.size > 0 && slice_compare(after->key, key) < 0)) {
         return read_result(transaction, MDB_CORRUPTED);
     }
-    return CONCLAVE_OK;
+    TRY(check_leaf(transaction, before));
+    return check_leaf(transaction, after);
 }
 
 static enum conclave_code return_pair(const struct pair *pair, struct slice *key,

@@ -1,7 +1,7 @@
 /* The LMDB backend of kv.h: one environment in a directory, with the unnamed database.
  *
- * A commit is durable when it returns. The map grows before it is full. On a full disk the result
- * is DISK_FULL.
+ * A commit is durable when it returns. The map grows when a write begins while no other transaction
+ * is open. On a full disk the result is DISK_FULL.
  */
 #ifndef KV_KV_LMDB_H
 #define KV_KV_LMDB_H

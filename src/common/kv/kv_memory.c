@@ -31,6 +31,7 @@ struct kv_memory {
     struct node *root;
     uint32_t transaction_count; /* open transactions */
     bool writing;
+    uint64_t seed; /* of the priorities */
 };
 
 struct memory_transaction {
@@ -186,17 +187,18 @@ static void rotate_right_child_up(struct node **link)
 
 /* Stores `item`. The tree takes over its reference only on success. */
 static enum conclave_code node_insert(struct node **link, const struct wanted *wanted,
-                                      struct item *item)
+                                      struct item *item, uint64_t seed)
 {
     if (*link == NULL) {
         struct node *node = memory_allocate(sizeof *node);
         if (node == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
-        *node = (struct node){.references = 1,
-                              .priority = (uint32_t)XXH3_64bits(item->bytes, item->key_size),
-                              .prefix = wanted->prefix,
-                              .item = item};
+        *node = (struct node){
+            .references = 1,
+            .priority = (uint32_t)XXH3_64bits_withSeed(item->bytes, item->key_size, seed),
+            .prefix = wanted->prefix,
+            .item = item};
         *link = node;
         return CONCLAVE_OK;
     }
@@ -208,7 +210,7 @@ static enum conclave_code node_insert(struct node **link, const struct wanted *w
         node->item = item;
         return CONCLAVE_OK;
     }
-    TRY(node_insert(order < 0 ? &node->left : &node->right, wanted, item));
+    TRY(node_insert(order < 0 ? &node->left : &node->right, wanted, item, seed));
     if (order < 0 && node->left->priority > node->priority) {
         rotate_left_child_up(link);
     } else if (order > 0 && node->right->priority > node->priority) {
@@ -359,7 +361,8 @@ static enum conclave_code memory_put(struct kv_transaction *base, struct slice k
         return CONCLAVE_NO_MEMORY;
     }
     const struct wanted wanted = wanted_of(item_key(item));
-    enum conclave_code rv = node_insert(&transaction->root, &wanted, item);
+    enum conclave_code rv =
+        node_insert(&transaction->root, &wanted, item, memory_of(base->kv)->seed);
     if (rv != CONCLAVE_OK) {
         item_release(item);
         transaction->failure = rv;
@@ -456,4 +459,10 @@ enum conclave_code kv_memory_open(struct kv **kv)
     memory->base.operations = &memory_operations;
     *kv = &memory->base;
     return CONCLAVE_OK;
+}
+
+void kv_memory_seed(struct kv *kv, uint64_t seed)
+{
+    ASSERT(memory_of(kv)->root == NULL);
+    memory_of(kv)->seed = seed;
 }

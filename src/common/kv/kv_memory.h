@@ -14,4 +14,8 @@
 /* Creates an empty store. kv_close frees it. Errors: NO_MEMORY. */
 enum conclave_code kv_memory_open(struct kv **kv) MUST_USE;
 
+/* Gives an empty store a secret seed for the priorities, so that nobody can choose keys that make
+ * the treap deep. */
+void kv_memory_seed(struct kv *kv, uint64_t seed);
+
 #endif

@@ -181,6 +181,7 @@ static void a_full_disk_stops_writes_at_the_limit_and_loses_none(void **state)
     enum conclave_code refusal = commit_large(count + 1);
     disk_faults_arm(0, 0);
     assert_int_equal(refusal, CONCLAVE_DISK_FULL);
+    assert_int_equal(kv_reserve(contract.kv, 1), CONCLAVE_DISK_FULL);
     assert_int_equal(count, 32); /* two layers of 16 MiB */
     assert_int_equal(contents_of(contract.kv).values[0], 32);
     assert_int_equal(contents_of(durable).values[0], 0);
@@ -188,6 +189,7 @@ static void a_full_disk_stops_writes_at_the_limit_and_loses_none(void **state)
         assert_int_equal(kv_buffered_run(contract.kv, now_ms), CONCLAVE_OK);
         (void)sched_yield();
     }
+    assert_int_equal(kv_reserve(contract.kv, 1), CONCLAVE_OK);
     assert_int_equal(commit_large(33), CONCLAVE_OK);
 }
 
@@ -204,6 +206,26 @@ static void a_failed_flush_is_final_and_leaves_the_last_one(void **state)
     close_stores();
     open_stores();
     assert_int_equal(contents_of(contract.kv).values[0], 1);
+}
+
+static void the_map_grows_although_reads_overlap_each_flush(void **state)
+{
+    (void)state;
+    static const uint8_t value[64 * 1024];
+    close_stores();
+    assert_int_equal(kv_lmdb_open(directory, 8 * sizeof value, &durable), CONCLAVE_OK);
+    assert_int_equal(kv_buffered_open(durable, &contract.kv), CONCLAVE_OK);
+    for (uint8_t i = 0; i < 20; i++) {
+        struct kv_transaction *transaction;
+        assert_int_equal(kv_begin(contract.kv, true, &transaction), CONCLAVE_OK);
+        assert_int_equal(kv_put(transaction, slice_of(&i, 1), slice_of(value, sizeof value)),
+                         CONCLAVE_OK);
+        assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
+        assert_int_equal(kv_buffered_run(contract.kv, (uint64_t)i * 1000), CONCLAVE_OK);
+        assert_int_equal(kv_begin(durable, false, &transaction), CONCLAVE_OK);
+        assert_int_equal(kv_sync(contract.kv), CONCLAVE_OK);
+        kv_abort(transaction);
+    }
 }
 
 static void only_a_flush_syncs(void **state)
@@ -244,6 +266,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_full_disk_stops_writes_at_the_limit_and_loses_none, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(a_failed_flush_is_final_and_leaves_the_last_one, setup,
+                                        teardown),
+        cmocka_unit_test_setup_teardown(the_map_grows_although_reads_overlap_each_flush, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(only_a_flush_syncs, setup, teardown),
         cmocka_unit_test_setup_teardown(clearing_empties_memory_and_disk, setup, teardown),
