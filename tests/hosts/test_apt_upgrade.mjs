@@ -30,6 +30,10 @@ test('apt upgrades the hosts of a release', { timeout: 1_500_000 }, async (t) =>
     expected[i] = now;
     await hive.hasVoters([1, 2, 3]);
     assert.deepEqual(await hive.versions(), expected);
+    assert.deepEqual(
+      (await hive.json(['status'])).nodes.map(({ status }) => status.signature_library),
+      expected.map((version) => (version === now ? 'lib25519' : undefined)),
+    );
     await host.run(
       'for part in web trustee mail; do systemctl is-active conclave-$part@hive; done',
     );
