@@ -124,6 +124,7 @@ trap '"$prefix/bin/conclave-local" wipe --yes >/dev/null 2>&1 || true; rm -rf "$
 }
 [[ -d $HOME/.local/state/conclave-local/node1 ]] || fail "conclave-local does not keep its cluster in the home directory"
 eval "$("$prefix/bin/conclave-local" env)"
+[[ ! -d $source_dir/build/lib/conclave || $(conclave status) = *'lib25519 on nodes 1, 2, 3'* ]] || fail "the installed nodes lack lib25519"
 conclave key new ada --key "$work/ada.key" --passphrase --passphrase-fd 3 --json 3<<<'correct horse' >"$work/ada.json"
 conclave member admit ada --public-key "$(jq -r .public_key "$work/ada.json")" --quiet
 conclave poll open lunch --title Lunch --question 'pizza,title=Pizza?' --for 1h --quiet

@@ -206,7 +206,8 @@ static void test_status(void **state)
     fixture_request(fixture, 2, 5, "status", FIXTURE_NO_PARAMS);
     msgpack_unpacked message;
     const msgpack_object *answer = fixture_expect_result(fixture, 2, 5, &message);
-    assert_int_equal(answer->via.map.size, 35);
+    assert_int_equal(answer->via.map.size, 36);
+    expect_text(answer, "signature_library", "libsodium");
     expect_nil(answer, "tls");
     expect_nil(answer, "halted");
     expect_nil(answer, "catch_up");
