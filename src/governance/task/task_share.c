@@ -1,8 +1,12 @@
 /* See task_share.h. */
 #include "governance/task/task_share.h"
 
+#include "common/base/state_version.h"
 #include "governance/member/member.h"
 #include "governance/state/share.h"
+#include "governance/state/subject.h"
+
+#define SHARE_YEAR_MS (36525ull * 24u * 36u * 1000u) /* 365.25 days */
 
 /* Sets `share` to the key of the author's quota of tasks on this subject. Refuses the task if the
  * quota is used up. */
@@ -12,9 +16,16 @@ static enum conclave_code check_added(struct machine_context *context,
 {
     const uint32_t unreserved = LIMIT_SUBJECT_TASKS - LIMIT_CHAIRS_SUBJECT_TASKS;
     struct task_counts counts;
+    struct subject subject;
     bool full = false;
     share_key(share, SHARE_SUBJECT_TASKS, command->author);
     key_bytes(share, task->on);
+    /* A meeting can repeat for ever, so each year has a quota of its own. */
+    if (context->head.state_version >= STATE_VERSION_6 && subject_parse(task->on, &subject) &&
+        subject.kind == SUBJECT_MEETING) {
+        key_u8(share, 0);
+        key_u64(share, context->head.time_ms / SHARE_YEAR_MS);
+    }
     TRY(task_count(context->transaction, task->on, &counts));
     /* A constitution has no chairs, so the reserved tasks are for the author and the managers. */
     bool may_use_reserved = has_constitution(context) && !task->unplanned;

@@ -136,6 +136,27 @@ static void tasks_of_a_subject_have_a_share(void **state)
     machine_ok(&fixture, "ann", "task.add", TASK_FOR("bob"));
 }
 
+static void a_meeting_has_a_new_share_each_year_from_version_6(void **state)
+{
+    (void)state;
+    const char *task = "{'on': 'meeting/M', 'title': 'T', 'owner': 'bob'}";
+    for (unsigned version = 5; version <= 6; version++) {
+        crowd_open(&fixture, version, false);
+        machine_ok(&fixture, "chair", "meeting.call",
+                   "{'id': 'M', 'title': 'T', 'at': 9000000, 'for_ms': 1000, 'repeat': 'weekly'}");
+        for (unsigned first = 1; first <= 1000; first += 250) {
+            assert_int_equal(repeat("bob", "task.add", 250, task), 250);
+            assert_int_equal(crowd_send(&fixture, "bob", "task.update", first, 250,
+                                        "{'task': #, 'status': 'done'}"),
+                             250);
+        }
+        assert_int_equal(repeat("bob", "task.add", 1, task), 0);
+        fixture.time_ms += 366ull * 24 * 3600 * 1000;
+        assert_int_equal(repeat("bob", "task.add", 1, task), version == 6);
+        machine_close(&fixture);
+    }
+}
+
 static void chairs_keep_places_for_tasks(void **state)
 {
     (void)state;
@@ -286,6 +307,7 @@ int main(void)
         cmocka_unit_test_teardown(chairs_keep_places_for_polls, close_fixture),
         cmocka_unit_test_teardown(given_tasks_have_a_share, close_fixture),
         cmocka_unit_test_teardown(tasks_of_a_subject_have_a_share, close_fixture),
+        cmocka_unit_test(a_meeting_has_a_new_share_each_year_from_version_6),
         cmocka_unit_test_teardown(chairs_keep_places_for_tasks, close_fixture),
         cmocka_unit_test_teardown(a_task_can_always_be_finished, close_fixture),
         cmocka_unit_test_teardown(mentions_have_a_share, close_fixture),
