@@ -15,6 +15,7 @@
 #include "governance/policy/policy_store.h"
 #include "governance/poll/roll_open.h"
 #include "governance/proposal/proposal.h"
+#include "governance/proposal/unvoted.h"
 #include "governance/roster/group_term.h"
 #include "governance/run/review_sweep.h"
 #include "governance/state/events.h"
@@ -243,6 +244,7 @@ enum conclave_code cluster_raise_version(struct machine_context *context, struct
         TRY(events_begin_repairs(context));
     }
     if (version >= STATE_VERSION_6) {
+        TRY(unvoted_begin(context));
         TRY(node_trustees_follow(context)); /* one or two may be enough now */
         TRY(group_terms_upgraded(context));
         TRY(workflow_upgraded(context));

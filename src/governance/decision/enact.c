@@ -4,6 +4,7 @@
 #include "governance/decision/in_force.h"
 #include "governance/decision/replace.h"
 #include "governance/proposal/replaces.h"
+#include "governance/proposal/unvoted.h"
 
 struct slice decision_id_of(struct slice poll, struct slice question,
                             uint8_t bytes[STANDING_ID_BYTES])
@@ -37,6 +38,7 @@ static enum conclave_code enact_without_vote(struct machine_context *context, st
     const struct standing standing = {.enacted_index = context->index,
                                       .enacted_ms = context->head.time_ms};
     TRY(standing_save(context, proposal, &standing));
+    TRY(unvoted_add(context, proposal));
     return replace_without_vote(context, proposal, revision);
 }
 

@@ -183,3 +183,21 @@ enum conclave_code recent_answer(const struct query *query, const struct recent_
     page_close(&page);
     return code;
 }
+
+enum conclave_code recent_read_ids(const struct query *query, const struct recent_range *range,
+                                   struct slice *ids, size_t *count)
+{
+    struct key prefix;
+    struct scan scan;
+    group_key(&prefix, range->list, range->group);
+    scan_begin(&scan, &prefix);
+    for (*count = 0; *count < range->limit; ++*count) {
+        struct slice rest;
+        enum conclave_code code = next_in_range(query->transaction, &scan, range, &rest);
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+        }
+        ids[*count] = slice_of(rest.data + PLACE_BYTES, rest.size - PLACE_BYTES);
+    }
+    return CONCLAVE_OK;
+}

@@ -16,7 +16,8 @@ enum recent_list {
     RECENT_DECISIONS,
     RECENT_PROPOSALS, /* one group for each stage */
     RECENT_TASKS,     /* one group for each owner, by member number */
-    RECENT_MEETINGS
+    RECENT_MEETINGS,
+    RECENT_UNVOTED /* see proposal/unvoted.h */
 };
 
 /* The `time_ms` of an item that every time filter lets through, such as an open poll. */
@@ -55,5 +56,10 @@ struct recent_range {
  * continues there even if the last item has moved since. */
 enum conclave_code recent_answer(const struct query *query, const struct recent_range *range,
                                  query_write_item *write, void *context) MUST_USE;
+
+/* Reads the ids of the first `range->limit` items, and ignores `range->after`. The ids point into
+ * the store. */
+enum conclave_code recent_read_ids(const struct query *query, const struct recent_range *range,
+                                   struct slice *ids, size_t *count) MUST_USE;
 
 #endif

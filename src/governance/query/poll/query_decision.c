@@ -1,4 +1,7 @@
 /* decision.get and decision.list. */
+#include <stdlib.h>
+
+#include "common/base/slice_order.h"
 #include "common/base/state_version.h"
 #include "common/schema/poll.h"
 #include "governance/decision/decision.h"
@@ -229,7 +232,49 @@ struct decision_items {
     struct buffer seen; /* "poll/question" of the current item */
     struct scan scan;
     uint64_t offset_ms; /* how far chairs have set log time back */
+    /* If `has_period`: the ids of the period that the scan has not passed, the greatest first. */
+    bool has_period;
+    size_t period_count;
+    struct slice period[LIMIT_PAGE_ITEMS];
 };
+
+/* Moves the scan by id to the period's first decision after the id `after`, or to its end. */
+static void skip_to_period(struct decision_items *items, struct slice after)
+{
+    if (!items->has_period) {
+        return;
+    }
+    while (items->period_count > 0 &&
+           slice_compare(items->period[items->period_count - 1], after) <= 0) {
+        items->period_count--;
+    }
+    items->scan.next = items->scan.prefix;
+    if (items->period_count == 0) {
+        key_past_prefix(&items->scan.next);
+    } else {
+        key_bytes(&items->scan.next, items->period[items->period_count - 1]);
+    }
+}
+
+static int by_id_descending(const void *a, const void *b)
+{
+    return slice_compare(*(const struct slice *)b, *(const struct slice *)a);
+}
+
+/* Restricts the scan by id to the decisions of the period, unless they fill more than a page. */
+static enum conclave_code find_period(const struct query *query, struct decision_items *items,
+                                      struct slice after)
+{
+    const struct recent_range range = {.list = RECENT_DECISIONS,
+                                       .since_ms = items->since_ms,
+                                       .until_ms = items->until_ms,
+                                       .limit = LIMIT_PAGE_ITEMS};
+    TRY(recent_read_ids(query, &range, items->period, &items->period_count));
+    qsort(items->period, items->period_count, sizeof *items->period, by_id_descending);
+    items->has_period = items->period_count < range.limit;
+    skip_to_period(items, after);
+    return CONCLAVE_OK;
+}
 
 /* Writes one decision, or nothing if its time is not from `since_ms` to `until_ms`. */
 static enum conclave_code write_decision(const struct query *query, struct decision_items *items,
@@ -253,6 +298,7 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     struct decision decision;
     buffer_clear(&items->seen);
     buffer_append(&items->seen, id.data, id.size);
+    skip_to_period(items, id);
     TRY(decision_decode(value, &decision));
     return write_decision(query, context, &decision, item);
 }
@@ -373,6 +419,10 @@ static enum conclave_code list_by_scan(const struct query *query,
     items->offset_ms = head.offset_ms;
     TRY(params->in_force ? begin_in_force(query, params, &items->scan)
                          : begin_list(query, params, &items->scan));
+    if (items->since_ms > 0 && !params->in_force && params->poll.data == NULL &&
+        head.state_version >= STATE_VERSION_4) {
+        TRY(find_period(query, items, params->after));
+    }
     return query_list_matching(query, params->limit, &items->scan,
                                params->in_force ? write_in_force : write_item, items, &items->seen);
 }

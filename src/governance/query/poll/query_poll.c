@@ -266,13 +266,37 @@ static enum conclave_code list_by_id(const struct query *query,
     return query_list_matching(query, params->limit, &scan, write_item, items, &items->seen);
 }
 
+/* Lowers `number` to that of the oldest open poll. */
+static enum conclave_code find_oldest_open(const struct query *query, uint32_t *number)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice value;
+    key_begin(&prefix, KEY_POLL_STATE);
+    key_u8(&prefix, POLL_STATE_OPEN);
+    scan_begin(&scan, &prefix);
+    enum conclave_code code;
+    while ((code = scan_next(query->transaction, &scan, NULL, &value)) == CONCLAVE_OK) {
+        if (value.size != 4) {
+            return CONCLAVE_CORRUPT;
+        }
+        *number = load_be32(value.data) < *number ? load_be32(value.data) : *number;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 /* Fills the page with the polls before number `before`, backwards. Polls are numbered without gaps
  * in the order in which they opened. */
 static enum conclave_code fill_newest(const struct query *query, struct poll_items *items,
                                       uint32_t before, struct page *page)
 {
     uint32_t left_out = 0;
-    for (uint32_t number = before; number-- > 1;) {
+    uint32_t oldest = 1;
+    if (items->state == POLL_STATE_OPEN) {
+        oldest = before;
+        TRY(find_oldest_open(query, &oldest));
+    }
+    for (uint32_t number = before; number-- > oldest;) {
         buffer_clear(&page->item);
         enum conclave_code code = write_matching(query, items, number, &page->item);
         if (code != CONCLAVE_OK) {

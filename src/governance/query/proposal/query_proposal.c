@@ -1,12 +1,15 @@
 /* proposal.get and proposal.list. Bodies are read from the log. */
+#include "common/base/state_version.h"
 #include "common/schema/proposal.h"
 #include "governance/effect/effect_store.h"
 #include "governance/proposal/proposal.h"
 #include "governance/proposal/standing.h"
+#include "governance/proposal/unvoted.h"
 #include "governance/query/proposal/query_attached.h"
 #include "governance/query/proposal/query_run.h"
 #include "governance/query/proposal/query_standing.h"
 #include "governance/query/proposal/underway.h"
+#include "governance/state/head.h"
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
 #include "governance/text/withheld.h"
@@ -250,8 +253,17 @@ enum conclave_code query_proposal_list(const struct query *query)
                                    .unvoted = params.unvoted,
                                    .since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since,
                                    .until_ms = params.until};
-    const struct recent_range range = {RECENT_PROPOSALS, (uint32_t)stage, items.since_ms,
-                                       items.until_ms,   params.after,    params.limit};
+    struct recent_range range = {RECENT_PROPOSALS, (uint32_t)stage, items.since_ms,
+                                 items.until_ms,   params.after,    params.limit};
+    uint32_t version = 0;
+    if (params.unvoted) {
+        TRY(head_state_version(query->transaction, &version));
+    }
+    if (version >= STATE_VERSION_6) {
+        stage = UNVOTED_STAGE;
+        range.list = RECENT_UNVOTED;
+        range.group = 0;
+    }
     buffer_init(&items.seen, LIMIT_ID_BYTES);
     enum conclave_code code;
     if (params.main.data != NULL) {
