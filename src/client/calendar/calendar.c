@@ -20,6 +20,7 @@ struct list {
     const char *member; /* the parameter that selects the items of one member, or NULL */
     struct param filter;
     bool (*events[2])(const struct event_view *view, struct answer item, struct event *event);
+    uint64_t since_ms; /* only items that have not ended before this time; 0: all */
 };
 
 static void add_event(struct making *making, struct scope *scope)
@@ -44,7 +45,8 @@ static bool add_list(struct making *making, const struct list *list)
 {
     struct pager items = pager_open(
         making->source, list->cursor, list->method,
-        PARAMS(list->filter,
+        PARAMS(list->filter, param_if(list->since_ms > 0, param_number("since", list->since_ms)),
+               param_if(list->since_ms > 0, param_flag("recent", true)),
                param_if(list->member != NULL, param_text(list->member, making->member))));
     pager_foreach (item, &items) {
         for (size_t i = 0; i < 2 && list->events[i] != NULL; i++) {
@@ -61,10 +63,12 @@ static bool add_lists(struct making *making)
     /* Recently finished tasks are read too, because dropped tasks are shown as cancelled events. */
     uint64_t now_ms = making->view.now_ms;
     uint64_t recent_ms = now_ms > EVENT_SHOWN_MS ? now_ms - EVENT_SHOWN_MS : 1;
+    /* A poll or a meeting can be cancelled long before the time at which the calendar shows it. */
+    uint64_t ended_ms = recent_ms > LIMIT_POLL_DURATION_MS ? recent_ms - LIMIT_POLL_DURATION_MS : 0;
     const struct list lists[] = {
-        {"meeting.list", "id", NULL, {.type = PARAM_OMITTED}, {event_of_meeting}},
+        {"meeting.list", "id", NULL, {.type = PARAM_OMITTED}, {event_of_meeting}, ended_ms},
         {"poll.list", "id", "member", param_text("state", "open"), {event_of_poll}},
-        {"poll.list", "id", "member", param_text("state", "cancelled"), {event_of_poll}},
+        {"poll.list", "id", "member", param_text("state", "cancelled"), {event_of_poll}, ended_ms},
         {"proposal.list",
          "id",
          NULL,

@@ -34,9 +34,15 @@ static bool is_earlier(const struct past *past, struct answer poll, uint64_t sin
 bool past_read_earlier(struct past *past, struct source *source, struct scope *scope,
                        uint64_t since_ms)
 {
-    struct pager polls = pager_open(
-        source, "id", "poll.list",
-        PARAMS(param_text("state", "closed"), param_flag("newest", true)), .scope = scope);
+    struct answer first = past->polls[0].poll;
+    /* `newest` is for nodes that ignore `recent`. */
+    struct pager polls =
+        pager_open(source, "id", "poll.list",
+                   PARAMS(param_text("state", "closed"), param_flag("newest", true),
+                          param_flag("recent", true), param_number("since", since_ms),
+                          param_if(!answer_is(first, "state", "open"),
+                                   param_number("until", answer_u64(first, "closed_at") + 1))),
+                   .scope = scope);
     uint64_t ballots = 0;
     struct answer poll;
     past->count = 1;

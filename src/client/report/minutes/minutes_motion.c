@@ -3,6 +3,8 @@
  * meetings do not change the minutes. */
 #include <string.h>
 
+#include <conclave/limits.h>
+
 #include "client/answer/fields.h"
 #include "client/answer/pager.h"
 #include "client/report/compose.h"
@@ -202,9 +204,14 @@ struct answer minute_taker_other_votes(struct minute_taker *taker)
 {
     struct answer entries = compose_array(taker->scope);
     uint64_t at_ms = answer_u64(taker->sitting, "at");
+    struct answer found = compose_array(taker->scope);
+    /* A poll has at most two rounds, so one that ended later was not open in the meeting. */
+    uint64_t latest_ms = at_ms + LIMIT_MEETING_MS +
+                         2 * (LIMIT_POLL_DURATION_MS + LIMIT_OPEN_WITHIN_MOST_MS);
     struct pager polls =
         pager_open(taker->source, "id", "poll.list",
-                   PARAMS(param_number("since", at_ms), param_flag("binding", true)));
+                   PARAMS(param_number("since", at_ms), param_number("until", latest_ms),
+                          param_flag("recent", true), param_flag("binding", true)));
     if (taker->has_failed) {
         return entries;
     }
@@ -214,10 +221,14 @@ struct answer minute_taker_other_votes(struct minute_taker *taker)
             answer_contains(taker->polls, "", answer_text(poll, "id"))) {
             continue;
         }
-        if (answer_count(entries, "") == VOTES_MAX) {
+        if (answer_count(found, "") == VOTES_MAX) {
             taker->is_cut = true;
             break;
         }
+        compose_add_value(found, poll);
+    }
+    compose_sort(found, "", "id");
+    answer_foreach (poll, found, "") {
         add_other_vote(taker, entries, poll);
     }
     taker->has_failed = taker->has_failed || polls.code != CONCLAVE_OK;

@@ -327,15 +327,17 @@ static void tasks(void **state)
                  "For bob\\, on proposal/P-001\\nconclave task show 6", "CANCELLED"),
         NULL};
     expect(&answers, &everything, "hive", events);
-    assert_string_equal(answers.asked,
-                        "cluster.get {}\n"
-                        "meeting.list {\"limit\":1000}\n"
-                        "poll.list {\"limit\":1000,\"state\":\"open\"}\n"
-                        "poll.list {\"limit\":1000,\"state\":\"cancelled\"}\n"
-                        "proposal.list {\"limit\":1000,\"underway\":true}\n"
-                        "task.list {\"limit\":1000,\"unfinished\":true}\n"
-                        "task.list {\"after\":\"p2\",\"limit\":1000,\"unfinished\":true}\n"
-                        "task.list {\"finished_since\":1782950400000,\"limit\":1000}\n");
+    assert_string_equal(
+        answers.asked,
+        "cluster.get {}\n"
+        "meeting.list {\"limit\":1000,\"recent\":true,\"since\":1751328000000}\n"
+        "poll.list {\"limit\":1000,\"state\":\"open\"}\n"
+        "poll.list "
+        "{\"limit\":1000,\"recent\":true,\"since\":1751328000000,\"state\":\"cancelled\"}\n"
+        "proposal.list {\"limit\":1000,\"underway\":true}\n"
+        "task.list {\"limit\":1000,\"unfinished\":true}\n"
+        "task.list {\"after\":\"p2\",\"limit\":1000,\"unfinished\":true}\n"
+        "task.list {\"finished_since\":1782950400000,\"limit\":1000}\n");
 }
 
 /* A proposal with two revisions, whose present step began on 1 July. */
@@ -390,9 +392,11 @@ static void steps_of_proposals(void **state)
         answers.asked,
         "cluster.get {}\n"
         "member.get {\"id\":\"ada\"}\n"
-        "meeting.list {\"limit\":1000}\n"
+        "meeting.list {\"limit\":1000,\"recent\":true,\"since\":1751328000000}\n"
         "poll.list {\"limit\":1000,\"member\":\"ada\",\"state\":\"open\"}\n"
-        "poll.list {\"limit\":1000,\"member\":\"ada\",\"state\":\"cancelled\"}\n"
+        "poll.list "
+        "{\"limit\":1000,\"member\":\"ada\",\"recent\":true,\"since\":1751328000000,\"state\":"
+        "\"cancelled\"}\n"
         "proposal.list {\"limit\":1000,\"underway\":true}\n"
         "task.list {\"limit\":1000,\"owner\":\"ada\",\"unfinished\":true}\n"
         "task.list {\"finished_since\":1782950400000,\"limit\":1000,\"owner\":\"ada\"}\n");

@@ -186,15 +186,20 @@ int adopt_run_apply(struct cli *cli)
 /* Sets `id` to amendment-N with the first free N. Returns 0 or the exit status. */
 static int find_free_id(struct cli *cli, const char **id)
 {
-    struct pager proposals = pager_open(cli_source(cli), "id", "proposal.list",
-                                        PARAMS(param_text("search", "amendment-")));
+    struct pager proposals = pager_open(cli_source(cli), "id", "proposal.list");
     json_t *taken = scope_json(&cli->scope, json_object());
+    const char *prefix = "amendment-";
+    proposals.after = prefix;
+    proposals.page_items = 100;
     pager_foreach (proposal, &proposals) {
+        if (strncmp(answer_text(proposal, "id"), prefix, strlen(prefix)) != 0) {
+            break;
+        }
         (void)json_object_set_new(taken, answer_text(proposal, "id"), json_true());
     }
     size_t number = 0;
     do {
-        *id = scope_format(&cli->scope, "amendment-%zu", ++number);
+        *id = scope_format(&cli->scope, "%s%zu", prefix, ++number);
     } while (json_object_get(taken, *id) != NULL);
     return proposals.code == CONCLAVE_OK ? 0 : cli->status;
 }

@@ -16,18 +16,24 @@ struct prefix {
     char text[LIMIT_ID_BYTES + 2];
 };
 
-static void add_poll(struct export *export, const msgpack_object *value)
+static void add_id(struct export *export, struct slice id)
 {
     struct prefix prefix = {.text = ""};
-    struct slice id;
-    if (value == NULL || codec_get_string(value, &id) != CONCLAVE_OK || id.size == 0 ||
-        id.size > LIMIT_ID_BYTES || memchr(id.data, 0, id.size) != NULL) {
+    if (id.size == 0 || id.size > LIMIT_ID_BYTES || memchr(id.data, 0, id.size) != NULL) {
         return; /* no poll has such an id */
     }
     memcpy(prefix.text, id.data, id.size);
     prefix.text[id.size] = '/';
     buffer_append(&export->polls, &prefix, sizeof prefix);
     export->all_polls = export->all_polls || export->polls.status != CONCLAVE_OK;
+}
+
+static void add_poll(struct export *export, const msgpack_object *value)
+{
+    struct slice id;
+    if (value != NULL && codec_get_string(value, &id) == CONCLAVE_OK) {
+        add_id(export, id);
+    }
 }
 
 static void collect_from_command(struct export *export, const msgpack_object *command)
@@ -69,8 +75,24 @@ void export_collect_polls(struct export *export, const msgpack_object *entry)
     }
 }
 
+/* Adds the polls that have ended in this entry, as its events report them. */
+static int collect_from_events(struct export *export, uint64_t index)
+{
+    struct scope scope = {.parent = &export->cli->scope};
+    struct pager events = pager_open(&export->source, "", "event.list",
+                                     PARAMS(param_number("to", index)), .scope = &scope);
+    events.start = param_number("from", index);
+    pager_foreach (event, &events) {
+        if (answer_is(event, "type", "poll.closed")) {
+            add_id(export, slice_of_text(answer_text(event, "poll")));
+        }
+    }
+    scope_clear(&scope);
+    return events.code == CONCLAVE_OK ? 0 : export->cli->status;
+}
+
 /* A manager's rejection, an effect or a new constitution can end a poll without the poll's id
- * appearing in the log entry. Sets `all_polls` if an exported entry left a notice of these. */
+ * appearing in the log entry. Finds these entries by their notices. */
 static int find_unnamed_polls(struct export *export)
 {
     struct scope scope = {.parent = &export->cli->scope};
@@ -79,17 +101,20 @@ static int find_unnamed_polls(struct export *export)
     if (answer_has(cluster, "constitution")) {
         struct pager notices = pager_open(&export->source, "id", "notice.list",
                                           PARAMS(param_flag("recent", true)), .scope = &scope);
+        notices.page_items = 20; /* few are newer than the last backup */
         pager_foreach (notice, &notices) {
             struct answer effect = answer_at(notice, "effect");
-            if (export->all_polls || answer_u64(notice, "index") < export->first) {
+            if (status != 0 || export->all_polls || answer_u64(notice, "index") < export->first) {
                 break;
             }
-            export->all_polls = answer_is(notice, "kind", "constitution") ||
-                                answer_field(effect, "proposal.reject").json != NULL ||
-                                answer_field(effect, "poll.close").json != NULL ||
-                                answer_field(effect, "poll.cancel").json != NULL;
+            if (answer_is(notice, "kind", "constitution") ||
+                answer_field(effect, "proposal.reject").json != NULL ||
+                answer_field(effect, "poll.close").json != NULL ||
+                answer_field(effect, "poll.cancel").json != NULL) {
+                status = collect_from_events(export, answer_u64(notice, "index"));
+            }
         }
-        status = notices.code == CONCLAVE_OK ? 0 : export->cli->status;
+        status = notices.code == CONCLAVE_OK ? status : export->cli->status;
     }
     scope_clear(&scope);
     return status;
