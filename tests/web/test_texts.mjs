@@ -145,9 +145,14 @@ test('the next id follows the last one, also of thousands', async () => {
     return { items: items.slice(0, limit), more: items.length > limit };
   };
   const many = Array.from({ length: 2345 }, (_, i) => `P-${String(i + 1).padStart(4, '0')}`);
-  assert.equal(await nextId(listOf([])), 'P-001');
-  assert.equal(await nextId(listOf(['H-001', 'H-002', 'zoe'])), 'H-003');
-  assert.equal(await nextId(listOf([...many, 'zoe'])), 'P-2346');
+  const next = (ids) => nextId(listOf([...ids].sort()), async (id) => (ids.includes(id) ? { id } : null));
+  assert.equal(await next([]), 'P-001');
+  assert.equal(await next(['H-001', 'H-002', 'zoe']), 'H-003');
+  assert.equal(await next([...many, 'zoe']), 'P-2346');
+  for (const [width, count] of [[3, 999], [3, 1000], [3, 1001], [3, 7800], [1, 10], [1, 345]]) {
+    const ids = Array.from({ length: count }, (_, i) => `P-${String(i + 1).padStart(width, '0')}`);
+    assert.equal(await next(ids), `P-${count + 1}`, 'the numbers have outgrown their digits');
+  }
 });
 
 test('texts in tables stay texts in a spreadsheet', async () => {

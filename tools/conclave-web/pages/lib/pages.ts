@@ -59,7 +59,11 @@ export const list = async <R extends ListRoute>(route: R, params: ParamsOf<R>, c
 /** The name of a field of a list's items. */
 type Field<R extends ListRoute> = keyof Item<R> & string;
 
-const selecting = (fields: readonly string[]) => ({ fields: fields.join(','), words: undefined });
+/** Returns the parameters that leave only these fields in the items of a list. */
+export const selecting = (fields: readonly string[]) => ({
+  fields: fields.join(','),
+  words: undefined,
+});
 
 /** Like `list`, but the items have only these fields. The first one is the cursor. */
 export const listFields = <R extends ListRoute, F extends Field<R>>(

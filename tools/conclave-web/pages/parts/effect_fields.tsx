@@ -63,7 +63,7 @@ const NewMeeting = ({ row, change }: Props) => (
 );
 
 function CalledMeeting(props: Props) {
-  const meetings = useAnswer('meetings', { limit: 1000 }).value?.items ?? [];
+  const meetings = useAnswer('meetings', { coming: true, limit: 1000 }).value?.items ?? [];
   const options = meetings
     .filter(({ status, next }) => status === 'called' && next)
     .map(({ id, title, next }): [string, string] => [id, `${title}, ${dateTime(Number(next))}`]);

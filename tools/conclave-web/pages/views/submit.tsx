@@ -4,12 +4,12 @@ import type * as Api from 'conclave-client/answers.ts';
 import { isTemporary, Problem } from 'conclave-client/problem.ts';
 import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { useKept } from '../lib/kept.ts';
 import { t } from '../lib/language.tsx';
 import { nextId } from '../lib/next_id.ts';
-import { useFields } from '../lib/pages.ts';
+import { readList, selecting, useFields } from '../lib/pages.ts';
 import { labelsOf, wrongId } from '../lib/people.ts';
 import { preview, type ProposalCommand } from '../lib/preview.ts';
 import { useProblem } from '../lib/problem.ts';
@@ -22,12 +22,13 @@ import { AttachedTo } from '../parts/attached.tsx';
 import { Tick, toggled } from '../parts/choices.tsx';
 import { Diff } from '../parts/diff.tsx';
 import { EffectLines } from '../parts/effects.tsx';
-import { Choice } from '../parts/input.tsx';
+import { Choice, Input } from '../parts/input.tsx';
 import { ProposalLink } from '../parts/links.tsx';
 import { Failure, Field, Heading, Loaded } from '../parts/parts.tsx';
 import { bytesOf, Writing } from '../parts/writing.tsx';
 import { chosenTrack, effectFields, firstRows, Placement, type Placed } from './submit_effects.tsx';
 
+const ADOPTED_SHOWN = 200;
 export const BODY_MAX = 65_536;
 const TITLE_MAX = 256;
 const NO_EFFECTS: string[] = [];
@@ -130,18 +131,33 @@ function Replaced({
   wrong?: string;
 }) {
   const chosen = labelsOf(value);
-  const adopted = useFields('proposals', { stage: 'accepted', recent: true, limit: 1000 }, [
-    'id',
-    'title',
-    'standing',
-  ]).value?.items;
+  const [search, setSearch] = useState('');
+  const params = { stage: 'accepted', recent: true } as const;
+  const fields = ['id', 'title', 'standing'] as const;
+  const latest = useFields('proposals', { ...params, limit: ADOPTED_SHOWN }, fields).value;
+  const found = useLoaded(`adopted ${search}`, async () =>
+    search
+      ? readList('proposals', { ...params, search, ...selecting(fields) }, 'id', ADOPTED_SHOWN)
+      : null,
+  );
+  const adopted = (search ? found.value : latest)?.items;
   const others = (adopted ?? []).filter(
     ({ id, standing }) => !chosen.includes(id) && !standing?.superseded_by,
   );
   const toggle = (id: string) => id && change(toggled(chosen, id).join(', '));
   return (
-    (others.length > 0 || chosen.length > 0) && (
+    (others.length > 0 || chosen.length > 0 || latest?.more) && (
       <div>
+        {latest?.more && (
+          <Input
+            label={t('Find an older proposal to replace')}
+            wrong={found.problem?.message}
+            maxlength={64}
+            value={search}
+            change={setSearch}
+            onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
+          />
+        )}
         <Choice
           key={value}
           label={t('Replaces')}
