@@ -1,0 +1,57 @@
+// Measures what an action costs a hive's programs.
+import fs from 'node:fs';
+import { medians, repeat, sum } from '../../lib/figures.mjs';
+import { common } from '../../lib/options.mjs';
+import { built, installed, succeed } from '../../lib/programs.mjs';
+
+const threadMs = (pid, thread) =>
+  parseInt(fs.readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10) / 1e6;
+
+// Returns the processor time of the running threads of a process.
+export const processorMs = (pid) =>
+  sum(fs.readdirSync(`/proc/${pid}/task`).map((thread) => threadMs(pid, thread)));
+
+export class Meter {
+  rows = new Map();
+  nodePid = 0; // only its event loop counts, because its scrub works whatever else happens
+  pids = []; // of the other programs that serve the actions
+
+  constructor(hive, rounds) {
+    Object.assign(this, { hive, rounds });
+  }
+
+  // Notes the medians of `act`. That returns what it knows of {ms, clientMs, bytes}.
+  async measure(name, act, rounds = this.rounds) {
+    const servedMs = () =>
+      sum(this.pids.map(processorMs)) + (this.nodePid && threadMs(this.nodePid, this.nodePid));
+    const runs = await repeat(rounds, async (round) => {
+      const [beforeMs, begunMs] = [servedMs(), performance.now()];
+      const result = await act(round);
+      const { ms = performance.now() - begunMs, clientMs = 0, bytes = NaN } = result ?? {};
+      return { ms, processorMs: servedMs() - beforeMs + clientMs, kB: bytes / 1000 };
+    });
+    this.rows.set(name, medians(runs));
+  }
+
+  // Runs a line of the shell after the word `conclave`. It has a terminal, because lists show
+  // everything in a pipe.
+  async conclave(line, member = 'leader') {
+    const { environment, directory } = this.hive.as(member);
+    const shell = { SHELL: installed('bash', 'bash'), TIMEFORMAT: '\ntook %3R %3U %3S' };
+    const command = `time "${built('conclave', common.programs)}" ${line}`;
+    const args = ['--quiet', '--return', '--command', command, 'shown'];
+    const out = await succeed(installed('script', 'bsdutils'), args, {
+      environment: { ...environment, ...shell, NO_COLOR: '1', PAGER: 'cat' },
+      directory,
+    });
+    const [wall, user, system] = out.trim().split(' ').slice(-3).map(Number);
+    const bytes = fs.statSync(this.hive.file('shown')).size;
+    return { ms: wall * 1000, clientMs: (user + system) * 1000, bytes };
+  }
+
+  // Measures a command. In its line, $R is the round, and the other variables are `hive.examples`.
+  command(line, { member, rounds, name = `\`${line}\`` } = {}) {
+    const fill = (R) => line.replace(/\$(\w+)/g, (_, key) => ({ ...this.hive.examples, R })[key]);
+    return this.measure(name, (round) => this.conclave(fill(round), member), rounds);
+  }
+}
