@@ -106,6 +106,7 @@ enum conclave_code thread_save(struct machine_context *context, const struct sub
  */
 #define OPEN_ADDRESSED 0x100u /* a question that mentions somebody */
 #define OPEN_ANSWERED  0x200u /* a question that its subject's owner has answered */
-#define OPEN_UNLISTED  0x400u /* not on the owner's to-do list: its author's quota was used up */
+#define OPEN_UNLISTED  0x400u /* not on the owner's to-do list: old, or beyond its author's quota \
+                               */
 
 #endif

@@ -10,6 +10,9 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/share.h"
 
+#define AGE_MS       (UINT64_C(60) * 24 * 3600 * 1000)
+#define AGED_AT_ONCE 4u /* more than one, so that a backlog shrinks */
+
 /* Loads only the part of a poll that is fixed when it opens. Its progress record may not exist yet,
  * because the batch that opens the poll writes that record last. */
 static enum conclave_code load_frozen(struct kv_transaction *transaction, struct slice id,
@@ -423,4 +426,57 @@ enum conclave_code waiting_acknowledged(struct machine_context *context,
     const struct subject subject = comment_subject(comment);
     TRY(remove_waiting(context, member, &subject, comment->number));
     return owner_answered(context, &subject, id, comment->number);
+}
+
+/* --- Old comments --- */
+
+static enum conclave_code unlist(struct machine_context *context, const struct comment *comment)
+{
+    const struct subject subject = comment_subject(comment);
+    if (comment_is_open(comment) && subject.kind == SUBJECT_PROPOSAL) {
+        struct proposal proposal;
+        TRY(proposal_load(context->transaction, subject.id, &proposal));
+        if (!proposal_stage_decided(proposal.stage) && proposal.stage != PROPOSAL_WITHDRAWN) {
+            return CONCLAVE_OK;
+        }
+    }
+    if (comment_is_open(comment)) {
+        struct key key;
+        open_key(&key, &subject, comment->number);
+        TRY(store_put_u32(context->transaction, &key, comment->kind | OPEN_UNLISTED));
+        TRY(release_open(context, comment->number));
+        TRY(remove_author(context, comment));
+    }
+    return set_mentions(context, comment, comment->mentions, slice_of("", 0), false);
+}
+
+static enum conclave_code unlist_oldest(struct machine_context *context, struct buffer *copy)
+{
+    struct key counter;
+    uint32_t aged;
+    share_key(&counter, SHARE_AGED_COMMENTS, 0);
+    TRY(share_count(context->transaction, &counter, &aged));
+    for (uint64_t next = 1; next <= AGED_AT_ONCE; next++) {
+        struct comment comment;
+        buffer_clear(copy);
+        TRY(comment_load_copy(context->transaction, aged + next, copy, &comment));
+        if (comment.time_ms + AGE_MS >= context->head.time_ms) {
+            break; /* at the new comment, if not before */
+        }
+        TRY(unlist(context, &comment));
+        TRY(share_add(context, &counter));
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code waiting_age(struct machine_context *context)
+{
+    struct buffer copy;
+    if (context->head.state_version < STATE_VERSION_6) {
+        return CONCLAVE_OK;
+    }
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = unlist_oldest(context, &copy);
+    buffer_close(&copy);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }

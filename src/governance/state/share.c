@@ -30,8 +30,8 @@ static void item_key(struct key *key, const struct share_item *item)
 }
 
 /* An empty share has no record. */
-static enum conclave_code load_count(struct kv_transaction *transaction, const struct key *share,
-                                     uint32_t *count)
+enum conclave_code share_count(struct kv_transaction *transaction, const struct key *share,
+                               uint32_t *count)
 {
     *count = 0;
     enum conclave_code code = store_get_u32(transaction, share, count);
@@ -42,7 +42,7 @@ enum conclave_code share_is_full(struct kv_transaction *transaction, const struc
                                  uint32_t limit, bool *full)
 {
     uint32_t count;
-    enum conclave_code code = load_count(transaction, share, &count);
+    enum conclave_code code = share_count(transaction, share, &count);
     *full = count >= limit;
     return code;
 }
@@ -53,7 +53,7 @@ enum conclave_code share_add(struct machine_context *context, const struct key *
     if (!has_shares(context)) {
         return CONCLAVE_OK;
     }
-    TRY(load_count(context->transaction, share, &count));
+    TRY(share_count(context->transaction, share, &count));
     return store_put_u32(context->transaction, share, count + 1);
 }
 
@@ -87,7 +87,7 @@ enum conclave_code share_release(struct machine_context *context, const struct s
         return CONCLAVE_CORRUPT;
     }
     key_bytes(&share, value);
-    TRY(load_count(context->transaction, &share, &count));
+    TRY(share_count(context->transaction, &share, &count));
     TRY(count > 1 ? store_put_u32(context->transaction, &share, count - 1)
                   : store_remove(context->transaction, &share));
     return store_remove(context->transaction, &key);

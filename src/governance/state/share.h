@@ -23,7 +23,8 @@ enum share_kind {
     SHARE_TRACK_PROPOSALS, /* undecided proposals under a constitution; scope: their track's id */
     SHARE_STRAW_POLLS,     /* open straw polls; no scope */
     SHARE_TRUSTEES,        /* trustees that an author added; no scope */
-    SHARE_NODE_TRUSTEES    /* trustees that a node announced; author 0; scope: the node u64 */
+    SHARE_NODE_TRUSTEES,   /* trustees that a node announced; author 0; scope: the node u64 */
+    SHARE_AGED_COMMENTS    /* comments that waiting_age has passed; author 0; no scope */
 };
 
 struct share_item {
@@ -35,6 +36,10 @@ struct share_item {
 /* Starts the key of a share, an author's quota of one kind. The caller appends the scope (see enum
  * share_kind). */
 void share_key(struct key *share, enum share_kind kind, uint32_t author);
+
+/* Reads the number of items in the share. */
+enum conclave_code share_count(struct kv_transaction *transaction, const struct key *share,
+                               uint32_t *count) MUST_USE;
 
 /* Sets `full` to whether the share has at least `limit` items. */
 enum conclave_code share_is_full(struct kv_transaction *transaction, const struct key *share,

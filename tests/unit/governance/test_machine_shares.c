@@ -19,6 +19,7 @@ static struct machine_fixture fixture;
     "{'id': 'poll-#', 'title': 'Budget', 'open_for_ms': 999999999, 'questions': [{'id': " \
     "'q', 'title': 'Q', 'policy': 'simple-majority'}]}"
 #define TASK_FOR(owner) "{'on': 'proposal/P', 'title': 'Cup', 'owner': '" owner "', 'due': 9000000}"
+#define DAY_MS          UINT64_C(86400000)
 #define NOTE            "{'task': 1, 'note': 'Again'}"
 
 static unsigned repeat(const char *author, const char *kind, unsigned count, const char *body)
@@ -229,6 +230,46 @@ static void open_questions_have_a_share(void **state)
     assert_int_equal(listed("bob", 1000, "detail", "by new"), 250);
 }
 
+static void ignored_mentions_make_room_for_new_ones(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, false);
+    for (unsigned day = 1; day <= 700; day++) {
+        fixture.time_ms += DAY_MS + 1;
+        machine_ok(&fixture, "ann", "comment.add", MENTION);
+        if (day == 300) {
+            assert_int_equal(listed("bob", 1000, "kind", "mention"), 250);
+            assert_int_equal(listed("bob", 1000, "id", "300"), 0);
+            machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 6}");
+        }
+    }
+    assert_int_equal(listed("bob", 1000, "kind", "mention"), 60);
+    assert_int_equal(listed("bob", 0, "id", "700"), 1);
+}
+
+static void old_questions_wait_only_on_undecided_proposals(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 6, true);
+    machine_ok(&fixture, "new", "comment.add", QUESTION);
+    machine_ok(&fixture, "new", "comment.add",
+               "{'on': 'proposal/P', 'kind': 'question', 'body': 'Why?'}");
+    machine_ok(&fixture, "bob", "comment.add", "{'on': 'proposal/P', 'body': 'So', 'reply_to': 2}");
+    machine_ok(&fixture, "ann", "proposal.withdraw", "{'id': 'P'}");
+    for (unsigned days = 59; days <= 118; days += 59) {
+        fixture.time_ms += 59 * DAY_MS;
+        machine_ok(&fixture, "chair", "comment.add", "{'on': 'proposal/Q', 'body': 'Hello'}");
+        assert_int_equal(listed("bob", 0, "kind", "question"), 1);
+        assert_int_equal(listed("ann", 0, "kind", "question"), days < 60);
+        assert_int_equal(listed("new", 0, "kind", "answered"), days < 60);
+    }
+    /* The question is still open, and its author can raise it again. */
+    machine_ok(&fixture, "new", "comment.resolve", "{'comment': 2}");
+    machine_ok(&fixture, "new", "comment.reopen", "{'comment': 2}");
+    assert_int_equal(listed("ann", 0, "kind", "question"), 1);
+    machine_audit_finish(&fixture);
+}
+
 /* --- Long lists --- */
 
 #define RANDOM_TASKS 150u
@@ -312,6 +353,8 @@ int main(void)
         cmocka_unit_test_teardown(a_task_can_always_be_finished, close_fixture),
         cmocka_unit_test_teardown(mentions_have_a_share, close_fixture),
         cmocka_unit_test_teardown(open_questions_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(ignored_mentions_make_room_for_new_ones, close_fixture),
+        cmocka_unit_test_teardown(old_questions_wait_only_on_undecided_proposals, close_fixture),
         cmocka_unit_test_teardown(authors_take_turns, close_fixture),
         cmocka_unit_test_teardown(version_4_has_no_shares_but_fair_lists, close_fixture),
     };

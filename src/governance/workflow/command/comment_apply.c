@@ -106,6 +106,7 @@ static enum conclave_code insert(struct machine_context *context, const struct c
     uint8_t number[8];
     store_be64(number, comment->number);
     TRY(kv_put(context->transaction, key_slice(&key), slice_of(number, sizeof number)));
+    TRY(waiting_age(context));
     TRY(waiting_answered(context, subject, command->author, comment->author, comment->reply_to));
     TRY(waiting_begin(context, comment, &counts));
     return thread_save(context, subject, &counts);
