@@ -154,15 +154,16 @@ static void test_quota(void **state)
     quota_disconnect(entry);
     assert_true(quota_connect(quota, entry));
     for (unsigned i = 0; i < 3; i++) {
-        assert_true(quota_request(quota, entry, now));
+        assert_true(quota_request(quota, entry, false, now));
     }
-    assert_false(quota_request(quota, entry, now));
-    assert_false(quota_request(quota, entry, now + 99000)); /* a token is added every 100 ms */
-    assert_true(quota_request(quota, entry, now + 100000));
+    assert_false(quota_request(quota, entry, false, now));
+    assert_false(
+        quota_request(quota, entry, false, now + 99000)); /* a token is added every 100 ms */
+    assert_true(quota_request(quota, entry, false, now + 100000));
     /* Two tokens have been added since. The charge takes both, and leaves no debt. */
     quota_charge(quota, entry, now + 300000, 10);
-    assert_false(quota_request(quota, entry, now + 399000));
-    assert_true(quota_request(quota, entry, now + 400000));
+    assert_false(quota_request(quota, entry, false, now + 399000));
+    assert_true(quota_request(quota, entry, false, now + 400000));
     quota_close(quota);
 }
 

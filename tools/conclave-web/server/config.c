@@ -318,7 +318,7 @@ static const struct setting_info settings[WEB_SETTINGS] = {
                      .help = "event streams at once: one for each open page"},
     [WEB_ADDRESS_CONNECTIONS] =
         {"limits", "address_connections", "CONCLAVE_WEB_ADDRESS_CONNECTIONS", "address-connections",
-         SETTING_NUMBER, .max = 100000, .default_value = "1000", .value_name = "N",
+         SETTING_NUMBER, .max = 100000, .default_value = "3000", .value_name = "N",
          .help = "connections at once from one address, with event streams; 0: no limit"},
     [WEB_ADDRESS_REQUESTS] = {"limits", "address_requests", "CONCLAVE_WEB_ADDRESS_REQUESTS",
                               "address-requests", SETTING_NUMBER, .max = 100000,

@@ -76,11 +76,13 @@
  * minimum leaves time to connect to a node, and to check it for a fork. */
 #define LIMIT_WEB_RPC_DEFAULT_MS 5000u
 #define LIMIT_WEB_RPC_MIN_MS     500u
-/* The protocol needs several queries where a page needs one. So LIMIT_WEB_RPC_SHARE queries with
- * small answers count as one request towards the rate limit of the client's address. With the
- * default limit, that is the rate that a node allows a connection. */
-#define LIMIT_WEB_RPC_SHARE       5u
-#define LIMIT_WEB_RPC_SMALL_BYTES 16384u
+/* A hundred agents, or the phones at a meeting, can have one address. So LIMIT_WEB_QUERY_SHARE
+ * queries with small answers count as one request towards its rate limit. With the default limit,
+ * that is the rate that a node allows a connection. Small answers that needed no query of their
+ * own, count as 1/LIMIT_WEB_COPY_SHARE. */
+#define LIMIT_WEB_QUERY_SHARE 5u
+#define LIMIT_WEB_COPY_SHARE  20u
+#define LIMIT_WEB_SMALL_BYTES 16384u
 /* constitution.check counts as this many more requests, in the same proportion as at a node. */
 #define LIMIT_WEB_COST_CHECK 40u
 

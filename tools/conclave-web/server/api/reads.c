@@ -172,9 +172,14 @@ static void run(struct upstream_job *job, struct conclave_client *client)
 
 /* --- On the event loop --- */
 
-static void answer_with(struct http_request *request, const struct cache_answer *answer)
+/* Sends the answer. If it is small, the request counts as 1/`share` towards the rate limit. */
+static void answer_with(struct gateway *gateway, struct http_request *request,
+                        const struct cache_answer *answer, unsigned share)
 {
     struct scope *scope = http_scope(request);
+    if (answer->body.size <= LIMIT_WEB_SMALL_BYTES) {
+        http_discount(gateway->http, request, share);
+    }
     http_add_header(request, "Cache-Control", "private, no-cache");
     http_add_header(request, "Conclave-Index", scope_number(scope, answer->index));
     http_add_header(request, "ETag", answer->etag);
@@ -246,6 +251,7 @@ static struct waiter *answer_waiters(struct read *read, uint64_t shown)
 {
     struct waiter *waiter = read->waiters;
     struct waiter *others = NULL;
+    unsigned share = read->source.document == NULL ? LIMIT_WEB_QUERY_SHARE : 1;
     while (waiter != NULL) {
         struct waiter *next = waiter->next;
         if (waiter->needed > shown) {
@@ -253,7 +259,8 @@ static struct waiter *answer_waiters(struct read *read, uint64_t shown)
             others = waiter;
         } else {
             if (read->job.code == CONCLAVE_OK) {
-                answer_with(waiter->request, read->answer);
+                answer_with(read->job.gateway, waiter->request, read->answer, share);
+                share = LIMIT_WEB_COPY_SHARE;
             } else {
                 reads_charge(&read->job, read->source.rule->name, waiter->request);
                 job_answer_failure(waiter->request, read->job.code, &read->job.failure);
@@ -418,7 +425,7 @@ void reads_answer(struct gateway *gateway, struct http_request *request, const c
         return;
     }
     if (answer != NULL) {
-        answer_with(request, answer);
+        answer_with(gateway, request, answer, LIMIT_WEB_COPY_SHARE);
     } else {
         ask(gateway, request, path, &source, needed);
     }

@@ -130,8 +130,8 @@ static void charge(const struct rpc_read *read)
         http_charge(job->gateway->http, request, LIMIT_WEB_COST_CHECK);
     } else if (job->code != CONCLAVE_OK) {
         reads_charge(job, read->method, request);
-    } else if (job->answer.size <= LIMIT_WEB_RPC_SMALL_BYTES) {
-        http_discount(job->gateway->http, request, LIMIT_WEB_RPC_SHARE);
+    } else if (job->answer.size <= LIMIT_WEB_SMALL_BYTES) {
+        http_discount(job->gateway->http, request, LIMIT_WEB_QUERY_SHARE);
     }
 }
 

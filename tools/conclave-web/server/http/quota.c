@@ -7,6 +7,7 @@
 #include "common/base/memory.h"
 
 #define IPV6_NETWORK_BYTES 8u
+#define ASSETS_FACTOR      10u
 
 struct quota *quota_open(unsigned connections_max, const struct rate_limit *requests)
 {
@@ -52,9 +53,13 @@ void quota_disconnect(struct quota_entry *entry)
     entry->connections--;
 }
 
-bool quota_request(const struct quota *quota, struct quota_entry *entry, uint64_t now_us)
+bool quota_request(const struct quota *quota, struct quota_entry *entry, bool is_asset,
+                   uint64_t now_us)
 {
-    return rate_take(&entry->requests, &quota->requests, now_us);
+    const struct rate_limit assets = {.per_second = quota->requests.per_second * ASSETS_FACTOR,
+                                      .burst = quota->requests.burst * ASSETS_FACTOR};
+    return is_asset ? rate_take(&entry->assets, &assets, now_us)
+                    : rate_take(&entry->requests, &quota->requests, now_us);
 }
 
 void quota_charge(const struct quota *quota, struct quota_entry *entry, uint64_t now_us,

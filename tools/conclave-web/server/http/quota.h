@@ -14,7 +14,7 @@
 #define QUOTA_ENTRIES 16384u
 
 struct quota_entry {
-    struct rate_bucket requests;
+    struct rate_bucket requests, assets;
     unsigned connections;
 };
 
@@ -36,8 +36,11 @@ struct quota_entry *quota_find(struct quota *quota, const struct http_address *a
 bool quota_connect(const struct quota *quota, struct quota_entry *entry) MUST_USE;
 void quota_disconnect(struct quota_entry *entry);
 
-/* Counts a request. Returns false if the address sends too many. */
-bool quota_request(const struct quota *quota, struct quota_entry *entry, uint64_t now_us) MUST_USE;
+/* Counts a request. Returns false if the address sends too many. The assets of the pages have a
+ * larger allowance of their own, because a browser does not ask again for a script that was
+ * refused. */
+bool quota_request(const struct quota *quota, struct quota_entry *entry, bool is_asset,
+                   uint64_t now_us) MUST_USE;
 
 /* Counts `count` more requests, but at most the remaining allowance of the address, so that one
  * client cannot lock out others at the same address for long. */
