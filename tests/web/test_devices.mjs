@@ -14,7 +14,7 @@ import { Team } from './support/world.mjs';
 
 const { agreementOf } = await clientModule('enrol.ts');
 const { keyOfSecret, newDeviceKey } = await clientModule('key_seed.ts');
-const { newSecret } = await clientModule('letters.ts');
+const { codeOf, newSecret } = await clientModule('letters.ts');
 
 const pick = async (page, label) => (await fieldOf(page, label)).evaluate((field) => field.click());
 
@@ -242,6 +242,44 @@ async function displaceNothing(world) {
   assert.deepEqual(await devicesOf(world, 'olga'), devices);
 }
 
+async function forgetOften(world) {
+  const { site, team, browser } = world;
+  const add = async (pair, more) => {
+    const proof = await agreementOf({ ...pair, member: 'sam' }, team.cluster.toString('hex'));
+    const key = Buffer.from(pair.publicKey);
+    await team.submit('sam', 'member.add-key', { key, proof: Buffer.from(proof), ...more });
+  };
+  const keys = async () => (await devicesOf(world, 'sam')).map(({ key }) => key);
+  const secret = newSecret();
+  await add(await keyOfSecret('code', secret), { spare: 'code' });
+  for (let count = 0; count < 13; count++)
+    await add(await newDeviceKey(), { name: 'Chrome on Linux' });
+  const before = await keys();
+  const phone = await open(await browser.createBrowserContext(), `${site}/sign-in`);
+  await press(phone, 'I have a recovery code');
+  await fillIn(phone, 'Recovery code', await codeOf(secret));
+  await press(phone, 'Sign in with the code');
+  await sees(phone, 'Signed in as Sam Seldom');
+  await until('twelve devices', async () => (await keys()).length === 12);
+  assert.deepEqual((await keys()).slice(0, 11), [before[0], ...before.slice(4)]);
+  await phone.close();
+}
+
+async function shareAddress({ browser, site, team }) {
+  const page = await open(await browser.createBrowserContext(), site);
+  await signIn(page, site, team.keyFile('sam'));
+  await page.evaluateOnNewDocument(() => {
+    const { fetch } = globalThis;
+    const refused = new Set();
+    globalThis.fetch = async (address, options) =>
+      address.includes('/api/v1/polls/') && !refused.has(address) && refused.add(address)
+        ? Response.json({ code: 'rate_limited' }, { status: 429 })
+        : fetch(address, options);
+  });
+  await page.goto(`${site}/polls/lunch`);
+  await vote(page, 'No');
+}
+
 async function voteOffline({ owner: page, site, polls }) {
   for (const id of ['sealed', 'secret']) {
     await page.goto(`${site}/polls/${id}`);
@@ -308,6 +346,7 @@ test('no vote is lost with a device', { timeout: 900_000 }, async (t) => {
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
   await team.submit('chair', 'member.rename', { name: 'Zora Founder' });
+  await team.admit('sam', { name: 'Sam Seldom', kind: 'person' });
   await team.admit('olga', { name: 'Olga Owner', kind: 'person' });
   const [site, polls, browser] = [
     cluster.webUrl(),
@@ -334,4 +373,6 @@ test('no vote is lost with a device', { timeout: 900_000 }, async (t) => {
   await t.test('an expired link needs a second officer', () => joinLate(world));
   await t.test('a guest joins, votes and attends, and leaves nothing', () => lend(world));
   await t.test('a guest displaces none of her 16 devices', () => displaceNothing(world));
+  await t.test('a forgetful browser displaces only its own keys', () => forgetOften(world));
+  await t.test('a page asks again if its address is over the limit', () => shareAddress(world));
 });

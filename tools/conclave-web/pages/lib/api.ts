@@ -1,6 +1,7 @@
 // Requests to the gateway's HTTP API.
 import type * as Api from 'conclave-client/answers.ts';
 import { Gateway, type Params, type Route } from 'conclave-client/gateway.ts';
+import { pause } from 'conclave-client/problem.ts';
 import { withSecondCopy } from 'conclave-client/second_copy.ts';
 import { noteRequest } from './crowd.ts';
 import { language } from './language.tsx';
@@ -43,10 +44,20 @@ const send = withSecondCopy(
   () => noteLoss(),
 );
 
+const RETRIES_MAX = 8;
+const RETRY_MS = 1000;
+
 /** The gateway that has served the page. */
 export const gateway = new Gateway(async (path, options) => {
   noteRequest(path);
-  const response = await send(path, options);
+  let response = await send(path, options);
+  // The phones at a meeting share one address, and all ask at once when a vote opens. Commands,
+  // events and questions about keys have their own pauses.
+  const retries = options.method || /^(events|keys)/.test(path) ? 0 : RETRIES_MAX;
+  for (let retry = 1; retry <= retries && response.status === 429; retry++) {
+    await pause(RETRY_MS * (1 + retry * Math.random()));
+    response = await send(path, options);
+  }
   const index = response.headers.get('Conclave-Index');
   if (index && !path.startsWith('events') && !options.method) noteIndex(Number(index));
   if (path === 'commands') noteCommand();

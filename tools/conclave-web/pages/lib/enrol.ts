@@ -26,6 +26,9 @@ import { keysInForce } from './people.ts';
 import { urlOf } from './root.ts';
 import { sign, submitSigned } from './sign.ts';
 
+/** The cluster allows 16. */
+const DEVICES_KEPT = 12;
+
 /** Returns whose key this is, and its state, or null if the cluster does not know it. */
 export const whose = (pair: KeyPair) => askWhose(gateway, pair);
 
@@ -61,13 +64,31 @@ export async function enter(added: Identity, submit: (key: NewKey) => Promise<un
 }
 
 /**
+ * Removes the oldest keys with the name of a new one, if the account is nearly full. A browser that
+ * keeps forgetting its key would otherwise push the member's other devices out.
+ */
+async function removeForgotten(own: Identity) {
+  const keys = keysInForce(await get('members/{id}', { id: own.member }));
+  const place = keys.findIndex(({ key }) => key === toHex(own.publicKey));
+  const alike = keys.filter(({ name }, at) => at < place && name && name === keys[place].name);
+  for (const { key } of alike.slice(0, Math.max(0, keys.length - DEVICES_KEPT)))
+    await submitSigned(await sign('member.remove-key', { key: fromHex(key) }, own));
+}
+
+/** Makes a key that the cluster has just accepted the key of this browser. */
+export async function signWithNew(device: Identity) {
+  await signWith(device);
+  removeForgotten(device).catch(console.warn);
+}
+
+/**
  * Stores the key, and lets `submit` add it, unless an earlier attempt has. Returns true if it is
  * now this browser's key, and false if it waits for an officer.
  */
 async function add(device: Waiting, submit: (key: NewKey) => Promise<unknown>) {
   await keepWaiting(device);
   const isValid = await enter(device, submit);
-  if (isValid) await signWith(device);
+  if (isValid) await signWithNew(device);
   return isValid;
 }
 

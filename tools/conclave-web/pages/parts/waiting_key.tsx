@@ -6,7 +6,8 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { PAUSE_FOR_DEVICE_MS, PAUSE_FOR_OFFICERS_MS, useWhose } from '../lib/asking.ts';
 import { checkCode, recoveryLink, requestLink } from '../lib/device.ts';
-import { forgetWaiting, signWith, useWaiting, type Waiting } from '../lib/keys.ts';
+import { signWithNew } from '../lib/enrol.ts';
+import { forgetWaiting, useWaiting, type Waiting } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { shellWord } from '../lib/people.ts';
 import { dateTime } from '../lib/time.tsx';
@@ -155,7 +156,7 @@ export function UnlessWaiting({
     waiting?.way === 'device' ? PAUSE_FOR_DEVICE_MS : PAUSE_FOR_OFFICERS_MS,
   );
   useEffect(() => {
-    if (waiting && from.value?.state === 'valid') signWith(waiting);
+    if (waiting && from.value?.state === 'valid') signWithNew(waiting);
   }, [from.value?.state]);
   if (stored === undefined) return null;
   // With these ways, the key is stored before a command that may never reach the cluster.
