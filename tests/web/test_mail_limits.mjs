@@ -23,6 +23,8 @@ const RULES = {
   },
 };
 
+const linkOf = (secret) => keyOf(Buffer.from(hkdfSync('sha256', Buffer.from(secret, 'base64url'), '', 'conclave link v1', 32))).publicKey;
+
 test('the limits of the mailer', async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const site = cluster.webUrl();
@@ -39,7 +41,7 @@ test('the limits of the mailer', async (t) => {
   const propose = (id, category) => team.submit('chair', 'proposal.submit', { id, title: `Proposal ${id}`, body: 'Text', category });
   const issueLink = async (id) => {
     const secret = randomBytes(16).toString('base64url');
-    const link = keyOf(Buffer.from(hkdfSync('sha256', Buffer.from(secret, 'base64url'), '', 'conclave link v1', 32))).publicKey;
+    const link = linkOf(secret);
     await team.submit('chair', 'member.invite', { people: [{ id, name: id, link }] });
     return secret;
   };
@@ -111,4 +113,17 @@ test('the limits of the mailer', async (t) => {
     await until('twelve attempts', () => times.length >= 12);
     assert.ok(times[11] - times[9] > 1900, 'two pauses follow the tenth');
   });
+});
+
+test('an association invites over 1,000 members on one day', async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  await startMail(t, cluster);
+  for (let batch = 0; batch < 11; batch++) {
+    const people = Array.from({ length: 100 }, (_, i) => ({ id: `p${batch}-${i}`, secret: randomBytes(16).toString('base64url'), address: `p${batch}-${i}@example.org` }));
+    await team.submit('chair', 'member.invite', { people: people.map(({ id, secret }) => ({ id, name: id, link: linkOf(secret) })) });
+    const { items } = await askMailer(cluster.webUrl(), team, 'chair', 'invite', { people });
+    assert.deepEqual(items.map(({ problem }) => problem), Array(100).fill(null));
+  }
 });

@@ -293,7 +293,7 @@ static const struct args_option notify_options[] = {
      .help = "Where the gateway reaches the mailer (default 127.0.0.1:8025)"},
     {.name = "invitations",
      .argument = "N",
-     .help = "Mail at most so many invitations a day (default 1000)"},
+     .help = "Mail at most so many invitations a day (default 10000)"},
     ARGS_END};
 
 static const struct command notify_commands[] = {

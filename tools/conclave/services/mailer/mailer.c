@@ -30,7 +30,7 @@
 /* A longer query would make the other mailers think that this one is gone. */
 #define QUERY_MS          5000u
 #define LISTEN            "127.0.0.1:8025"
-#define STRANGERS_PER_DAY 1000u
+#define STRANGERS_PER_DAY 10000u /* as many as the pages take in one list */
 
 /* --- Helpers of this folder --- */
 
