@@ -505,6 +505,27 @@ test('news says what it is about', async (t) => {
   world.relay.mails.forEach(assertPlainMail);
 });
 
+test('a new election changes the notice of the one meeting that votes on it', async (t) => {
+  const { cluster, team, relay, next } = await begin(t, ['bob', 'eva']);
+  const { election, nominate: _, ...tracks } = file.tracks;
+  await team.submit('chair', 'constitution.apply', { file: { ...file, tracks } });
+  const days = { early: 8, first: 12, later: 14 };
+  for (const [id, count] of Object.entries(days)) {
+    await team.submit('chair', 'meeting.call', { id, title: id, at: day(count), for_ms: HOUR_MS });
+    await next('bob', new RegExp(`: ${id}`));
+  }
+  const steps = [nominations, { ...election.steps[1], meeting: {} }];
+  await team.submit('chair', 'constitution.apply', {
+    file: { ...file, tracks: { ...file.tracks, election: { ...election, steps } } },
+    replaces: Buffer.from((await cluster.json(['constitution', 'show'])).sha256, 'hex'),
+  });
+  has(await next('bob', /^Changed: first/), '1. Election: Auditor');
+  for (const id of ['early', 'later']) {
+    assert.doesNotMatch((await cluster.conclave(['meeting', 'show', id])).out, /Elections/);
+    assert.equal(relay.all('bob@example.org', new RegExp(`: ${id}`)).length, 1);
+  }
+});
+
 test('whoever is concerned is told', async (t) => {
   const world = await begin(t, ['bob', 'eva', 'kim', 'noa']);
   const { cluster, site, team, relay } = world;

@@ -84,9 +84,24 @@ static enum conclave_code write_waiting(const struct query *query,
 
 /* --- The elections during a meeting --- */
 
-/* Returns whether the next vote of a run is open in the sitting, if all steps take their time. */
-static bool votes_in_sitting(const struct meeting_steps_asked *asked, const struct track *track,
-                             const struct workflow_run *run)
+/* Sets `is_first` to whether the room is the first from `from_ms` on that meets the need. */
+static enum conclave_code is_first_room(const struct room *room, const struct meeting_need *need,
+                                        uint64_t from_ms, bool *is_first)
+{
+    struct meeting_running running;
+    struct sitting_id first;
+    meeting_running_begin(&running, room->transaction,
+                          from_ms > room->now_ms ? from_ms : room->now_ms);
+    TRY(meeting_find_noticed(&running, need, false, &first));
+    *is_first = first.at_ms == room->id.at_ms &&
+                slice_equal(sitting_meeting(&first), sitting_meeting(&room->id));
+    return CONCLAVE_OK;
+}
+
+/* Sets `votes` if the next vote of a run is open in the sitting, if all steps take their time. */
+static enum conclave_code votes_in_sitting(const struct meeting_steps_asked *asked,
+                                           const struct track *track,
+                                           const struct workflow_run *run, bool *votes)
 {
     uint32_t at = run->step;
     uint64_t from_ms = run->since_ms;
@@ -94,15 +109,20 @@ static bool votes_in_sitting(const struct meeting_steps_asked *asked, const stru
          hops < LIMIT_STEPS && at < track->step_count && from_ms < asked->sitting->until_ms;
          hops++) {
         const struct track_step *step = &track->steps[at];
+        const uint64_t begin_ms = from_ms;
         from_ms = hops == 0 && run->due_ms != 0 ? run->due_ms : from_ms + step->within_ms;
         if (step->kind == STEP_VOTE) {
             const struct meeting_need need = meeting_need_of(track, at);
-            return meeting_need_is_met(&need, &asked->room->given) &&
-                   (from_ms > asked->room->id.at_ms || (step->at_meeting && run->poll.size == 0));
+            if (step->at_meeting && run->poll.size == 0) {
+                return is_first_room(asked->room, &need, begin_ms, votes);
+            }
+            *votes = meeting_need_is_met(&need, &asked->room->given) &&
+                     from_ms > asked->room->id.at_ms;
+            break;
         }
         at = track_route(track, at, ROUTE_DONE);
     }
-    return false;
+    return CONCLAVE_OK;
 }
 
 /* Adds the group that a track elects, if its running or next election has a vote in the sitting. */
@@ -122,7 +142,11 @@ static enum conclave_code add_election(struct kv_transaction *transaction,
     TRY(election_plan_load(transaction, group.number, &plan));
     view.run = (struct workflow_run){.since_ms = plan.timer_ms};
     TRY(plan.running == 0 ? CONCLAVE_OK : workflow_view_load(transaction, plan.running, &view));
-    if (view.run.awaits_meeting == 0 && votes_in_sitting(asked, &view.version.track, &view.run)) {
+    bool votes = false;
+    if (view.run.awaits_meeting == 0) {
+        TRY(votes_in_sitting(asked, &view.version.track, &view.run, &votes));
+    }
+    if (votes) {
         groups->items[groups->count++] = name;
     }
     return CONCLAVE_OK;

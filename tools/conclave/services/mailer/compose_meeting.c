@@ -76,7 +76,8 @@ const char *compose_meeting(struct draft *draft, struct answer item, struct answ
     bool has_changed = answer_count(changes, "") > 0;
     uint64_t was_ms = answer_u64(item, "before.at");
     if (answer_has(item, "before.at") && !has_changed && answer_is(item, "topic", "meetings") &&
-        answer_u64(listed, "since") == answer_u64(meeting, "changed")) {
+        (answer_has(item, "if_changed") ||
+         answer_u64(listed, "since") == answer_u64(meeting, "changed"))) {
         return NULL; /* an edit has changed nothing, or was told already */
     }
     if (!answer_has(draft->fields, "zone") &&

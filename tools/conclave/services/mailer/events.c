@@ -56,6 +56,23 @@ static void warn_spare(struct mailer *mailer, struct mailbox *box, struct answer
     }
 }
 
+/* --- Meetings --- */
+
+/* Tells the member again of each announced meeting whose agenda now has another election. */
+static void check_agendas(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    struct scope scope = {.parent = event.scope};
+    answer_foreach_field (id, told, mailbox_fields(&scope, box), "meetings") {
+        if (box->is_served && answer_u64(told, "2.at") > mailer_now_ms(mailer)) {
+            struct answer item = letters_make_item(&scope, "meetings", "meeting",
+                                                   scope_format(&scope, "meeting/%s", id), id);
+            mailer_set(item, "if_changed", json_true());
+            letters_add_news(mailer, box, item, 0);
+        }
+    }
+    scope_clear(&scope);
+}
+
 /* --- Audiences. Each function returns ids, or a missing answer for everybody. If a proposal
  * cannot be read, that is everybody. compose_event.c then leaves out those whom it does not
  * concern. --- */
@@ -212,6 +229,7 @@ static const struct row rows[] = {
     {"proposal.step", "due", "0", .find = all_if_waiting,
      NEWS("digest", "all.waits", "proposal/{proposal}")},
 
+    {"notice.added", "kind", "election", .add = check_agendas},
     {"meeting.floor", "state", "carried", PROPOSAL(owners, "own.carried")},
     {"meeting.closed", INVITED("meetings", "meeting.adjourned", "{resume_at}")},
     {"meeting.minutes", INVITED("digest", "meeting.minutes", "{at}")},
