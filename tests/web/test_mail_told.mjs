@@ -507,7 +507,8 @@ test('news says what it is about', async (t) => {
 
 test('a new election changes the notice of the one meeting that votes on it', async (t) => {
   const { cluster, team, relay, next } = await begin(t, ['bob', 'eva']);
-  const { election, nominate: _, ...tracks } = file.tracks;
+  const { election, ...tracks } = file.tracks;
+  delete tracks.nominate;
   await team.submit('chair', 'constitution.apply', { file: { ...file, tracks } });
   const days = { early: 8, first: 12, later: 14 };
   for (const [id, count] of Object.entries(days)) {
