@@ -19,6 +19,7 @@ set(TEST_DIR "${PROJECT_SOURCE_DIR}/tests")
 set(TEST_ENVIRONMENT
     "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}"
     "CONCLAVE_SOURCE_DIR=${PROJECT_SOURCE_DIR}"
+    "CONCLAVE_CACHE=off"
     "CONCLAVE_RECEIPTS=off" # keeps receipts out of the user's home; test_receipts.mjs sets a folder of its own
     "UBSAN_OPTIONS=print_stacktrace=1"
     "ASAN_OPTIONS=detect_leaks=1:detect_stack_use_after_return=1:strict_string_checks=1"

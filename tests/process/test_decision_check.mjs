@@ -129,7 +129,7 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
 
   await t.test('a node that lies gains nothing', async () => {
     const relay = await Relay.start(t, cluster.endpoint(1));
-    const lied = { endpoints: relay.endpoint };
+    const lied = { endpoints: relay.endpoint, environment: { CONCLAVE_CACHE: 'off' } };
     const remembering = { environment: { CONCLAVE_RECEIPTS: path.join(cluster.directory, 'receipts') } };
     const before = {};
     relay.change = (method, result) => { before[method] = result; };
@@ -152,6 +152,8 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
       relay.change = (method, result) => { if (method === 'log.read') lie(result.items); };
       await fails(1, 'not_proven', ['P-1'], lied).catch((error) => assert.fail(`${name}: ${error.message}`));
     }
+    relay.change = (method, result) => { if (method === 'log.read') lies['changes a text'](result.items); };
+    assert.match(await fails(1, 'not_proven', ['P-1'], lied), /the signature of this proposal.submit is not by the key of its author/);
     relay.change = (method, result) => (method === 'record.checkpoint' ? { ...result, note: `${result.note.split('\n').slice(0, 5).join('\n')}\n` } : result);
     await fails(1, 'not_proven', ['P-1'], lied);
 
@@ -173,8 +175,8 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
   await t.test('a withheld text is replayed with a member\'s key', async () => {
     await propose('P-4', 'About Mira Primer');
     await cluster.json(['text', 'withhold', 'Mira Primer', '--ground', 'personal', '--reason', 'At her request', '--yes']);
-    await is('in_force', ['c/q']);
     assert.match(await fails(4, 'proof_needed', ['c/q'], { key: path.join(cluster.directory, 'none.key') }), /withheld/);
+    await is('in_force', ['c/q']);
   });
 
   await t.test('of applicants, only a service replays a withheld text, and none can make itself one', async () => {
@@ -182,8 +184,8 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
     const key = await cluster.admit('stranger', '--kind', 'person', '--status', 'applicant');
     assert.equal((await cluster.conclave(['member', 'update', 'stranger', '--kind', 'service'], { key })).status, 4);
     for (const endpoints of [cluster.endpoint(1), cluster.webUrl()]) {
-      await is('in_force', ['c/q'], { key: job, endpoints });
-      assert.equal((await check(['c/q'], { key, endpoints })).status, 4);
+      await is('in_force', ['c/q'], { key: job, endpoints, environment: { CONCLAVE_CACHE: 'off' } });
+      assert.equal((await check(['c/q'], { key, endpoints, environment: { CONCLAVE_CACHE: 'off' } })).status, 4);
     }
   });
 
@@ -382,6 +384,6 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
     await propose('repeal', 'Do not deploy it.', '--category', 'release', '--replaces', approved);
     await vote('repeal', 'yes');
     assert.equal(await job(), STATUS.superseded);
-    await is('superseded', [`${approved}-vote/${approved}`]);
+    assert.notEqual((await is('superseded', [`${approved}-vote/${approved}`])).cached_index, '0');
   });
 });

@@ -136,6 +136,7 @@ test('a node lies, log time runs ahead, and a node is silent', async (t) => {
       if (method === 'log.read') result.items = result.items[0]?.index === 1 ? invented : [];
     };
     fs.writeFileSync(assembly.file('trustee1', 'endpoints'), `${relay.endpoint}\n${cluster.endpoint(1)}\n`);
+    fs.rmSync(assembly.file('trustee1', 'replay'), { recursive: true });
     await cluster.local('restart', 'trustee1');
     await assembly.says('trustee1', new RegExp(`node=${relay.endpoint} .*lacks entries[^]*in service`));
   });
@@ -147,6 +148,7 @@ test('a node lies, log time runs ahead, and a node is silent', async (t) => {
       if (method === 'log.read' && (index > 0 || result.items[0]?.index === 1)) result.items = [{ index: ++index, type: 'barrier' }];
     };
     fs.writeFileSync(assembly.file('trustee1', 'endpoints'), `${relay.endpoint}\n${cluster.endpoint(1)}\n`);
+    fs.rmSync(assembly.file('trustee1', 'replay'), { recursive: true });
     await cluster.local('restart', 'trustee1');
     await assembly.says('trustee1', /going on at the next node[^]*in service/);
   });

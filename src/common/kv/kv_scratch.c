@@ -1,7 +1,10 @@
 /* See kv_scratch.h.
  *
  * LMDB keeps the changed pages of a transaction in memory, and reads the others through its map. A
- * commit writes the changed pages to the page cache, without fsync. */
+ * commit writes the changed pages to the page cache, without fsync.
+ *
+ * A saved file has a seal: the sum of the hashes of all other pairs, which each write keeps up to
+ * date. Each transaction begins by removing the seal, so only kv_scratch_save commits one. */
 #include "common/kv/kv_scratch.h"
 
 #include <errno.h>
@@ -9,10 +12,14 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
+#include <xxhash.h>
 
 #include "common/base/buffer.h"
 #include "common/base/memory.h"
+#include "common/base/tree_file.h"
+#include "common/base/tree_meta.h"
 #include "common/kv/kv_environment.h"
 
 /* The map can only grow between two transactions, so it must be much larger than the CHANGED_BYTES
@@ -22,6 +29,10 @@
 /* Commit once the dirty pages may have reached this size, assuming that each write dirties a
  * different page. */
 #define CHANGED_BYTES ((size_t)32 << 20)
+/* A saved file waits longer, because that commit loses what was saved. */
+#define SAVED_CHANGED_BYTES (4 * CHANGED_BYTES)
+
+#define SEAL_KEY slice_of("\0", 1)
 
 struct kv_scratch {
     struct kv base;
@@ -34,6 +45,8 @@ struct kv_scratch {
      * its current page first, and consecutive keys of one kind are mostly neighbours. */
     MDB_cursor *cursors[UINT8_MAX + 1];
     size_t changed_bytes;
+    bool has_name, is_saved;
+    uint64_t sum;       /* only if the file has a name */
     struct buffer pair; /* copy of the pair to write, because LMDB may move the original */
     struct resident_limit *limit;
 };
@@ -51,6 +64,12 @@ static MDB_val val_of(struct slice slice)
     return (MDB_val){.mv_size = slice.size, .mv_data = (void *)(uintptr_t)slice.data};
 }
 
+static uint64_t hash_pair(MDB_val key, MDB_val value)
+{
+    return XXH3_64bits_withSeed(value.mv_data, value.mv_size,
+                                XXH3_64bits(key.mv_data, key.mv_size));
+}
+
 /* Returns the code for a result of LMDB, and remembers a failure. */
 static enum conclave_code result_of(struct kv_scratch *scratch, int rv)
 {
@@ -66,13 +85,23 @@ static enum conclave_code result_of(struct kv_scratch *scratch, int rv)
 
 static int begin_txn(struct kv_scratch *scratch)
 {
-    int rv = mdb_txn_begin(scratch->environment.env, NULL, 0, &scratch->txn);
+    int rv = kv_environment_grow(&scratch->environment, false) == CONCLAVE_OK
+                 ? mdb_txn_begin(scratch->environment.env, NULL, 0, &scratch->txn)
+                 : ENOMEM;
     if (rv == 0) {
         rv = mdb_dbi_open(scratch->txn, NULL, 0, &scratch->environment.database);
     }
     scratch->changed_bytes = 0;
     memset(scratch->cursors, 0, sizeof scratch->cursors);
     return rv;
+}
+
+static int commit_txn(struct kv_scratch *scratch)
+{
+    int rv = mdb_txn_commit(scratch->txn); /* frees it and the cursors, even if it fails */
+    scratch->txn = NULL;
+    scratch->is_saved = false;
+    return rv == 0 ? begin_txn(scratch) : rv;
 }
 
 /* Finds the cursor for a key. Every operation begins with this. */
@@ -92,15 +121,9 @@ static enum conclave_code find_cursor(struct kv_scratch *scratch, struct slice k
 static enum conclave_code after_write(struct kv_scratch *scratch, size_t size)
 {
     scratch->changed_bytes += scratch->environment.page_bytes + size;
-    if (scratch->changed_bytes < CHANGED_BYTES) {
-        return CONCLAVE_OK;
-    }
-    int rv = mdb_txn_commit(scratch->txn); /* frees it and the cursors, even if it fails */
-    scratch->txn = NULL;
-    if (rv == 0 && kv_environment_grow(&scratch->environment, false) != CONCLAVE_OK) {
-        rv = ENOMEM;
-    }
-    return result_of(scratch, rv == 0 ? begin_txn(scratch) : rv);
+    return scratch->changed_bytes < (scratch->is_saved ? SAVED_CHANGED_BYTES : CHANGED_BYTES)
+               ? CONCLAVE_OK
+               : result_of(scratch, commit_txn(scratch));
 }
 
 /* --- The caller's transactions --- */
@@ -197,7 +220,13 @@ static enum conclave_code scratch_put(struct kv_transaction *transaction, struct
     }
     MDB_val put_key = {.mv_size = key.size, .mv_data = pair->data};
     MDB_val put_value = {.mv_size = value.size, .mv_data = pair->data + key.size};
-    int rv = mdb_cursor_put(cursor, &put_key, &put_value, 0);
+    MDB_val old_value = put_value;
+    int rv = mdb_cursor_put(cursor, &put_key, &old_value, scratch->has_name ? MDB_NOOVERWRITE : 0);
+    if (rv == MDB_KEYEXIST) {
+        scratch->sum -= hash_pair(put_key, old_value);
+        rv = mdb_cursor_put(cursor, &put_key, &put_value, 0);
+    }
+    scratch->sum += scratch->has_name ? hash_pair(put_key, put_value) : 0;
     return rv == 0 ? after_write(scratch, value.size) : result_of(scratch, rv);
 }
 
@@ -206,9 +235,53 @@ static enum conclave_code scratch_remove(struct kv_transaction *transaction, str
     struct kv_scratch *scratch = scratch_of(transaction->kv);
     MDB_cursor *cursor;
     TRY(find_cursor(scratch, key, &cursor));
-    TRY(scratch_get(transaction, key, NULL));
+    struct slice value = {.size = 0};
+    TRY(scratch_get(transaction, key, &value));
+    scratch->sum -= scratch->has_name ? hash_pair(val_of(key), val_of(value)) : 0;
     int rv = mdb_cursor_del(cursor, 0);
     return rv == 0 ? after_write(scratch, 0) : result_of(scratch, rv);
+}
+
+/* --- The seal --- */
+
+static int take_seal(struct kv_scratch *scratch)
+{
+    MDB_val key = val_of(SEAL_KEY);
+    MDB_val seal;
+    if (mdb_get(scratch->txn, scratch->environment.database, &key, &seal) != 0 ||
+        seal.mv_size != sizeof scratch->sum) {
+        return MDB_CORRUPTED;
+    }
+    memcpy(&scratch->sum, seal.mv_data, sizeof scratch->sum);
+    scratch->is_saved = true;
+    return mdb_del(scratch->txn, scratch->environment.database, &key, NULL);
+}
+
+static int check_sum(struct kv_scratch *scratch)
+{
+    struct slice key = {.size = 0};
+    struct slice value = {.size = 0};
+    uint64_t sum = 0;
+    while (move(scratch, MDB_NEXT, SEAL_KEY, &key, &value) == CONCLAVE_OK) {
+        sum += hash_pair(val_of(key), val_of(value));
+    }
+    return scratch->failure == CONCLAVE_OK && sum == scratch->sum ? 0 : MDB_CORRUPTED;
+}
+
+enum conclave_code kv_scratch_save(struct kv *kv, struct slice key, struct slice value, bool syncs)
+{
+    struct kv_scratch *scratch = scratch_of(kv);
+    ASSERT(scratch->has_name && !scratch->in_transaction && !scratch->aborted);
+    TRY(scratch_put(&(struct kv_transaction){.kv = kv}, key, value));
+    MDB_val seal_key = val_of(SEAL_KEY);
+    MDB_val seal = {.mv_size = sizeof scratch->sum, .mv_data = &scratch->sum};
+    MDB_env *env = scratch->environment.env;
+    TRY(result_of(scratch,
+                  mdb_put(scratch->txn, scratch->environment.database, &seal_key, &seal, 0)));
+    TRY(result_of(scratch, mdb_env_set_flags(env, MDB_NOSYNC, !syncs)));
+    TRY(result_of(scratch, commit_txn(scratch)));
+    TRY(result_of(scratch, mdb_env_set_flags(env, MDB_NOSYNC, true)));
+    return result_of(scratch, take_seal(scratch));
 }
 
 /* --- The store --- */
@@ -244,11 +317,24 @@ static const struct kv_operations scratch_operations = {
     .close = scratch_close,
 };
 
-/* Creates the environment in a new file. The file has a name only while LMDB opens it. */
-static int open_environment(struct kv_environment *environment, const char *directory)
+static int open_environment(struct kv_scratch *scratch, const char *path)
+{
+    struct kv_environment *environment = &scratch->environment;
+    MDB_stat pages;
+    TRY(mdb_env_create(&environment->env));
+    TRY(mdb_env_set_mapsize(environment->env, FIRST_MAP_BYTES));
+    /* Without MDB_WRITEMAP, because with it a full disk ends the process with SIGBUS. */
+    TRY(mdb_env_open(environment->env, path, MDB_NOSUBDIR | MDB_NOLOCK | MDB_NOSYNC | MDB_NORDAHEAD,
+                     0600));
+    TRY(mdb_env_stat(environment->env, &pages));
+    environment->page_bytes = pages.ms_psize;
+    return begin_txn(scratch);
+}
+
+/* Creates a file that has a name only while LMDB opens it. */
+static int open_temporary(struct kv_scratch *scratch, const char *directory)
 {
     char path[PATH_MAX];
-    MDB_stat pages;
     if ((size_t)snprintf(path, sizeof path, "%s/conclave-XXXXXX", directory) >= sizeof path) {
         return ENAMETOOLONG;
     }
@@ -256,30 +342,53 @@ static int open_environment(struct kv_environment *environment, const char *dire
     if (file < 0) {
         return errno;
     }
-    int rv = mdb_env_create(&environment->env);
-    if (rv == 0) {
-        rv = mdb_env_set_mapsize(environment->env, FIRST_MAP_BYTES);
-    }
-    if (rv == 0) {
-        /* Without MDB_WRITEMAP, because with it a full disk ends the process with SIGBUS. */
-        rv = mdb_env_open(environment->env, path,
-                          MDB_NOSUBDIR | MDB_NOLOCK | MDB_NOSYNC | MDB_NORDAHEAD, 0600);
-    }
+    int rv = open_environment(scratch, path);
     if (unlink(path) != 0 && rv == 0) {
         rv = errno;
     }
     (void)close(file); /* an error is harmless: nothing was written to this descriptor */
-    if (rv == 0) {
-        rv = mdb_env_stat(environment->env, &pages);
-        environment->page_bytes = pages.ms_psize;
-    }
     return rv;
+}
+
+/* Creates the file with the meta pages that tree_walk_whole expects, or else checks its pages. */
+static int prepare_file(const char *path, bool is_new)
+{
+    struct tree_found found;
+    int file = open(path, O_RDWR | O_NOFOLLOW | O_CLOEXEC | (is_new ? O_CREAT | O_EXCL : 0), 0600);
+    if (file < 0) {
+        return errno;
+    }
+    enum conclave_code code = is_new ? tree_meta_make(file, TREE_FILE_PAGE_BYTES)
+                                     : tree_walk_whole(file, false, &found);
+    (void)close(file); /* LMDB notices if the meta pages were not written */
+    return code == CONCLAVE_OK ? 0 : code == CONCLAVE_DISK_FULL ? ENOSPC : EIO;
+}
+
+static int open_named(struct kv_scratch *scratch, const char *path, enum kv_scratch_mode mode)
+{
+    int file;
+    struct stat status;
+    scratch->has_name = true;
+    TRY(mode == KV_SCRATCH_REOPEN ? 0 : prepare_file(path, mode == KV_SCRATCH_CREATE));
+    TRY(open_environment(scratch, path));
+    TRY(mdb_env_get_fd(scratch->environment.env, &file)); /* the path may be another file by now */
+    if (fstat(file, &status) != 0 || status.st_uid != geteuid() || (status.st_mode & 022) != 0) {
+        return EACCES;
+    }
+    TRY(mode == KV_SCRATCH_CREATE ? 0 : take_seal(scratch));
+    return mode == KV_SCRATCH_REOPEN ? 0 : check_sum(scratch);
 }
 
 enum conclave_code kv_scratch_open(const char *directory, struct resident_limit *limit,
                                    struct kv **kv)
 {
-    ASSERT(directory != NULL && kv != NULL);
+    return kv_scratch_open_as(directory, KV_SCRATCH_TEMPORARY, limit, kv);
+}
+
+enum conclave_code kv_scratch_open_as(const char *path, enum kv_scratch_mode mode,
+                                      struct resident_limit *limit, struct kv **kv)
+{
+    ASSERT(path != NULL && kv != NULL);
     struct kv_scratch *scratch = memory_allocate_zeroed(1, sizeof *scratch);
     if (scratch == NULL) {
         errno = ENOMEM;
@@ -288,10 +397,8 @@ enum conclave_code kv_scratch_open(const char *directory, struct resident_limit 
     scratch->base.operations = &scratch_operations;
     scratch->limit = limit;
     buffer_init(&scratch->pair, KV_KEY_BYTES + KV_VALUE_BYTES);
-    int rv = open_environment(&scratch->environment, directory);
-    if (rv == 0) {
-        rv = begin_txn(scratch);
-    }
+    int rv = mode == KV_SCRATCH_TEMPORARY ? open_temporary(scratch, path)
+                                          : open_named(scratch, path, mode);
     if (rv != 0) {
         scratch_close(&scratch->base);
         errno = rv > 0 ? rv : EIO; /* LMDB's own errors are negative */

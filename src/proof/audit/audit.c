@@ -335,7 +335,7 @@ static enum conclave_code process_envelope(struct audit_case *command)
     bool ok = command->code == CONCLAVE_OK;
     bool ours =
         slice_equal(envelope->cluster, slice_of(audit->cluster_id, sizeof audit->cluster_id));
-    TRY(audit_member(audit, envelope->author, &command->author));
+    TRY(audit_find_author(command));
     if (ok && !ours) {
         return audit_fault_of(command,
                               "a command that was signed for another cluster was accepted");
@@ -410,6 +410,7 @@ static enum conclave_code replay_batch(struct audit *audit, const struct audit_e
         audit->key_checks[i].accepted = entry->commands[i].code == CONCLAVE_OK;
         audit->key_checks[i].disputed = entry->commands[i].code == CONCLAVE_BAD_SIGNATURE;
         audit->key_checks[i].key_count = 0;
+        audit->key_checks[i].has_only_key = false;
     }
     buffer_clear(&audit->batch);
     const struct batch_parts parts = {

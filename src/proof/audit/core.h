@@ -21,6 +21,7 @@
 struct audit_replayed {
     struct audit_person member; /* the member that audit_member returned last */
     struct buffer keys;         /* the array to which member.keys points */
+    struct audit_key only_key;  /* used instead of `keys` by audit_find_author */
     bool within_entry;          /* true while the commands of the last replayed entry are checked */
     struct buffer new_keys;     /* the keys that the entry's accepted commands have named so far */
     char chair_role[1][LIMIT_LABEL_BYTES + 1];
@@ -37,6 +38,7 @@ struct audit {
     struct audit_checker checker;
     uint64_t founded_index; /* index of the last entry that founded or restored a cluster */
     uint64_t batch_index;   /* index of the last entry that was a batch */
+    uint64_t resumed_index; /* the last entry before audit_resume; 0: none */
     struct audit_people people;
     struct audit_asks asks;
     struct audit_nodes nodes;
@@ -116,8 +118,8 @@ void audit_replayed_close(struct audit_replayed *replayed);
  * ballots, and changes of log time. Used if the auditor keeps no records of its own. */
 enum conclave_code audit_replayed_apply(const struct audit_case *command) MUST_USE;
 
-/* Counts the decisions in the replayed state. */
-enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided) MUST_USE;
+/* Like audit_member, for the author of a command. */
+enum conclave_code audit_find_author(struct audit_case *command) MUST_USE;
 
 /* Checks that a key of the person signed the command at this position of the current entry, or
  * defers the check (signature.c). Accepts replaced, removed or revoked keys only if `ended` is set.

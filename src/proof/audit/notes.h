@@ -2,7 +2,7 @@
  *
  * They are in the same key-value store as the replayed state, so that they need not fit into
  * memory. They have key spaces that the state machine does not use, and are not part of its digest.
- * The store does not outlive the process, so values are structs as they are in memory.
+ * Only the same build reads the store, so values are structs as they are in memory.
  *
  *   space       parts                   value                               written in
  *   APPLIED     nonce, expiry, member   empty; the command took effect      audit.c

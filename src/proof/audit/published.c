@@ -126,6 +126,9 @@ static enum conclave_code check_replayed(struct audit *audit,
     if (code != CONCLAVE_OK) {
         return audit_is_failure(code) ? code : fault_undecided(audit, published);
     }
+    if (audit->resumed_index > 0 && published->index <= audit->resumed_index) {
+        return fault_twice(audit, published);
+    }
     const struct audit_note_key key =
         audit_note_key_of(AUDIT_SPACE_PUBLISHED, slice_of(hash, sizeof hash), 0);
     code = audit_note_read(audit->replay.kv, key, NULL);
@@ -190,7 +193,7 @@ enum conclave_code audit_finish(struct audit *audit)
         return audit_fault_at(audit, audit->founded_index, "%s", audit->no_note.text);
     }
     if (audit->proof_only) {
-        TRY(audit_replayed_count(audit, &decided));
+        TRY(audit_replay_count(&audit->replay, &decided));
     }
     if (decided != audit->summary.decisions) {
         return audit_fault_at(

@@ -6,6 +6,7 @@
 #include "common/codec/envelope.h"
 #include "governance/cluster/restore.h"
 #include "governance/machine.h"
+#include "governance/state/keys.h"
 #include "common/kv/kv_memory.h"
 
 /* A batch being applied. */
@@ -271,6 +272,10 @@ static bool vouch(void *context, const struct machine_signature *signature)
     }
     struct audit_key_check *check = &replaying->replay->key_checks[signature->position];
     if (!signature->in_force) {
+        check->has_only_key = signature->keys.size == sizeof check->only_key;
+        if (check->has_only_key) {
+            memcpy(check->only_key, signature->keys.data, sizeof check->only_key);
+        }
         return !check->disputed;
     }
     if (check->accepted) {
@@ -361,6 +366,20 @@ enum conclave_code audit_replay_may_restore(const struct audit_replay *replay, s
     enum conclave_code code = machine_may_restore(transaction, id, may);
     kv_abort(transaction);
     return code;
+}
+
+enum conclave_code audit_replay_count(const struct audit_replay *replay, uint64_t *decided)
+{
+    struct kv_transaction *transaction;
+    uint8_t next[KV_KEY_BYTES + 1] = {KEY_DECISION};
+    struct slice key;
+    TRY(kv_begin(replay->kv, false, &transaction));
+    enum conclave_code code = kv_seek(transaction, slice_of(next, 1), &key, NULL);
+    for (*decided = 0; code == CONCLAVE_OK && key.data[0] == KEY_DECISION; ++*decided) {
+        code = kv_seek(transaction, kv_key_after(key, next), &key, NULL);
+    }
+    kv_abort(transaction);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code audit_replay_query(const struct audit_replay *replay, uint64_t index,

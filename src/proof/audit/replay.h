@@ -61,6 +61,9 @@ struct audit_key_check {
     bool repeated;      /* set by the replay: the command is a copy of an earlier one */
     uint32_t key_count; /* number of `keys` that the auditor must try; 0: nothing to check */
     uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES];
+    /* Set by the replay if it has seen that the author had just this key in force. */
+    bool has_only_key;
+    uint8_t only_key[AUTH_PUBLIC_KEY_BYTES];
 };
 
 struct audit_replay {
@@ -129,6 +132,10 @@ enum conclave_code audit_replay_has_code(const struct audit_replay *replay, stru
 /* Asks the state machine whether the member `id` may sign a restore after the last entry. */
 enum conclave_code audit_replay_may_restore(const struct audit_replay *replay, struct slice id,
                                             bool *may) MUST_USE;
+
+/* Counts the decisions in the state. */
+enum conclave_code audit_replay_count(const struct audit_replay *replay, uint64_t *decided)
+    MUST_USE;
 
 /* Queries the state after the last entry, `index`. */
 enum conclave_code audit_replay_query(const struct audit_replay *replay, uint64_t index,

@@ -1,7 +1,6 @@
 /* An audit without a second opinion has no records of its own. This file reads the data that the
- * proof needs from the replayed state instead: the members' keys, and the decided questions. */
+ * proof needs from the replayed state instead: the members' keys. */
 #include "proof/audit/core.h"
-#include "common/codec/writer.h"
 
 void audit_replayed_open(struct audit_replayed *replayed)
 {
@@ -100,6 +99,21 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
     return audit_is_failure(code) ? code : CONCLAVE_OK;
 }
 
+enum conclave_code audit_find_author(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    struct audit_replayed *replayed = &audit->replayed;
+    const struct audit_key_check *check = &audit->key_checks[command->position];
+    if (!audit->proof_only || !check->accepted || check->repeated || !check->has_only_key) {
+        return audit_member(audit, command->envelope->author, &command->author);
+    }
+    /* Only a key in force can sign a command that takes effect, so no query is needed. */
+    memcpy(replayed->only_key.bytes, check->only_key, sizeof check->only_key);
+    replayed->member = (struct audit_person){.keys = &replayed->only_key, .key_count = 1};
+    command->author = &replayed->member;
+    return CONCLAVE_OK;
+}
+
 /* --- Commands --- */
 
 /* Records the first key of a stranger whom member.answer has admitted. */
@@ -140,47 +154,4 @@ enum conclave_code audit_replayed_apply(const struct audit_case *command)
         buffer_append(&audit->replayed.new_keys, key.data, key.size);
     }
     return audit->replayed.new_keys.status;
-}
-
-/* --- Decisions --- */
-
-/* Counts the page of decision.list that `params` asks for. Replaces `params` by those of the next
- * page, or clears them after the last page. */
-static enum conclave_code count_page(const struct audit *audit, struct buffer *params,
-                                     uint64_t *decided)
-{
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_query(audit, "decision.list", buffer_slice(params), &answer);
-    if (code == CONCLAVE_OK) {
-        code = codec_parse(&tree, buffer_slice(&answer));
-    }
-    const msgpack_object *items = value_get(&tree.root, "items");
-    *decided += value_count(items);
-    buffer_clear(params);
-    if (value_true(value_get(&tree.root, "more"))) {
-        const msgpack_object *last = value_item(items, value_count(items) - 1);
-        struct codec_map map = codec_map_begin(params);
-        codec_write_text(params, "after");
-        codec_write_string(params, value_bytes(value_get(last, "id")));
-        codec_map_end(map);
-    }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
-    return code == CONCLAVE_OK ? params->status : code;
-}
-
-enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided)
-{
-    struct buffer params;
-    buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, 0);
-    enum conclave_code code = params.status;
-    *decided = 0;
-    while (code == CONCLAVE_OK && params.size > 0) {
-        code = count_page(audit, &params, decided);
-    }
-    buffer_close(&params);
-    return code;
 }

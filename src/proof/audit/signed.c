@@ -9,14 +9,6 @@ static const char note_name[] = "the checkpoint that came with the log";
 
 /* --- The tree --- */
 
-enum conclave_code audit_expect_note(struct audit *audit, struct slice note)
-{
-    ASSERT(audit != NULL && audit->summary.entries == 0);
-    buffer_clear(&audit->note);
-    buffer_append(&audit->note, note.data, note.size);
-    return audit->note.status;
-}
-
 /* Trusts the key with which a chair signed a change of the signer set (`link`), by adding it to
  * `signers`. With `now`, the author must be allowed to sign it and the key must be in force.
  * Otherwise any present or former key of the author is accepted. */
@@ -42,7 +34,7 @@ enum conclave_code audit_expect_link(struct audit *audit, struct slice bytes)
     ASSERT(audit != NULL && !audit->fault.found);
     struct signers_link link;
     struct codec_error error;
-    if (audit->summary.entries == 0) {
+    if (audit->summary.last_index == audit->resumed_index) {
         audit->note_linked = true; /* the link itself is read from the log later */
         return CONCLAVE_OK;
     }
@@ -162,6 +154,18 @@ static enum conclave_code verify_note(struct audit *audit, uint64_t index)
     }
     audit->summary.final_size = expected.at;
     return audit_expect_add(&audit->replay.expect, &expected);
+}
+
+enum conclave_code audit_expect_note(struct audit *audit, struct slice note)
+{
+    ASSERT(audit != NULL && audit->summary.last_index == audit->resumed_index);
+    buffer_clear(&audit->note);
+    buffer_append(&audit->note, note.data, note.size);
+    if (audit->note.status != CONCLAVE_OK || audit->resumed_index == 0) {
+        return audit->note.status;
+    }
+    TRY(verify_note(audit, audit->resumed_index));
+    return prove_note(audit);
 }
 
 /* Reads the signer set from the genesis command. Genesis may have no keys if there is no checkpoint

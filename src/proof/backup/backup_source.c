@@ -115,7 +115,9 @@ static void pass_on(struct joining *joining, struct slice line)
 
 static void pass_line(struct joining *joining)
 {
-    pass_on(joining, slice_of(joining->text, joining->size));
+    if (joining->number > joining->source->skipped) {
+        pass_on(joining, slice_of(joining->text, joining->size));
+    }
 }
 
 /* Moves to the next part. After the last part, starts the next stage at the first part. */
@@ -125,7 +127,8 @@ static void leave_part(struct joining *joining)
     if (joining->number < joining->parts.count) {
         joining->number++;
     } else {
-        joining->number = 1;
+        unsigned skipped = joining->source->skipped;
+        joining->number = skipped < joining->parts.count ? skipped + 1 : joining->parts.count;
         joining->stage++;
     }
 }
@@ -298,6 +301,7 @@ static enum conclave_code open_joined(struct backup_source *source, const char *
     backup_hash_begin(&joining->joined_hash);
     source->size_bytes = joining->parts.size_bytes;
     source->parts = joining->parts.count;
+    memcpy(source->sha256, joining->parts.sha256, sizeof source->sha256);
     source->error.text[0] = '\0';
     return CONCLAVE_OK;
 }

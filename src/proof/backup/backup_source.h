@@ -22,9 +22,12 @@
 bool backup_line_check(struct slice line, char problem[BOUNDS_PROBLEM_BYTES]) MUST_USE;
 
 struct backup_source {
-    FILE *file;                 /* cannot seek, and may have no descriptor; close it with fclose */
-    uint64_t size_bytes;        /* the backup's size on disk; 0: unknown */
-    unsigned parts;             /* number of parts; 0: a full backup in a single file */
+    FILE *file;          /* cannot seek, and may have no descriptor; close it with fclose */
+    uint64_t size_bytes; /* the backup's size on disk; 0: unknown */
+    unsigned parts;      /* number of parts; 0: a full backup in a single file */
+    char sha256[2 * BACKUP_SHA256_BYTES + 1]; /* the checksum of the last part */
+    /* If set before the first read, the lines of so many parts are left out. */
+    unsigned skipped;
     enum conclave_code failure; /* after a failed read: IO, or NOT_PROVEN for a damaged part */
     struct codec_error error;
 };

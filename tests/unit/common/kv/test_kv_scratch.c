@@ -8,6 +8,7 @@
 #include <cmocka.h>
 #include <endian.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -181,6 +182,112 @@ static void the_directory_must_exist(void **state)
     assert_null(kv);
 }
 
+/* --- Saved files --- */
+
+#define SAVED_PAIRS 60u
+
+static char saved[64];
+
+static enum conclave_code open_saved(void)
+{
+    kv_close(contract.kv);
+    contract.kv = NULL;
+    return kv_scratch_open_as(saved, KV_SCRATCH_CHECK, NULL, &contract.kv);
+}
+
+static void save(void)
+{
+    assert_int_equal(kv_scratch_save(contract.kv, slice_of("note", 4), slice_of("", 0), false),
+                     CONCLAVE_OK);
+}
+
+/* Writes values of `size` bytes, which all equal their key of one byte. */
+static void put_pairs(size_t size)
+{
+    struct kv_transaction *transaction;
+    uint8_t value[VALUE_BYTES];
+    assert_int_equal(kv_begin(contract.kv, true, &transaction), CONCLAVE_OK);
+    for (uint8_t key = 1; key <= SAVED_PAIRS; key++) {
+        memset(value, key, size);
+        assert_int_equal(kv_put(transaction, slice_of(&key, 1), slice_of(value, size)),
+                         CONCLAVE_OK);
+    }
+    assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
+}
+
+static void expect_pairs(size_t size)
+{
+    struct kv_transaction *transaction;
+    uint8_t value[VALUE_BYTES];
+    struct slice found;
+    assert_int_equal(kv_begin(contract.kv, false, &transaction), CONCLAVE_OK);
+    for (uint8_t key = 1; key <= SAVED_PAIRS; key++) {
+        memset(value, key, size);
+        assert_int_equal(kv_get(transaction, slice_of(&key, 1), &found), CONCLAVE_OK);
+        assert_true(slice_equal(found, slice_of(value, size)));
+    }
+    kv_abort(transaction);
+}
+
+static int setup_named(void **state)
+{
+    (void)state;
+    (void)snprintf(saved, sizeof saved, "/tmp/conclave-test-saved-XXXXXX");
+    assert_int_equal(close(mkstemp(saved)), 0);
+    assert_int_equal(unlink(saved), 0);
+    return (int)kv_scratch_open_as(saved, KV_SCRATCH_CREATE, NULL, &contract.kv);
+}
+
+static int teardown_named(void **state)
+{
+    (void)state;
+    kv_close(contract.kv);
+    return unlink(saved);
+}
+
+static void the_seal_follows_all_writes(void **state)
+{
+    it_agrees_with_the_store_in_memory(state);
+    save();
+    assert_int_equal(open_saved(), CONCLAVE_OK);
+}
+
+static void unsaved_changes_are_never_opened(void **state)
+{
+    (void)state;
+    put_pairs(100);
+    save();
+    put_pairs(50);
+    assert_int_equal(open_saved(), CONCLAVE_OK);
+    expect_pairs(100);
+    for (unsigned i = 0; i < 1000; i++) {
+        put_pairs(50);
+    }
+    assert_int_not_equal(open_saved(), CONCLAVE_OK);
+}
+
+static void a_flipped_bit_is_noticed_or_harmless(void **state)
+{
+    (void)state;
+    unsigned noticed = 0;
+    uint8_t byte;
+    put_pairs(100);
+    save();
+    int file = open(saved, O_RDWR | O_CLOEXEC);
+    for (off_t at = 0; pread(file, &byte, 1, at) == 1; at++) {
+        assert_int_equal(pwrite(file, &(uint8_t){(uint8_t)(byte ^ 1u << at % 7)}, 1, at), 1);
+        if (open_saved() == CONCLAVE_OK) {
+            expect_pairs(100);
+        } else {
+            noticed++;
+        }
+        assert_int_equal(pwrite(file, &byte, 1, at), 1);
+    }
+    assert_int_equal(close(file), 0);
+    assert_true(noticed >= SAVED_PAIRS * 101);
+    assert_int_equal(open_saved(), CONCLAVE_OK);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -193,6 +300,11 @@ int main(void)
         cmocka_unit_test_setup_teardown(it_agrees_with_the_store_in_memory, setup, teardown),
         cmocka_unit_test_setup_teardown(a_failed_write_is_remembered, setup, teardown),
         cmocka_unit_test_setup_teardown(an_aborted_write_ends_the_store, setup, teardown),
+        cmocka_unit_test_setup_teardown(the_seal_follows_all_writes, setup_named, teardown_named),
+        cmocka_unit_test_setup_teardown(unsaved_changes_are_never_opened, setup_named,
+                                        teardown_named),
+        cmocka_unit_test_setup_teardown(a_flipped_bit_is_noticed_or_harmless, setup_named,
+                                        teardown_named),
         cmocka_unit_test(the_directory_must_exist),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

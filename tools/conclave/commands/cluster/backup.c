@@ -137,13 +137,19 @@ static int verify_and_copy(struct cli *cli, struct backup_next *locked, struct r
     struct backup_access access = {.state = PRIVATE_MISSING};
     struct verify_wish wish = {.path = args_word(&cli->args, 0),
                                .first_receipt = 1,
+                               .cache = args_text(&cli->args, "cache"),
                                .taken_ms = &result->taken_ms,
                                .summary = &summary,
                                .access = &access};
     TRY(tlog_named_cluster(cli, cluster_id, &named));
     TRY(backup_check(cli, wish.path));
     struct stat file;
-    if (locked != NULL && stat(wish.path, &file) == 0 && !S_ISDIR(file.st_mode)) {
+    bool is_file = stat(wish.path, &file) == 0 && !S_ISDIR(file.st_mode);
+    if (wish.cache != NULL && (is_file || cli->args.word_count > 1 || wish.cache[0] == '\0')) {
+        return cli_usage(cli, "--cache DIR needs a directory from `backup save --incremental`, and "
+                              "no receipts");
+    }
+    if (locked != NULL && is_file) {
         return cli_usage(cli, "only a directory from `backup save --incremental` can be copied");
     }
     TRY(locked == NULL ? 0 : backup_next_open(cli, locked, wish.path));
@@ -193,6 +199,9 @@ static const struct args_option verify_options[] = {
     {.name = "assembly",
      .argument = "NAME",
      .help = "Give the metrics this label, on a machine that backs up several assemblies"},
+    {.name = "cache",
+     .argument = "DIR",
+     .help = "Keep the replay in DIR/verified, and replay only new parts next time"},
     {.name = "copy-to",
      .argument = "REMOTE:PATH",
      .help = "Copy the verified directory with rclone, into a folder of its own there"},
@@ -273,7 +282,10 @@ static const struct command backup_commands[] = {
      .manual = "The metrics are the exit status and the time at which the backup was saved. The "
                "systemd unit conclave-backup.timer saves and verifies a backup every night. A "
                "failed copy has the exit status 1, and a metric of its own. A copy never replaces "
-               "or deletes a part.",
+               "or deletes a part. With --cache, earlier parts are only compared with their "
+               "checksums, and new ones get no second opinion. Everything is verified again after "
+               "a week, a secret poll, a failure, "
+               "a change of the program, or growth by a quarter, and always below 10,000 commands.",
      .examples = "conclave backup verify hive.backup --cluster 59a7b4e3562e6d723599209c00ddf91e\n"
                  "conclave backup verify hive.backup ./receipts/*.tlog-proof\n",
      .options = verify_options,

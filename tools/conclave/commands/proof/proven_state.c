@@ -22,6 +22,70 @@ static const char *scratch_directory(void)
     return named != NULL && named[0] != '\0' ? named : "/var/tmp";
 }
 
+/* Returns the directory of this cluster's cache, or NULL if none is wanted. */
+static const char *cache_directory(const struct proven_state *state)
+{
+    struct scope *scope = &state->cli->scope;
+    const char *cluster = scope_hex(scope, state->cache.subject);
+    const char *named = getenv("CONCLAVE_CACHE");
+    const char *caches = getenv("XDG_CACHE_HOME");
+    const char *home = getenv("HOME");
+    if (named != NULL && named[0] != '\0') {
+        return strcmp(named, "off") == 0 ? NULL : scope_format(scope, "%s/%s", named, cluster);
+    }
+    if (caches != NULL && caches[0] == '/') {
+        return scope_format(scope, "%s/conclave/%s", caches, cluster);
+    }
+    return home != NULL && home[0] == '/'
+               ? scope_format(scope, "%s/.cache/conclave/%s", home, cluster)
+               : NULL;
+}
+
+/* Goes on without the cache. This is not among the verdict's warnings, which doubt the proof. */
+static void give_up_cache(struct proven_state *state, const char *problem)
+{
+    const struct output *output = &state->cli->output;
+    if (!output->json && !output->quiet) {
+        fprintf(output->error, "conclave: the cache %s (CONCLAVE_CACHE) cannot be used: %s\n",
+                state->cache.directory, problem);
+    }
+    state->cache.directory = NULL;
+}
+
+static enum conclave_code open_replay(struct proven_state *state)
+{
+    enum conclave_code code = replay_open(&state->replay, scratch_directory(), &state->cache);
+    state->cache.starts_anew = state->has_challenge = false;
+    state->error.text[0] = '\0';
+    state->hint = NULL;
+    if (state->replay.cache_problem != NULL) {
+        give_up_cache(state, state->replay.cache_problem);
+    }
+    if (code != CONCLAVE_OK) {
+        replay_close(&state->replay);
+        codec_error_set(&state->error, "a temporary file cannot be created in %.120s",
+                        scratch_directory());
+        state->hint = "set TMPDIR to a directory with free space";
+    }
+    return code;
+}
+
+static void save_replay(struct proven_state *state)
+{
+    enum conclave_code code = replay_save(&state->replay);
+    if (code != CONCLAVE_OK) {
+        give_up_cache(state, conclave_code_text(code));
+    }
+}
+
+void proven_state_rest(struct proven_state *state)
+{
+    if (state->replay.cache.store != NULL) {
+        save_replay(state);
+        replay_close(&state->replay);
+    }
+}
+
 /* Sets the anchor to the signers of the newest known checkpoint, or else to the founders. */
 static int find_anchor(struct proven_state *state)
 {
@@ -55,23 +119,23 @@ int proven_state_open(struct proven_state *state, struct cli *cli)
     tlog_checkpoint_init(&state->checkpoint);
     buffer_init(&state->challenge, LIMIT_COMMAND_BYTES);
     buffer_init(&state->answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = replay_open(&state->replay, scratch_directory());
-    if (code != CONCLAVE_OK) {
-        return cli_error(cli, code, "set TMPDIR to a directory with free space",
-                         "a temporary file cannot be created in %s", scratch_directory());
-    }
     int status = tlog_named_cluster(cli, state->cluster_id, &state->is_pinned);
     state->is_pinned = state->is_pinned || cli->context != NULL;
     TRY(status);
     TRY(tlog_cluster(cli, state->cluster_id));
     TRY(find_anchor(state));
+    state->cache.subject = slice_of(state->cluster_id, sizeof state->cluster_id);
+    state->cache.directory = cache_directory(state);
     state->heads.is_pinned = state->is_pinned;
     return endpoint_heads_ask(&state->heads, cli, &state->anchor);
 }
 
 void proven_state_close(struct proven_state *state)
 {
-    replay_close(&state->replay);
+    if (state->replay.audit != NULL) {
+        save_replay(state);
+        replay_close(&state->replay);
+    }
     tlog_checkpoint_close(&state->checkpoint);
     buffer_close(&state->challenge);
     buffer_close(&state->answer);
@@ -207,6 +271,7 @@ static enum conclave_code compare(struct proven_state *state, const struct repla
 {
     if (state->replay.leaves != head->leaves ||
         replay_compare(&state->replay, head) != REPLAY_SAME ||
+        replay_compare(&state->replay, &state->proven) != REPLAY_SAME ||
         !replay_is_final(&state->replay, state->cluster_id,
                          buffer_slice(&state->checkpoint.note))) {
         codec_error_set(&state->error, "the log is not the one that the nodes have signed");
@@ -239,13 +304,33 @@ static enum conclave_code compare(struct proven_state *state, const struct repla
     return CONCLAVE_OK;
 }
 
+/* Replays up to `head`. Starts again if the cache has failed, or may be of another history. */
+static enum conclave_code reach(struct proven_state *state, const struct replay_head *head)
+{
+    for (;;) {
+        enum conclave_code code = replay_log(state, head->leaves);
+        code = code == CONCLAVE_OK ? compare(state, head) : code;
+        if (replay_has_cache_failed(&state->replay)) {
+            give_up_cache(state, conclave_code_text(kv_scratch_failure(state->replay.store)));
+        } else if (code != CONCLAVE_NOT_PROVEN || state->replay.resumed_index == 0) {
+            return code;
+        }
+        replay_close(&state->replay);
+        state->cache.starts_anew = true;
+        TRY(open_replay(state));
+    }
+}
+
 enum conclave_code proven_state_advance(struct proven_state *state)
 {
-    ASSERT(state != NULL && state->replay.audit != NULL);
+    ASSERT(state != NULL);
+    /* Lock the cache first, so that no other process advances it beyond the checkpoint. */
+    TRY(state->replay.audit == NULL ? open_replay(state) : CONCLAVE_OK);
     struct scope scope = {.parent = &state->cli->scope};
     state->error.text[0] = '\0';
     state->hint = NULL;
-    uint64_t least = state->replay.leaves;
+    bool has_replayed = state->replay.index > state->replay.resumed_index;
+    uint64_t least = most(state->proven.leaves, has_replayed ? state->replay.leaves : 0);
     for (size_t i = 0; i < PROVEN_STATE_KNOWN; i++) {
         least = most(least, state->known[i].size);
     }
@@ -253,11 +338,9 @@ enum conclave_code proven_state_advance(struct proven_state *state)
     const struct checkpoint *newest = &state->checkpoint.verdict.checkpoint;
     const struct replay_head head = {newest->size, newest->root};
     if (code == CONCLAVE_OK) {
-        code = replay_log(state, head.leaves);
+        code = reach(state, &head);
     }
-    if (code == CONCLAVE_OK) {
-        code = compare(state, &head);
-    }
+    state->proven = code == CONCLAVE_OK ? head : state->proven;
     state->replay.covered = code == CONCLAVE_OK;
     scope_clear(&scope);
     return code;

@@ -7,6 +7,9 @@
  * checkpoint or a log that is not valid (NOT_PROVEN), a log that contradicts a checkpoint of this
  * machine or of another endpoint (FORK), and the errors of the client.
  *
+ * The replay continues from the user's cache. If that does not lead to the checkpoint, it starts
+ * again from the first entry, so the cache never changes a verdict.
+ *
  * An old checkpoint is as valid as the newest. A remembered one rules out those before it, and
  * proven_state_challenge rules out all of them. */
 #ifndef CONCLAVE_PROVEN_STATE_H
@@ -28,8 +31,10 @@ struct proven_state {
     struct endpoint_heads heads;
     struct tlog_checkpoint checkpoint; /* the one that covers the replay */
     struct replay replay;
-    struct buffer challenge; /* a signed command that the log must have; empty: none */
-    bool has_challenge;      /* the replay has passed that command */
+    struct replay_cache_wish cache;
+    struct replay_head proven; /* by the last advance */
+    struct buffer challenge;   /* a signed command that the log must have; empty: none */
+    bool has_challenge;        /* the replay has passed that command */
     struct buffer answer;
     struct codec_error error; /* why the last advance failed; "": the client has the reason */
     const char *hint;
@@ -43,6 +48,9 @@ void proven_state_close(struct proven_state *state);
 /* Advances the replay to a final checkpoint that covers all that the endpoint has. Prints nothing.
  * After an error with the exit status 5 it may be called again. */
 enum conclave_code proven_state_advance(struct proven_state *state) MUST_USE;
+
+/* Saves the replay, and leaves the cache to other processes until the next advance. */
+void proven_state_rest(struct proven_state *state);
 
 /* Remembers the cluster's checkpoint beside the receipts, so that no later run accepts an older
  * one. Returns 0, or the exit status. */

@@ -75,6 +75,11 @@ int verify_settle(struct verify *verify)
         (void)audit_signature_fault(verify->audit, wrong);
         return report_audit_fault(verify);
     }
+    if (verify->cache.store != NULL && kv_scratch_failure(verify->cache.store) != CONCLAVE_OK) {
+        warnings_now(verify->cli, "the cache in %s cannot be used: %s", verify->wish->cache,
+                     conclave_code_text(kv_scratch_failure(verify->cache.store)));
+        return VERIFY_AGAIN;
+    }
     return verify_scratch_failure(&verify->scratch) == CONCLAVE_OK
                ? 0
                : verify_scratch_error(&verify->scratch, verify->cli);
@@ -292,12 +297,20 @@ static int run_audit(struct verify *verify)
 {
     struct cli *cli = verify->cli;
     const struct verify_wish *wish = verify->wish;
+    if (verify->use != VERIFY_CACHE_NONE && !verify_cache_open(verify)) {
+        return VERIFY_AGAIN;
+    }
+    bool continues = verify->use == VERIFY_CACHE_CONTINUE;
+    struct kv *cached = verify->cache.store;
     const struct audit_options options = {.cluster_id = wish->cluster_id,
-                                          .store = verify->scratch.store,
+                                          .store = cached != NULL ? cached : verify->scratch.store,
                                           .heap = verify->scratch.heap,
-                                          .proof_only = verify->dispute != NULL};
+                                          .proof_only = verify->dispute != NULL || continues};
     if (audit_open_with(&options, &verify->audit) != CONCLAVE_OK) {
         return verify_out_of_memory(verify);
+    }
+    if (continues) {
+        audit_resume(verify->audit, &verify->kept.progress);
     }
     for (size_t i = wish->first_receipt; i < cli->args.word_count; i++) {
         TRY(expect_receipt(verify, args_word(&cli->args, i), wish->cluster_id));
@@ -305,7 +318,7 @@ static int run_audit(struct verify *verify)
     audit_set_checker(verify->audit, verify_signatures_checker(verify->signatures));
     int status = read_lines(verify);
     audit_set_checker(verify->audit, (struct audit_checker){.defer = NULL});
-    TRY(status);
+    TRY(continues && verify->fault->code != CONCLAVE_OK ? VERIFY_AGAIN : status);
     if (wish->summary != NULL) {
         audit_summary(verify->audit, wish->summary);
     }
@@ -314,6 +327,9 @@ static int run_audit(struct verify *verify)
     }
     if (wish->access != NULL) {
         TRY(backup_access_read(cli, verify->audit, wish->path, wish->access));
+    }
+    if (cached != NULL) {
+        verify_cache_save(verify);
     }
     return wish->proven != NULL ? wish->proven(cli, verify->audit, verify->dispute, wish->context)
                                 : verify_print(verify);
@@ -333,13 +349,14 @@ static int open_and_run(struct verify *verify)
     verify_scratch_open(&verify->scratch, verify->cli);
     int status = run_audit(verify);
     audit_close(verify->audit);
+    replay_cache_close(&verify->cache);
     verify_scratch_close(&verify->scratch);
     verify_signatures_close(verify->signatures);
     return status;
 }
 
 /* Reads the file once. A fault of the file is returned in `fault`, and not printed. */
-static int read_file(struct cli *cli, const struct verify_wish *wish,
+static int read_file(struct cli *cli, const struct verify_wish *wish, enum verify_cache_use use,
                      const struct verify_fault *dispute, struct verify_fault *fault)
 {
     struct verify *verify = memory_allocate_zeroed(1, sizeof *verify);
@@ -349,7 +366,9 @@ static int read_file(struct cli *cli, const struct verify_wish *wish,
     verify->cli = cli;
     verify->wish = wish;
     verify->dispute = dispute;
+    verify->use = use;
     verify->fault = fault;
+    *fault = (struct verify_fault){.text = ""};
     verify->path = wish->path;
     verify->doubts = scope_json(&cli->scope, json_array());
     backup_hash_begin(&verify->hash);
@@ -398,7 +417,11 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
     struct verify_fault first = {.text = ""};
     struct verify_fault second = {.text = ""};
     warn_of_faulty_library(cli);
-    int status = read_file(cli, wish, NULL, &first);
+    int status = VERIFY_AGAIN;
+    enum verify_cache_use use = wish->cache == NULL ? VERIFY_CACHE_NONE : VERIFY_CACHE_CONTINUE;
+    while (status == VERIFY_AGAIN) {
+        status = read_file(cli, wish, use++, NULL, &first);
+    }
     if (first.code == CONCLAVE_OK) {
         return status;
     }
@@ -410,7 +433,7 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
                            HINT ". To learn whether only the auditor's second opinion differs, "
                                 "verify a file instead of a pipe");
     }
-    status = read_file(cli, wish, &first, &second);
+    status = read_file(cli, wish, VERIFY_CACHE_NONE, &first, &second);
     if (second.code == CONCLAVE_OK) {
         return status;
     }

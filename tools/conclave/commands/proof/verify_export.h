@@ -26,6 +26,8 @@ struct verify_wish {
     const char *path;          /* "-": standard input */
     const uint8_t *cluster_id; /* the id of the expected cluster, 16 bytes; NULL: any */
     size_t first_receipt;      /* index of the first command-line argument that is a receipt */
+    /* Where to keep the replay of a directory of parts, whose checksums are valid; or NULL. */
+    const char *cache;
     /* If the proof holds, gets who could restore the backup, which the result then names; or NULL.
      */
     struct backup_access *access;

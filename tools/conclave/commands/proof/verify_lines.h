@@ -9,7 +9,9 @@
 #include "commands/proof/verify_export.h"
 #include "commands/proof/verify_input.h"
 #include "commands/proof/verify_scratch.h"
-#include "commands/proof/verify_signatures.h"
+#include "proof/audit/resume.h"
+#include "shared/receipts/replay_cache.h"
+#include "shared/receipts/verify_signatures.h"
 
 /* The kind of line that is expected next. */
 enum verify_expected {
@@ -24,6 +26,25 @@ enum verify_expected {
 
 #define VERIFY_DOUBTS_MAX 20u
 
+/* How a pass over the file uses the cache. */
+enum verify_cache_use {
+    VERIFY_CACHE_CONTINUE,
+    VERIFY_CACHE_FILL,
+    VERIFY_CACHE_NONE
+};
+
+/* Instead of an exit status: the pass has printed nothing, and the next use must be tried. */
+#define VERIFY_AGAIN (-1)
+
+/* The note in the cache. */
+struct verify_kept {
+    struct audit_progress progress;
+    unsigned parts;
+    char sha256[2 * BACKUP_SHA256_BYTES + 1];    /* of the last of these parts */
+    uint64_t whole_ms, whole_bytes, whole_index; /* of the last pass with the second opinion */
+    uint64_t last_term, last_stamp_ms, last_index_before_5, doubt_count;
+};
+
 struct verify {
     struct cli *cli;
     const struct verify_wish *wish;
@@ -32,6 +53,9 @@ struct verify {
     uint64_t line, bytes, command_count; /* read so far */
     struct progress progress;
     struct verify_scratch scratch;
+    enum verify_cache_use use;
+    struct replay_cache cache;
+    struct verify_kept kept; /* as it was read */
     struct verify_signatures *signatures;
     enum verify_expected expected;
     struct audit *audit;
@@ -56,6 +80,12 @@ struct verify {
     struct slice internal_commands[LIMIT_BATCH_NOTICES];
     uint8_t internal_bytes[LIMIT_BATCH_NOTICES][LIMIT_NOTICE_BYTES];
 };
+
+/* Opens the cache if possible. Returns false if the pass was to continue, and cannot. */
+bool verify_cache_open(struct verify *verify) MUST_USE;
+
+/* Saves a replay whose proof holds, if a checkpoint covers all of it. A failure is a warning. */
+void verify_cache_save(struct verify *verify);
 
 /* Each of these returns 0, or reports the error and returns the exit status. */
 

@@ -76,6 +76,15 @@ static void print_counts(const struct verify *verify, const struct audit_summary
         print_dispute(verify);
         return;
     }
+    if (verify->use == VERIFY_CACHE_CONTINUE) {
+        output_print(output, OUTPUT_PLAIN,
+                     "  verified earlier, and unchanged by their checksums: the parts up to %u\n"
+                     "  the second opinion on rights, steps and counts ends at entry %" PRIu64
+                     ", and is from %s\n",
+                     verify->kept.parts, verify->kept.whole_index,
+                     scope_time(&verify->cli->scope, verify->kept.whole_ms));
+        return;
+    }
     output_print(
         output, OUTPUT_PLAIN,
         "  " PLURAL_FORMAT " in " PLURAL_FORMAT " recounted, " PLURAL_FORMAT "\n",
@@ -184,7 +193,7 @@ static void print_json(const struct verify *verify, const struct audit_summary *
     (void)json_object_set_new(object, "whole", json_boolean(is_whole(verify, summary)));
     (void)json_object_set_new(object, "reach", json_string(reach));
     (void)json_object_set_new(object, "constitution", verify_constitution_json(verify, summary));
-    if (summary->sealed_polls + summary->secret_polls > 0) {
+    if (summary->sealed_polls + summary->secret_polls > 0 && verify->use != VERIFY_CACHE_CONTINUE) {
         (void)json_object_set_new(object, "hidden", verify_hidden_json(verify, summary));
     }
     if (verify->dispute != NULL) {
@@ -195,6 +204,12 @@ static void print_json(const struct verify *verify, const struct audit_summary *
                                             json_sprintf("%" PRIu64, verify->dispute->index),
                                             "message", safe, "rule",
                                             rule[0] == '\0' ? NULL : rule));
+    }
+    if (verify->use == VERIFY_CACHE_CONTINUE) {
+        (void)json_object_set_new(object, "cached",
+                                  json_pack("{s:o, s:o}", "parts",
+                                            json_sprintf("%u", verify->kept.parts), "opinion_index",
+                                            json_sprintf("%" PRIu64, verify->kept.whole_index)));
     }
     (void)json_object_set(object, "not_proven", verify->doubts);
     (void)json_object_set_new(
@@ -229,7 +244,9 @@ int verify_print(const struct verify *verify)
         output_print(output, whole ? OUTPUT_PLAIN : OUTPUT_NOTICE, "  %s\n", reach);
         print_counts(verify, &summary);
         print_tree(verify, &summary);
-        verify_print_constitution(verify, &summary);
+        if (verify->use != VERIFY_CACHE_CONTINUE) {
+            verify_print_constitution(verify, &summary);
+        }
         print_not_proven(verify);
     }
     if (!output->json && verify->wish->access != NULL) {

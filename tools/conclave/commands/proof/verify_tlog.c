@@ -399,6 +399,10 @@ int verify_decision(struct verify *verify, const json_t *json)
                                         .question = slice_of_text(convert_text(json, "question")),
                                         .outcome = slice_of_text(convert_text(json, "outcome")),
                                         .index = convert_u64(json, "index")};
+    if (verify->use == VERIFY_CACHE_CONTINUE &&
+        strcmp(convert_text(json_object_get(json, "hidden"), "mode"), "secret") == 0) {
+        return VERIFY_AGAIN; /* only the second opinion finds a false result of trustees */
+    }
     struct audit_figures *figures = &published.figures;
     figures->ballots = convert_u64(tally, "ballots");
     figures->answers = convert_u64(tally, "answers");

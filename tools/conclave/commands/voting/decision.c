@@ -322,7 +322,8 @@ static const struct command decision_commands[] = {
                 "force; 10 if it has failed, or was cancelled or withdrawn; 11 if it is "
                 "superseded; 12 if it is open, or not enacted yet; 13 if it is in force with "
                 "another text or track. Any other status means that the check itself has failed. "
-                "Without --fresh, an endpoint can hide a repeal by showing an older checkpoint.",
+                "Without --fresh, an endpoint can hide a repeal by showing an older checkpoint. "
+                "The next check continues this replay, unless CONCLAVE_CACHE is off.",
      .examples = "conclave decision check lunch/pizza && order-pizza\n"
                  "conclave decision check P-007 --wait 2h --fresh\n",
      .options = decision_check_options,

@@ -181,6 +181,7 @@ static int find_verdict(struct check *check)
 {
     TRY(judge(check));
     while (check->force.state == FORCE_OPEN && time_left_ms(check) > 0) {
+        proven_state_rest(&check->state);
         await_change(check);
         TRY(judge(check));
     }
@@ -211,7 +212,8 @@ static json_t *describe(struct check *check)
     struct audit_summary summary;
     audit_summary(state->replay.audit, &summary);
     return json_pack(
-        "{s:s, s:b, s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:{s:s, s:s, s:s, s:s}, s:O}",
+        "{s:s, s:b, s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:{s:s, s:s, s:s, s:s}, s:O,"
+        " s:s}",
         "id", check->wish.id, "in_force", force->state == FORCE_IN_FORCE, "state",
         states[force->state].name, "message",
         scope_format(scope, "%s %s", check->wish.id, force->reason), "decision",
@@ -223,7 +225,8 @@ static json_t *describe(struct check *check)
         scope_number(scope, summary.leaves), "root",
         scope_hex(scope, slice_of(summary.root.bytes, MERKLE_HASH_BYTES)), "index",
         scope_number(scope, summary.last_index), "time", scope_number(scope, summary.time_ms),
-        "warnings", state->heads.warnings);
+        "warnings", state->heads.warnings, "cached_index",
+        scope_number(scope, state->replay.resumed_index));
 }
 
 static int print_verdict(struct check *check)
@@ -248,6 +251,10 @@ static int print_verdict(struct check *check)
                                   answer_format(verdict, "up to log {checkpoint.index} of "
                                                          "{checkpoint.time:time}"),
                                   tlog_signers(verdict.scope, &check->state.checkpoint.verdict)));
+        if (check->state.replay.resumed_index > 0) {
+            output_field(output, "cached",
+                         answer_format(verdict, "up to log {cached_index}, by an earlier check"));
+        }
         output_field(output, "cluster",
                      answer_format(verdict, check->state.is_pinned
                                                 ? "{cluster}"

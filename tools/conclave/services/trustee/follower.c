@@ -23,6 +23,8 @@
                                */
 #define ALARM_MS       15000u /* without any node, until that is reported as an error */
 #define ALARM_AGAIN_MS 600000u
+#define SAVE_MS        10000u /* between syncs of the cache, unless SAVE_LEAVES are new */
+#define SAVE_LEAVES    2000u
 #define EVENTS_MAX     4096u /* events that are read after the time is up */
 
 static uint64_t now_ms(void)
@@ -52,13 +54,30 @@ static void disconnect(struct follower *follower)
 
 static void drop_replay(struct follower *follower)
 {
+    follower->has_dropped_replay = true;
+    follower->has_cache_failed = replay_has_cache_failed(&follower->replay);
     if (follower->replay.audit != NULL) {
         replay_close(&follower->replay);
     }
 }
 
+/* Saves the replay, if it is the verified log. */
+static void save_replay(struct follower *follower)
+{
+    if (follower->replay.leaves != follower->trust.verified.leaves || follower->fork.size > 0) {
+        return;
+    }
+    follower->save_ms = now_ms() + SAVE_MS;
+    enum conclave_code code = replay_save(&follower->replay);
+    if (code != CONCLAVE_OK) {
+        LOG_WARN("the replay cannot be saved", FIELD_TEXT("code", conclave_code_name(code)));
+        drop_replay(follower);
+    }
+}
+
 void follower_close(struct follower *follower)
 {
+    save_replay(follower);
     disconnect(follower);
     drop_replay(follower);
     trust_close(&follower->trust);
@@ -364,6 +383,18 @@ static bool cover(struct follower *follower, const struct replay_head *head, str
     return follower_compare(follower, &follower->trust.verified, note, weight) != REPLAY_DIFFERENT;
 }
 
+/* Returns whether to wait for a checkpoint that reaches a replay which is not covered. */
+static bool may_catch_up(struct follower *follower)
+{
+    if (follower->replay.index > follower->replay.resumed_index) {
+        return follower->failures < 2 * follower->trust.endpoint_count;
+    }
+    /* After a power cut the nodes too are starting, so their failures so far mean nothing. */
+    follower->patience_ms = follower->patience_ms == 0 ? now_ms() + LAG_MAX_MS
+                                                       : follower->patience_ms;
+    return now_ms() < follower->patience_ms;
+}
+
 /* Advances the replay to the checkpoint in an answer to record.checkpoint. */
 static bool follow(struct follower *follower, const msgpack_object *answer)
 {
@@ -385,7 +416,7 @@ static bool follow(struct follower *follower, const msgpack_object *answer)
     if (head.leaves <= replay->leaves && replay->covered) {
         return follower_compare(follower, &head, note, weight) != REPLAY_DIFFERENT;
     }
-    if (head.leaves < replay->leaves && follower->failures < 2 * follower->trust.endpoint_count) {
+    if (head.leaves < replay->leaves && may_catch_up(follower)) {
         /* The node before this one failed in the middle of a replay, or has sent false entries. */
         follower_fail(follower, CONCLAVE_NOT_FINAL, "the node's checkpoint is behind the replay");
         return false;
@@ -436,16 +467,35 @@ static void plan(struct follower *follower, uint64_t index, uint64_t leaves, boo
     }
 }
 
+static bool open_replay(struct follower *follower)
+{
+    const struct home *home = follower->home;
+    struct replay *replay = &follower->replay;
+    struct scope scope = {0};
+    const char *directory = scope_format(&scope, "%s/replay", home->directory);
+    const struct replay_cache_wish cache = {
+        .directory = follower->has_cache_failed || scope.failed ? NULL : directory,
+        .subject = slice_of(home->cluster, sizeof home->cluster),
+        .is_service = true,
+        .starts_anew = follower->has_dropped_replay};
+    enum conclave_code code = replay_open(replay, home->directory, &cache);
+    scope_clear(&scope);
+    if (code != CONCLAVE_OK) {
+        replay_close(replay);
+        return restart(follower, code, "its temporary file cannot be created");
+    }
+    if (replay->cache_problem != NULL) {
+        LOG_WARN("the replay cannot be saved", FIELD_TEXT("why", replay->cache_problem));
+    }
+    LOG_INFO("replaying the log", FIELD_U64("from", replay->index + 1));
+    return true;
+}
+
 static void look(struct follower *follower)
 {
-    struct replay *replay = &follower->replay;
-    if (replay->audit == NULL) {
-        enum conclave_code code = replay_open(replay, follower->home->directory);
-        if (code != CONCLAVE_OK) {
-            replay_close(replay);
-            (void)restart(follower, code, "its temporary file cannot be created");
-            return;
-        }
+    const struct replay *replay = &follower->replay;
+    if (replay->audit == NULL && !open_replay(follower)) {
+        return;
     }
     if (follower->client == NULL && !connect_node(follower)) {
         return;
@@ -475,6 +525,10 @@ bool follower_look(struct follower *follower)
     ASSERT(follower != NULL);
     if (now_ms() >= follower->look_ms) {
         look(follower);
+    }
+    uint64_t unsaved = follower->replay.leaves - follower->replay.saved_leaves;
+    if (unsaved >= SAVE_LEAVES || (unsaved > 0 && now_ms() >= follower->save_ms)) {
+        save_replay(follower);
     }
     return follower->client != NULL && follower->replay.covered && follower->fork.size == 0 &&
            follower->replay.leaves >= follower->trust.verified.leaves;

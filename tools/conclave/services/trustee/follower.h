@@ -22,6 +22,10 @@
 struct follower {
     const struct home *home;
     struct replay replay;
+    bool has_dropped_replay; /* so the next one does not continue from the cache */
+    bool has_cache_failed;   /* so the next one has no cache */
+    uint64_t save_ms;        /* when the replay may be saved again */
+    uint64_t patience_ms;    /* until when nodes may be behind the cached replay; 0: none was */
     struct conclave_client *volatile client; /* NULL: not connected; a signal handler reads it */
     struct trust trust;
     size_t endpoint;                        /* in trust.endpoints */

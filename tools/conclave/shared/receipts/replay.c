@@ -4,35 +4,71 @@
 #include <inttypes.h>
 
 #include "common/base/memory.h"
-#include "common/kv/kv_scratch.h"
+#include "common/base/portable.h"
+#include "proof/audit/resume.h"
 #include "proof/audit/value.h"
 #include "proof/tlog/tree.h"
 
 #define MAPPED_BYTES (32u * 1024u * 1024u)
 
-enum conclave_code replay_open(struct replay *replay, const char *directory)
+enum conclave_code replay_open(struct replay *replay, const char *directory,
+                               const struct replay_cache_wish *cache)
 {
     ASSERT(replay != NULL && directory != NULL);
     *replay = (struct replay){
+        .signatures = verify_signatures_open(portable_processors()),
         .slices = memory_allocate((LIMIT_OPEN_POLLS + LIMIT_BATCH_NOTICES) * sizeof(struct slice)),
         .commands = memory_allocate(LIMIT_BATCH_COMMANDS * sizeof(struct audit_command))};
     resident_limit_open(&replay->limit, MAPPED_BYTES);
-    if (replay->slices == NULL || replay->commands == NULL) {
+    if (replay->slices == NULL || replay->commands == NULL || replay->signatures == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    TRY(kv_scratch_open(directory, &replay->limit, &replay->store));
+    struct audit_progress progress = {.batch_index = 0};
+    if (cache->directory != NULL) {
+        replay->cache_problem =
+            replay_cache_open(&replay->cache, cache, &replay->limit, &progress, sizeof progress);
+        replay->store = replay->cache.store;
+    }
+    if (replay->store == NULL) {
+        TRY(kv_scratch_open(directory, &replay->limit, &replay->store));
+    }
     const struct audit_options options = {.store = replay->store, .proof_only = true};
-    return audit_open_with(&options, &replay->audit);
+    TRY(audit_open_with(&options, &replay->audit));
+    audit_set_checker(replay->audit, verify_signatures_checker(replay->signatures));
+    if (replay->cache.is_saved) {
+        audit_resume(replay->audit, &progress);
+        replay->index = replay->resumed_index = progress.summary.last_index;
+        replay->leaves = replay->saved_leaves = progress.summary.leaves;
+    }
+    return CONCLAVE_OK;
 }
 
 void replay_close(struct replay *replay)
 {
     audit_close(replay->audit);
-    kv_close(replay->store);
+    verify_signatures_close(replay->signatures);
+    kv_close(replay->cache.store == NULL ? replay->store : NULL);
+    replay_cache_close(&replay->cache);
     resident_limit_close(&replay->limit);
     memory_free(replay->slices);
     memory_free(replay->commands);
-    *replay = (struct replay){.audit = NULL};
+    *replay = (struct replay){.limit.statm = -1};
+}
+
+enum conclave_code replay_save(struct replay *replay)
+{
+    struct audit_progress progress;
+    if (replay->cache.store == NULL || !replay->covered || replay->saved_leaves == replay->leaves) {
+        return CONCLAVE_OK;
+    }
+    replay->saved_leaves = replay->leaves;
+    audit_suspend(replay->audit, &progress);
+    return replay_cache_save(&replay->cache, slice_of(&progress, sizeof progress));
+}
+
+bool replay_has_cache_failed(const struct replay *replay)
+{
+    return replay->cache.store != NULL && kv_scratch_failure(replay->store) != CONCLAVE_OK;
 }
 
 /* --- Entries --- */
@@ -86,6 +122,21 @@ static enum conclave_code read_entry(struct replay *replay, const msgpack_object
     return read_commands(commands, replay->commands);
 }
 
+/* Waits for the signature checks. A false signature precedes `code`, the next entry's failure. */
+static enum conclave_code settle(struct replay *replay, enum conclave_code code,
+                                 struct codec_error *error)
+{
+    const struct audit_signature *wrong = verify_signatures_finish(replay->signatures);
+    code = wrong == NULL ? code : audit_signature_fault(replay->audit, wrong);
+    if (code != CONCLAVE_OK) {
+        const struct audit_fault *fault = audit_fault(replay->audit);
+        codec_error_set(error, "entry %" PRIu64 ": %.160s",
+                        wrong == NULL ? replay->index + 1 : wrong->index,
+                        fault->found ? fault->text : conclave_code_text(code));
+    }
+    return code;
+}
+
 enum conclave_code replay_apply(struct replay *replay, const msgpack_object *entries,
                                 uint64_t leaves, struct codec_error *error)
 {
@@ -98,17 +149,15 @@ enum conclave_code replay_apply(struct replay *replay, const msgpack_object *ent
             replay->covered = false;
             code = audit_entry(replay->audit, &entry);
         }
-        if (code != CONCLAVE_OK) {
-            const struct audit_fault *fault = audit_fault(replay->audit);
-            codec_error_set(error, "entry %" PRIu64 ": %.160s", replay->index + 1,
-                            fault->found ? fault->text : conclave_code_text(code));
-            return code;
+        if (code != CONCLAVE_OK || verify_signatures_failed(replay->signatures)) {
+            return settle(replay, code, error);
         }
         audit_totals(replay->audit, &summary);
         replay->index = summary.last_index;
         replay->leaves = summary.leaves;
     }
-    return CONCLAVE_OK;
+    /* The other threads go on checking while the caller fetches the next page. */
+    return replay->leaves < leaves ? CONCLAVE_OK : settle(replay, CONCLAVE_OK, error);
 }
 
 /* --- Checkpoints --- */
@@ -132,7 +181,7 @@ bool replay_is_final(const struct replay *replay, const uint8_t cluster[AUTH_CLU
     const struct audit_signers *signers = audit_present_signers(replay->audit);
     struct checkpoint_verdict verdict;
     struct codec_error error;
-    return signers->nodes.count > 0 &&
+    return verify_signatures_finish(replay->signatures) == NULL && signers->nodes.count > 0 &&
            memcmp(signers->nodes.cluster_id, cluster, AUTH_CLUSTER_ID_BYTES) == 0 &&
            audit_checkpoint(note, &signers->nodes, &verdict, &error) == CONCLAVE_OK;
 }

@@ -1,5 +1,6 @@
 /* A client's own replay of the log. The auditor applies each entry and checks each signature
- * (`proof_only`), with the state in a temporary file. This code does not use the network.
+ * (`proof_only`), with the state in a cache or a temporary file. This code does not use the
+ * network.
  *
  * The replay is advanced exactly to the size of a final checkpoint, and then compared with it. Only
  * then is it *covered*, and only a covered state may be acted on. An entry cannot be undone, so a
@@ -7,13 +8,18 @@
 #ifndef CONCLAVE_REPLAY_H
 #define CONCLAVE_REPLAY_H
 
-#include "common/base/resident.h"
 #include "proof/audit/anchor.h"
-#include "proof/audit/audit.h"
+#include "shared/receipts/replay_cache.h"
+#include "shared/receipts/verify_signatures.h"
 
 struct replay {
     struct audit *audit; /* NULL: closed */
-    struct kv *store;
+    struct kv *store;    /* that of `cache`, if that is open */
+    struct replay_cache cache;
+    const char *cache_problem; /* why the wanted cache is not open, or NULL */
+    uint64_t resumed_index;    /* the last entry that came from the cache; 0: none */
+    uint64_t saved_leaves;
+    struct verify_signatures *signatures;
     struct resident_limit limit;
     struct slice *slices;           /* room for the closes and internal commands of an entry */
     struct audit_command *commands; /* room for the commands of an entry */
@@ -27,10 +33,18 @@ struct replay_head {
     struct merkle_hash root;
 };
 
-/* Starts an empty replay with its file in `directory`. Errors: IO, DISK_FULL, NO_MEMORY. Call
- * replay_close in any case. */
-enum conclave_code replay_open(struct replay *replay, const char *directory) MUST_USE;
+/* Continues the replay in the cache, which is not covered yet. Without a usable cache, starts an
+ * empty one with its file in `directory`. Errors: IO, DISK_FULL, NO_MEMORY. Call replay_close in
+ * any case. */
+enum conclave_code replay_open(struct replay *replay, const char *directory,
+                               const struct replay_cache_wish *cache) MUST_USE;
 void replay_close(struct replay *replay);
+
+/* Saves a covered replay in its cache, if it has one. After an error, close the replay. */
+enum conclave_code replay_save(struct replay *replay) MUST_USE;
+
+/* Returns whether the cache has failed, for example because its disk is full. */
+bool replay_has_cache_failed(const struct replay *replay);
 
 /* Applies the items of an answer to log.read, until the tree has `leaves` leaves. Errors:
  *
@@ -45,7 +59,7 @@ enum conclave_code replay_apply(struct replay *replay, const msgpack_object *ent
 bool replay_read_note(struct slice note, struct replay_head *head) MUST_USE;
 
 /* Returns whether the note is a final checkpoint of this cluster, by the signers at the end of the
- * replay. */
+ * replay, and all signatures in the replay are valid. */
 bool replay_is_final(const struct replay *replay, const uint8_t cluster[AUTH_CLUSTER_ID_BYTES],
                      struct slice note) MUST_USE;
 

@@ -12,7 +12,7 @@
 #include "common/codec/writer.h"
 #include "support/export_maker.h"
 #include "tools/conclave/commands/proof/verify_export.h"
-#include "tools/conclave/commands/proof/verify_signatures.h"
+#include "tools/conclave/shared/receipts/verify_signatures.h"
 
 #define VOTERS        8u
 #define FIRST_BALLOTS 4u  /* index of the first entry with ballots */

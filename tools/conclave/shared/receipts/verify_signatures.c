@@ -4,7 +4,7 @@
  * `filled`. The jobs from number `taken` up to that one wait for a thread. The caller collects the
  * results in the order of the numbers, so the first failure does not depend on the timing of the
  * threads. */
-#include "commands/proof/verify_signatures.h"
+#include "shared/receipts/verify_signatures.h"
 
 #include <pthread.h>
 
