@@ -38,6 +38,12 @@ test('new hosts report all their services, and have no trouble', async () => {
   assert.equal(await isRetrying(one), false);
 });
 
+test('trustees and backups keep their replays within their sandboxes', async () => {
+  await one.run('conclave host backup');
+  await one.run('test -s /var/lib/conclave-backup-hive/verified/state');
+  await one.run('test -s /var/lib/conclave-trustee-hive/replay/state');
+});
+
 test('a damaged backup is a trouble at every host, until a further attempt succeeds', async () => {
   await two.run(
     `conclave host backup; cp ${PART} /root/good; printf '~~~~' | dd of=${PART} bs=1 seek=1000 conv=notrunc status=none`,

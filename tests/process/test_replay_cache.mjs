@@ -13,16 +13,21 @@ import { Assembly } from './support/trustees.mjs';
 const [IN_FORCE, FAILED, OPEN] = [0, 10, 12];
 const program = path.join(binaryDirectory, 'conclave');
 
-const open = (cluster, id) => cluster.json(['poll', 'open', id, '--title', id, '--for', '1h', '--question', 'q,title=Pizza?']);
+const open = (cluster, id) =>
+  cluster.json(['poll', 'open', id, '--title', id, '--for', '1h', '--question', 'q,title=Pizza?']);
 
 async function decide(cluster, id, answer) {
   await cluster.json(['vote', id, answer, '--yes']);
-  if ((await cluster.json(['poll', 'show', id])).state === 'open') await cluster.json(['poll', 'close', id, '--yes']);
+  if ((await cluster.json(['poll', 'show', id])).state === 'open')
+    await cluster.json(['poll', 'close', id, '--yes']);
 }
 
 // Returns whether the check has continued from its cache.
 async function continues(cluster, id, expected, { words = [], ...options } = {}) {
-  const { status, out, error } = await cluster.conclave(['decision', 'check', `${id}/q`, '--json', '--timeout', '60s', ...words], options);
+  const { status, out, error } = await cluster.conclave(
+    ['decision', 'check', `${id}/q`, '--json', '--timeout', '60s', ...words],
+    options,
+  );
   assert.equal(status, expected, out + error);
   return JSON.parse(out).cached_index !== '0';
 }
@@ -53,8 +58,15 @@ test('checks', { timeout: 600_000 }, async (t) => {
     assert.equal(await continues(cluster, 'a', OPEN), false);
     await decide(cluster, 'a', 'yes');
     assert.equal(await cached({ endpoints: relay.endpoint }), true);
-    assert.ok(relay.requests.some(({ method, params }) => method === 'log.read' && params.limit === 1000 && params.from > 2));
-    assert.deepEqual([state, path.dirname(state)].map((file) => fs.statSync(file).mode & 0o777), [0o600, 0o700]);
+    assert.ok(
+      relay.requests.some(
+        ({ method, params }) => method === 'log.read' && params.limit === 1000 && params.from > 2,
+      ),
+    );
+    assert.deepEqual(
+      [state, path.dirname(state)].map((file) => fs.statSync(file).mode & 0o777),
+      [0o600, 0o700],
+    );
   });
 
   await t.test('a spoiled cache is rebuilt', async () => {
@@ -64,7 +76,10 @@ test('checks', { timeout: 600_000 }, async (t) => {
       empty: () => fs.truncateSync(state),
       'writable by others': () => fs.chmodSync(state, 0o666),
       ...(process.getuid() === 0 && { 'of another user': () => fs.chownSync(state, 1, 1) }),
-      'of another build': () => cached({ programs: programs(cluster, Buffer.concat([fs.readFileSync(program), Buffer.from('x')])) }),
+      'of another build': () =>
+        cached({
+          programs: programs(cluster, Buffer.concat([fs.readFileSync(program), Buffer.from('x')])),
+        }),
     };
     for (const [name, spoil] of Object.entries(spoilers)) {
       const { ctimeMs } = fs.statSync(state);
@@ -74,19 +89,34 @@ test('checks', { timeout: 600_000 }, async (t) => {
     }
   });
 
-  await t.test('the cache is in the home directory, and may be copied, off or unusable', async () => {
-    const inHome = (HOME) => cached({ environment: { HOME, CONCLAVE_CACHE: '', XDG_CACHE_HOME: '' } });
-    fs.cpSync(at('cache'), at('home/.cache/conclave'), { recursive: true });
-    assert.deepEqual([await inHome(at('home')), await inHome(''), await inHome('/dev/null')], [true, false, false]);
-    assert.equal(await cached({ environment: { CONCLAVE_CACHE: 'off' } }), false);
-    const locked = programs(cluster, `#!/bin/sh\nexec flock '${at('cache', id, 'LOCK')}' '${program}' "$@"`);
-    const full = programs(cluster, `#!/bin/bash\ntrap '' XFSZ; ulimit -f 8; CONCLAVE_CACHE='${at('full')}' exec '${program}' "$@"`);
-    for (const directory of [locked, full]) {
-      const { status, error } = await cluster.conclave(['decision', 'check', 'a/q'], { programs: directory });
-      assert.equal(status, IN_FORCE, error);
-      assert.match(error, /the cache .* cannot be used/);
-    }
-  });
+  await t.test(
+    'the cache is in the home directory, and may be copied, off or unusable',
+    async () => {
+      const inHome = (HOME) =>
+        cached({ environment: { HOME, CONCLAVE_CACHE: '', XDG_CACHE_HOME: '' } });
+      fs.cpSync(at('cache'), at('home/.cache/conclave'), { recursive: true });
+      assert.deepEqual(
+        [await inHome(at('home')), await inHome(''), await inHome('/dev/null')],
+        [true, false, false],
+      );
+      assert.equal(await cached({ environment: { CONCLAVE_CACHE: 'off' } }), false);
+      const locked = programs(
+        cluster,
+        `#!/bin/sh\nexec flock '${at('cache', id, 'LOCK')}' '${program}' "$@"`,
+      );
+      const full = programs(
+        cluster,
+        `#!/bin/bash\ntrap '' XFSZ; ulimit -f 8; CONCLAVE_CACHE='${at('full')}' exec '${program}' "$@"`,
+      );
+      for (const directory of [locked, full]) {
+        const { status, error } = await cluster.conclave(['decision', 'check', 'a/q'], {
+          programs: directory,
+        });
+        assert.equal(status, IN_FORCE, error);
+        assert.match(error, /the cache .* cannot be used/);
+      }
+    },
+  );
 
   await t.test('checks run together, and a waiting one leaves the cache to others', async () => {
     await open(cluster, 'b');
@@ -98,27 +128,33 @@ test('checks', { timeout: 600_000 }, async (t) => {
     assert.equal(await waiting, true);
   });
 
-  await t.test('a cache that is ahead or on a fork adopts nothing, and the fork is reported', async () => {
-    const remembering = { environment: { CONCLAVE_RECEIPTS: at('receipts') } };
-    const copyWhileDown = async (from, to) => {
-      await cluster.local('down');
-      fs.rmSync(to, { recursive: true, force: true });
-      assert.equal((await run('cp', ['-a', from, to])).status, 0);
-      await cluster.local('up');
-    };
-    await open(cluster, 'c');
-    await copyWhileDown(cluster.data, at('snapshot'));
-    await decide(cluster, 'c', 'yes');
-    assert.equal(await continues(cluster, 'c', IN_FORCE, remembering), true);
-    fs.cpSync(at('cache'), at('forked'), { recursive: true });
-    await copyWhileDown(at('snapshot'), cluster.data);
-    assert.equal(await continues(cluster, 'c', OPEN), false);
-    await decide(cluster, 'c', 'no');
-    await open(cluster, 'd');
-    assert.equal(await continues(cluster, 'c', FAILED, { environment: { CONCLAVE_CACHE: at('forked') } }), false);
-    const { error } = await cluster.conclave(['decision', 'check', 'c/q', '--json'], remembering);
-    assert.equal(JSON.parse(error).code, 'fork');
-  });
+  await t.test(
+    'a cache that is ahead or on a fork adopts nothing, and the fork is reported',
+    async () => {
+      const remembering = { environment: { CONCLAVE_RECEIPTS: at('receipts') } };
+      const copyWhileDown = async (from, to) => {
+        await cluster.local('down');
+        fs.rmSync(to, { recursive: true, force: true });
+        assert.equal((await run('cp', ['-a', from, to])).status, 0);
+        await cluster.local('up');
+      };
+      await open(cluster, 'c');
+      await copyWhileDown(cluster.data, at('snapshot'));
+      await decide(cluster, 'c', 'yes');
+      assert.equal(await continues(cluster, 'c', IN_FORCE, remembering), true);
+      fs.cpSync(at('cache'), at('forked'), { recursive: true });
+      await copyWhileDown(at('snapshot'), cluster.data);
+      assert.equal(await continues(cluster, 'c', OPEN), false);
+      await decide(cluster, 'c', 'no');
+      await open(cluster, 'd');
+      assert.equal(
+        await continues(cluster, 'c', FAILED, { environment: { CONCLAVE_CACHE: at('forked') } }),
+        false,
+      );
+      const { error } = await cluster.conclave(['decision', 'check', 'c/q', '--json'], remembering);
+      assert.equal(JSON.parse(error).code, 'fork');
+    },
+  );
 });
 
 test('trustees and backups', { timeout: 600_000 }, async (t) => {
@@ -127,11 +163,24 @@ test('trustees and backups', { timeout: 600_000 }, async (t) => {
   const at = (...names) => path.join(cluster.directory, ...names);
   const part = (directory, number) => at(directory, `${String(number).padStart(6, '0')}.backup`);
   const save = () => cluster.json(['backup', 'save', '--incremental', at('parts'), '--fast']);
-  const verifying = (directory) => ['backup', 'verify', at(directory), '--cache', at(`${directory}-cache`)];
+  const verifying = (directory) => [
+    'backup',
+    'verify',
+    at(directory),
+    '--cache',
+    at(`${directory}-cache`),
+  ];
   const verify = (options) => cluster.json(verifying('parts'), options);
   const fill = async (ballots) => {
-    const { status, error } = await run(path.join(binaryDirectory, 'conclave-bench'), ['--endpoint', cluster.endpoints(), '--key', assembly.keys.chair,
-      ...`--requests ${ballots} --voters 500 --polls ${ballots / 500} --connections 2 --pipeline 100 --warm 0 --seconds 100`.split(' ')]);
+    const { status, error } = await run(path.join(binaryDirectory, 'conclave-bench'), [
+      '--endpoint',
+      cluster.endpoints(),
+      '--key',
+      assembly.keys.chair,
+      ...`--requests ${ballots} --voters 500 --polls ${ballots / 500} --connections 2 --pipeline 100 --warm 0 --seconds 100`.split(
+        ' ',
+      ),
+    ]);
     assert.equal(status, 0, error);
   };
   await assembly.hold('secret', '--secret');
@@ -161,27 +210,61 @@ test('trustees and backups', { timeout: 600_000 }, async (t) => {
     await open(cluster, 'a');
     await decide(cluster, 'a', 'no');
     await save();
-    const [nightly, whole] = [await verify(), await cluster.json(['backup', 'verify', at('parts')])];
-    assert.deepEqual([nightly.cached, whole.cached], [{ parts: '3', opinion_index: index }, undefined]);
-    for (const name of ['entries', 'commands', 'signatures', 'decisions', 'leaves', 'reach', 'whole']) assert.equal(nightly[name], whole[name], name);
-    assert.match((await cluster.conclave(verifying('parts'))).out, new RegExp(`the parts up to 4\n.*second opinion .* ends at entry ${index},`));
+    const [nightly, whole] = [
+      await verify(),
+      await cluster.json(['backup', 'verify', at('parts')]),
+    ];
+    assert.deepEqual(
+      [nightly.cached, whole.cached],
+      [{ parts: '3', opinion_index: index }, undefined],
+    );
+    for (const name of [
+      'entries',
+      'commands',
+      'signatures',
+      'decisions',
+      'leaves',
+      'reach',
+      'whole',
+    ])
+      assert.equal(nightly[name], whole[name], name);
+    assert.match(
+      (await cluster.conclave(verifying('parts'))).out,
+      new RegExp(`the parts up to 4\n.*second opinion .* ends at entry ${index},`),
+    );
   });
 
   await t.test('damage and forgery are found in old and new parts', async () => {
     const read = (number) => parsed(fs.readFileSync(part('copy', number), 'utf8'));
     const isDecision = ({ schema }) => schema === 'conclave.decision.v1';
-    const rewrite = (number, change) => fs.writeFileSync(part('copy', number), sealed(read(number).map(change)));
+    const rewrite = (number, change) =>
+      fs.writeFileSync(part('copy', number), sealed(read(number).map(change)));
     const spoilers = [
       [/000001.backup.* damaged/, () => damage(part('copy', 1), 'Shall we?')],
-      [/published twice/, () => rewrite(4, (line) => (isDecision(line) ? read(1).find(isDecision) : line))],
-      [/published as "cancelled"/, () => rewrite(4, (line) => (isDecision(line) ? { ...line, outcome: 'cancelled' } : line))],
-      [/published as "cancelled"/, () => {
-        rewrite(1, (line) => (isDecision(line) ? { ...line, outcome: 'cancelled' } : line));
-        for (const number of [2, 3, 4]) {
-          const previous = JSON.parse(fs.readFileSync(part('copy', number - 1), 'utf8').trim().split('\n').at(-1)).sha256;
-          rewrite(number, (line, i) => (i === 0 ? { ...line, previous } : line));
-        }
-      }],
+      [
+        /published twice/,
+        () => rewrite(4, (line) => (isDecision(line) ? read(1).find(isDecision) : line)),
+      ],
+      [
+        /published as "cancelled"/,
+        () => rewrite(4, (line) => (isDecision(line) ? { ...line, outcome: 'cancelled' } : line)),
+      ],
+      [
+        /published as "cancelled"/,
+        () => {
+          rewrite(1, (line) => (isDecision(line) ? { ...line, outcome: 'cancelled' } : line));
+          for (const number of [2, 3, 4]) {
+            const previous = JSON.parse(
+              fs
+                .readFileSync(part('copy', number - 1), 'utf8')
+                .trim()
+                .split('\n')
+                .at(-1),
+            ).sha256;
+            rewrite(number, (line, i) => (i === 0 ? { ...line, previous } : line));
+          }
+        },
+      ],
     ];
     for (const [message, spoil] of spoilers) {
       fs.cpSync(at('parts'), at('copy'), { recursive: true });
@@ -195,8 +278,12 @@ test('trustees and backups', { timeout: 600_000 }, async (t) => {
 
   await t.test('replays continue through and after a change of the signers', async () => {
     assert.equal(await continues(cluster, 'a', FAILED), false);
-    await cluster.local('add');
-    await until('new signers have signed', async () => (await ask(cluster.portBase + 101, 'record.checkpoint', {})).result.links?.length > 0);
+    await cluster.json(['cluster', 'remove', '3', '--force']);
+    await until(
+      'new signers have signed',
+      async () =>
+        (await ask(cluster.portBase + 101, 'record.checkpoint', {})).result?.links?.length > 0,
+    );
     for (const id of ['b', 'c']) {
       await open(cluster, id);
       assert.equal(await continues(cluster, id, OPEN), true);
@@ -205,19 +292,30 @@ test('trustees and backups', { timeout: 600_000 }, async (t) => {
     }
   });
 
-  await t.test('everything is verified after damage, a secret poll, much growth, or a week', async () => {
-    const clock = new Clock(at('clock'));
-    const causes = {
-      damage: () => damage(at('parts-cache/verified/state')),
-      secret: () => assembly.close('secret').then(() => assembly.passes('secret')).then(save),
-      growth: () => fill(3000).then(save),
-      week: () => clock.set(7 * 86_400_000),
-    };
-    const isCached = async () => 'cached' in await verify({ environment: clock.environment });
-    for (const [name, cause] of Object.entries(causes)) {
-      await cause();
-      assert.deepEqual([await isCached(), await isCached()], [false, true], name);
-    }
-    assert.equal((await cluster.conclave(['backup', 'verify', part('parts', 1), '--cache', at('other')])).status, 2);
-  });
+  await t.test(
+    'everything is verified after damage, a secret poll, much growth, or a week',
+    async () => {
+      const clock = new Clock(at('clock'));
+      const causes = {
+        damage: () => damage(at('parts-cache/verified/state')),
+        secret: () =>
+          assembly
+            .close('secret')
+            .then(() => assembly.passes('secret'))
+            .then(save),
+        growth: () => fill(3000).then(save),
+        week: () => clock.set(7 * 86_400_000),
+      };
+      const isCached = async () => 'cached' in (await verify({ environment: clock.environment }));
+      for (const [name, cause] of Object.entries(causes)) {
+        await cause();
+        assert.deepEqual([await isCached(), await isCached()], [false, true], name);
+      }
+      assert.equal(
+        (await cluster.conclave(['backup', 'verify', part('parts', 1), '--cache', at('other')]))
+          .status,
+        2,
+      );
+    },
+  );
 });
