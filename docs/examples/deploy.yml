@@ -36,6 +36,9 @@ jobs:
           CONCLAVE_ENDPOINTS: ${{ vars.CONCLAVE_URL }}
           CONCLAVE_CLUSTER: ${{ vars.CONCLAVE_CLUSTER }}
           CONCLAVE_KEY: ${{ runner.temp }}/conclave.key
+          # A directory here makes later checks fast. Whoever can write it can forge an approval, so name one only on a runner that
+          # runs no other workflows. Never use actions/cache for it: other workflows can write that, and pull requests can read it.
+          CONCLAVE_CACHE: ${{ vars.CONCLAVE_CACHE || 'off' }}
           GATE_PROPOSAL: ${{ inputs.proposal }}
           KEY_TEXT: ${{ secrets.CONCLAVE_KEY }}
         run: |

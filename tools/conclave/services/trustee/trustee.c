@@ -306,7 +306,7 @@ static const struct command trustee_commands[] = {
     {.verb = "run",
      .summary = "Run a trustee until it is stopped",
      .usage = "DIR",
-     .details = "The trustee believes no node: it replays the whole log at each start, and checks "
+     .details = "The trustee believes no node: it replays the log into DIR/replay, and checks "
                 "every signature. It helps to open a poll only after a chair has closed it, or "
                 "after its deadline by this machine's clock, and only if no node shows another "
                 "log. It writes its log to standard error. Exit status: 0 after SIGTERM or SIGINT, "
