@@ -13,6 +13,7 @@
 
 #include <cmocka.h>
 
+#include "common/kv/kv_buffered.h"
 #include "common/kv/kv_lmdb.h"
 #include "support/scratch.h"
 
@@ -159,6 +160,18 @@ static unsigned search_all(struct kv *kv, unsigned count)
     return noticed;
 }
 
+static void expect_flush_refused(struct kv *kv, const char *key)
+{
+    struct kv *buffered;
+    struct kv_transaction *transaction;
+    assert_int_equal(kv_buffered_open(kv, &buffered), CONCLAVE_OK);
+    assert_int_equal(kv_begin(buffered, true, &transaction), CONCLAVE_OK);
+    assert_int_equal(kv_put(transaction, text_slice(key), text_slice("new")), CONCLAVE_OK);
+    assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
+    assert_int_equal(kv_sync(buffered), CONCLAVE_CORRUPT);
+    kv_close(buffered);
+}
+
 /* The leaves of a large state are not checked when it is opened. So bits flip here while it is
  * open, in the keys of leaves and of their branch. */
 static void test_no_flipped_key_misleads_a_search(void **state)
@@ -196,6 +209,7 @@ static void test_no_flipped_key_misleads_a_search(void **state)
     const uint8_t one_less = (uint8_t)(file_bytes[lower] - 2);
     assert_int_equal(pwrite(file, &one_less, 1, lower), 1);
     assert_true(search_all(kv, count) > 0);
+    expect_flush_refused(kv, "key 001");
     assert_int_equal(pwrite(file, file_bytes + lower, 1, lower), 1);
     assert_int_equal(search_all(kv, count), 0);
     assert_int_equal(close(file), 0);

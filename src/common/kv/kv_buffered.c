@@ -121,10 +121,29 @@ static size_t unflushed_bytes(const struct kv_buffered *buffered)
 
 /* --- Flushing --- */
 
+/* Seeks each of `keys` in the durable store, which checks the pages there. A write could otherwise
+ * turn a damaged page into valid ones that lack pairs. */
+static enum conclave_code check_places(struct kv *durable, struct kv_transaction *keys)
+{
+    uint8_t next[KV_KEY_BYTES + 1];
+    struct kv_transaction *transaction;
+    struct slice from = slice_of("", 0), key, stored;
+    TRY(kv_begin(durable, false, &transaction));
+    enum conclave_code code;
+    while ((code = kv_seek(keys, from, &key, NULL)) == CONCLAVE_OK &&
+           (code = kv_seek(transaction, key, &stored, NULL)) == CONCLAVE_OK) {
+        from = kv_key_after(stored, next); /* the keys up to there have the same place */
+    }
+    kv_abort(transaction);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code write_frozen(const struct kv_buffered *buffered)
 {
     struct kv_transaction *transaction;
     struct kv_overlay overlay;
+    TRY(check_places(buffered->durable, buffered->frozen_changes.written));
+    TRY(check_places(buffered->durable, buffered->frozen_changes.removed));
     TRY(kv_begin(buffered->durable, true, &transaction));
     kv_overlay_init(&overlay, transaction, buffered->frozen_changes);
     enum conclave_code code = kv_overlay_write_down(&overlay);
