@@ -238,9 +238,9 @@ enum conclave_code recover_tlog_read(struct recover_tlog *record, struct setting
         }
     }
     if (code == CONCLAVE_OK) {
-        record->decided_index = survivor->applied_index < record->last_index
-                                    ? survivor->applied_index
-                                    : record->last_index;
+        uint64_t known_index = log_committed(survivor->log); /* the state lags after a crash */
+        known_index = known_index > survivor->applied_index ? known_index : survivor->applied_index;
+        record->decided_index = known_index < record->last_index ? known_index : record->last_index;
         /* Search the whole log, because warrants after `last_index` count too. The replay reports
          * unreadable entries. */
         code = log_read(survivor->log, 1, survivor->last_index, warrants_find, &reading.warrants);
