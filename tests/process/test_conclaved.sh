@@ -163,7 +163,7 @@ check 'a signature that cannot be stored names file and reason' \
 rmdir "$data/checkpoint.new"
 kill -TERM "$one"
 check 'SIGTERM ends it with 0' ended_with "$one" 0
-check 'and leaves the state clean' test "$(cat "$data/state/TRUST")" = clean
+check 'and leaves the state clean' test "$(head -n 1 "$data/state/TRUST")" = clean
 check 'nothing was said on standard error' test ! -s "$directory/one.err"
 
 # Test SIGHUP during the start. The node reads its configuration from a pipe, and waits until the pipe is closed.

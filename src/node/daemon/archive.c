@@ -251,7 +251,8 @@ static enum conclave_code open_state(struct archiving *archiving)
     if (code != CONCLAVE_OK) {
         return fail(archiving, "what the node has signed (checkpoint) cannot be read", code);
     }
-    code = state_trust_open(archiving->directory.state, &archiving->kv);
+    code =
+        state_trust_open(archiving->directory.state, archiving->identity.node_id, &archiving->kv);
     if (code == CONCLAVE_OK) {
         code = read_state(archiving, final_size);
     }

@@ -264,7 +264,8 @@ static void read_state(struct recover_survivor *survivor)
     struct kv *kv;
     join(path, survivor->path, "state");
     join(copy, survivor->copy, "state");
-    if (!state_trust_holds(path) || kv_lmdb_open(copy, 0, &kv) != CONCLAVE_OK) {
+    if (!state_trust_holds(path, survivor->identity.node_id) ||
+        kv_lmdb_open(copy, 0, &kv) != CONCLAVE_OK) {
         return;
     }
     if (load_applied(kv, survivor) != CONCLAVE_OK) {

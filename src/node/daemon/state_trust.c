@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -14,18 +15,27 @@
 
 #define TRUST_FILE  "TRUST"
 #define TRUST_CLEAN "clean\n"
+#define TRUST_OWN   TRUST_CLEAN "node %" PRIu64 "\n"
+#define TRUST_BYTES 64u
 
-bool state_trust_holds(const char *directory)
+static bool trust_is(const char *directory, const char *wanted)
 {
     ASSERT(directory != NULL);
-    char path[PATH_MAX], text[sizeof TRUST_CLEAN];
+    char path[PATH_MAX], text[TRUST_BYTES];
     (void)snprintf(path, sizeof path, "%s/" TRUST_FILE, directory);
     int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0) {
         return false;
     }
     ssize_t size = read(file, text, sizeof text);
-    return close(file) == 0 && size > 0 && slice_is_text(slice_of(text, (size_t)size), TRUST_CLEAN);
+    return close(file) == 0 && size > 0 && slice_is_text(slice_of(text, (size_t)size), wanted);
+}
+
+bool state_trust_holds(const char *directory, uint64_t node_id)
+{
+    char own[TRUST_BYTES];
+    (void)snprintf(own, sizeof own, TRUST_OWN, node_id);
+    return trust_is(directory, own) || trust_is(directory, TRUST_CLEAN);
 }
 
 enum conclave_code state_trust_withdraw(const char *directory)
@@ -68,32 +78,35 @@ enum conclave_code state_trust_wipe(const char *directory, bool *wiped)
 }
 
 /* Writes TRUST, which also makes the name of the data file durable. A node works without it. */
-static void grant(const char *directory)
+static void grant(const char *directory, uint64_t node_id)
 {
-    char path[PATH_MAX];
+    char path[PATH_MAX], own[TRUST_BYTES];
     (void)snprintf(path, sizeof path, "%s/" TRUST_FILE, directory);
-    if (!whole_file_write(path, slice_of_text(TRUST_CLEAN), 0640, WHOLE_FILE_REPLACE)) {
-        LOG_WARN("cannot write a file: the next start rebuilds the state", FIELD_TEXT("file", path),
-                 FIELD_TEXT("why", strerror(errno)));
+    (void)snprintf(own, sizeof own, TRUST_OWN, node_id);
+    if (!trust_is(directory, own) &&
+        !whole_file_write(path, slice_of_text(own), 0640, WHOLE_FILE_REPLACE)) {
+        LOG_WARN("cannot write a file: the next start may rebuild the state",
+                 FIELD_TEXT("file", path), FIELD_TEXT("why", strerror(errno)));
     }
 }
 
-enum conclave_code state_trust_open(const char *directory, struct kv **kv)
+enum conclave_code state_trust_open(const char *directory, uint64_t node_id, struct kv **kv)
 {
-    bool trusted = state_trust_holds(directory), wiped;
-    if (trusted) {
-        enum conclave_code code = kv_lmdb_open(directory, 0, kv);
-        if (code != CONCLAVE_CORRUPT) {
-            return code;
+    const bool trusted = state_trust_holds(directory, node_id);
+    enum conclave_code code = trusted ? kv_lmdb_open(directory, 0, kv) : CONCLAVE_CORRUPT;
+    if (code == CONCLAVE_CORRUPT) {
+        bool wiped;
+        TRY(state_trust_wipe(directory, &wiped));
+        if (trusted) {
+            LOG_WARN("the state is damaged: it is rebuilt from the log");
+        } else if (wiped) {
+            LOG_WARN(
+                "the state on disk cannot be trusted (it was damaged, is another node's, or an "
+                "earlier release did not stop cleanly): it is rebuilt from the log");
         }
-        LOG_WARN("the state is damaged: it is rebuilt from the log");
+        code = kv_lmdb_open(directory, 0, kv);
     }
-    TRY(state_trust_wipe(directory, &wiped));
-    if (wiped && !trusted) {
-        LOG_WARN("the state on disk cannot be trusted (it was damaged, or an "
-                 "earlier release did not stop cleanly): it is rebuilt from the log");
-    }
-    TRY(kv_lmdb_open(directory, 0, kv));
-    grant(directory);
+    TRY(code);
+    grant(directory, node_id);
     return CONCLAVE_OK;
 }

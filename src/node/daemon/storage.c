@@ -449,7 +449,8 @@ static enum conclave_code open_log(const struct config *config, struct storage *
 static enum conclave_code open_state(struct storage *storage, struct settings_error *error)
 {
     const char *directory = storage->data_dir.state;
-    enum conclave_code code = state_trust_open(directory, &storage->durable_kv);
+    enum conclave_code code =
+        state_trust_open(directory, storage->identity.node_id, &storage->durable_kv);
     if (code == CONCLAVE_OK) {
         code = kv_buffered_open(storage->durable_kv, &storage->kv);
     }

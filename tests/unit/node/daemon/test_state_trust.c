@@ -18,8 +18,9 @@ static bool was_kept(void)
     const struct slice key = slice_of_text("key");
     struct kv *kv;
     struct kv_transaction *transaction;
-    assert_int_equal(state_trust_open(directory, &kv), CONCLAVE_OK);
-    assert_true(state_trust_holds(directory));
+    assert_int_equal(state_trust_open(directory, 1, &kv), CONCLAVE_OK);
+    assert_true(state_trust_holds(directory, 1));
+    assert_false(state_trust_holds(directory, 2));
     assert_int_equal(kv_begin(kv, true, &transaction), CONCLAVE_OK);
     bool kept = kv_get(transaction, key, NULL) == CONCLAVE_OK;
     assert_int_equal(kv_put(transaction, key, key), CONCLAVE_OK);
@@ -53,16 +54,16 @@ static void write_text(const char *name, const char *text)
     assert_int_equal(fclose(file), 0);
 }
 
-static void only_a_clean_state_of_an_earlier_release_is_kept(void **state)
+static void an_unclean_or_foreign_state_is_replaced(void **state)
 {
     (void)state;
     static const char *const others[] = {"11111111-2222-3333-4444-555555555555\nmarked\n",
-                                         "damaged\n", "", "clea", "clean\nx"};
+                                         "damaged\n", "", "clea", "clean\nnode 2\n"};
     write_text("TRUST", "clean\n");
     assert_true(was_kept());
     for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
         write_text("TRUST", others[i]);
-        assert_false(state_trust_holds(directory));
+        assert_false(state_trust_holds(directory, 1));
         assert_false(was_kept());
     }
 }
@@ -90,15 +91,14 @@ static void a_missing_directory_is_an_error(void **state)
     char path[SCRATCH_PATH_BYTES];
     struct kv *kv;
     scratch_join(path, directory, "missing");
-    assert_int_equal(state_trust_open(path, &kv), CONCLAVE_IO);
+    assert_int_equal(state_trust_open(path, 1, &kv), CONCLAVE_IO);
     assert_int_equal(state_trust_withdraw(path), CONCLAVE_IO);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(only_a_clean_state_of_an_earlier_release_is_kept, setup,
-                                        teardown),
+        cmocka_unit_test_setup_teardown(an_unclean_or_foreign_state_is_replaced, setup, teardown),
         cmocka_unit_test_setup_teardown(a_state_without_trust_is_replaced_once, setup, teardown),
         cmocka_unit_test_setup_teardown(a_damaged_state_is_replaced, setup, teardown),
         cmocka_unit_test_setup_teardown(a_missing_directory_is_an_error, setup, teardown),
