@@ -99,7 +99,7 @@ export function FirstRun() {
         </Step>
         {nodeCount !== undefined && nodeCount < 3 && (
           <Step number={7} isDone={false} href="/cluster#new-nodes" title={t('Add servers')}>
-            {t('With three servers, voting goes on if one fails, and votes can be secret.')}
+            {t('With three servers, voting goes on if one fails.')}
           </Step>
         )}
       </ol>
