@@ -84,7 +84,7 @@ proposal/P-1: 2 comments, 1 open question
     const { agenda } = await cluster.json(['meeting', 'agenda']);
     assert.deepEqual(agenda, ['poll/tea', 'proposal/P-1', 'meeting/weekly', 'Holidays']);
     assert.equal((await cluster.conclave(['meeting', 'agenda', '--set'], { key: bob })).status, 4);
-    await cluster.json(['meeting', 'agenda', '--set']);
+    assert.match((await cluster.conclave(['meeting', 'agenda', '--set'])).out, /^weekly has an agenda of 4 topics /);
     const { items: [meeting] } = await cluster.json(['meeting', 'list']);
     assert.deepEqual([meeting.id, meeting.sequence, meeting.agenda], ['weekly', '1', agenda]);
     assert.match((await cluster.conclave(['todo'], { key: bob })).out, /meeting +Weekly\n +conclave meeting show weekly/);

@@ -196,7 +196,7 @@ questions:
     const opened = await cluster.conclave(['poll', 'open', 'lunch', '--file', file]);
     assert.match(opened.out, /^opened lunch: 2 on the roll .*\nvote with: conclave vote lunch yes /);
     assert.match((await cluster.conclave(['delegate', 'ada', '--category', 'food', '--until', '2 weeks', ...key('made/bob.key')])).out,
-      /^ada votes for you in the category food until 20\d\d-\d\d-\d\d \S+Z, unless you vote yourself/);
+      /^ada votes for you in the category food until 20\d\d-\d\d-\d\d \S+Z, unless you vote yourself\. This works only in polls that allow delegation/);
     assert.match((await cluster.conclave(['delegate', ...key('keys/ada.key')])).out, /^bob +you +the category food +\d/m);
     assert.match((await cluster.conclave(['todo', ...key('made/bob.key')])).out, /Lunch \(the ballot of ada counts for you/);
     assert.match((await cluster.conclave(['tally', 'lunch'])).out, /\n {4}delegations delegations count when the poll closes/);

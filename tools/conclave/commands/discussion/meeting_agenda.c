@@ -11,6 +11,7 @@
 #include "client/words/outcome.h"
 #include "client/words/step.h"
 #include "client/words/time.h"
+#include "common/base/plural.h"
 #include "shared/discussion/discussion.h"
 #include "commands/discussion/meeting_topics.h"
 #include "shell/terminal/json_stream.h"
@@ -289,8 +290,8 @@ static int set_agenda(struct agenda *agenda, uint64_t left_out)
                                      PARAMS(param_text("id", answer_text(agenda->meeting, "id")),
                                             param_json("agenda", agenda->topics)));
     struct builder line = builder_begin(&cli->scope);
-    builder_format(&line, "%s has an agenda of %zu topics", answer_text(agenda->meeting, "id"),
-                   json_array_size(agenda->topics));
+    builder_format(&line, "%s has an agenda of " PLURAL_FORMAT, answer_text(agenda->meeting, "id"),
+                   PLURAL(json_array_size(agenda->topics), "topic", "topics"));
     if (left_out > 0) {
         builder_format(&line, "; there was no room for %" PRIu64 " more", left_out);
     }

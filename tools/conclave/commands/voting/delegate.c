@@ -196,10 +196,14 @@ static int set(struct cli *cli, const char *to, const char *poll, const char *ca
     check_cycle(cli, to, &warnings);
     bool counts = poll == NULL || check_poll(cli, poll, to, &warnings);
     warnings_give(cli, warnings, reply.json);
-    return cli_done(
-        cli, reply,
-        counts ? scope_format(scope, "%s votes for you in %s, unless you vote yourself", to, extent)
-               : scope_format(scope, "%s is now your delegate in %s", to, extent));
+    if (!counts) {
+        return cli_done(cli, reply,
+                        scope_format(scope, "%s is now your delegate in %s", to, extent));
+    }
+    const char *proviso = poll == NULL ? ". This works only in polls that allow delegation" : "";
+    return cli_done(cli, reply,
+                    scope_format(scope, "%s votes for you in %s, unless you vote yourself%s", to,
+                                 extent, proviso));
 }
 
 static int run(struct cli *cli)
