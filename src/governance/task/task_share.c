@@ -47,6 +47,10 @@ static enum conclave_code check_changed(struct machine_context *context,
     bool full;
     share_key(share, SHARE_TASK_CHANGES, command->author);
     key_u32(share, task->number);
+    /* Each half of a year has a quota of its own, which is enough for a daily note. */
+    if (context->head.state_version >= STATE_VERSION_6) {
+        key_u64(share, context->head.time_ms / (SHARE_YEAR_MS / 2));
+    }
     enum conclave_code code =
         share_is_full(context->transaction, share, LIMIT_SHARE_TASK_CHANGES, &full);
     return full ? refuse(context, REFUSAL_SHARE_TASK_CHANGES, .member = command->envelope->author,
