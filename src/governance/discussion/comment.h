@@ -106,7 +106,6 @@ enum conclave_code thread_save(struct machine_context *context, const struct sub
  */
 #define OPEN_ADDRESSED 0x100u /* a question that mentions somebody */
 #define OPEN_ANSWERED  0x200u /* a question that its subject's owner has answered */
-#define OPEN_UNLISTED  0x400u /* not on the owner's to-do list: old, or beyond its author's quota \
-                               */
+#define OPEN_UNLISTED  0x400u /* not on the owner's to-do list: old, or beyond a quota */
 
 #endif

@@ -430,14 +430,31 @@ enum conclave_code waiting_acknowledged(struct machine_context *context,
 
 /* --- Old comments --- */
 
+static void spared_key(struct key *key, uint64_t until_ms, uint64_t number)
+{
+    share_key(key, SHARE_SPARED_COMMENT, 0);
+    key_u64(key, until_ms);
+    key_u64(key, number);
+}
+
+static enum conclave_code spare(struct machine_context *context, uint64_t number, uint64_t from_ms)
+{
+    struct key key;
+    spared_key(&key, from_ms + AGE_MS, number);
+    return share_add(context, &key);
+}
+
 static enum conclave_code unlist(struct machine_context *context, const struct comment *comment)
 {
     const struct subject subject = comment_subject(comment);
+    if (comment->text_ms + AGE_MS >= context->head.time_ms) {
+        return spare(context, comment->number, comment->text_ms);
+    }
     if (comment_is_open(comment) && subject.kind == SUBJECT_PROPOSAL) {
         struct proposal proposal;
         TRY(proposal_load(context->transaction, subject.id, &proposal));
         if (!proposal_stage_decided(proposal.stage) && proposal.stage != PROPOSAL_WITHDRAWN) {
-            return CONCLAVE_OK;
+            return spare(context, comment->number, context->head.time_ms);
         }
     }
     if (comment_is_open(comment)) {
@@ -445,7 +462,6 @@ static enum conclave_code unlist(struct machine_context *context, const struct c
         open_key(&key, &subject, comment->number);
         TRY(store_put_u32(context->transaction, &key, comment->kind | OPEN_UNLISTED));
         TRY(release_open(context, comment->number));
-        TRY(remove_author(context, comment));
     }
     return set_mentions(context, comment, comment->mentions, slice_of("", 0), false);
 }
@@ -469,6 +485,36 @@ static enum conclave_code unlist_oldest(struct machine_context *context, struct 
     return CONCLAVE_OK;
 }
 
+static enum conclave_code unlist_spared(struct machine_context *context, struct buffer *copy)
+{
+    struct key key;
+    struct scan scan;
+    share_key(&key, SHARE_SPARED_COMMENT, 0);
+    scan_begin(&scan, &key);
+    for (unsigned i = 0; i < AGED_AT_ONCE; i++) {
+        struct comment comment;
+        struct slice rest;
+        enum conclave_code code = scan_next(context->transaction, &scan, &rest, NULL);
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+        }
+        if (rest.size != 2 * sizeof(uint64_t)) {
+            return CONCLAVE_CORRUPT;
+        }
+        uint64_t until_ms = load_be64(rest.data);
+        uint64_t number = load_be64(rest.data + sizeof until_ms);
+        if (until_ms >= context->head.time_ms) {
+            break;
+        }
+        spared_key(&key, until_ms, number);
+        TRY(store_remove(context->transaction, &key));
+        buffer_clear(copy);
+        TRY(comment_load_copy(context->transaction, number, copy, &comment));
+        TRY(unlist(context, &comment));
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code waiting_age(struct machine_context *context)
 {
     struct buffer copy;
@@ -477,6 +523,7 @@ enum conclave_code waiting_age(struct machine_context *context)
     }
     buffer_init(&copy, KV_VALUE_BYTES);
     enum conclave_code code = unlist_oldest(context, &copy);
+    code = code == CONCLAVE_OK ? unlist_spared(context, &copy) : code;
     buffer_close(&copy);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }

@@ -158,6 +158,23 @@ static void a_meeting_has_a_new_share_each_year_from_version_6(void **state)
     }
 }
 
+static void a_task_takes_daily_notes_from_version_6(void **state)
+{
+    (void)state;
+    for (unsigned version = 5; version <= 6; version++) {
+        unsigned notes = 0;
+        crowd_open(&fixture, version, false);
+        machine_ok(&fixture, "ann", "task.add", TASK_FOR("bob"));
+        for (unsigned day = 0; day < 400; day++) {
+            fixture.time_ms += DAY_MS;
+            notes += repeat("bob", "task.update", 1, NOTE);
+        }
+        assert_int_equal(notes, version == 6 ? 400 : 250);
+        assert_int_equal(repeat("ann", "task.update", 255, NOTE), 250);
+        machine_close(&fixture);
+    }
+}
+
 static void chairs_keep_places_for_tasks(void **state)
 {
     (void)state;
@@ -261,13 +278,51 @@ static void old_questions_wait_only_on_undecided_proposals(void **state)
         machine_ok(&fixture, "chair", "comment.add", "{'on': 'proposal/Q', 'body': 'Hello'}");
         assert_int_equal(listed("bob", 0, "kind", "question"), 1);
         assert_int_equal(listed("ann", 0, "kind", "question"), days < 60);
-        assert_int_equal(listed("new", 0, "kind", "answered"), days < 60);
+        assert_int_equal(listed("new", 0, "kind", "answered"), 1);
     }
     /* The question is still open, and its author can raise it again. */
     machine_ok(&fixture, "new", "comment.resolve", "{'comment': 2}");
     machine_ok(&fixture, "new", "comment.reopen", "{'comment': 2}");
     assert_int_equal(listed("ann", 0, "kind", "question"), 1);
     machine_audit_finish(&fixture);
+}
+
+static void comment_after(unsigned days)
+{
+    fixture.time_ms += days * DAY_MS;
+    machine_ok(&fixture, "chair", "comment.add", "{'on': 'proposal/P', 'body': 'Hello'}");
+}
+
+static void an_edited_comment_ages_from_its_edit(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 6, true);
+    comment_after(0);
+    comment_after(59);
+    machine_ok(&fixture, "chair", "comment.edit", "{'comment': 1, 'body': 'Hello, @bob'}");
+    comment_after(2);
+    comment_after(57);
+    assert_int_equal(listed("bob", 0, "kind", "mention"), 1);
+    comment_after(2);
+    assert_int_equal(listed("bob", 0, "kind", "mention"), 0);
+    machine_audit_finish(&fixture);
+}
+
+static void old_questions_free_their_share_when_the_proposal_ends(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 6, false);
+    assert_int_equal(repeat("new", "comment.add", 250, QUESTION), 250);
+    for (unsigned day = 0; day < 200; day++) {
+        comment_after(1);
+    }
+    assert_int_equal(listed("bob", 1000, "kind", "question"), 250);
+    machine_ok(&fixture, "bob", "proposal.withdraw", "{'id': 'Q'}");
+    for (unsigned day = 0; day < 70; day++) {
+        comment_after(1);
+    }
+    machine_ok(&fixture, "new", "comment.add", QUESTION);
+    assert_int_equal(listed("bob", 1000, "kind", "question"), 1);
 }
 
 /* --- Long lists --- */
@@ -349,12 +404,16 @@ int main(void)
         cmocka_unit_test_teardown(given_tasks_have_a_share, close_fixture),
         cmocka_unit_test_teardown(tasks_of_a_subject_have_a_share, close_fixture),
         cmocka_unit_test(a_meeting_has_a_new_share_each_year_from_version_6),
+        cmocka_unit_test(a_task_takes_daily_notes_from_version_6),
         cmocka_unit_test_teardown(chairs_keep_places_for_tasks, close_fixture),
         cmocka_unit_test_teardown(a_task_can_always_be_finished, close_fixture),
         cmocka_unit_test_teardown(mentions_have_a_share, close_fixture),
         cmocka_unit_test_teardown(open_questions_have_a_share, close_fixture),
         cmocka_unit_test_teardown(ignored_mentions_make_room_for_new_ones, close_fixture),
         cmocka_unit_test_teardown(old_questions_wait_only_on_undecided_proposals, close_fixture),
+        cmocka_unit_test_teardown(an_edited_comment_ages_from_its_edit, close_fixture),
+        cmocka_unit_test_teardown(old_questions_free_their_share_when_the_proposal_ends,
+                                  close_fixture),
         cmocka_unit_test_teardown(authors_take_turns, close_fixture),
         cmocka_unit_test_teardown(version_4_has_no_shares_but_fair_lists, close_fixture),
     };
