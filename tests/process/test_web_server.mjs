@@ -215,6 +215,21 @@ test('the web server', { timeout: 600_000 }, async (t) => {
     assert.match(gateway.log, /may open few files/);
   });
 
+  await t.test('by default, an address gets over 1,000 connections only while half are free', async (t) => {
+    for (const [flags, files, most] of [[[], 4096, 1000], [[], 0, 1100], [['--address-connections', '1015'], 4096, 1015]]) {
+      const gateway = await Gateway.start(t, cluster, flags, { files });
+      const sockets = [];
+      const isServed = () => new Promise((resolve) => {
+        sockets.push(gateway.connect().on('data', () => resolve(true)).on('close', () => resolve(false)));
+        sockets.at(-1).write(GET);
+      });
+      let served = 0;
+      for (let batch = 0; batch < 11; batch++) served += (await Promise.all(Array.from({ length: 100 }, isServed))).filter(Boolean).length;
+      for (const socket of sockets) socket.destroy();
+      assert.equal(served, most);
+    }
+  });
+
   await t.test('certificates', async (t) => {
     const first = await makeCertificate(cluster.directory, 'first', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256');
     const second = await makeCertificate(cluster.directory, 'second', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256');

@@ -152,10 +152,13 @@ test('the nodes\' protocol through a gateway', { timeout: 600_000 }, async (t) =
 
   await t.test('so does one for a page, and assets have an allowance of their own', async () => {
     const strict = await startGateway(t, cluster, cluster.portBase + 257, '--address-requests', '1');
-    const statuses = async (count, target) => new Set(await inParallel(Array(count).fill(), 1, async () => (await fetch(strict + target)).status));
+    const statuses = async (count, target, headers) =>
+      new Set(await inParallel(Array(count).fill(), 1, async () => (await fetch(strict + target, { headers })).status));
     const [asset] = /\/assets\/[^"]+/.exec(await (await fetch(site)).text());
     assert.deepEqual(await statuses(12, '/api/v1/members/ada'), new Set([200]));
     assert.ok((await statuses(100, '/api/v1/polls/none')).has(429));
+    assert.ok((await statuses(20, '/assets/none')).has(429));
+    assert.ok((await statuses(20, asset, { 'Accept-Encoding': 'identity' })).has(429));
     assert.deepEqual(await statuses(50, asset), new Set([200]));
     await until('assets have a limit too', async () => (await statuses(50, asset)).has(429));
   });

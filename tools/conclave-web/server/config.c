@@ -311,7 +311,7 @@ static const struct setting_info settings[WEB_SETTINGS] = {
                        .help = "keep the cluster's newest checkpoint here, to notice a fork also "
                                "after a restart"},
     [WEB_CONNECTIONS] = {"limits", "connections", "CONCLAVE_WEB_CONNECTIONS", "connections",
-                         SETTING_NUMBER, .min = 16, .max = 100000, .default_value = "4000",
+                         SETTING_NUMBER, .min = 16, .max = 100000, .default_value = "6000",
                          .value_name = "N", .help = "connections at once, without event streams"},
     [WEB_STREAMS] = {"limits", "streams", "CONCLAVE_WEB_STREAMS", "streams", SETTING_NUMBER,
                      .max = 100000, .default_value = "6000", .value_name = "N",
@@ -518,6 +518,7 @@ static void fill_options(struct web_config *config)
             .connections = (unsigned)settings_number(from, WEB_CONNECTIONS),
             .streams = (unsigned)settings_number(from, WEB_STREAMS),
             .address_connections = (unsigned)settings_number(from, WEB_ADDRESS_CONNECTIONS),
+            .address_yields = strcmp(settings_where(from, WEB_ADDRESS_CONNECTIONS), "default") == 0,
             .address_requests = (unsigned)settings_number(from, WEB_ADDRESS_REQUESTS),
         }};
     web_config_set_proxies(config, settings_text(from, WEB_PROXIES));

@@ -17,6 +17,8 @@
 #define LIMIT_WEB_STOP_MS        15000u /* on shutdown, longest wait for the last answers */
 /* File descriptors that are reserved for everything except connections of browsers. */
 #define LIMIT_WEB_OTHER_FILES 160u
+/* By default, the connections of one address while half of all places are taken. */
+#define LIMIT_WEB_BUSY_ADDRESS_CONNECTIONS 1000u
 
 #define LIMIT_WEB_MONITORS 32u /* most connections for /metrics, /livez and /readyz */
 

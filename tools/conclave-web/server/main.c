@@ -195,6 +195,7 @@ static enum conclave_code run(struct web_config *config, struct known_nodes *nod
     struct conclave_failure failure = {0};
     config->http.handler = handle;
     config->http.is_probe = monitoring_is_check;
+    config->http.is_asset = pages_is_asset;
     config->http.context = &gateway;
     config->cluster.failure = &failure;
     enum conclave_code code = open_parts(&gateway, config, &problem);

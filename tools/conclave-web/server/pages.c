@@ -101,6 +101,13 @@ static void answer_file(struct http_request *request, const struct page_file *fi
     }
 }
 
+bool pages_is_asset(const struct http_request *request)
+{
+    const char *path = http_path(request);
+    return strncmp(path, "/assets/", 8) == 0 && http_method(request) == HTTP_GET &&
+           find(path) != NULL && http_coding(request, true) == CODING_GZIP;
+}
+
 void pages_answer(const struct pages_moves *moves, struct http_request *request)
 {
     const char *path = http_path(request);

@@ -28,6 +28,9 @@ struct pages_moves {
     const char *former_sites; /* URLs, separated by blanks */
 };
 
+/* Returns whether the request is for an existing script or style, and accepts it compressed. */
+bool pages_is_asset(const struct http_request *request);
+
 /* Answers a GET request for a page or a file. */
 void pages_answer(const struct pages_moves *moves, struct http_request *request);
 

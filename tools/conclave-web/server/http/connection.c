@@ -53,6 +53,19 @@ void connection_shut(const struct connection *connection)
     }
 }
 
+/* Counts a connection of an address, or returns false. A crowd at one address may use only the
+ * first half of the places, so that one or two addresses cannot fill the server. */
+static bool admit(const struct connections *connections, struct quota_entry *entry)
+{
+    bool is_busy = connections->count - connections->stream_count > connections->count_max / 2 ||
+                   connections->stream_count > connections->streams_max / 2;
+    if (is_busy && connections->options->limits.address_yields &&
+        entry->connections >= LIMIT_WEB_BUSY_ADDRESS_CONNECTIONS) {
+        return false;
+    }
+    return quota_connect(connections->quota, entry);
+}
+
 /* Enables the listeners while there are fewer connections than allowed, and disables them
  * otherwise. */
 static void update_listeners(struct connections *connections)
@@ -218,7 +231,7 @@ static void count_address(struct connection *connection)
         return;
     }
     struct quota_entry *entry = quota_find(connections->quota, &connection->peer);
-    if (quota_connect(connections->quota, entry)) {
+    if (admit(connections, entry)) {
         connection->quota = entry;
     } else {
         metric_add(&connections->metrics->refused[HTTP_REFUSED_CONNECTIONS], 1);
@@ -430,7 +443,7 @@ bool connection_begin_stream(struct connection *connection, const struct http_ad
     }
     if (connection->quota == NULL) { /* the peer is a proxy: count the client's address */
         struct quota_entry *entry = quota_find(connections->quota, client);
-        if (!quota_connect(connections->quota, entry)) {
+        if (!admit(connections, entry)) {
             return false;
         }
         connection->quota = entry;

@@ -37,6 +37,7 @@ struct http_limits {
     unsigned streams;             /* connections that http_stream_begin has made streams */
     unsigned address_connections; /* connections and streams of one client address; 0: no limit */
     unsigned address_requests;    /* requests per second from one client address; 0: no limit */
+    bool address_yields;          /* an address gets fewer connections while the server is busy */
 };
 
 /* A name and the root below which clients reach the server under that name. */
@@ -53,6 +54,8 @@ struct http_options {
     /* Returns whether a path is a health check, which is exempt from the check of the Host header.
      * NULL: no path is exempt. */
     bool (*is_probe)(const char *path);
+    /* Returns whether a request counts towards the allowance for assets. NULL: none does. */
+    bool (*is_asset)(const struct http_request *request);
     /* The path below which clients reach the server, such as "/vote". Requests may come with or
      * without it, because some proxies remove it. NULL or "": none. */
     const char *root;
@@ -173,7 +176,8 @@ const char *http_header(const struct http_request *request, const char *name);
 /* Returns whether the client has this version already: whether If-None-Match has the tag. */
 bool http_is_known(const struct http_request *request, const char *etag);
 
-/* Returns the content coding that the client prefers, and adds the header Vary to the answer. */
+/* Returns the content coding that the client prefers. http_negotiate also adds the header Vary. */
+enum coding http_coding(const struct http_request *request, bool has_gzip);
 enum coding http_negotiate(struct http_request *request, bool has_gzip);
 
 struct slice http_body(const struct http_request *request);

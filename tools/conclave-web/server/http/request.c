@@ -233,7 +233,7 @@ bool http_is_known(const struct http_request *request, const char *etag)
            (strcmp(known, "*") == 0 || strstr(known, opaque) != NULL);
 }
 
-enum coding http_negotiate(struct http_request *request, bool has_gzip)
+enum coding http_coding(const struct http_request *request, bool has_gzip)
 {
     struct coding_weights weights = {0};
     const struct evkeyval *header;
@@ -243,8 +243,13 @@ enum coding http_negotiate(struct http_request *request, bool has_gzip)
             coding_read(&weights, header->value);
         }
     }
-    http_add_header(request, "Vary", "Accept-Encoding");
     return coding_choose(&weights, has_gzip);
+}
+
+enum coding http_negotiate(struct http_request *request, bool has_gzip)
+{
+    http_add_header(request, "Vary", "Accept-Encoding");
+    return http_coding(request, has_gzip);
 }
 
 struct slice http_body(const struct http_request *request)

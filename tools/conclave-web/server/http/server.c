@@ -76,7 +76,7 @@ static void receive(struct evhttp_request *raw, void *context)
                !check_host(http_header(request, "Host"), options->hosts, server->loopback)) {
         refuse_host(server, request);
     } else if (!quota_request(quota, quota_find(quota, &client),
-                              strncmp(http_path(request), "/assets/", 8) == 0,
+                              options->is_asset != NULL && options->is_asset(request),
                               clock_monotonic_us(&clock_system))) {
         refuse(server, request, HTTP_REFUSED_RATE, CONCLAVE_RATE_LIMITED,
                "too many requests from your address; wait a second, and try again");
