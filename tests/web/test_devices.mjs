@@ -261,7 +261,7 @@ async function forgetOften(world) {
   await press(phone, 'Sign in with the code');
   await sees(phone, 'Signed in as Sam Seldom');
   await until('twelve devices', async () => (await keys()).length === 12);
-  assert.deepEqual((await keys()).slice(0, 11), [before[0], ...before.slice(4)]);
+  assert.deepEqual((await keys()).slice(0, 11), [...before.slice(0, 2), ...before.slice(5)]);
   await phone.close();
 }
 

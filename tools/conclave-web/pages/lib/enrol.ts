@@ -64,14 +64,15 @@ export async function enter(added: Identity, submit: (key: NewKey) => Promise<un
 }
 
 /**
- * Removes the oldest keys with the name of a new one, if the account is nearly full. A browser that
- * keeps forgetting its key would otherwise push the member's other devices out.
+ * Removes earlier keys with the name of a new one, if the account is nearly full. A browser that
+ * keeps forgetting its key would otherwise push the member's other devices out. The oldest stays,
+ * because it may belong to another device of that name, which forgets nothing.
  */
 async function removeForgotten(own: Identity) {
   const keys = keysInForce(await get('members/{id}', { id: own.member }));
   const place = keys.findIndex(({ key }) => key === toHex(own.publicKey));
   const alike = keys.filter(({ name }, at) => at < place && name && name === keys[place].name);
-  for (const { key } of alike.slice(0, Math.max(0, keys.length - DEVICES_KEPT)))
+  for (const { key } of alike.slice(1, 1 + Math.max(0, keys.length - DEVICES_KEPT)))
     await submitSigned(await sign('member.remove-key', { key: fromHex(key) }, own));
 }
 
