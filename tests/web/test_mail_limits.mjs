@@ -119,11 +119,17 @@ test('an association invites over 1,000 members on one day', async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
-  await startMail(t, cluster);
+  const relay = await startMail(t, cluster);
+  fs.writeFileSync(path.join(cluster.data, 'mailer/limits.json'), JSON.stringify({ confirmation: [Date.now() + DAY_MS, 999] }));
+  await relay.restartMailer();
   for (let batch = 0; batch < 11; batch++) {
     const people = Array.from({ length: 100 }, (_, i) => ({ id: `p${batch}-${i}`, secret: randomBytes(16).toString('base64url'), address: `p${batch}-${i}@example.org` }));
     await team.submit('chair', 'member.invite', { people: people.map(({ id, secret }) => ({ id, name: id, link: linkOf(secret) })) });
     const { items } = await askMailer(cluster.webUrl(), team, 'chair', 'invite', { people });
     assert.deepEqual(items.map(({ problem }) => problem), Array(100).fill(null));
   }
+  // Requests to confirm still end at 1,000.
+  const change = (address) => askMailer(cluster.webUrl(), team, 'chair', 'change', { address });
+  assert.equal((await change('a@example.org')).pending, 'a@example.org');
+  assert.equal((await change('b@example.org')).code, 'limit_reached');
 });

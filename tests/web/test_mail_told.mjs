@@ -507,6 +507,8 @@ test('news says what it is about', async (t) => {
 
 test('a new election changes the notice of the one meeting that votes on it', async (t) => {
   const { cluster, team, relay, next } = await begin(t, ['bob', 'eva']);
+  const stored = path.join(cluster.data, 'mailer/mailbox/bob.json');
+  const mailbox = () => JSON.parse(fs.readFileSync(stored, 'utf8'));
   const { election, ...tracks } = file.tracks;
   delete tracks.nominate;
   await team.submit('chair', 'constitution.apply', { file: { ...file, tracks } });
@@ -525,6 +527,27 @@ test('a new election changes the notice of the one meeting that votes on it', as
     assert.doesNotMatch((await cluster.conclave(['meeting', 'show', id])).out, /Elections/);
     assert.equal(relay.all('bob@example.org', new RegExp(`: ${id}`)).length, 1);
   }
+  // The checks for changes use no allowance, and give way to real news.
+  const [, [, used]] = Object.entries(mailbox().counts).find(([key]) => /^meetings/.test(key));
+  assert.equal(used, 3);
+  const item = { topic: 'meetings', kind: 'meeting', on: 'meeting/later', id: 'later' };
+  const key = 'meetings meeting meeting/later later';
+  const letter = {
+    id: 'msg_1',
+    kind: 'news',
+    key,
+    since: day(1),
+    at: day(1),
+    items: [{ ...item, if_changed: true }],
+  };
+  const waiting = () => mailbox().letters.find(({ id }) => id === letter.id)?.items[0];
+  await until('a check waits', async () => {
+    fs.writeFileSync(stored, JSON.stringify({ ...mailbox(), letters: [letter] }));
+    await relay.restartMailer(); // the old mailer may overwrite the file as it stops
+    return waiting();
+  });
+  await team.submit('chair', 'meeting.update', { id: 'later', place: 'Hall' });
+  await until('it has become news', () => !waiting().if_changed);
 });
 
 test('whoever is concerned is told', async (t) => {

@@ -89,8 +89,10 @@ const char *allowance_take_stranger(struct mailer *mailer, struct scope *scope, 
     /* Each further member of a household allows one more mail. */
     size_t sharing = answer_count(index_find_address(mailer, scope, address), "");
     size_t further = sharing == 0 ? 0 : (sharing < HOUSEHOLD_MAX ? sharing : HOUSEHOLD_MAX) - 1;
+    uint64_t most = strcmp(purpose, "invitation") == 0 ? mailer->invitations_per_day
+                                                       : mailer->confirmations_per_day;
     if (allowance_used(limits, sent, now_ms) >= ADDRESS_PER_DAY + further ||
-        !allowance_take(limits, purpose, mailer->strangers_per_day, now_ms)) {
+        !allowance_take(limits, purpose, most, now_ms)) {
         return "too_many";
     }
     allowance_count(limits, sent, MAILER_DAY_MS, now_ms);

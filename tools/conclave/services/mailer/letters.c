@@ -266,6 +266,9 @@ static void add_item(struct answer letter, struct answer item)
     size_t alike = 0;
     answer_foreach (other, items, "") {
         if (strcmp(key_of(other), key) == 0) {
+            if (!answer_has(item, "if_changed")) {
+                (void)json_object_del(other.json, "if_changed");
+            }
             return;
         }
         alike += strcmp(sort_of(other), sort) == 0;
@@ -297,7 +300,9 @@ void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer 
     uint64_t most = is_invitee                     ? INVITEE_PER_DAY
                     : answer_has(item, "is_straw") ? STRAW_PER_DAY
                                                    : NEWS_PER_DAY;
-    if (is_now && allowance_take(answer_at(fields, "counts"), sort_of(item), most, now_ms)) {
+    /* A check for changes usually sends nothing, so it uses no allowance. */
+    if (is_now && (answer_has(item, "if_changed") ||
+                   allowance_take(answer_at(fields, "counts"), sort_of(item), most, now_ms))) {
         const char *key = scope_format(scope, "%s %s", topic, key_of(item));
         add_item(letter_add(mailer, scope, box, "news", key, now_ms), item);
     } else if (is_meeting) {

@@ -28,9 +28,10 @@
 #define TIDY_GAP_MS 3600000u
 #define IDLE_MS     250u
 /* A longer query would make the other mailers think that this one is gone. */
-#define QUERY_MS          5000u
-#define LISTEN            "127.0.0.1:8025"
-#define STRANGERS_PER_DAY 10000u /* as many as the pages take in one list */
+#define QUERY_MS              5000u
+#define LISTEN                "127.0.0.1:8025"
+#define CONFIRMATIONS_PER_DAY 1000u  /* any member can cause these */
+#define INVITATIONS_PER_DAY   10000u /* as many as the pages take in one list */
 
 /* --- Helpers of this folder --- */
 
@@ -323,8 +324,10 @@ static int open_parts(struct running *running)
     }
     TRY(post_open(mailer));
     TRY(setup_open(mailer));
-    TRY(cli_number(cli, "invitations", 1, LIMIT_MEMBERS, STRANGERS_PER_DAY,
-                   &mailer->strangers_per_day));
+    TRY(cli_number(cli, "invitations", 1, LIMIT_MEMBERS, INVITATIONS_PER_DAY,
+                   &mailer->invitations_per_day));
+    TRY(cli_number(cli, "invitations", 1, LIMIT_MEMBERS, CONFIRMATIONS_PER_DAY,
+                   &mailer->confirmations_per_day));
     TRY(server_open(mailer, running->listen, &running->server));
     mailbox_read_all(mailer);
     return mailer->status;

@@ -59,12 +59,12 @@ struct mailer {
     struct relay_settings own_relay;    /* from the options */
     struct scope settings;              /* owns the following texts until the settings change */
     const char *site, *from;
-    const char *reply_to;       /* "": none */
-    const char *zone;           /* for members who have not chosen one */
-    const char *relay_problem;  /* why the relay's settings cannot be used, or "" */
-    bool has_settings;          /* site, sender and relay are set */
-    bool lacks_login;           /* relay.json is missing, or is for another relay */
-    uint64_t strangers_per_day; /* most invitations a day, and most requests to confirm */
+    const char *reply_to;      /* "": none */
+    const char *zone;          /* for members who have not chosen one */
+    const char *relay_problem; /* why the relay's settings cannot be used, or "" */
+    bool has_settings;         /* site, sender and relay are set */
+    bool lacks_login;          /* relay.json is missing, or is for another relay */
+    uint64_t invitations_per_day, confirmations_per_day;
 
     struct mailbox **mailboxes; /* sorted by member */
     size_t count;
