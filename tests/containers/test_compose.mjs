@@ -87,9 +87,15 @@ test('the life of a Compose project', async (t) => {
       await untroubled(backup);
     },
 
-    'the first node loses its volume, and joins as a new node': async () => {
+    'the first node loses its volume, and joins as a new node once the ended token is renewed': async () => {
+      const [{ key }] = JSON.parse(await assembly.conclave(['cluster', 'tokens', '--json'])).items;
+      await assembly.conclave(['cluster', 'end-token', key]);
       await compose.remove('node1', 'setup1');
       erase('node1');
+      assert.equal(await compose.start('setup1').ended, 4);
+      const [, making, storing] = /with: conclave (.*) \| docker compose run --rm -T setup1 (\w+)/.exec(compose.container('setup1').log);
+      assert.equal(await compose.start('setup1', [storing], '').ended, 1);
+      assert.equal(await compose.start('setup1', [storing], await assembly.conclave(making.split(' '))).ended, 0);
       await compose.up(five());
       assert.deepEqual(await voters(5), [2, 3, 4, 5, 6]);
       await assembly.vote('carol', 'no');

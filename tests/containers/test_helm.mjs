@@ -188,11 +188,15 @@ test('the life of a release', async (t) => {
       await assembly.vote('bob', 'yes');
     },
 
-    'pod 0 loses its data, joins as a new node, and continues its backup': async () => {
+    'pod 0 loses its data, joins as a new node once the ended token is renewed, and continues its backup': async () => {
       await wait('the first backup', async () => (await pod(0).get({ port: 'backup-metrics', path: '/metrics.txt' })).status === 200);
       const listParts = async () => (await inBackup(0, 'ls', `/backups/${cluster}`)).match(/\d+\.backup/g);
       const parts = await listParts();
+      const [{ key }] = JSON.parse(await assembly.conclave(['cluster', 'tokens', '--json'])).items;
+      await assembly.conclave(['cluster', 'end-token', key]);
       await lose(0, 'data');
+      const [, making, storing] = await wait('the advice', () => /with: conclave (.*?) \| (.*)/.exec(pod(0)?.failures.at(-1)));
+      await must('bash', ['-c', storing], { input: await assembly.conclave(making.split(' ')), environment: kubernetes.environment });
       assert.deepEqual(await voters(5), [2, 3, 4, 5, 6]);
       assert.deepEqual(await listParts(), parts);
       await inBackup(0, 'conclave-container', 'backup');

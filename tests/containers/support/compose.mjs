@@ -30,7 +30,7 @@ export class Compose {
   }
 
   // Starts a service. With `words`, this is `docker compose run`.
-  start(name, words) {
+  start(name, words, input) {
     const { image, entrypoint, command, environment, volumes } = this.services[name];
     const mounts = volumes.map((volume) => this.#mountOf(volume));
     const network = this.machine.connect();
@@ -48,7 +48,14 @@ export class Compose {
         '--storage.tsdb.path=/prometheus',
       ];
     }
-    const container = this.machine.start({ name, network, command: line, environment, mounts });
+    const container = this.machine.start({
+      name,
+      network,
+      command: line,
+      environment,
+      mounts,
+      input,
+    });
     if (words === undefined) {
       this.machine.name(name, network.address);
       this.running.set(name, { container, network });

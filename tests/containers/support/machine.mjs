@@ -131,7 +131,7 @@ export class Machine {
   }
 
   // Starts a container. `mounts` is [{from, to, readOnly}], with a directory before the mounts inside it.
-  start({ name, network, command, environment = {}, mounts }) {
+  start({ name, network, command, environment = {}, mounts, input }) {
     const bind = ({ from, to: target, readOnly = true }) => {
       const to = target.replace(/^\/var\/run\//, '/run/'); // an absolute link, which leads out of the root before the chroot
       return `${fs.statSync(from).isDirectory() ? `mkdir -p .${to}` : `install -D /dev/null .${to}`}; mount --bind -o ${readOnly ? 'ro' : 'rw'} '${from}' .${to}`;
@@ -144,7 +144,8 @@ export class Machine {
       exec chroot . env -i "$@"`;
     const variables = Object.entries({ PATH: '/usr/local/bin:/usr/sbin:/usr/bin', HOME: '/var/lib/conclave', ...environment }).map((pair) => pair.join('='));
     const child = spawn('nsenter', [`--net=/run/netns/${network.id}`, 'unshare', '--mount', '--uts', '--pid', '--fork', '--kill-child',
-      'bash', '-ec', script, name, ...variables, ...AS_USER, ...command], { stdio: ['ignore', 'pipe', 'pipe'] });
+      'bash', '-ec', script, name, ...variables, ...AS_USER, ...command], { stdio: [input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'] });
+    child.stdin?.end(input);
     const container = new Container(child, variables);
     this.#containers.push({ name, container });
     return container;
