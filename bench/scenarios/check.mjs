@@ -2,7 +2,7 @@
 //
 // Each round measures a check without a cache, and libsodium's signature checks on all processors.
 // After 100 further ballots, it measures a second check, and one with a copy of the cache, which
-// must be checked for damage as on each new day. The nodes run on the same processors.
+// must be checked for damage as after a reboot. The nodes run on the same processors.
 //
 //   --rounds N       rounds (default 5)
 //   --ballots N,...  the sizes of the log (default 30000,300000)

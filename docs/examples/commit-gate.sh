@@ -6,7 +6,9 @@
 #
 # GATE_PROPOSAL is the proposal's id (default: made from the commit). GATE_TRACK is the track that it must take (default: release; empty: any).
 # GATE_ANCHOR is a receipt that you trust (default: anchor.tlog-proof beside this script, if it exists).
+# CONCLAVE_CACHE may name a directory that makes later checks fast. Whoever can write it can forge an approval.
 set -eu
+export CONCLAVE_CACHE="${CONCLAVE_CACHE:-off}"
 
 commit=$(git rev-parse --verify HEAD)
 id=${GATE_PROPOSAL:-deploy-$(printf %.12s "$commit")}

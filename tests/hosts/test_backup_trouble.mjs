@@ -49,6 +49,7 @@ test('a damaged backup is a trouble at every host, until a further attempt succe
     `conclave host backup; cp ${PART} /root/good; printf '~~~~' | dd of=${PART} bs=1 seek=1000 conv=notrunc status=none`,
   );
   assert.notEqual((await two.attempt('conclave host backup')).status, 0);
+  await two.run('test ! -e /var/lib/conclave-backup-hive/verified/state');
   assert.equal((await listed(two)).health, 'degraded');
   await finds(one, 'backup/2');
   assert.match(

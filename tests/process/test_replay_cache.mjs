@@ -92,14 +92,15 @@ test('checks', { timeout: 600_000 }, async (t) => {
   await t.test(
     'the cache is in the home directory, and may be copied, off or unusable',
     async () => {
-      const inHome = (HOME) =>
-        cached({ environment: { HOME, CONCLAVE_CACHE: '', XDG_CACHE_HOME: '' } });
+      const inHome = (HOME, CI = '') =>
+        cached({ environment: { HOME, CI, CONCLAVE_CACHE: '', XDG_CACHE_HOME: '' } });
       fs.cpSync(at('cache'), at('home/.cache/conclave'), { recursive: true });
       assert.deepEqual(
         [await inHome(at('home')), await inHome(''), await inHome('/dev/null')],
         [true, false, false],
       );
       assert.equal(await cached({ environment: { CONCLAVE_CACHE: 'off' } }), false);
+      assert.equal(await inHome(at('home'), 'true'), false);
       const locked = programs(
         cluster,
         `#!/bin/sh\nexec flock '${at('cache', id, 'LOCK')}' '${program}' "$@"`,
@@ -144,7 +145,9 @@ test('checks', { timeout: 600_000 }, async (t) => {
       assert.equal(await continues(cluster, 'c', IN_FORCE, remembering), true);
       fs.cpSync(at('cache'), at('forked'), { recursive: true });
       await copyWhileDown(at('snapshot'), cluster.data);
-      assert.equal(await continues(cluster, 'c', OPEN), false);
+      const behind = await cluster.conclave(['decision', 'check', 'c/q', '--timeout', '60s']);
+      assert.equal(behind.status, OPEN);
+      assert.match(behind.error, /an earlier check has proven a longer or another log/);
       await decide(cluster, 'c', 'no');
       await open(cluster, 'd');
       assert.equal(
@@ -274,6 +277,18 @@ test('trustees and backups', { timeout: 600_000 }, async (t) => {
       assert.equal(status, 1, error);
       assert.match(error, message);
     }
+  });
+
+  await t.test('a new part without a checkpoint is verified only in part', async () => {
+    await save();
+    fs.cpSync(at('parts'), at('copy'), { recursive: true });
+    fs.cpSync(at('parts-cache'), at('copy-cache'), { recursive: true });
+    const lines = parsed(fs.readFileSync(part('copy', 5), 'utf8'));
+    fs.writeFileSync(
+      part('copy', 5),
+      sealed(lines.filter(({ schema }) => !/checkpoint|proof/.test(schema))),
+    );
+    assert.equal((await cluster.conclave(verifying('copy'))).status, 8);
   });
 
   await t.test('replays continue through and after a change of the signers', async () => {

@@ -3,8 +3,9 @@
  * LMDB keeps the changed pages of a transaction in memory, and reads the others through its map. A
  * commit writes the changed pages to the page cache, without fsync.
  *
- * A saved file has a seal: the sum of the hashes of all other pairs, which each write keeps up to
- * date. Each transaction begins by removing the seal, so only kv_scratch_save commits one. */
+ * In a file with a name, each value ends with the hash of its pair. A saved file also has a seal:
+ * the sum of these hashes, which each write keeps up to date.
+ * Each transaction begins by removing the seal, so only kv_scratch_save commits one. */
 #include "common/kv/kv_scratch.h"
 
 #include <errno.h>
@@ -18,8 +19,10 @@
 
 #include "common/base/buffer.h"
 #include "common/base/memory.h"
+#include "common/base/slice_order.h"
 #include "common/base/tree_file.h"
 #include "common/base/tree_meta.h"
+#include "common/base/tree_page.h"
 #include "common/kv/kv_environment.h"
 
 /* The map can only grow between two transactions, so it must be much larger than the CHANGED_BYTES
@@ -45,7 +48,8 @@ struct kv_scratch {
      * its current page first, and consecutive keys of one kind are mostly neighbours. */
     MDB_cursor *cursors[UINT8_MAX + 1];
     size_t changed_bytes;
-    bool has_name, is_saved;
+    bool has_name, is_saved, checks_places;
+    MDB_txn *stored;    /* with `checks_places`: reads the file as it is on disk */
     uint64_t sum;       /* only if the file has a name */
     struct buffer pair; /* copy of the pair to write, because LMDB may move the original */
     struct resident_limit *limit;
@@ -70,6 +74,17 @@ static uint64_t hash_pair(MDB_val key, MDB_val value)
                                 XXH3_64bits(key.mv_data, key.mv_size));
 }
 
+/* Checks and removes the hash at the end of a value. */
+static int strip_hash(MDB_val key, MDB_val *value)
+{
+    if (value->mv_size < sizeof(uint64_t) || value->mv_size > KV_VALUE_BYTES + sizeof(uint64_t)) {
+        return MDB_CORRUPTED;
+    }
+    value->mv_size -= sizeof(uint64_t);
+    uint64_t stored = tree_load64((const uint8_t *)value->mv_data + value->mv_size);
+    return stored == hash_pair(key, *value) ? 0 : MDB_CORRUPTED;
+}
+
 /* Returns the code for a result of LMDB, and remembers a failure. */
 static enum conclave_code result_of(struct kv_scratch *scratch, int rv)
 {
@@ -79,6 +94,39 @@ static enum conclave_code result_of(struct kv_scratch *scratch, int rv)
     bool full = rv == EIO && kv_environment_is_full(&scratch->environment);
     scratch->failure = full ? CONCLAVE_DISK_FULL : kv_environment_code(rv);
     return scratch->failure;
+}
+
+/* --- Damage --- */
+
+/* Moves to a stored pair, and checks it, its leaf, and that it is on the right side of `place`. */
+static int check_neighbour(MDB_cursor *cursor, MDB_cursor_op step, struct slice place)
+{
+    MDB_val key = val_of(place);
+    MDB_val value;
+    TRY(mdb_cursor_get(cursor, &key, &value, step));
+    struct slice found = slice_of(key.mv_data, key.mv_size);
+    const uint8_t *leaf = found.data - (uintptr_t)found.data % TREE_FILE_PAGE_BYTES;
+    if (!tree_page_is_valid(leaf, TREE_FILE_PAGE_BYTES, TREE_PAGE_LEAF) ||
+        (slice_compare(found, place) >= 0) != (step == MDB_SET_RANGE)) {
+        return MDB_CORRUPTED;
+    }
+    return slice_equal(found, SEAL_KEY) ? 0 : strip_hash(key, &value);
+}
+
+/* Checks the stored pairs on both sides of a key, because damage there can hide a pair. */
+static int check_place(const struct kv_scratch *scratch, struct slice key)
+{
+    MDB_cursor *cursor;
+    if (scratch->stored == NULL || key.size == 0) {
+        return 0;
+    }
+    TRY(mdb_cursor_open(scratch->stored, scratch->environment.database, &cursor));
+    int rv = check_neighbour(cursor, MDB_SET_RANGE, key);
+    if (rv == 0 || rv == MDB_NOTFOUND) {
+        rv = check_neighbour(cursor, rv == 0 ? MDB_PREV : MDB_LAST, key);
+    }
+    mdb_cursor_close(cursor);
+    return rv == MDB_NOTFOUND ? 0 : rv;
 }
 
 /* --- The transaction of LMDB --- */
@@ -91,6 +139,9 @@ static int begin_txn(struct kv_scratch *scratch)
     if (rv == 0) {
         rv = mdb_dbi_open(scratch->txn, NULL, 0, &scratch->environment.database);
     }
+    if (rv == 0 && scratch->checks_places) {
+        rv = mdb_txn_begin(scratch->environment.env, NULL, MDB_RDONLY, &scratch->stored);
+    }
     scratch->changed_bytes = 0;
     memset(scratch->cursors, 0, sizeof scratch->cursors);
     return rv;
@@ -98,6 +149,8 @@ static int begin_txn(struct kv_scratch *scratch)
 
 static int commit_txn(struct kv_scratch *scratch)
 {
+    mdb_txn_abort(scratch->stored);
+    scratch->stored = NULL;
     int rv = mdb_txn_commit(scratch->txn); /* frees it and the cursors, even if it fails */
     scratch->txn = NULL;
     scratch->is_saved = false;
@@ -114,7 +167,8 @@ static enum conclave_code find_cursor(struct kv_scratch *scratch, struct slice k
         (void)result_of(scratch, mdb_cursor_open(scratch->txn, scratch->environment.database, own));
     }
     *cursor = *own;
-    return scratch->failure;
+    TRY(scratch->failure);
+    return result_of(scratch, check_place(scratch, key));
 }
 
 /* Counts a write, and commits if the changed pages may have reached their limit. */
@@ -169,6 +223,12 @@ static enum conclave_code move(struct kv_scratch *scratch, MDB_cursor_op step, s
     MDB_cursor *cursor;
     TRY(find_cursor(scratch, to, &cursor));
     int rv = mdb_cursor_get(cursor, &found_key, &found_value, step);
+    if (rv == 0 && step != MDB_SET_KEY) { /* it may have passed keys that were removed since */
+        rv = check_place(scratch, slice_of(found_key.mv_data, found_key.mv_size));
+    }
+    if (rv == 0 && scratch->has_name) {
+        rv = strip_hash(found_key, &found_value);
+    }
     if (rv == 0 && key != NULL) {
         *key = slice_of(found_key.mv_data, found_key.mv_size);
     }
@@ -215,18 +275,23 @@ static enum conclave_code scratch_put(struct kv_transaction *transaction, struct
     buffer_clear(pair);
     buffer_append(pair, key.data, key.size);
     buffer_append(pair, value.data, value.size);
+    if (scratch->has_name) {
+        uint64_t hash = hash_pair(val_of(key), val_of(value));
+        buffer_append(pair, &hash, sizeof hash);
+        scratch->sum += hash;
+    }
     if (pair->status != CONCLAVE_OK) {
         return result_of(scratch, ENOMEM);
     }
     MDB_val put_key = {.mv_size = key.size, .mv_data = pair->data};
-    MDB_val put_value = {.mv_size = value.size, .mv_data = pair->data + key.size};
+    MDB_val put_value = {.mv_size = pair->size - key.size, .mv_data = pair->data + key.size};
     MDB_val old_value = put_value;
     int rv = mdb_cursor_put(cursor, &put_key, &old_value, scratch->has_name ? MDB_NOOVERWRITE : 0);
     if (rv == MDB_KEYEXIST) {
+        TRY(result_of(scratch, strip_hash(put_key, &old_value)));
         scratch->sum -= hash_pair(put_key, old_value);
         rv = mdb_cursor_put(cursor, &put_key, &put_value, 0);
     }
-    scratch->sum += scratch->has_name ? hash_pair(put_key, put_value) : 0;
     return rv == 0 ? after_write(scratch, value.size) : result_of(scratch, rv);
 }
 
@@ -248,6 +313,7 @@ static int take_seal(struct kv_scratch *scratch)
 {
     MDB_val key = val_of(SEAL_KEY);
     MDB_val seal;
+    TRY(check_place(scratch, SEAL_KEY));
     if (mdb_get(scratch->txn, scratch->environment.database, &key, &seal) != 0 ||
         seal.mv_size != sizeof scratch->sum) {
         return MDB_CORRUPTED;
@@ -294,6 +360,7 @@ static enum conclave_code scratch_sync(struct kv *kv)
 static void scratch_close(struct kv *kv)
 {
     struct kv_scratch *scratch = scratch_of(kv);
+    mdb_txn_abort(scratch->stored);
     if (scratch->txn != NULL) {
         mdb_txn_abort(scratch->txn);
     }
@@ -351,15 +418,16 @@ static int open_temporary(struct kv_scratch *scratch, const char *directory)
 }
 
 /* Creates the file with the meta pages that tree_walk_whole expects, or else checks its pages. */
-static int prepare_file(const char *path, bool is_new)
+static int prepare_file(const char *path, enum kv_scratch_mode mode)
 {
+    bool is_new = mode == KV_SCRATCH_CREATE;
     struct tree_found found;
     int file = open(path, O_RDWR | O_NOFOLLOW | O_CLOEXEC | (is_new ? O_CREAT | O_EXCL : 0), 0600);
     if (file < 0) {
         return errno;
     }
     enum conclave_code code = is_new ? tree_meta_make(file, TREE_FILE_PAGE_BYTES)
-                                     : tree_walk_whole(file, false, &found);
+                                     : tree_walk_whole(file, mode == KV_SCRATCH_REOPEN, &found);
     (void)close(file); /* LMDB notices if the meta pages were not written */
     return code == CONCLAVE_OK ? 0 : code == CONCLAVE_DISK_FULL ? ENOSPC : EIO;
 }
@@ -369,7 +437,8 @@ static int open_named(struct kv_scratch *scratch, const char *path, enum kv_scra
     int file;
     struct stat status;
     scratch->has_name = true;
-    TRY(mode == KV_SCRATCH_REOPEN ? 0 : prepare_file(path, mode == KV_SCRATCH_CREATE));
+    scratch->checks_places = mode == KV_SCRATCH_REOPEN;
+    TRY(prepare_file(path, mode));
     TRY(open_environment(scratch, path));
     TRY(mdb_env_get_fd(scratch->environment.env, &file)); /* the path may be another file by now */
     if (fstat(file, &status) != 0 || status.st_uid != geteuid() || (status.st_mode & 022) != 0) {
@@ -396,7 +465,7 @@ enum conclave_code kv_scratch_open_as(const char *path, enum kv_scratch_mode mod
     }
     scratch->base.operations = &scratch_operations;
     scratch->limit = limit;
-    buffer_init(&scratch->pair, KV_KEY_BYTES + KV_VALUE_BYTES);
+    buffer_init(&scratch->pair, KV_KEY_BYTES + KV_VALUE_BYTES + sizeof scratch->sum);
     int rv = mode == KV_SCRATCH_TEMPORARY ? open_temporary(scratch, path)
                                           : open_named(scratch, path, mode);
     if (rv != 0) {

@@ -21,7 +21,7 @@ enum kv_scratch_mode {
     KV_SCRATCH_TEMPORARY, /* the path is a directory */
     KV_SCRATCH_CREATE,    /* the file must not exist */
     KV_SCRATCH_CHECK,     /* open a saved file, after checking all its pages and pairs */
-    KV_SCRATCH_REOPEN     /* open a saved file that is known to be intact */
+    KV_SCRATCH_REOPEN     /* open a saved file, and check its leaves when they are used */
 };
 
 /* Like kv_scratch_open. The caller locks the file. A saved file is refused if it is damaged, if

@@ -247,6 +247,13 @@ static int teardown_named(void **state)
 
 static void the_seal_follows_all_writes(void **state)
 {
+    struct kv_transaction *transaction;
+    save();
+    kv_close(contract.kv);
+    assert_int_equal(kv_scratch_open_as(saved, KV_SCRATCH_REOPEN, NULL, &contract.kv), CONCLAVE_OK);
+    assert_int_equal(kv_begin(contract.kv, true, &transaction), CONCLAVE_OK);
+    assert_int_equal(kv_remove(transaction, slice_of("note", 4)), CONCLAVE_OK);
+    assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
     it_agrees_with_the_store_in_memory(state);
     save();
     assert_int_equal(open_saved(), CONCLAVE_OK);
@@ -288,6 +295,35 @@ static void a_flipped_bit_is_noticed_or_harmless(void **state)
     assert_int_equal(open_saved(), CONCLAVE_OK);
 }
 
+/* The damage comes after the opening, so only the reads can find it. */
+static void a_read_notices_damage(void **state)
+{
+    (void)state;
+    static uint8_t bytes[MEGABYTE];
+    struct kv_transaction *transaction;
+    put_pairs(100);
+    save();
+    int file = open(saved, O_RDWR | O_CLOEXEC);
+    ssize_t size = read(file, bytes, sizeof bytes);
+    const uint8_t *pair = memmem(bytes, (size_t)size, "<<<<", 4); /* the last one: 60 is '<' */
+    assert_non_null(pair);
+    const off_t key = pair - bytes;
+    const off_t places[] = {key, key + 50, key / 4096 * 4096 + 12}; /* the last counts its leaf */
+    for (size_t i = 0; i < 3; i++) {
+        kv_close(contract.kv);
+        assert_int_equal(kv_scratch_open_as(saved, KV_SCRATCH_REOPEN, NULL, &contract.kv),
+                         CONCLAVE_OK);
+        expect_pairs(100);
+        assert_int_equal(pwrite(file, &(uint8_t){(uint8_t)(bytes[places[i]] - 4)}, 1, places[i]),
+                         1);
+        assert_int_equal(kv_begin(contract.kv, false, &transaction), CONCLAVE_OK);
+        assert_int_equal(kv_get(transaction, slice_of("<", 1), NULL), CONCLAVE_CORRUPT);
+        kv_abort(transaction);
+        assert_int_equal(pwrite(file, &bytes[places[i]], 1, places[i]), 1);
+    }
+    assert_int_equal(close(file), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -305,6 +341,7 @@ int main(void)
                                         teardown_named),
         cmocka_unit_test_setup_teardown(a_flipped_bit_is_noticed_or_harmless, setup_named,
                                         teardown_named),
+        cmocka_unit_test_setup_teardown(a_read_notices_damage, setup_named, teardown_named),
         cmocka_unit_test(the_directory_must_exist),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,7 @@
 /* See proven_state.h. */
 #include "commands/proof/proven_state.h"
 
+#include <inttypes.h>
 #include <poll.h>
 #include <sodium.h>
 #include <stdlib.h>
@@ -10,6 +11,7 @@
 #include "common/codec/writer.h"
 #include "proof/audit/value.h"
 #include "shared/receipts/receipts.h"
+#include "shell/frame/warnings.h"
 
 #define LOOK_MS         100 /* between requests for a newer checkpoint */
 #define CHALLENGE_BYTES 16u
@@ -29,9 +31,13 @@ static const char *cache_directory(const struct proven_state *state)
     const char *cluster = scope_hex(scope, state->cache.subject);
     const char *named = getenv("CONCLAVE_CACHE");
     const char *caches = getenv("XDG_CACHE_HOME");
+    const char *job = getenv("CI");
     const char *home = getenv("HOME");
     if (named != NULL && named[0] != '\0') {
         return strcmp(named, "off") == 0 ? NULL : scope_format(scope, "%s/%s", named, cluster);
+    }
+    if (job != NULL && job[0] != '\0') {
+        return NULL; /* jobs that do not trust each other often share a home directory */
     }
     if (caches != NULL && caches[0] == '/') {
         return scope_format(scope, "%s/conclave/%s", caches, cluster);
@@ -310,10 +316,18 @@ static enum conclave_code reach(struct proven_state *state, const struct replay_
     for (;;) {
         enum conclave_code code = replay_log(state, head->leaves);
         code = code == CONCLAVE_OK ? compare(state, head) : code;
-        if (replay_has_cache_failed(&state->replay)) {
-            give_up_cache(state, conclave_code_text(kv_scratch_failure(state->replay.store)));
-        } else if (code != CONCLAVE_NOT_PROVEN || state->replay.resumed_index == 0) {
+        enum conclave_code failure = replay_cache_failure(&state->replay);
+        bool is_resumed = state->replay.resumed_index > 0;
+        if (failure == CONCLAVE_OK && (code != CONCLAVE_NOT_PROVEN || !is_resumed)) {
             return code;
+        }
+        if (failure == CONCLAVE_OK) {
+            warnings_add(&state->heads.warnings,
+                         "an earlier check has proven a longer or another log, up to entry %" PRIu64
+                         ": the endpoint may be outdated, so compare it with others",
+                         state->replay.resumed_index);
+        } else if (failure != CONCLAVE_CORRUPT || !is_resumed) {
+            give_up_cache(state, conclave_code_text(failure));
         }
         replay_close(&state->replay);
         state->cache.starts_anew = true;

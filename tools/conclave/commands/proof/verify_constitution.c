@@ -166,7 +166,7 @@ json_t *verify_constitution_json(const struct verify *verify, const struct audit
     json_t *proven = json_array();
     json_t *versions = json_array();
     for (unsigned i = AUDIT_INVARIANT_NONE + 1;
-         audit_first_file(verify->audit) != NULL && i < AUDIT_INVARIANT_COUNT; i++) {
+         verify->dispute == NULL && i < AUDIT_INVARIANT_COUNT; i++) {
         (void)json_array_append_new(proven, json_string(audit_invariant_name(i)));
     }
     const struct decisions before = collect(scope, verify->scratch.heap, &poll, 0);

@@ -318,7 +318,10 @@ static int run_audit(struct verify *verify)
     audit_set_checker(verify->audit, verify_signatures_checker(verify->signatures));
     int status = read_lines(verify);
     audit_set_checker(verify->audit, (struct audit_checker){.defer = NULL});
-    TRY(continues && verify->fault->code != CONCLAVE_OK ? VERIFY_AGAIN : status);
+    bool lacks_checkpoint = status == 0 && verify->checkpoint == NULL &&
+                            verify->input.source.parts > verify->kept.parts;
+    TRY(continues && (verify->fault->code != CONCLAVE_OK || lacks_checkpoint) ? VERIFY_AGAIN
+                                                                              : status);
     if (wish->summary != NULL) {
         audit_summary(verify->audit, wish->summary);
     }

@@ -80,7 +80,7 @@ static void print_counts(const struct verify *verify, const struct audit_summary
         output_print(output, OUTPUT_PLAIN,
                      "  verified earlier, and unchanged by their checksums: the parts up to %u\n"
                      "  the second opinion on rights, steps and counts ends at entry %" PRIu64
-                     ", and is from %s\n",
+                     ", and is from %s. A restore may still dispute a later entry\n",
                      verify->kept.parts, verify->kept.whole_index,
                      scope_time(&verify->cli->scope, verify->kept.whole_ms));
         return;
@@ -206,6 +206,8 @@ static void print_json(const struct verify *verify, const struct audit_summary *
                                             rule[0] == '\0' ? NULL : rule));
     }
     if (verify->use == VERIFY_CACHE_CONTINUE) {
+        (void)json_object_del(object, "polls"); /* only the second opinion knows these two */
+        (void)json_object_del(object, "constitution");
         (void)json_object_set_new(object, "cached",
                                   json_pack("{s:o, s:o}", "parts",
                                             json_sprintf("%u", verify->kept.parts), "opinion_index",

@@ -112,10 +112,13 @@ static int advance(struct check *check)
 static int judge(struct check *check)
 {
     struct cli *cli = check->cli;
-    TRY(advance(check));
-    scope_clear(&check->round);
-    struct source source = proven_state_source(&check->state, &check->round);
-    enum conclave_code code = force_find(&source, &check->wish, &check->force);
+    enum conclave_code code;
+    do { /* if a query meets damage, the next advance rebuilds the cache */
+        TRY(advance(check));
+        scope_clear(&check->round);
+        struct source source = proven_state_source(&check->state, &check->round);
+        code = force_find(&source, &check->wish, &check->force);
+    } while (replay_cache_failure(&check->state.replay) != CONCLAVE_OK);
     switch (code) {
     case CONCLAVE_OK:
         return 0;

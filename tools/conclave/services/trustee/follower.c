@@ -55,7 +55,8 @@ static void disconnect(struct follower *follower)
 static void drop_replay(struct follower *follower)
 {
     follower->has_dropped_replay = true;
-    follower->has_cache_failed = replay_has_cache_failed(&follower->replay);
+    enum conclave_code failure = replay_cache_failure(&follower->replay);
+    follower->has_cache_failed = failure != CONCLAVE_OK && failure != CONCLAVE_CORRUPT;
     if (follower->replay.audit != NULL) {
         replay_close(&follower->replay);
     }
@@ -494,6 +495,10 @@ static bool open_replay(struct follower *follower)
 static void look(struct follower *follower)
 {
     const struct replay *replay = &follower->replay;
+    if (replay_cache_failure(replay) != CONCLAVE_OK) {
+        (void)restart(follower, replay_cache_failure(replay), "its file cannot be read");
+        return;
+    }
     if (replay->audit == NULL && !open_replay(follower)) {
         return;
     }

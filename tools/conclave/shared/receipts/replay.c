@@ -66,9 +66,9 @@ enum conclave_code replay_save(struct replay *replay)
     return replay_cache_save(&replay->cache, slice_of(&progress, sizeof progress));
 }
 
-bool replay_has_cache_failed(const struct replay *replay)
+enum conclave_code replay_cache_failure(const struct replay *replay)
 {
-    return replay->cache.store != NULL && kv_scratch_failure(replay->store) != CONCLAVE_OK;
+    return replay->cache.store == NULL ? CONCLAVE_OK : kv_scratch_failure(replay->store);
 }
 
 /* --- Entries --- */

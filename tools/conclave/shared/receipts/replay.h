@@ -43,8 +43,8 @@ void replay_close(struct replay *replay);
 /* Saves a covered replay in its cache, if it has one. After an error, close the replay. */
 enum conclave_code replay_save(struct replay *replay) MUST_USE;
 
-/* Returns whether the cache has failed, for example because its disk is full. */
-bool replay_has_cache_failed(const struct replay *replay);
+/* Returns the failure of the cache, such as CORRUPT or DISK_FULL, or OK. */
+enum conclave_code replay_cache_failure(const struct replay *replay);
 
 /* Applies the items of an answer to log.read, until the tree has `leaves` leaves. Errors:
  *

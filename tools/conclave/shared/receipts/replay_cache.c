@@ -15,7 +15,7 @@
 
 #define LOCK_TRIES    200u
 #define LOCK_PAUSE_MS 10
-#define DAY_MS        86400000u
+#define MONTH_MS      2592000000u
 #define BOOT_STEP_MS  4000u /* the time of the boot is rounded, because it comes from two clocks */
 
 /* Returns the key of the note. Its first byte is zero, which is no key space of the replay. Where
@@ -44,7 +44,7 @@ static uint64_t make_stamp(const struct replay_cache *cache)
         return 0;
     }
     uint64_t up_ms = clock_monotonic_ms(&clock_system);
-    const uint64_t facts[] = {cache->day,
+    const uint64_t facts[] = {cache->month,
                               (clock_wall_ms(&clock_system) - up_ms) / BOOT_STEP_MS,
                               file.st_ino,
                               (uint64_t)file.st_size,
@@ -59,11 +59,12 @@ static void write_stamp(const struct replay_cache *cache)
     (void)!pwrite(cache->lock, &stamp, sizeof stamp, 0); /* a failure only costs a check */
 }
 
-static bool has_stamp(const struct replay_cache *cache)
+/* Returns whether the stamp is valid, and removes it in case this process crashes. */
+static bool take_stamp(const struct replay_cache *cache)
 {
     uint64_t stamp = 0;
     return pread(cache->lock, &stamp, sizeof stamp, 0) == sizeof stamp && stamp != 0 &&
-           stamp == make_stamp(cache);
+           ftruncate(cache->lock, 0) == 0 && stamp == make_stamp(cache);
 }
 
 /* --- Opening --- */
@@ -115,13 +116,12 @@ static bool read_note(const struct replay_cache *cache, void *note, size_t size)
 static const char *open_store(struct replay_cache *cache, bool starts_anew,
                               struct resident_limit *limit, void *note, size_t note_size)
 {
-    enum kv_scratch_mode mode = !cache->is_service && has_stamp(cache) ? KV_SCRATCH_REOPEN
-                                                                       : KV_SCRATCH_CHECK;
+    enum kv_scratch_mode mode = !cache->is_service && take_stamp(cache) ? KV_SCRATCH_REOPEN
+                                                                        : KV_SCRATCH_CHECK;
     cache->is_saved = !starts_anew &&
                       kv_scratch_open_as(cache->path, mode, limit, &cache->store) == CONCLAVE_OK &&
                       read_note(cache, note, note_size);
     if (cache->is_saved) {
-        write_stamp(cache);
         return NULL;
     }
     kv_close(cache->store);
@@ -139,7 +139,7 @@ const char *replay_cache_open(struct replay_cache *cache, const struct replay_ca
     *cache = (struct replay_cache){.is_service = wish->is_service,
                                    .lock = -1,
                                    .key = find_key(wish->subject),
-                                   .day = clock_wall_ms(&clock_system) / DAY_MS};
+                                   .month = clock_wall_ms(&clock_system) / MONTH_MS};
     const char *problem = lock_directory(cache, wish->directory);
     if (problem == NULL) {
         problem = open_store(cache, wish->starts_anew, limit, note, note_size);
@@ -155,7 +155,6 @@ enum conclave_code replay_cache_save(struct replay_cache *cache, struct slice no
     TRY(kv_scratch_save(cache->store, slice_of(&cache->key, sizeof cache->key), note,
                         cache->is_service));
     cache->is_saved = true;
-    write_stamp(cache);
     return CONCLAVE_OK;
 }
 
@@ -165,7 +164,9 @@ void replay_cache_close(struct replay_cache *cache)
         return;
     }
     if (!cache->is_saved || kv_scratch_failure(cache->store) != CONCLAVE_OK) {
-        (void)unlink(cache->path); /* only to free its space */
+        (void)unlink(cache->path); /* a leftover file has no stamp */
+    } else {
+        write_stamp(cache);
     }
     kv_close(cache->store);
     (void)close(cache->lock);

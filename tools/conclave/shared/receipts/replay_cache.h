@@ -5,8 +5,8 @@
  * it. Checksums find damage, but not forgery: the cache is as trusted as the user's own programs.
  * The caller must still compare the continued replay with the cluster's checkpoint.
  *
- * Checking the store reads all of it. So LOCK has a stamp, which lets a command skip that check if
- * it has passed today, the machine has run since, and nothing else has changed the file. */
+ * Each read checks what it uses. The whole store is checked too, unless a stamp in LOCK shows that
+ * it was closed in order, in this month and since the last boot, and has not been changed since. */
 #ifndef CONCLAVE_REPLAY_CACHE_H
 #define CONCLAVE_REPLAY_CACHE_H
 
@@ -27,8 +27,8 @@ struct replay_cache {
     bool is_saved;    /* the store has a saved replay */
     bool is_service;
     int lock;
-    uint64_t key; /* of the saved note: a hash of the build and the subject */
-    uint64_t day; /* of the opening */
+    uint64_t key;   /* of the saved note: a hash of the build and the subject */
+    uint64_t month; /* of the opening */
     char path[PATH_MAX];
 };
 

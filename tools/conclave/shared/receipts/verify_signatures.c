@@ -7,6 +7,7 @@
 #include "shared/receipts/verify_signatures.h"
 
 #include <pthread.h>
+#include <signal.h>
 
 #include "common/base/memory.h"
 
@@ -178,11 +179,15 @@ struct verify_signatures *verify_signatures_open(unsigned threads)
     succeed(pthread_mutex_init(&signatures->mutex, NULL));
     succeed(pthread_cond_init(&signatures->job_filled, NULL));
     succeed(pthread_cond_init(&signatures->job_done, NULL));
+    sigset_t all, before; /* only the caller's thread handles signals */
+    succeed(sigfillset(&all));
+    succeed(pthread_sigmask(SIG_SETMASK, &all, &before));
     while (signatures->thread_count + 1 < threads &&
            pthread_create(&signatures->threads[signatures->thread_count], NULL, run_thread,
                           signatures) == 0) {
         signatures->thread_count++;
     }
+    succeed(pthread_sigmask(SIG_SETMASK, &before, NULL));
     return signatures;
 }
 
