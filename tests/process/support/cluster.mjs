@@ -200,7 +200,7 @@ export class Cluster {
         CONCLAVE_ENDPOINTS: endpoints,
         CONCLAVE_KEY: key,
         CONCLAVE_RECEIPTS: 'off',
-        CONCLAVE_CACHE: path.join(this.directory, 'cache'),
+        CONCLAVE_CACHE: this.directory ? path.join(this.directory, 'cache') : 'off',
         ...(this.tls ? { CONCLAVE_CA: path.join(this.data, 'certs/ca.pem') } : {}),
         ...options.environment,
       },
