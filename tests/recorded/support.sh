@@ -22,7 +22,7 @@ build_preload() { # FILE
 set_environment() { # PRELOAD
     export programs preload=$1 HOME=$PWD TMPDIR=$PWD TZ=UTC LANG=C.UTF-8 TERM=xterm SHELL=$BASH
     export RECORDED_NOW=$PWD/.now CONCLAVE_ENDPOINTS=$NODE CONCLAVE_KEY=keys/chair.key
-    export CONCLAVE_RECEIPTS=off
+    export CONCLAVE_RECEIPTS=off CONCLAVE_LIB25519=off # not every machine has that library
     umask 022
     servers=()
     trap stop_servers EXIT
