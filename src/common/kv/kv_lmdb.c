@@ -14,16 +14,15 @@
 #include <pthread.h>
 #include <stdatomic.h>
 #include <unistd.h>
-#include <xxhash.h>
 
 #include "common/base/memory.h"
 #include "common/base/slice_order.h"
 #include "common/base/tree_file.h"
 #include "common/base/tree_page.h"
 #include "common/kv/kv_environment.h"
+#include "common/kv/kv_pair.h"
 
-#define CHECKSUM_BYTES sizeof(XXH64_canonical_t)
-#define VALID_LEAVES   32u
+#define VALID_LEAVES 32u
 
 struct lmdb_transaction {
     struct kv_transaction base;
@@ -57,11 +56,6 @@ static struct lmdb_transaction *transaction_of(struct kv_transaction *transactio
 {
     ASSERT(transaction != NULL && transaction->operations == &lmdb_operations);
     return (struct lmdb_transaction *)transaction;
-}
-
-static MDB_val val_of(struct slice slice)
-{
-    return (MDB_val){.mv_size = slice.size, .mv_data = (void *)(uintptr_t)slice.data};
 }
 
 static void lock(struct kv_lmdb *lmdb)
@@ -248,34 +242,6 @@ static enum conclave_code read_result(struct lmdb_transaction *transaction, int 
     return transaction->failure;
 }
 
-static void pack_checksum(struct slice key, struct slice value, XXH64_canonical_t *packed)
-{
-    XXH64_hash_t seed = XXH3_64bits(key.data, key.size);
-    XXH64_canonicalFromHash(packed, XXH3_64bits_withSeed(value.data, value.size, seed));
-}
-
-/* Checks and removes the checksum of a value. `value` may be NULL. */
-static enum conclave_code strip_checksum(struct lmdb_transaction *transaction, struct slice key,
-                                         MDB_val found, struct slice *value)
-{
-    XXH64_canonical_t checksum;
-    struct slice stored = slice_of(found.mv_data, found.mv_size);
-    bool valid = stored.size >= CHECKSUM_BYTES;
-    if (valid) {
-        stored.size -= CHECKSUM_BYTES;
-        pack_checksum(key, stored, &checksum);
-        valid = memcmp(&checksum, stored.data + stored.size, CHECKSUM_BYTES) == 0;
-    }
-    if (!valid) {
-        transaction->failure = CONCLAVE_CORRUPT;
-        return CONCLAVE_CORRUPT;
-    }
-    if (value != NULL) {
-        *value = stored;
-    }
-    return CONCLAVE_OK;
-}
-
 static enum conclave_code open_cursor(struct lmdb_transaction *transaction)
 {
     if (transaction->cursor != NULL) {
@@ -298,14 +264,16 @@ struct pair {
 static enum conclave_code move_cursor(struct lmdb_transaction *transaction, MDB_cursor_op step,
                                       struct slice wanted, struct pair *pair)
 {
-    MDB_val key = val_of(wanted), value = {0};
+    MDB_val key = kv_val(wanted), value = {0};
     *pair = (struct pair){0};
     int rv = mdb_cursor_get(transaction->cursor, &key, &value, step);
     if (rv != 0) {
         return rv == MDB_NOTFOUND ? CONCLAVE_OK : read_result(transaction, rv);
     }
-    pair->key = slice_of(key.mv_data, key.mv_size);
-    return strip_checksum(transaction, pair->key, value, &pair->value);
+    rv = kv_pair_strip(key, &value);
+    *pair =
+        (struct pair){slice_of(key.mv_data, key.mv_size), slice_of(value.mv_data, value.mv_size)};
+    return read_result(transaction, rv);
 }
 
 /* Checks the page of a pair, because damage to its header can hide other pairs. In a read, a key
@@ -406,8 +374,7 @@ static enum conclave_code fail_write(struct lmdb_transaction *transaction, int r
 /* Copies `value` to a place that LMDB does not move, and appends the checksum. */
 static enum conclave_code copy_value(struct kv_lmdb *lmdb, struct slice key, struct slice value)
 {
-    XXH64_canonical_t checksum;
-    size_t size = value.size + CHECKSUM_BYTES;
+    size_t size = value.size + KV_PAIR_CHECKSUM_BYTES;
     if (size > lmdb->value_capacity) {
         size_t capacity = lmdb->value_capacity == 0 ? 4096 : lmdb->value_capacity;
         while (capacity < size) {
@@ -420,11 +387,11 @@ static enum conclave_code copy_value(struct kv_lmdb *lmdb, struct slice key, str
         lmdb->value = grown;
         lmdb->value_capacity = capacity;
     }
-    pack_checksum(key, value, &checksum);
+    const uint64_t checksum = kv_pair_checksum(kv_val(key), kv_val(value));
     if (value.size > 0) {
         memcpy(lmdb->value, value.data, value.size);
     }
-    memcpy(lmdb->value + value.size, &checksum, CHECKSUM_BYTES);
+    memcpy(lmdb->value + value.size, &checksum, KV_PAIR_CHECKSUM_BYTES);
     return CONCLAVE_OK;
 }
 
@@ -444,7 +411,7 @@ static enum conclave_code lmdb_put(struct kv_transaction *base, struct slice key
         return transaction->failure;
     }
     MDB_val put_key = {.mv_size = key.size, .mv_data = key_copy};
-    MDB_val put_value = {.mv_size = value.size + CHECKSUM_BYTES, .mv_data = lmdb->value};
+    MDB_val put_value = {.mv_size = value.size + KV_PAIR_CHECKSUM_BYTES, .mv_data = lmdb->value};
     int rv = memory_fault_next()
                  ? ENOMEM
                  : mdb_put(transaction->txn, lmdb->environment.database, &put_key, &put_value, 0);

@@ -15,7 +15,6 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
-#include <xxhash.h>
 
 #include "common/base/buffer.h"
 #include "common/base/memory.h"
@@ -24,6 +23,7 @@
 #include "common/base/tree_meta.h"
 #include "common/base/tree_page.h"
 #include "common/kv/kv_environment.h"
+#include "common/kv/kv_pair.h"
 
 /* The map can only grow between two transactions, so it must be much larger than the CHANGED_BYTES
  * that one transaction may write. */
@@ -63,28 +63,6 @@ static struct kv_scratch *scratch_of(struct kv *kv)
     return (struct kv_scratch *)kv;
 }
 
-static MDB_val val_of(struct slice slice)
-{
-    return (MDB_val){.mv_size = slice.size, .mv_data = (void *)(uintptr_t)slice.data};
-}
-
-static uint64_t hash_pair(MDB_val key, MDB_val value)
-{
-    return XXH3_64bits_withSeed(value.mv_data, value.mv_size,
-                                XXH3_64bits(key.mv_data, key.mv_size));
-}
-
-/* Checks and removes the hash at the end of a value. */
-static int strip_hash(MDB_val key, MDB_val *value)
-{
-    if (value->mv_size < sizeof(uint64_t) || value->mv_size > KV_VALUE_BYTES + sizeof(uint64_t)) {
-        return MDB_CORRUPTED;
-    }
-    value->mv_size -= sizeof(uint64_t);
-    uint64_t stored = tree_load64((const uint8_t *)value->mv_data + value->mv_size);
-    return stored == hash_pair(key, *value) ? 0 : MDB_CORRUPTED;
-}
-
 /* Returns the code for a result of LMDB, and remembers a failure. */
 static enum conclave_code result_of(struct kv_scratch *scratch, int rv)
 {
@@ -101,7 +79,7 @@ static enum conclave_code result_of(struct kv_scratch *scratch, int rv)
 /* Moves to a stored pair, and checks it, its leaf, and that it is on the right side of `place`. */
 static int check_neighbour(MDB_cursor *cursor, MDB_cursor_op step, struct slice place)
 {
-    MDB_val key = val_of(place);
+    MDB_val key = kv_val(place);
     MDB_val value;
     TRY(mdb_cursor_get(cursor, &key, &value, step));
     struct slice found = slice_of(key.mv_data, key.mv_size);
@@ -110,7 +88,7 @@ static int check_neighbour(MDB_cursor *cursor, MDB_cursor_op step, struct slice 
         (slice_compare(found, place) >= 0) != (step == MDB_SET_RANGE)) {
         return MDB_CORRUPTED;
     }
-    return slice_equal(found, SEAL_KEY) ? 0 : strip_hash(key, &value);
+    return slice_equal(found, SEAL_KEY) ? 0 : kv_pair_strip(key, &value);
 }
 
 /* Checks the stored pairs on both sides of a key, because damage there can hide a pair. */
@@ -218,7 +196,7 @@ static void scratch_abort(struct kv_transaction *transaction)
 static enum conclave_code move(struct kv_scratch *scratch, MDB_cursor_op step, struct slice to,
                                struct slice *key, struct slice *value)
 {
-    MDB_val found_key = val_of(to);
+    MDB_val found_key = kv_val(to);
     MDB_val found_value = {0};
     MDB_cursor *cursor;
     TRY(find_cursor(scratch, to, &cursor));
@@ -227,7 +205,7 @@ static enum conclave_code move(struct kv_scratch *scratch, MDB_cursor_op step, s
         rv = check_place(scratch, slice_of(found_key.mv_data, found_key.mv_size));
     }
     if (rv == 0 && scratch->has_name) {
-        rv = strip_hash(found_key, &found_value);
+        rv = kv_pair_strip(found_key, &found_value);
     }
     if (rv == 0 && key != NULL) {
         *key = slice_of(found_key.mv_data, found_key.mv_size);
@@ -276,7 +254,7 @@ static enum conclave_code scratch_put(struct kv_transaction *transaction, struct
     buffer_append(pair, key.data, key.size);
     buffer_append(pair, value.data, value.size);
     if (scratch->has_name) {
-        uint64_t hash = hash_pair(val_of(key), val_of(value));
+        uint64_t hash = kv_pair_checksum(kv_val(key), kv_val(value));
         buffer_append(pair, &hash, sizeof hash);
         scratch->sum += hash;
     }
@@ -288,8 +266,8 @@ static enum conclave_code scratch_put(struct kv_transaction *transaction, struct
     MDB_val old_value = put_value;
     int rv = mdb_cursor_put(cursor, &put_key, &old_value, scratch->has_name ? MDB_NOOVERWRITE : 0);
     if (rv == MDB_KEYEXIST) {
-        TRY(result_of(scratch, strip_hash(put_key, &old_value)));
-        scratch->sum -= hash_pair(put_key, old_value);
+        TRY(result_of(scratch, kv_pair_strip(put_key, &old_value)));
+        scratch->sum -= kv_pair_checksum(put_key, old_value);
         rv = mdb_cursor_put(cursor, &put_key, &put_value, 0);
     }
     return rv == 0 ? after_write(scratch, value.size) : result_of(scratch, rv);
@@ -302,7 +280,7 @@ static enum conclave_code scratch_remove(struct kv_transaction *transaction, str
     TRY(find_cursor(scratch, key, &cursor));
     struct slice value = {.size = 0};
     TRY(scratch_get(transaction, key, &value));
-    scratch->sum -= scratch->has_name ? hash_pair(val_of(key), val_of(value)) : 0;
+    scratch->sum -= scratch->has_name ? kv_pair_checksum(kv_val(key), kv_val(value)) : 0;
     int rv = mdb_cursor_del(cursor, 0);
     return rv == 0 ? after_write(scratch, 0) : result_of(scratch, rv);
 }
@@ -311,7 +289,7 @@ static enum conclave_code scratch_remove(struct kv_transaction *transaction, str
 
 static int take_seal(struct kv_scratch *scratch)
 {
-    MDB_val key = val_of(SEAL_KEY);
+    MDB_val key = kv_val(SEAL_KEY);
     MDB_val seal;
     TRY(check_place(scratch, SEAL_KEY));
     if (mdb_get(scratch->txn, scratch->environment.database, &key, &seal) != 0 ||
@@ -329,7 +307,7 @@ static int check_sum(struct kv_scratch *scratch)
     struct slice value = {.size = 0};
     uint64_t sum = 0;
     while (move(scratch, MDB_NEXT, SEAL_KEY, &key, &value) == CONCLAVE_OK) {
-        sum += hash_pair(val_of(key), val_of(value));
+        sum += kv_pair_checksum(kv_val(key), kv_val(value));
     }
     return scratch->failure == CONCLAVE_OK && sum == scratch->sum ? 0 : MDB_CORRUPTED;
 }
@@ -339,7 +317,7 @@ enum conclave_code kv_scratch_save(struct kv *kv, struct slice key, struct slice
     struct kv_scratch *scratch = scratch_of(kv);
     ASSERT(scratch->has_name && !scratch->in_transaction && !scratch->aborted);
     TRY(scratch_put(&(struct kv_transaction){.kv = kv}, key, value));
-    MDB_val seal_key = val_of(SEAL_KEY);
+    MDB_val seal_key = kv_val(SEAL_KEY);
     MDB_val seal = {.mv_size = sizeof scratch->sum, .mv_data = &scratch->sum};
     MDB_env *env = scratch->environment.env;
     TRY(result_of(scratch,
