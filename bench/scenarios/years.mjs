@@ -63,7 +63,11 @@ async function backups(meter) {
 async function whole(meter) {
   const { hive } = meter;
   const once = (line, name) => meter.command(line, { rounds: 1, name });
-  for (const line of ['decision check $DONE', 'backup verify nightly', 'decision export records']) {
+  for (const line of [
+    'decision check $DONE',
+    'backup verify nightly --cache home',
+    'decision export records',
+  ]) {
     await once(line);
     await once(line, `\`${line}\` again`);
   }
