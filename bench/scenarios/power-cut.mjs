@@ -31,7 +31,17 @@ async function cutPower(cluster) {
 }
 
 async function firstVoteMs(cluster, poll) {
-  await cluster.json(['poll', 'open', poll, '--title', poll, '--question', 'go,title=Go on?', '--for', '1d']);
+  await cluster.json([
+    'poll',
+    'open',
+    poll,
+    '--title',
+    poll,
+    '--question',
+    'go,title=Go on?',
+    '--for',
+    '1d',
+  ]);
   await cluster.fill(BALLOTS_BEFORE_CUT);
   await cutPower(cluster);
   const votes = async () => (await cluster.conclave(['vote', poll, 'yes'])).status === 0;
