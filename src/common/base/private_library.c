@@ -46,6 +46,7 @@ bool private_library_open(const char *name, char problem[LIBRARY_PROBLEM_BYTES])
                        "%.*s is a link, or other users can change it", untrusted_length, path);
         return false;
     }
+    /* cppcheck-suppress leakReturnValNotUsed ; the library stays loaded */
     if (dlopen(path, RTLD_NOW | RTLD_LOCAL) == NULL) {
         (void)snprintf(problem, LIBRARY_PROBLEM_BYTES, "cannot load the library: %s", dlerror());
         return false;
