@@ -30,6 +30,7 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
     return result;
   };
   const healthy = () => until('the cluster is well', async () => (await cluster.status()).health === 'healthy');
+  const signed = () => until('all nodes have a final checkpoint that covers it', async () => (await cluster.status()).nodes.every(({ status }) => status?.record.final === status?.record.size));
   const exported = async () => (await conclave(0, ['export'])).out;
   // The chair allows the archiving. Waits until every running node has applied that.
   const allow = async (before) => {
@@ -52,7 +53,7 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
   const receipts = fs.readdirSync(directory(`receipts/${oldId}`)).filter((name) => name.endsWith('.tlog-proof')).map((name) => path.join(directory(`receipts/${oldId}`), name));
   assert.equal(receipts.length, voterCount);
   const first = entriesOf(await exported());
-  await until('all nodes have a final checkpoint that covers it', async () => (await cluster.status()).nodes.every(({ status }) => status?.record.final === status?.record.size));
+  await signed();
   const before = first.length - 5; // the first entry that stays in the log
 
   await t.test('mistakes that it refuses', async () => {
@@ -64,7 +65,7 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
     assert.match((await archive(2, '--before', '9', 'nothing-there')).error, /no data directory of a node/);
     assert.match((await archive(2, '--no-such')).error, /no option --no-such/);
     await archive(0, '--help');
-    await cluster.local('kill', '3');
+    await cluster.local('stop', '3');
     assert.match((await archive(2, '--before', '1000000', dir)).error, /may not be archived yet: this node has applied up to \d+, and a majority of the nodes has signed up to \d+; --before \d+ is the most/);
     // Without permission in the log, nothing is archived.
     assert.match((await archive(2, '--before', String(before), dir)).error,
@@ -80,10 +81,26 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
     assert.equal(shown.archive_before, String(before));
     assert.match((await conclave(0, ['cluster', 'status'])).out, new RegExp(`^entries before ${before} may be archived$`, 'm'));
     assert.match((await conclave(0, ['log'])).out, new RegExp(`ok  cluster\\.archive before ${before} by chair`));
-    await cluster.local('kill', '3');
+    await cluster.digests(); // waits until node 3 has applied everything
+    await cluster.local('stop', '3');
     assert.match((await archive(2, '--before', String(before + 1), dir)).error, new RegExp(`its log says that entries before ${before} may be archived: a chair, or a holder of the power nodes, records more`));
     assert.match((await archive(0, '--dry-run', '--before', String(before), dir)).out, new RegExp(`entries 1 to ${before - 1}\\ndry run: nothing was changed`));
     assert.ok(!fs.existsSync(archives(3)));
+    await cluster.local('restart', '3');
+    await healthy();
+  });
+
+  await t.test('the state on disk may be older than the final checkpoint, as after a kill', async () => {
+    const state = path.join(nodeDirectory(3), 'state/data.mdb');
+    await cluster.local('down'); // from now on, each node's state on disk has the permission
+    fs.copyFileSync(state, directory('older.mdb'));
+    await cluster.local('up');
+    await vote(voterCount);
+    await cluster.digests();
+    await signed();
+    await cluster.local('stop', '3');
+    fs.copyFileSync(directory('older.mdb'), state);
+    await archive(0, '--dry-run', '--before', String(before), nodeDirectory(3));
     await cluster.local('restart', '3');
     await healthy();
   });
@@ -147,8 +164,8 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
     await cluster.local('restart', '2');
     await healthy();
     assert.equal(new Set(await cluster.digests()).size, 1);
-    await cluster.local('kill', '2');
-    await until('it is signed', async () => (await cluster.status()).nodes.every((node) => !node.up || node.status.record.final === node.status.record.size));
+    await signed();
+    await cluster.local('stop', '2');
     assert.match((await archive(2, '--before', String(before - 1), nodeDirectory(2))).error, new RegExp(`archived up to entry ${before - 1} already`));
     await archive(0, '--before', String(before + 3), nodeDirectory(2));
     assert.equal(fs.readdirSync(archives(2)).length, 2);

@@ -222,7 +222,10 @@ static enum conclave_code read_limits(struct archiving *archiving,
     TRY(machine_state_version(transaction, &archiving->rules));
     TRY(machine_archive_before(transaction, &archiving->allowed));
     TRY(tree_load(transaction, &tree));
-    if (final_size > 0 && final_size <= tree.size) {
+    if (final_size > tree.size) {
+        final_size = tree.size; /* the node was killed before it had stored its newest state */
+    }
+    if (final_size > 0) {
         TRY(tree_entry_of_leaf(transaction, final_size - 1, &entry));
         bool whole = entry.first + entry.leaf_count <= final_size;
         archiving->covered_index = whole ? entry.index : entry.index - 1;
