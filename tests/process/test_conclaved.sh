@@ -251,8 +251,8 @@ cp "$data/log/data.mdb" "$directory/copy.mdb"
 start five --node-id 1 --data-dir "$data"
 check 'starts once more' wait_for 120 started five
 check 'takes another command' conclave member update alice --name Alicia
-kill -TERM "$pid"
-check 'stops again' ended_with "$pid" 0
+kill -9 "$pid"
+check 'killed again' ended_with "$pid" 137
 cp "$directory/copy.mdb" "$data/log/data.mdb"
 for try in first second; do
     run --node-id 1 --data-dir "$data" --log-file "$directory/$try.log"

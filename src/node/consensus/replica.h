@@ -170,6 +170,11 @@ struct replica_halt {
     char cause[REPLICA_CAUSE_BYTES];
 };
 
+/* Identifies a log entry. */
+struct replica_position {
+    uint64_t index, term;
+};
+
 struct replica_config {
     uint64_t node_id;
     unsigned heartbeat_ms; /* 50 by default */
@@ -186,6 +191,8 @@ struct replica_config {
     /* where this very program has crashed before: the replica halts there without trying */
     struct replica_crash crashed;
     struct replica_catchup_config catchup;
+    /* an earlier value of replica_applied, or zeros. A log without that entry is refused */
+    struct replica_position applied;
     /* an earlier value of replica_checked for this log; copied. NULL: none */
     const struct replica_checked *checked;
     /* how many results of signature checks are cached; 0: enough for full load */
@@ -502,6 +509,9 @@ void replica_status(struct replica *replica, struct replica_status *status);
  * being repaired: ask again later; CORRUPT if the entry cannot be repaired: the node must be
  * replaced; NOT_FOUND if the entry no longer exists. */
 enum conclave_code replica_repair(struct replica *replica, uint64_t index) MUST_USE;
+
+/* Returns the last applied entry. It is committed, and durable in this node's log. */
+struct replica_position replica_applied(const struct replica *replica);
 
 /* Returns disk_full of the status. */
 bool replica_disk_full(const struct replica *replica);

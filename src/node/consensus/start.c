@@ -73,38 +73,43 @@ static enum conclave_code load_state(struct replica *replica, bool joined)
     return rv;
 }
 
-/* Checks that the state was built from this log. If a valid state was not, the log has lost
- * committed entries: it was truncated, or restored from a copy. The error is INTERNAL, not CORRUPT,
- * because the state is the only evidence of the loss: a node that rebuilt its state would take part
- * without those entries. */
-static enum conclave_code check_state(struct replica *replica, uint64_t last_index)
+/* Checks that the log has an entry that this node has applied. If not, the log has lost committed
+ * entries: it was truncated, or restored from a copy. The error is INTERNAL, not CORRUPT, because
+ * the state is the only evidence of the loss: a node that rebuilt its state would take part without
+ * those entries. */
+static enum conclave_code check_applied(struct log *log, struct replica_position applied)
 {
-    const struct state *state = &replica->state;
-    if (state->applied_index == 0) {
+    if (applied.index == 0) {
         return CONCLAVE_OK;
     }
-    if (state->applied_index > last_index) {
-        LOG_ERROR("the log is shorter than the state", FIELD_U64("last_index", last_index),
-                  FIELD_U64("applied_index", state->applied_index));
+    if (applied.index > log_last_index(log)) {
+        LOG_ERROR("the log is shorter than the state", FIELD_U64("last_index", log_last_index(log)),
+                  FIELD_U64("applied_index", applied.index));
         return CONCLAVE_INTERNAL;
     }
     uint64_t term;
     enum log_entry_type type;
-    enum conclave_code rv =
-        log_read_header(replica->config.log, state->applied_index, &term, &type);
+    enum conclave_code rv = log_read_header(log, applied.index, &term, &type);
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
     }
-    if (state->configuration_index == 0) {
-        return CONCLAVE_CORRUPT;
-    }
-    if (term != state->applied_term) {
+    if (term != applied.term) {
         LOG_ERROR("log and state differ in the term of the last applied entry",
-                  FIELD_U64("applied_index", state->applied_index), FIELD_U64("log_term", term),
-                  FIELD_U64("state_term", state->applied_term));
+                  FIELD_U64("applied_index", applied.index), FIELD_U64("log_term", term),
+                  FIELD_U64("state_term", applied.term));
         return CONCLAVE_INTERNAL;
     }
     return CONCLAVE_OK;
+}
+
+/* Checks that the state was built from this log. */
+static enum conclave_code check_state(struct replica *replica)
+{
+    const struct state *state = &replica->state;
+    TRY(check_applied(replica->config.log, replica_applied(replica)));
+    TRY(check_applied(replica->config.log, replica->config.applied));
+    return state->applied_index > 0 && state->configuration_index == 0 ? CONCLAVE_CORRUPT
+                                                                       : CONCLAVE_OK;
 }
 
 /* --- Committed entries --- */
@@ -216,7 +221,7 @@ enum conclave_code start_run(struct replica *replica)
         return CONCLAVE_CORRUPT;
     }
     TRY(load_state(replica, identity.joined));
-    TRY(check_state(replica, last_index));
+    TRY(check_state(replica));
     struct state committed;
     TRY(find_committed(replica, last_index, &committed));
     struct log_scan log_scan;

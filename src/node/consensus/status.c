@@ -87,6 +87,13 @@ static void fill_record(struct replica *replica, struct replica_status *status)
     }
 }
 
+struct replica_position replica_applied(const struct replica *replica)
+{
+    ASSERT(replica != NULL);
+    return (struct replica_position){.index = replica->state.applied_index,
+                                     .term = replica->state.applied_term};
+}
+
 bool replica_disk_full(const struct replica *replica)
 {
     ASSERT(replica != NULL);

@@ -21,7 +21,6 @@
 #include "common/auth/fast_verify.h"
 #include "common/base/state_version.h"
 #include "common/base/version.h"
-#include "common/kv/kv_buffered.h"
 #include "node/daemon/port_holder.h"
 #include "common/service/notify.h"
 
@@ -269,7 +268,8 @@ static void node_iterate(void *context)
     disk_space_update(&node->disk_space);
     announce_update(node);
     node_run_signatures(node);
-    enum conclave_code code = kv_buffered_run(node->storage.kv, uv_now(&node->loop));
+    enum conclave_code code =
+        storage_run(&node->storage, replica_applied(node->replica), uv_now(&node->loop));
     if (code != CONCLAVE_OK) {
         host_failed(node, code, "cannot store the state");
     }
@@ -399,6 +399,7 @@ static enum conclave_code open_replica(struct node *node)
         .random = &random_system,
         .host = &node->replica_host,
         .signer = node->signing_store.signs ? &node->signing_store.signer : NULL,
+        .applied = node->storage.applied_file.saved,
         .checked = &node->checked_file.saved,
         .saved = buffer_slice(&node->signing_store.saved),
         .crashed = crash_note_open(settings_text(&node->config->settings, SETTING_DATA_DIR)),

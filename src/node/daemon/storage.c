@@ -454,6 +454,9 @@ static enum conclave_code open_state(struct storage *storage, struct settings_er
     if (code == CONCLAVE_OK) {
         code = kv_buffered_open(storage->durable_kv, &storage->kv);
     }
+    if (code == CONCLAVE_OK) {
+        code = applied_file_open(&storage->applied_file, directory);
+    }
     return code == CONCLAVE_OK ? code : refuse(error, directory, code);
 }
 
@@ -480,9 +483,17 @@ enum conclave_code storage_open_state(struct storage *storage, struct settings_e
     return code;
 }
 
+enum conclave_code storage_run(struct storage *storage, struct replica_position applied,
+                               uint64_t now_ms)
+{
+    TRY(applied_file_save(&storage->applied_file, applied));
+    return kv_buffered_run(storage->kv, now_ms);
+}
+
 void storage_close(struct storage *storage)
 {
     ASSERT(storage != NULL);
+    applied_file_close(&storage->applied_file);
     kv_close(storage->kv);
     kv_close(storage->durable_kv);
     log_close(storage->log);

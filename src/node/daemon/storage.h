@@ -4,6 +4,7 @@
 
 #include "common/auth/join.h"
 #include "node/consensus/replica.h"
+#include "node/daemon/applied_file.h"
 #include "node/daemon/config.h"
 #include "node/daemon/data_dir.h"
 #include "node/daemon/genesis_file.h"
@@ -14,6 +15,7 @@ struct storage {
     struct log *log;
     struct kv *kv;         /* the state; only for the event loop (common/kv/kv_buffered.h) */
     struct kv *durable_kv; /* its part on disk, which any thread may read */
+    struct applied_file applied_file;
     struct replica_identity identity;
     struct genesis_file genesis; /* lists no nodes if this node has joined and its log is empty */
     bool joined;                 /* the node joined with `ticket` */
@@ -36,6 +38,11 @@ enum conclave_code storage_open(const struct config *config, struct storage *sto
 /* Opens the state. The log must be open. Errors are those of storage_open, and close everything. */
 enum conclave_code storage_open_state(struct storage *storage, struct settings_error *error)
     MUST_USE;
+
+/* Stores the state in the background. Call it in each iteration of the event loop, before data is
+ * sent. Errors are final. */
+enum conclave_code storage_run(struct storage *storage, struct replica_position applied,
+                               uint64_t now_ms) MUST_USE;
 
 /* Call this after a read of log or state returned CORRUPT. The storage must be open. If the log is
  * damaged beyond repair, records durably that it is lost, and returns CORRUPT. Otherwise the next
