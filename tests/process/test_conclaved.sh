@@ -248,11 +248,17 @@ fi
 
 # --- An old copy of the log: the state has newer entries, and must not be deleted ---
 cp "$data/log/data.mdb" "$directory/copy.mdb"
+cp "$data/state/data.mdb" "$directory/state.mdb"
 start five --node-id 1 --data-dir "$data"
 check 'starts once more' wait_for 120 started five
-check 'takes another command' conclave member update alice --name Alicia
+check 'takes another command' conclave member update alice --name Alicia --json
 kill -9 "$pid"
 check 'killed again' ended_with "$pid" 137
+cp "$directory/state.mdb" "$data/state/data.mdb" # as if no flush had ended before the kill
+run recover --dry-run "$data"
+decided=$(sed -n 's/^decided *up to entry \([0-9]*\).*/\1/p' "$directory/out")
+acknowledged=$(sed -n 's/.*"index": *"\([0-9]*\)".*/\1/p' "$directory/conclave.out")
+check 'recover knows that the command was decided' test "$decided" -ge "$acknowledged"
 cp "$directory/copy.mdb" "$data/log/data.mdb"
 for try in first second; do
     run --node-id 1 --data-dir "$data" --log-file "$directory/$try.log"

@@ -131,8 +131,8 @@ static enum conclave_code pass_entry(struct log *log, uint64_t index, struct sta
     return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
 }
 
-/* Finds the last entry that is known to be committed, by the state or by the log. If the log knows
- * more than the state, only index, term and configuration of `committed` are set correctly. */
+/* Finds the last entry that is known to be committed, by the state, the log or the host. If that is
+ * beyond the state, only index, term and configuration of `committed` are set correctly. */
 static enum conclave_code find_committed(const struct replica *replica, uint64_t last_index,
                                          struct state *committed)
 {
@@ -142,6 +142,9 @@ static enum conclave_code find_committed(const struct replica *replica, uint64_t
         LOG_ERROR("the log is shorter than what was committed", FIELD_U64("last_index", last_index),
                   FIELD_U64("committed_index", known_index));
         return CONCLAVE_INTERNAL;
+    }
+    if (replica->config.applied.index > known_index) {
+        known_index = replica->config.applied.index;
     }
     *committed = replica->state;
     while (committed->applied_index < known_index) {

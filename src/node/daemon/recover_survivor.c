@@ -21,6 +21,7 @@
 #include "common/base/memory.h"
 #include "common/base/tree_file.h"
 #include "node/consensus/state.h"
+#include "node/daemon/applied_file.h"
 #include "node/daemon/state_trust.h"
 #include "common/kv/kv_lmdb.h"
 #include "node/log/log_journal.h"
@@ -31,7 +32,7 @@
 
 /* The files to copy. */
 static const char *const copied[] = {"log/data.mdb", "log/journal", "state/data.mdb",
-                                     "state/TRUST"};
+                                     "state/APPLIED", "state/TRUST"};
 static const char *const made[] = {
     "archive",         "log/lock.mdb",        "log/owner.lock",       "state/lock.mdb",
     "state/TRUST.new", "log/" TREE_FILE_MARK, "state/" TREE_FILE_MARK};
@@ -223,6 +224,7 @@ static enum conclave_code open_log(struct recover_survivor *survivor, struct set
     }
     code = replica_identity(survivor->log, &survivor->identity);
     survivor->last_index = log_last_index(survivor->log);
+    survivor->decided_index = log_committed(survivor->log);
     if (code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && survivor->last_index == 0)) {
         settings_error_set(error, "%s: %s: there is nothing to recover", survivor->path,
                            code == CONCLAVE_OK
@@ -256,20 +258,34 @@ static enum conclave_code load_applied(struct kv *kv, struct recover_survivor *s
     return code;
 }
 
+static void note_decided(struct recover_survivor *survivor, uint64_t index)
+{
+    if (index > survivor->decided_index) {
+        survivor->decided_index = index;
+    }
+}
+
 /* Reads the applied index and the digest from the state. Skips a state that cannot be trusted or
  * opened, because recovery works without it. */
 static void read_state(struct recover_survivor *survivor)
 {
     char path[2 * DATA_DIR_PATH_BYTES], copy[2 * DATA_DIR_PATH_BYTES];
+    struct applied_file applied_file;
     struct kv *kv;
     join(path, survivor->path, "state");
     join(copy, survivor->copy, "state");
-    if (!state_trust_holds(path, survivor->identity.node_id) ||
-        kv_lmdb_open(copy, 0, &kv) != CONCLAVE_OK) {
+    if (!state_trust_holds(path, survivor->identity.node_id)) {
         return;
     }
-    if (load_applied(kv, survivor) != CONCLAVE_OK) {
-        survivor->applied_index = 0;
+    if (applied_file_open(&applied_file, copy) == CONCLAVE_OK) {
+        note_decided(survivor, applied_file.saved.index);
+        applied_file_close(&applied_file);
+    }
+    if (kv_lmdb_open(copy, 0, &kv) != CONCLAVE_OK) {
+        return;
+    }
+    if (load_applied(kv, survivor) == CONCLAVE_OK) {
+        note_decided(survivor, survivor->applied_index);
     }
     kv_close(kv);
 }

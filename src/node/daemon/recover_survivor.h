@@ -15,9 +15,8 @@ struct recover_survivor {
     struct log *log;  /* the copy of the log */
     struct replica_identity identity;
     uint64_t last_index, last_term;
-    /* The last entry that the node has applied, which proves that the entry was committed. 0: the
-     * node has no trusted state. */
-    uint64_t applied_index;
+    uint64_t decided_index; /* the last entry that is known to be committed */
+    uint64_t applied_index; /* of the state on disk, which lags after a crash; 0: none is trusted */
     uint8_t digest[KV_DIGEST_BYTES];
     struct checkpoint_facts saved; /* checkpoints that this node has signed, and the final one */
 };

@@ -223,14 +223,6 @@ static enum conclave_code load_name(struct recover_tlog *record, struct settings
     return code;
 }
 
-/* Returns the last entry that the survivor is known to have applied. Its state lags after a crash.
- */
-static uint64_t known_decided(const struct recover_survivor *survivor)
-{
-    uint64_t index = log_committed(survivor->log);
-    return index > survivor->applied_index ? index : survivor->applied_index;
-}
-
 enum conclave_code recover_tlog_read(struct recover_tlog *record, struct settings_error *error)
 {
     ASSERT(record != NULL && record->survivor != NULL && record->last_index >= 1 && error != NULL);
@@ -246,7 +238,7 @@ enum conclave_code recover_tlog_read(struct recover_tlog *record, struct setting
         }
     }
     if (code == CONCLAVE_OK) {
-        const uint64_t known_index = known_decided(survivor);
+        const uint64_t known_index = survivor->decided_index;
         record->decided_index = known_index < record->last_index ? known_index : record->last_index;
         /* Search the whole log, because warrants after `last_index` count too. The replay reports
          * unreadable entries. */
@@ -289,7 +281,7 @@ bool recover_tlog_lacks(const struct recover_tlog *record, char what[RECOVER_LIN
                        record->signed_leaves, leaves, record->signed_leaves - leaves);
         return true;
     }
-    const uint64_t known_index = known_decided(survivor);
+    const uint64_t known_index = survivor->decided_index;
     if (known_index > record->last_index) {
         (void)snprintf(what, RECOVER_LINE_BYTES,
                        "this node had applied entry %" PRIu64 ", and here is entry %" PRIu64
