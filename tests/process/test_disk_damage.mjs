@@ -80,12 +80,13 @@ test('damage', { timeout: 1_500_000 }, async (t) => {
   // place, the next start finds the damage, and the test tries again.
   const hideWhileItRuns = async (store, tree, remade) => {
     const file = path.join(cluster.data, `node${node}/${store}/data.mdb`);
-    const seen = () => logOf(cluster, node).split(`/${store}: a tree of the store is damaged`).length;
+    const seen = () => logOf(cluster, node).split(new RegExp(`/${store}: a tree of the store is damaged|cannot store the ${store}`)).length;
     const before = seen();
     const remadeBefore = logOf(cluster, node).split(remade).length;
     for (let tries = 0; seen() === before; tries++) {
       assert.ok(tries < 5, 'it was never found while the node ran');
       await cluster.local('restart', String(node));
+      await until('its last write is stored', () => Date.now() - fs.statSync(file).mtimeMs > 300);
       const place = hidingBit(file, tree);
       assert.ok(place, `${store}: there is nothing above the leaves`);
       assert.equal(flipBit(file, place), false);

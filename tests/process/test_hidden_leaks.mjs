@@ -119,6 +119,10 @@ async function searchAll(world, marks) {
   const { cluster } = world;
   const polls = Object.keys(POLLS);
   const out = (name) => path.join(cluster.directory, name);
+  const last = `Last write ${Date.now()}`;
+  await cluster.json(['member', 'update', 'chair', '--name', last]);
+  await until('the states on disk are current', () =>
+    [1, 2, 3].every((node) => fs.readFileSync(path.join(cluster.data, `node${node}/state/data.mdb`)).includes(last)));
   const doors = await said(world, polls, [...polls.flatMap(commandsAbout), ['ada', 'todo'], ['ada', 'search', 'Planted', '--json'],
     ['ada', 'log', '--from', '1', '--json'], ['ada', 'report', '--format', 'json'], ['ada', 'report'],
     ['ada', 'notify', '--once', '--command', `cat >> ${out('notified')}`], ['chair', 'notify', '--once', '--command', `cat >> ${out('notified')}`,

@@ -68,6 +68,12 @@ conclave --key nowhere.key member list || true
 conclave key show --key ada.key || true
 conclave --key chair.key status
 conclave certs list certs || true
+conclave --key chair.key member update ada --name 'The last write'
+for ((tries = 0; tries < 1200; tries++)); do
+    ! grep -q 'The last write' node1/state/data.mdb || break
+    sleep 0.1
+done
+check 'the state on disk is current' test "$tries" -lt 1200
 
 # --- every secret, in every form ---
 
