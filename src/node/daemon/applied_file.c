@@ -5,8 +5,11 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 #include <xxhash.h>
+
+#include "common/base/logger.h"
 
 /* The bytes of the file, in this machine's order, like LMDB's. */
 struct stored {
@@ -24,22 +27,39 @@ static enum conclave_code tolerate_full_disk(int error)
     return error == ENOSPC || error == EDQUOT ? CONCLAVE_OK : CONCLAVE_IO;
 }
 
+static int open_in(const char *directory, int flags)
+{
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/APPLIED", directory);
+    return open(path, flags | O_CLOEXEC, 0640);
+}
+
+struct replica_position applied_file_read(const char *directory)
+{
+    const struct replica_position none = {0};
+    struct stored stored;
+    int descriptor = open_in(directory, O_RDONLY);
+    if (descriptor < 0) {
+        return none;
+    }
+    bool is_whole = read(descriptor, &stored, sizeof stored) == (ssize_t)sizeof stored;
+    (void)close(descriptor);
+    return is_whole && stored.checksum == checksum_of(stored.applied) ? stored.applied : none;
+}
+
 enum conclave_code applied_file_open(struct applied_file *file, const char *directory)
 {
     ASSERT(file != NULL && directory != NULL);
-    char path[PATH_MAX];
-    struct stored stored;
-    (void)snprintf(path, sizeof path, "%s/APPLIED", directory);
-    int descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0640);
-    *file = (struct applied_file){.is_open = descriptor >= 0, .descriptor = descriptor};
-    if (!file->is_open) {
-        return tolerate_full_disk(errno);
+    file->saved = applied_file_read(directory);
+    /* A write to a part of an unreadable block would fail, so truncate a damaged file. */
+    file->descriptor = open_in(directory, O_RDWR | O_CREAT | (file->saved.index > 0 ? 0 : O_TRUNC));
+    file->is_open = file->descriptor >= 0;
+    if (file->is_open) {
+        return CONCLAVE_OK;
     }
-    if (pread(descriptor, &stored, sizeof stored, 0) == (ssize_t)sizeof stored &&
-        stored.checksum == checksum_of(stored.applied)) {
-        file->saved = stored.applied;
-    }
-    return CONCLAVE_OK;
+    const int error = errno;
+    LOG_WARN("cannot open state/APPLIED", FIELD_TEXT("why", strerror(error)));
+    return tolerate_full_disk(error);
 }
 
 enum conclave_code applied_file_save(struct applied_file *file, struct replica_position applied)

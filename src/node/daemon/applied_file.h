@@ -13,8 +13,11 @@
 struct applied_file {
     bool is_open;
     int descriptor;
-    struct replica_position saved; /* zeros if the file is new or damaged */
+    struct replica_position saved;
 };
+
+/* Returns zeros if the file is missing, unreadable or damaged. */
+struct replica_position applied_file_read(const char *directory);
 
 /* Opens or creates the file, and reads it. On a full disk the node goes without it. Errors: IO. */
 enum conclave_code applied_file_open(struct applied_file *file, const char *directory) MUST_USE;

@@ -32,7 +32,7 @@
 
 /* The files to copy. */
 static const char *const copied[] = {"log/data.mdb", "log/journal", "state/data.mdb",
-                                     "state/APPLIED", "state/TRUST"};
+                                     "state/TRUST"};
 static const char *const made[] = {
     "archive",         "log/lock.mdb",        "log/owner.lock",       "state/lock.mdb",
     "state/TRUST.new", "log/" TREE_FILE_MARK, "state/" TREE_FILE_MARK};
@@ -270,17 +270,13 @@ static void note_decided(struct recover_survivor *survivor, uint64_t index)
 static void read_state(struct recover_survivor *survivor)
 {
     char path[2 * DATA_DIR_PATH_BYTES], copy[2 * DATA_DIR_PATH_BYTES];
-    struct applied_file applied_file;
     struct kv *kv;
     join(path, survivor->path, "state");
     join(copy, survivor->copy, "state");
     if (!state_trust_holds(path, survivor->identity.node_id)) {
         return;
     }
-    if (applied_file_open(&applied_file, copy) == CONCLAVE_OK) {
-        note_decided(survivor, applied_file.saved.index);
-        applied_file_close(&applied_file);
-    }
+    note_decided(survivor, applied_file_read(path).index);
     if (kv_lmdb_open(copy, 0, &kv) != CONCLAVE_OK) {
         return;
     }
