@@ -185,19 +185,33 @@ STORY(departure_lapses_with_an_officer_or_a_new_status)
     }
 }
 
-STORY(departure_has_a_quota_of_a_tenth)
+static void record_all(const char *officers, const char *members)
 {
-    found("m1..m37", DEPART);
-    answer_foreach (member, stage_names("m2..m5"), "") {
-        record("ada bob", answer_text(member, ""));
+    answer_foreach (member, stage_names(members), "") {
+        record(officers, answer_text(member, ""));
     }
+}
+
+STORY(departure_has_a_quota_of_a_fifth)
+{
+    found("m1..m57", DEPART);
+    record_all("ada bob", "m2..m13");
     object("m2", "m2");
-    REFUSED("departures_full", record("ada", "m6"));
-    wait_for(29 * DAY);
-    REFUSED("departures_full", record("ada", "m6"));
+    REFUSED("departures_full", record("ada", "m14"));
+    wait_for(59 * DAY);
+    REFUSED("departures_full", record("ada", "m14"));
     wait_for(DAY + MINUTE);
-    answer_foreach (member, stage_names("m6..m8"), "") { /* 37 members remain */
-        record("ada", answer_text(member, ""));
+    record_all("ada", "m14..m22"); /* 49 members remain */
+    REFUSED("departures_full", record("ada", "m23"));
+}
+
+STORY(departure_of_400_at_the_end_of_a_year)
+{
+    found("m1..m2010", DEPART);
+    record_all("ada bob", "m2..m401");
+    REFUSED("departures_full", record("ada", "m402"));
+    wait_for(15 * DAY);
+    answer_foreach (member, stage_names("m2..m401"), "") {
+        expect_member(answer_text(member, ""), "status", "'retired'");
     }
-    REFUSED("departures_full", record("ada", "m9"));
 }

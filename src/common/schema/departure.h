@@ -26,8 +26,8 @@
     C(departure_record, DEPARTURE_RECORD, "departure.record", STATE_VERSION_6, MEMBERS, \
       .summary = "Record that a member has left (power depart)", \
       .details = "A second officer must do so within 7 days. The member is retired 14 days " \
-                 "later, if nobody objects and both still have the power. In 30 days an " \
-                 "officer records at most a tenth of the active members (3 to 100).", \
+                 "later, if nobody objects and both still have the power. In 60 days an " \
+                 "officer records at most a fifth of the active members (3 to 400).", \
       .example = "{'id': 'bob', 'reason': 'moved abroad'}", \
       .done = "recorded that {id} has left: it takes two officers, then 14 days unopposed") \
     C(member_leave, MEMBER_LEAVE, "member.leave", STATE_VERSION_6, KEY_HOLDERS, \

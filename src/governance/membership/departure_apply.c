@@ -12,8 +12,9 @@
 #include "governance/state/daily.h"
 #include "governance/state/timer.h"
 
-/* An officer may record one in DEPARTURES_SHARE of the active members, or else DEPARTURES_LEAST. */
-#define DEPARTURES_SHARE 10u
+/* An officer may record one in DEPARTURES_SHARE of the active members, or else DEPARTURES_LEAST.
+ * That must suffice for all who leave at the end of a year. */
+#define DEPARTURES_SHARE 5u
 #define DEPARTURES_LEAST 3u
 
 static enum conclave_code retire(struct machine_context *context, const struct member *before)

@@ -3,10 +3,10 @@
 
 #define DAILY_VERSION    1u
 #define DAY_MS           (UINT64_C(24) * 3600 * 1000)
-#define TIMES_MAX        128u
+#define TIMES_MAX        400u
 #define AMENDMENTS_A_DAY 20u
 #define MINUTES_A_DAY    32u
-#define DEPARTURES_MAX   100u
+#define DEPARTURES_MAX   TIMES_MAX
 
 _Static_assert(LIMIT_REGISTERED_A_DAY <= TIMES_MAX && LIMIT_STRAW_A_DAY <= TIMES_MAX &&
                    LIMIT_KEYS_A_DAY <= TIMES_MAX && LIMIT_WITHHOLDINGS_A_DAY <= TIMES_MAX &&
@@ -49,7 +49,7 @@ static enum conclave_code load(struct machine_context *context, uint32_t member,
 {
     struct slice value;
     day->count = 0;
-    day->length_ms = kind == DAILY_DEPARTURES ? 30 * DAY_MS : DAY_MS;
+    day->length_ms = kind == DAILY_DEPARTURES ? 60 * DAY_MS : DAY_MS;
     key_of_u32(&day->key, KEY_DAILY, member);
     key_u8(&day->key, (uint8_t)kind);
     enum conclave_code code = store_get(context->transaction, &day->key, &value);

@@ -11,7 +11,7 @@ enum daily_kind {
     DAILY_RENAMES = 6,        /* of their own name; LIMIT_RENAMES_A_DAY */
     DAILY_CONFIRMED = 8,      /* keys confirmed for recoveries; LIMIT_CONFIRMED_A_DAY */
     DAILY_LINKS = 9,          /* open links; LIMIT_LINKS_A_DAY */
-    DAILY_DEPARTURES = 10,    /* recorded by an officer. These count for 30 days */
+    DAILY_DEPARTURES = 10,    /* recorded by an officer. These count for 60 days */
     DAILY_WITHHOLDINGS = 12,  /* by hand, under a constitution. Each is a notice */
     DAILY_AFFILIATIONS = 13,  /* LIMIT_AFFILIATIONS_A_DAY */
     DAILY_PAUSES = 14,        /* LIMIT_PAUSES_A_DAY */

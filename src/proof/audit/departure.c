@@ -3,7 +3,7 @@
 
 #define DAY_MS     UINT64_C(86400000)
 #define WAIT_MS    (14 * DAY_MS)
-#define QUOTA_MOST 100u
+#define QUOTA_MOST 400u
 
 static msgpack_object text_of(const char *text)
 {
@@ -37,7 +37,7 @@ static void begin_wait(const struct audit *audit, struct audit_departure *depart
     departure->until_ms = audit->times.now_ms + WAIT_MS;
 }
 
-/* Counts a record towards its author's quota: in 30 days a tenth of the active members, or 3. */
+/* Counts a record towards its author's quota: in 60 days a fifth of the active members, or 3. */
 static enum conclave_code take_quota(const struct audit_case *command, bool *fits)
 {
     const struct audit_people *people = &command->audit->people;
@@ -50,17 +50,17 @@ static enum conclave_code take_quota(const struct audit_case *command, bool *fit
         return CONCLAVE_NO_MEMORY;
     }
     for (uint32_t i = 0; i < officer->recorded_count; i++) {
-        if (times_ms[i] + 30 * DAY_MS > people->now_ms) {
+        if (times_ms[i] + 60 * DAY_MS > people->now_ms) {
             times_ms[count++] = times_ms[i];
         }
     }
     times_ms[count++] = people->now_ms;
     officer->recorded_ms = times_ms;
     officer->recorded_count = count;
-    for (size_t i = 0; i < people->count && active < 10 * QUOTA_MOST; i++) {
+    for (size_t i = 0; i < people->count && active < 5 * QUOTA_MOST; i++) {
         active += people->all[i]->active ? 1 : 0;
     }
-    *fits = count <= 3 || 10 * count <= active;
+    *fits = count <= 3 || 5 * count <= active;
     return CONCLAVE_OK;
 }
 

@@ -395,7 +395,7 @@ static void departures_have_a_quota_and_somebody_stays(void **state)
     for (size_t i = 0; i < 3; i++) {
         OK(SEND("ann", "departure.record", "{'id':'%s','reason':'Gone'}", others[i]));
     }
-    pass(30 * DAY - 1);
+    pass(60 * DAY - 1);
     FORGE("too many departures", RECORD("ann"));
 
     FORGE("nobody else could run", SEND("chair", "member.leave", "{}"));

@@ -208,19 +208,24 @@ const Waiting = ({ item }: { item: Api.TodoItem }) => (
   </Item>
 );
 
-/** Orders the list: recoveries and departures, votes, then what people have asked the reader. */
-const rankOf = ({ kind }: Api.TodoItem) =>
-  kind === 'recovery' || kind === 'departure'
+/**
+ * Orders the list: recoveries and the reader's own departure, votes, then what people have asked
+ * the reader. Other departures follow the votes, because a year's end brings hundreds.
+ */
+const rankOf = ({ kind, id }: Api.TodoItem, member: string) =>
+  kind === 'recovery' || (kind === 'departure' && id === member)
     ? 0
     : kind === 'vote' || kind === 'reconsider'
       ? 1
-      : ADDRESSED.includes(kind)
+      : kind === 'departure' || ADDRESSED.includes(kind)
         ? 2
         : 3;
 
 export function Todo({ items, member }: { items: Api.TodoItem[]; member: string }) {
   const next = items.find(({ kind }) => kind === 'vote');
-  const others = items.filter((item) => item !== next).sort((a, b) => rankOf(a) - rankOf(b));
+  const others = items
+    .filter((item) => item !== next)
+    .sort((a, b) => rankOf(a, member) - rankOf(b, member));
   return (
     <>
       {next && <NextVote item={next} />}
