@@ -26,6 +26,7 @@
 #include "governance/state/replies.h"
 #include "governance/state/set_pack.h"
 #include "governance/state/set_reader.h"
+#include "governance/state/share.h"
 #include "governance/task/task_record.h"
 #include "governance/track/track_store.h"
 #include "governance/trustee/ceremony.h"
@@ -286,6 +287,9 @@ static enum conclave_code load_share(const struct record *record)
 {
     struct key key;
     uint32_t count;
+    if (record->rest.size > 0 && record->rest.data[0] == SHARE_SPARED_UNTIL) {
+        return expect(record->value.size == sizeof(uint64_t));
+    }
     key_of_id(&key, KEY_SHARE, record->rest);
     return store_get_u32(record->transaction, &key, &count);
 }

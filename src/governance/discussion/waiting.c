@@ -271,7 +271,8 @@ static enum conclave_code author_answered(struct machine_context *context,
     }
     TRY(find_number(context, comment.author, &author));
     waiting_key(&key, author, subject, number);
-    return store_put_u32(context->transaction, &key, WAITING_ANSWERED);
+    TRY(store_put_u32(context->transaction, &key, WAITING_ANSWERED));
+    return waiting_spare(context, number);
 }
 
 static enum conclave_code remove_author(struct machine_context *context,
@@ -437,24 +438,55 @@ static void spared_key(struct key *key, uint64_t until_ms, uint64_t number)
     key_u64(key, number);
 }
 
-static enum conclave_code spare(struct machine_context *context, uint64_t number, uint64_t from_ms)
+static void until_key(struct key *key, uint64_t number)
 {
+    share_key(key, SHARE_SPARED_UNTIL, 0);
+    key_u64(key, number);
+}
+
+/* Cancels the next visit of waiting_age to a spared comment. Does nothing for other comments. */
+static enum conclave_code end_sparing(struct machine_context *context, uint64_t number)
+{
+    struct key until;
+    struct key spared;
+    struct slice value;
+    until_key(&until, number);
+    enum conclave_code code = store_get(context->transaction, &until, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    if (value.size != sizeof(uint64_t)) {
+        return CONCLAVE_CORRUPT;
+    }
+    spared_key(&spared, load_be64(value.data), number);
+    TRY(store_remove(context->transaction, &spared));
+    return store_remove(context->transaction, &until);
+}
+
+enum conclave_code waiting_spare(struct machine_context *context, uint64_t number)
+{
+    const uint64_t until_ms = context->head.time_ms + AGE_MS;
     struct key key;
-    spared_key(&key, from_ms + AGE_MS, number);
-    return share_add(context, &key);
+    uint8_t value[sizeof until_ms];
+    if (context->head.state_version < STATE_VERSION_6) {
+        return CONCLAVE_OK;
+    }
+    TRY(end_sparing(context, number));
+    spared_key(&key, until_ms, number);
+    TRY(share_add(context, &key));
+    until_key(&key, number);
+    store_be64(value, until_ms);
+    return kv_put(context->transaction, key_slice(&key), slice_of(value, sizeof value));
 }
 
 static enum conclave_code unlist(struct machine_context *context, const struct comment *comment)
 {
     const struct subject subject = comment_subject(comment);
-    if (comment->text_ms + AGE_MS >= context->head.time_ms) {
-        return spare(context, comment->number, comment->text_ms);
-    }
     if (comment_is_open(comment) && subject.kind == SUBJECT_PROPOSAL) {
         struct proposal proposal;
         TRY(proposal_load(context->transaction, subject.id, &proposal));
         if (!proposal_stage_decided(proposal.stage) && proposal.stage != PROPOSAL_WITHDRAWN) {
-            return spare(context, comment->number, context->head.time_ms);
+            return waiting_spare(context, comment->number);
         }
     }
     if (comment_is_open(comment)) {
@@ -462,8 +494,32 @@ static enum conclave_code unlist(struct machine_context *context, const struct c
         open_key(&key, &subject, comment->number);
         TRY(store_put_u32(context->transaction, &key, comment->kind | OPEN_UNLISTED));
         TRY(release_open(context, comment->number));
+        TRY(remove_author(context, comment));
     }
     return set_mentions(context, comment, comment->mentions, slice_of("", 0), false);
+}
+
+/* Unlists a comment that has become old, unless it is spared. Edits and answers from before
+ * version 6 have spared nothing, although they can be recent, so they spare it now. */
+static enum conclave_code visit_first(struct machine_context *context,
+                                      const struct comment *comment)
+{
+    const struct subject subject = comment_subject(comment);
+    struct key key;
+    uint32_t author;
+    bool is_spared;
+    bool is_answered;
+    until_key(&key, comment->number);
+    TRY(store_has(context->transaction, &key, &is_spared));
+    if (is_spared) {
+        return CONCLAVE_OK;
+    }
+    TRY(find_number(context, comment->author, &author));
+    waiting_key(&key, author, &subject, comment->number);
+    TRY(store_has(context->transaction, &key, &is_answered));
+    return is_answered || comment->text_ms + AGE_MS >= context->head.time_ms
+               ? waiting_spare(context, comment->number)
+               : unlist(context, comment);
 }
 
 static enum conclave_code unlist_oldest(struct machine_context *context, struct buffer *copy)
@@ -479,7 +535,7 @@ static enum conclave_code unlist_oldest(struct machine_context *context, struct 
         if (comment.time_ms + AGE_MS >= context->head.time_ms) {
             break; /* at the new comment, if not before */
         }
-        TRY(unlist(context, &comment));
+        TRY(visit_first(context, &comment));
         TRY(share_add(context, &counter));
     }
     return CONCLAVE_OK;
@@ -506,8 +562,7 @@ static enum conclave_code unlist_spared(struct machine_context *context, struct 
         if (until_ms >= context->head.time_ms) {
             break;
         }
-        spared_key(&key, until_ms, number);
-        TRY(store_remove(context->transaction, &key));
+        TRY(end_sparing(context, number));
         buffer_clear(copy);
         TRY(comment_load_copy(context->transaction, number, copy, &comment));
         TRY(unlist(context, &comment));

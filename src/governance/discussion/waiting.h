@@ -69,9 +69,11 @@ enum conclave_code waiting_acknowledged(struct machine_context *context,
 
 /* From version 6 on, takes a few comments that are older than 60 days off all to-do lists, the
  * oldest first. Ignored comments would otherwise fill the lists and the shares, and hide new ones.
- * Questions and concerns stay open, and answered ones keep waiting for their authors. A comment
- * that was edited recently, or is open on an undecided proposal, gets another 60 days. Call this
- * after saving a new comment. */
+ * Questions and concerns stay open. A comment that is open on an undecided proposal gets another
+ * 60 days. Call this after saving a new comment. */
 enum conclave_code waiting_age(struct machine_context *context) MUST_USE;
+
+/* Restarts the 60 days of a comment. Call this after any change that can put it on a list again. */
+enum conclave_code waiting_spare(struct machine_context *context, uint64_t number) MUST_USE;
 
 #endif

@@ -25,7 +25,8 @@ enum share_kind {
     SHARE_TRUSTEES,        /* trustees that an author added; no scope */
     SHARE_NODE_TRUSTEES,   /* trustees that a node announced; author 0; scope: the node u64 */
     SHARE_AGED_COMMENTS,   /* comments that waiting_age has passed; author 0; no scope */
-    SHARE_SPARED_COMMENT   /* one that it visits again; author 0; scope: when u64, comment u64 */
+    SHARE_SPARED_COMMENT,  /* one that it visits again; author 0; scope: when u64, comment u64 */
+    SHARE_SPARED_UNTIL     /* no counter, but that time as u64; author 0; scope: the comment u64 */
 };
 
 struct share_item {

@@ -278,7 +278,7 @@ static void old_questions_wait_only_on_undecided_proposals(void **state)
         machine_ok(&fixture, "chair", "comment.add", "{'on': 'proposal/Q', 'body': 'Hello'}");
         assert_int_equal(listed("bob", 0, "kind", "question"), 1);
         assert_int_equal(listed("ann", 0, "kind", "question"), days < 60);
-        assert_int_equal(listed("new", 0, "kind", "answered"), 1);
+        assert_int_equal(listed("new", 0, "kind", "answered"), days < 60);
     }
     /* The question is still open, and its author can raise it again. */
     machine_ok(&fixture, "new", "comment.resolve", "{'comment': 2}");
@@ -306,6 +306,52 @@ static void an_edited_comment_ages_from_its_edit(void **state)
     comment_after(2);
     assert_int_equal(listed("bob", 0, "kind", "mention"), 0);
     machine_audit_finish(&fixture);
+}
+
+static void expect_listed_for_60_days(const char *member, const char *kind)
+{
+    comment_after(59);
+    assert_int_equal(listed(member, 0, "kind", kind), 1);
+    comment_after(2);
+    assert_int_equal(listed(member, 0, "kind", kind), 0);
+}
+
+#define ANSWER "{'on': 'proposal/Q', 'body': 'So', 'reply_to': 1}"
+
+static void a_comment_that_returns_to_a_list_ages_again(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 6, true);
+    machine_ok(&fixture, "new", "comment.add", QUESTION);
+    machine_ok(&fixture, "bob", "proposal.withdraw", "{'id': 'Q'}");
+    expect_listed_for_60_days("bob", "question");
+    machine_ok(&fixture, "new", "comment.resolve", "{'comment': 1}");
+    machine_ok(&fixture, "new", "comment.reopen", "{'comment': 1}");
+    expect_listed_for_60_days("bob", "question");
+    machine_ok(&fixture, "bob", "comment.add", ANSWER);
+    comment_after(30);
+    machine_ok(&fixture, "ann", "comment.add", ANSWER);
+    expect_listed_for_60_days("new", "answered");
+    machine_ok(&fixture, "chair", "comment.edit", "{'comment': 2, 'body': 'Hello, @bob'}");
+    expect_listed_for_60_days("bob", "mention");
+    machine_ok(&fixture, "chair", "comment.hide", "{'comment': 2, 'reason': 'Noise'}");
+    comment_after(61);
+    machine_ok(&fixture, "chair", "comment.unhide", "{'comment': 2}");
+    expect_listed_for_60_days("bob", "mention");
+    machine_audit_finish(&fixture);
+}
+
+static void a_new_answer_to_an_old_question_survives_the_upgrade(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, false);
+    machine_ok(&fixture, "new", "comment.add", QUESTION);
+    machine_ok(&fixture, "bob", "proposal.withdraw", "{'id': 'Q'}");
+    comment_after(100);
+    machine_ok(&fixture, "bob", "comment.add", ANSWER);
+    machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 6}");
+    comment_after(0);
+    expect_listed_for_60_days("new", "answered");
 }
 
 static void old_questions_free_their_share_when_the_proposal_ends(void **state)
@@ -413,6 +459,9 @@ int main(void)
         cmocka_unit_test_teardown(old_questions_wait_only_on_undecided_proposals, close_fixture),
         cmocka_unit_test_teardown(an_edited_comment_ages_from_its_edit, close_fixture),
         cmocka_unit_test_teardown(old_questions_free_their_share_when_the_proposal_ends,
+                                  close_fixture),
+        cmocka_unit_test_teardown(a_comment_that_returns_to_a_list_ages_again, close_fixture),
+        cmocka_unit_test_teardown(a_new_answer_to_an_old_question_survives_the_upgrade,
                                   close_fixture),
         cmocka_unit_test_teardown(authors_take_turns, close_fixture),
         cmocka_unit_test_teardown(version_4_has_no_shares_but_fair_lists, close_fixture),

@@ -160,6 +160,7 @@ static enum conclave_code edit(struct machine_context *context, const struct com
                                         .time_ms = comment->text_ms};
     TRY(comment_text_save(context, comment->number, comment->versions, &before));
     TRY(waiting_change(context, comment, mentioned_slice(&mentioned)));
+    TRY(waiting_spare(context, comment->number));
     edited.mentions = mentioned_slice(&mentioned);
     edited.versions++;
     edited.text_index = context->index;

@@ -145,6 +145,9 @@ static enum conclave_code save_change(struct machine_context *context,
         counts.hidden = change == CHANGE_HIDE ? counts.hidden + 1 : counts.hidden - 1;
     }
     TRY(waiting_begin(context, comment, &counts));
+    if (change != CHANGE_RESOLVE) {
+        TRY(waiting_spare(context, comment->number));
+    }
     TRY(comment_save(context, comment));
     TRY(thread_save(context, &subject, &counts));
     TRY(comment_send_changed(context, command, comment, names[change]));
