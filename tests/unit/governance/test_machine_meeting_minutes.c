@@ -17,7 +17,7 @@
 
 typedef void writer(struct answer minutes, struct buffer *buffer);
 
-static char text[16384];
+static char text[65536];
 
 static void write_minutes(uint64_t at_ms, writer *write)
 {
@@ -270,6 +270,24 @@ static void only_the_secretary_writes_if_there_is_one(void **state)
     FORGE("did not hold the power `minutes`", publish("power_missing", "chair", FIRST, 1, "Mine"));
 }
 
+static void minutes_have_1000_comments_and_say_if_there_were_more(void **state)
+{
+    (void)state;
+    found();
+    for (unsigned week = 0; week < 2; week++) {
+        sittings_run_until(FIRST + 7 * DAY * week);
+        sittings_arrive("ann", "m");
+        for (unsigned i = 1; i <= 1000 + week; i++) {
+            machine_ok(&audited, "cy", "comment.add", "{'on':'meeting/m','body':'Note %u'}", i);
+        }
+    }
+    write_minutes(FIRST, meeting_minutes_write_markdown);
+    EXPECT("Note 1\n", "Note 1000\n");
+    assert_null(strstr(text, "incomplete"));
+    write_minutes(FIRST + 7 * DAY, meeting_minutes_write_markdown);
+    EXPECT("Note 1000\n", "incomplete");
+}
+
 static void forged_minutes_are_disputed(void **state)
 {
     (void)state;
@@ -339,6 +357,7 @@ int main(void)
         AUDITED_TEST(minutes_list_the_tasks_as_they_were_given),
         AUDITED_TEST(minutes_are_written_months_later_and_corrected),
         AUDITED_TEST(only_the_secretary_writes_if_there_is_one),
+        AUDITED_TEST(minutes_have_1000_comments_and_say_if_there_were_more),
         AUDITED_TEST(forged_minutes_are_disputed),
         AUDITED_TEST(minutes_list_the_straw_polls_of_those_who_meet),
         AUDITED_TEST(minutes_say_who_adjourned_and_what_was_left),

@@ -13,12 +13,19 @@
 
 #define ATTENDEES_MAX 2000u
 #define BUSINESS_MAX  500u
-#define NOTES_MAX     200u
+#define NOTES_MAX     1000u
+#define NOTES_USUAL   200u /* the first page, because later comments need not be read */
 #define TASKS_MAX     200u
 #define POLLS_MAX     200u
 #define QUOTE_BYTES   2000u
 
 /* --- Shared parts --- */
+
+static void end_list(struct minute_taker *taker, const struct pager *pager)
+{
+    taker->is_cut = taker->is_cut || pager->code == CONCLAVE_ARCHIVED;
+    taker->has_failed = pager->code != CONCLAVE_OK && pager->code != CONCLAVE_ARCHIVED;
+}
 
 struct answer minute_taker_list(struct minute_taker *taker, const char *method, const char *cursor,
                                 const struct param *params, uint64_t most)
@@ -36,8 +43,7 @@ struct answer minute_taker_list(struct minute_taker *taker, const char *method, 
             compose_add_value(items, item);
         }
     }
-    taker->is_cut = taker->is_cut || pager.code == CONCLAVE_ARCHIVED;
-    taker->has_failed = pager.code != CONCLAVE_OK && pager.code != CONCLAVE_ARCHIVED;
+    end_list(taker, &pager);
     return items;
 }
 
@@ -259,20 +265,23 @@ static void add_motions(struct minute_taker *taker, struct answer sections)
  * out if the file says who writes the minutes. */
 static void add_notes(struct minute_taker *taker, struct answer sections)
 {
-    if (answer_is(taker->sitting, "minutes_by", "minutes")) {
+    if (taker->has_failed || answer_is(taker->sitting, "minutes_by", "minutes")) {
         return;
     }
     struct scope *scope = taker->scope;
     struct answer entries = compose_array(scope);
-    bool was_cut = taker->is_cut;
-    struct answer notes = minute_taker_list(
-        taker, "comment.list", "comment",
-        PARAMS(param_text("on", answer_format(taker->sitting, "meeting/{meeting}")),
-               param_number("since", answer_u64(taker->sitting, "at"))),
-        NOTES_MAX);
-    answer_foreach (note, notes, "") {
+    struct pager notes =
+        pager_open(taker->source, "comment", "comment.list",
+                   PARAMS(param_text("on", answer_format(taker->sitting, "meeting/{meeting}")),
+                          param_number("since", answer_u64(taker->sitting, "at"))),
+                   .may_be_archived = true);
+    notes.page_items = NOTES_USUAL;
+    pager_foreach (note, &notes) {
         if (answer_u64(note, "time") >= answer_u64(taker->sitting, "until")) {
-            taker->is_cut = was_cut; /* any comments beyond the limit are later still */
+            break;
+        }
+        if (answer_count(entries, "") == NOTES_MAX) {
+            taker->is_cut = true;
             break;
         }
         (void)minute_taker_entry(taker, entries, answer_u64(note, "time"),
@@ -281,6 +290,7 @@ static void add_notes(struct minute_taker *taker, struct answer sections)
                                      ? answer_text(note, "body")
                                      : words_say(scope, "minutes.hidden_note"));
     }
+    end_list(taker, &notes);
     if (answer_count(entries, "") > 0) {
         add_section(sections, "notes", "minutes.notes", "", compose_value("entries", entries));
     }
