@@ -41,6 +41,14 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
     assert.equal(ballots.at(-1).answers[19].why, 'A reason that takes half a line.');
   });
 
+  await t.test('people get the latest notes of a meeting, and the command for all', async () => {
+    const numbers = (text) => text.flatMap((line) => /Note (\d+)\./.exec(line)?.[1] ?? []);
+    const shown = await lines('meeting show weekly');
+    const all = numbers(await lines(/only the latest; conclave (.*) shows all/.exec(shown.join('\n'))[1]));
+    assert.equal(all.length, count);
+    assert.deepEqual(numbers(shown), all.slice(-100));
+  });
+
   await t.test('insight groups thousands of equal reasons', async () => {
     const { findings } = await cluster.json(['insight', 'big']);
     assert.match(JSON.stringify(findings), /For q0, 1,049 reasons resemble that of member-/);

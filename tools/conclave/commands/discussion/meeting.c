@@ -400,7 +400,8 @@ static int print_with_notes(struct cli *cli, struct answer meeting)
     int status = 0;
     struct pager notes =
         pager_open(cli_source(cli), "comment", "comment.list",
-                   PARAMS(param_text("on", answer_format(meeting, "meeting/{id}"))));
+                   PARAMS(param_text("on", answer_format(meeting, "meeting/{id}")),
+                          param_if(!cli->output.json, param_number("last", THREAD_LATEST))));
     json_stream_open(&stream, &cli->output, "meeting");
     for (bool is_first = true; status == 0 && pager_next(&notes); is_first = false) {
         struct answer items = answer_at(notes.page, "items");
@@ -411,6 +412,7 @@ static int print_with_notes(struct cli *cli, struct answer meeting)
         }
         if (is_first) {
             print_head(cli, meeting, answer_count(items, "") > 0);
+            thread_print_omitted(&cli->output, items);
         }
         status = thread_print_page(cli, items);
     }

@@ -164,3 +164,14 @@ int thread_print_page(struct cli *cli, struct answer comments)
 {
     return thread_print(&cli->output, comments, own_clock_cluster_ms(cli)) ? 0 : cli_no_memory(cli);
 }
+
+void thread_print_omitted(const struct output *output, struct answer comments)
+{
+    struct answer first = answer_item(comments, 0);
+    if (answer_u64(first, "place") > 1) {
+        output_safe(
+            output, OUTPUT_DIM,
+            answer_format(first, "  only the latest; conclave comment list {on} shows all"));
+        output_print(output, OUTPUT_PLAIN, "\n");
+    }
+}
