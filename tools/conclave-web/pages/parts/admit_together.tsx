@@ -11,20 +11,24 @@ import { changesMember } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
 import { Act } from './act.tsx';
 import { Tick, toggled } from './choices.tsx';
+import { Loaded } from './parts.tsx';
 import { Name } from './person.tsx';
 
 const EFFECTS_MAX = 64; // of one proposal
 
 function Together() {
   const [spared, setSpared] = useState<string[]>([]);
+  const [{ after, isSent }, setBatch] = useState({ after: '', isSent: false });
+  const begun = { items: [], more: true, next: after || undefined };
   // An applicant who is admitted before joining could join only with a confirmation, and that
   // needs the power `membership`.
   const joined = useLoaded(
-    'applicants who have joined',
-    () => readList('members', { applicants: true, invitation: 'none' }, 'id', EFFECTS_MAX),
+    `applicants who have joined, after ${after}`,
+    () => readList('members', { applicants: true, invitation: 'none' }, 'id', EFFECTS_MAX, begun),
     changesMember,
   );
   const ids = joined.value?.items.map(({ id }) => id) ?? [];
+  const next = joined.value?.next;
   const chosen = ids.filter((id) => !spared.includes(id));
   const command = async (): Promise<Command<'proposal.submit'>> => {
     if (chosen.length === 0) throw new Error(t('Choose a member first.'));
@@ -35,9 +39,15 @@ function Together() {
     const effects = chosen.map((id) => ({ 'member.update': { id, status: 'active' as const } }));
     return { kind: 'proposal.submit', body: { id: await nextId(), title, body: '', effects } };
   };
+  if (!joined.value) return <Loaded from={joined}>{() => null}</Loaded>;
   if (ids.length === 0) return <p>{t('No applicant has joined yet.')}</p>;
   return (
     <>
+      {isSent && (
+        <p role="status">
+          {t('The proposal is submitted. Another one can admit these applicants.')}
+        </p>
+      )}
       <div>
         {ids.map((id) => (
           <Tick key={id} isOn={chosen.includes(id)} change={() => setSpared(toggled(spared, id))}>
@@ -49,10 +59,17 @@ function Together() {
         key={chosen.join()}
         label={t('Propose to admit them')}
         command={command}
-        onDone={({ id }) => navigate(`/${pathOf('proposals', id)}`)}
+        onDone={({ id }) =>
+          next ? setBatch({ after: next, isSent: true }) : navigate(`/${pathOf('proposals', id)}`)
+        }
       >
         <p>{t('If this proposal passes, they all become members who can vote.')}</p>
       </Act>
+      {next && (
+        <button onClick={() => setBatch({ after: next, isSent: false })}>
+          {t('Show the next applicants')}
+        </button>
+      )}
     </>
   );
 }
