@@ -34,6 +34,20 @@ STORY(template_association_recovers_a_member)
     expect_recovery("ada bob", "cy");
 }
 
+STORY(template_association_recovers_an_officer_by_vote)
+{
+    admit("bob cy");
+    seat("president", "ada");
+    seat("secretary", "bob");
+    adopt("association");
+    memcpy(audited.cluster, stage.machine.cluster, sizeof audited.cluster); /* for keys_proof */
+    propose("ada", "back", EFFECTS("{'member.replace-keys':{'id':'bob','key':'%s','proof':'%s'}}"),
+            machine_real_key("new-phone"), keys_proof("bob", "new-phone"));
+    approve("cy", "back");
+    settle("back", "ada cy", "");
+    expect_status("back", "accepted");
+}
+
 STORY(template_team_recovers_its_leader)
 {
     admit("bob cy");
