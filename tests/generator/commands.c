@@ -43,7 +43,7 @@ static const struct weight weights[] = {
     {"node.uninvite", 1},       {"node.join", 3},         {"node.announce", 2},
     {"member.leave", 1},        {"departure.record", 1},  {"departure.object", 1},
     {"proposal.share", 1},      {"proposal.join", 1},     {"proposal.decline", 1},
-    {"member.describe", 2}};
+    {"member.describe", 2},     {"member.subscribe", 1}};
 
 /* The differences under a constitution. */
 static const struct weight bound_weights[] = {

@@ -341,6 +341,11 @@ static enum conclave_code load_withheld(const struct record *record)
     return expect(envelope_id_valid(record->value));
 }
 
+static enum conclave_code load_subscription(const struct record *record)
+{
+    return expect(record->value.size == 1 + 32 + 32); /* version, key, hash */
+}
+
 static enum conclave_code load_sweep(const struct record *record)
 {
     uint32_t restores;
@@ -539,6 +544,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_DAILY] = load_daily,
         [KEY_WITHHELD] = load_withheld,
         [KEY_RESTORED] = load_number,
+        [KEY_SUBSCRIPTION] = load_subscription,
         [KEY_NOTICE_READ] = load_number,
         [KEY_EFFECT_COMMAND] = load_packed,
         [KEY_ROLL_GROUPS] = load_packed,

@@ -114,4 +114,12 @@ test('commands leave the unshown past alone', async (t) => {
     const open = (await node.ask('poll.list', { state: 'open' })).items;
     assert.equal((await conclave('meeting', 'minutes', 'new')).items['poll.list'], open.length);
   });
+  await t.test('the calendar has a coming meeting that was cancelled long ago', async () => {
+    const at = node.now() + 700 * DAY_MS;
+    await submit('meeting.call', { id: 'jubilee', title: 'Jubilee', at, for_ms: DAY_MS });
+    await submit('meeting.cancel', { id: 'jubilee', reason: 'No hall' });
+    pass(600);
+    await meet('later');
+    assert.match((await conclave('calendar', '--all')).out, /SUMMARY:Cancelled: .*Jubilee/);
+  });
 });

@@ -103,9 +103,9 @@ async function useInBrowser(t, team, origin, browser, name) {
   assert.deepEqual(stores.filter((store) => !store.startsWith('/vote ')), [], 'a cluster below another path must not find them');
 
   await team.submit('chair', 'cluster.set', { reads: 'members' });
-  await shows(page, 'calendar programs cannot sign');
+  await shows(page, 'Get my address');
   await page.reload();
-  await shows(page, 'calendar programs cannot sign');
+  await shows(page, 'Get my address');
   let opened = 0;
   await until('the stream and the calendar bring a new poll, both with a token', async () => {
     await openPoll(team, `private-${name}-${opened++}`); // again, because the stream may begin after the poll

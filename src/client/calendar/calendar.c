@@ -63,10 +63,11 @@ static bool add_lists(struct making *making)
     /* Recently finished tasks are read too, because dropped tasks are shown as cancelled events. */
     uint64_t now_ms = making->view.now_ms;
     uint64_t recent_ms = now_ms > EVENT_SHOWN_MS ? now_ms - EVENT_SHOWN_MS : 1;
-    /* A poll or a meeting can be cancelled long before the time at which the calendar shows it. */
+    /* `since` compares the time of a cancellation. That is at most a poll's duration before its
+     * deadline, but can be any time before a meeting. */
     uint64_t ended_ms = recent_ms > LIMIT_POLL_DURATION_MS ? recent_ms - LIMIT_POLL_DURATION_MS : 0;
     const struct list lists[] = {
-        {"meeting.list", "id", NULL, {.type = PARAM_OMITTED}, {event_of_meeting}, ended_ms},
+        {"meeting.list", "id", NULL, param_number("from", recent_ms), {event_of_meeting}},
         {"poll.list", "id", "member", param_text("state", "open"), {event_of_poll}},
         {"poll.list", "id", "member", param_text("state", "cancelled"), {event_of_poll}, ended_ms},
         {"proposal.list",

@@ -88,6 +88,7 @@
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
     F(coming, FLAG, OPTIONAL, 0, 0, \
       "Only meetings that are running or will begin, the soonest first") \
+    F(from, TIME, OPTIONAL, 0, 0, "In the order by id: omit those planned to end before this") \
     F(since, TIME, OPTIONAL, 0, 0, "Only meetings that end from this time on; implies `recent`") \
     F(recent, FLAG, OPTIONAL, 0, 0, "The meetings that end last first; ignored with `coming`")
 

@@ -65,6 +65,8 @@
 
 #define MEMBER_RENAME(F) F(name, TEXT, REQUIRED, 1, LIMIT_NAME_BYTES, "Your name for people")
 
+#define MEMBER_SUBSCRIBE(F) F(hash, BYTES, REQUIRED, 32, 32, "SHA-256 of a random secret text")
+
 #define MEMBER_COMMANDS(C) \
     C(member_add_key, MEMBER_ADD_KEY, "member.add-key", STATE_VERSION_4, KEY_HOLDERS, \
       .summary = "Add a key of your own: for another device, or a spare key", \
@@ -115,6 +117,12 @@
       .details = \
           "The old key signs the command, and passes its name on. Other [keys](#keys) stay.", \
       .example = "{'key': 'hex:00', 'proof': 'hex:00'}") \
+    C(member_subscribe, MEMBER_SUBSCRIBE, "member.subscribe", STATE_VERSION_6, KEY_HOLDERS, \
+      .summary = "Set the secret of your calendar's address", \
+      .details = "Gateways then serve `calendar?member=ID&secret=TEXT` while you may read. The " \
+                 "next secret ends this one, as does the end of the key that signs the command.", \
+      .example = "{'hash': " \
+                 "'hex:2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b'}") \
     C(member_update, MEMBER_UPDATE, "member.update", STATE_VERSION_2, CHAIRS, \
       .summary = "Change a member", \
       .details = "Replaces the given fields. The statuses `applicant` and `historic`, and adding " \

@@ -142,6 +142,26 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     return CONCLAVE_OK;
 }
 
+struct listing {
+    uint64_t now_ms, from_ms;
+    struct buffer seen;
+};
+
+static enum conclave_code write_listed(const struct query *query, void *context, struct slice rest,
+                                       struct slice value, struct buffer *item)
+{
+    struct listing *listing = context;
+    struct meeting meeting;
+    (void)value;
+    TRY(meeting_load(query->transaction, rest, &meeting));
+    buffer_clear(&listing->seen);
+    buffer_append(&listing->seen, rest.data, rest.size);
+    if (meeting_end(&meeting.times) >= listing->from_ms) {
+        write_meeting(item, &meeting, listing->now_ms);
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code list_all(const struct query *query,
                                    const struct meeting_list_params *params, uint64_t now_ms)
 {
@@ -150,7 +170,15 @@ static enum conclave_code list_all(const struct query *query,
     key_begin(&prefix, KEY_MEETING);
     scan_begin(&scan, &prefix);
     TRY(query_scan_after(query, &scan, params->after));
-    return query_list(query, params->limit, &scan, write_item, &now_ms);
+    if (params->from == SCHEMA_ABSENT) {
+        return query_list(query, params->limit, &scan, write_item, &now_ms);
+    }
+    struct listing listing = {.now_ms = now_ms, .from_ms = params->from};
+    buffer_init(&listing.seen, LIMIT_ID_BYTES);
+    enum conclave_code code =
+        query_list_matching(query, params->limit, &scan, write_listed, &listing, &listing.seen);
+    buffer_close(&listing.seen);
+    return code;
 }
 
 /* --- Coming meetings --- */

@@ -9,6 +9,7 @@
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
 #include "governance/member/out.h"
+#include "governance/member/subscription.h"
 #include "governance/query/member_filter.h"
 #include "governance/query/poll/has_vote.h"
 #include "governance/trustee/trustee.h"
@@ -193,6 +194,7 @@ enum conclave_code query_member_get(const struct query *query)
     TRY(write_pairs(query, query->answer, &member));
     TRY(write_keys(query, &member));
     TRY(write_spares(query, &member));
+    TRY(subscription_write(query, &member));
     return bound ? write_held(query, &member) : CONCLAVE_OK;
 }
 

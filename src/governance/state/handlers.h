@@ -80,6 +80,7 @@ struct query;
     H("member.rotate-key", member_apply_rotate_key)           \
     H("member.sign-in", member_apply_sign_in)                 \
     H("member.stop", member_apply_stop)                       \
+    H("member.subscribe", member_apply_subscribe)             \
     H("member.update", member_apply_update)                   \
     H("node.add", node_apply_add)                             \
     H("node.announce", node_apply_announce)                   \

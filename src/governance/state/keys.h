@@ -37,6 +37,7 @@
  *                                               (no record: MEMBER has the only
  *                                               key in force)
  *   MEMBER_TABLE    chunk u32                   what rolls need of 256 members   member_table.c
+ *   SUBSCRIPTION    member u32                  device key, hash of a secret     subscription.c
  *   MEMBER_OUT      member u32                  empty                            out.c
  *   APPLICANT       member u32                  start time, latest proposal      applicant.c
  *   TRUSTEE         member u32                  its operator, its service        trustee.c
@@ -230,6 +231,7 @@ enum key_space {
     KEY_SHARE = 0x2c,
     KEY_SHARE_ITEM = 0x2d,
     KEY_MEMBER_OUT = 0x2e,
+    KEY_SUBSCRIPTION = 0x2f,
     KEY_POLICY_ID = 0x30,
     KEY_POLICY = 0x31,
     KEY_PROPOSAL = 0x38,

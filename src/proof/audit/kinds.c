@@ -62,6 +62,7 @@ static const struct {
     {"member.rotate-key", AUDIT_SENDERS_KEY_HOLDERS},
     {"member.sign-in", AUDIT_SENDERS_NAMED_KEY},
     {"member.stop", AUDIT_SENDERS_NAMED_KEY},
+    {"member.subscribe", AUDIT_SENDERS_KEY_HOLDERS},
     {"member.update", AUDIT_SENDERS_CHAIRS},
     {"node.add", AUDIT_SENDERS_CHAIRS},
     {"node.announce", AUDIT_SENDERS_NODE_KEY},

@@ -349,7 +349,7 @@ static const char ordinary[] =
     " member.ask member.dispute member.join member.rename member.sign-in proposal.submit"
     " group.pause group.return meeting.attend member.affiliate node.announce node.join"
     " meeting.open-vote meeting.take-up" /* anybody present can stand in */
-    " member.describe proposal.decline proposal.join proposal.share"
+    " member.describe member.subscribe proposal.decline proposal.join proposal.share"
     " trustee.add trustee.complain trustee.confirm trustee.deal trustee.join trustee.mix"
     " trustee.part trustee.result trustee.share ";
 

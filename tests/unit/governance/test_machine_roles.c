@@ -528,6 +528,7 @@ static const char *expected_of_unfit(const char *kind)
         {"ukaaccccpaakaa", " decision.state poll.extend "},
         {"ukaapppppaakaa", " poll.withdraw "},
         {"ukYvYYYYYYvkYY", " member.leave "},
+        {"ukYYYYYYYYYkYY", " member.subscribe "},
         {"ukaavvvvvaakaa", " departure.object departure.record "},
         {"ukaaccccmaakaa", " member.answer "},
         {"ukaavvvvvaakaa", " member.ask member.dispute member.join member.sign-in member.stop "

@@ -10,6 +10,8 @@ const struct shape shapes_of_members[] = {
         F("keys", LIST(NAMED("member_key")),
           "All device keys. Ended ones before the last 256 lack `name` and `reason`"),
         F("spares", LIST(NAMED("spare_key")), "The spare keys in force"),
+        MAY("subscription", OBJECT(F("key", BYTES(32), ""), F("hash", BYTES(32), "")),
+            "The `member.subscribe` in force, and the key that signed it"),
         MAY("out", FLAG, "The member is [out](SEMANTICS.md#members-who-are-out)"),
         MAY("has_vote", FLAG, "From version 6 on: an open poll on `votes_on` has this voter"),
         MAY("in_service", FLAG, "Of a trustee: it is named, or a poll still needs it"),

@@ -330,7 +330,7 @@ static void tasks(void **state)
     assert_string_equal(
         answers.asked,
         "cluster.get {}\n"
-        "meeting.list {\"limit\":1000,\"recent\":true,\"since\":1751328000000}\n"
+        "meeting.list {\"from\":1782950400000,\"limit\":1000}\n"
         "poll.list {\"limit\":1000,\"state\":\"open\"}\n"
         "poll.list "
         "{\"limit\":1000,\"recent\":true,\"since\":1751328000000,\"state\":\"cancelled\"}\n"
@@ -392,7 +392,7 @@ static void steps_of_proposals(void **state)
         answers.asked,
         "cluster.get {}\n"
         "member.get {\"id\":\"ada\"}\n"
-        "meeting.list {\"limit\":1000,\"recent\":true,\"since\":1751328000000}\n"
+        "meeting.list {\"from\":1782950400000,\"limit\":1000}\n"
         "poll.list {\"limit\":1000,\"member\":\"ada\",\"state\":\"open\"}\n"
         "poll.list "
         "{\"limit\":1000,\"member\":\"ada\",\"recent\":true,\"since\":1751328000000,\"state\":"

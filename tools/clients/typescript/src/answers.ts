@@ -240,6 +240,8 @@ export interface Queries {
     limit?: number | Integer;
     /** Only meetings that are running or will begin, the soonest first */
     coming?: boolean;
+    /** In the order by id: omit those planned to end before this */
+    from?: number | Integer;
     /** Only meetings that end from this time on; implies `recent` */
     since?: number | Integer;
     /** The meetings that end last first; ignored with `coming` */
@@ -746,6 +748,8 @@ export interface Queries {
     member?: string;
     /** ics or json */
     format?: string;
+    /** That of the member's `member.subscribe`, in place of a token */
+    secret?: string;
   };
   'health': {
   };
@@ -802,6 +806,7 @@ export interface Bodies {
   'member.rename': MemberRenameBody;
   'member.revoke': MemberRevokeBody;
   'member.rotate-key': MemberRotateKeyBody;
+  'member.subscribe': MemberSubscribeBody;
   'member.update': MemberUpdateBody;
   'member.confirm': MemberConfirmBody;
   'member.dispute': MemberDisputeBody;
@@ -906,6 +911,7 @@ export interface Results {
   'member.rename': EmptyResult;
   'member.revoke': EmptyResult;
   'member.rotate-key': MemberRotateKeyResult;
+  'member.subscribe': EmptyResult;
   'member.update': EmptyResult;
   'member.confirm': EmptyResult;
   'member.dispute': EmptyResult;
@@ -1645,6 +1651,11 @@ export type MemberGetAnswer = {
   keys: Array<MemberKey>;
   /** The spare keys in force */
   spares: Array<SpareKey>;
+  /** The `member.subscribe` in force, and the key that signed it */
+  subscription?: {
+    key: Hex;
+    hash: Hex;
+  };
   /** The member is [out](SEMANTICS.md#members-who-are-out) */
   out?: boolean;
   /** From version 6 on: an open poll on `votes_on` has this voter */
@@ -4141,6 +4152,12 @@ export type MemberRotateKeyBody = {
   key: Bytes;
   /** The new key's signature over the rotation statement */
   proof: Bytes;
+};
+
+/** Set the secret of your calendar's address */
+export type MemberSubscribeBody = {
+  /** SHA-256 of a random secret text */
+  hash: Bytes;
 };
 
 /** Confirm a join that waits */

@@ -66,13 +66,16 @@ export async function enter(added: Identity, submit: (key: NewKey) => Promise<un
 /**
  * Removes earlier keys with the name of a new one, if the account is nearly full. A browser that
  * keeps forgetting its key would otherwise push the member's other devices out. The oldest stays,
- * because it may belong to another device of that name, which forgets nothing.
+ * because it may belong to another device of that name, which forgets nothing. So does the key on
+ * which the calendar's address depends.
  */
 async function removeForgotten(own: Identity) {
-  const keys = keysInForce(await get('members/{id}', { id: own.member }));
+  const member = await get('members/{id}', { id: own.member });
+  const keys = keysInForce(member);
   const place = keys.findIndex(({ key }) => key === toHex(own.publicKey));
   const alike = keys.filter(({ name }, at) => at < place && name && name === keys[place].name);
-  for (const { key } of alike.slice(1, 1 + Math.max(0, keys.length - DEVICES_KEPT)))
+  const unused = alike.slice(1).filter(({ key }) => key !== member.subscription?.key);
+  for (const { key } of unused.slice(0, Math.max(0, keys.length - DEVICES_KEPT)))
     await submitSigned(await sign('member.remove-key', { key: fromHex(key) }, own));
 }
 

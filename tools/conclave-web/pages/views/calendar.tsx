@@ -1,4 +1,5 @@
 // Meetings and deadlines by day, with the address for calendar programs.
+import { sha256, toHex } from 'conclave-client/bytes.ts';
 import type { TargetedEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
@@ -6,11 +7,13 @@ import { get, pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
 import { list } from '../lib/pages.ts';
-import { maySome, useReader } from '../lib/reader.ts';
+import { maySome, useConstitution, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { navigate } from '../lib/router.ts';
 import { saveAnswer } from '../lib/save.ts';
 import { titleWords } from '../lib/steps.ts';
+import { isBorrowed } from '../lib/storage.ts';
+import { submitOnce } from '../lib/submit_once.ts';
 import { clockTime, dayOf, Time, timeZone } from '../lib/time.tsx';
 import {
   Action,
@@ -24,6 +27,9 @@ import {
 } from '../parts/parts.tsx';
 
 const EVENTS_STEP = 50;
+const SECRET_BYTES = 16;
+/** The first state machine version with member.subscribe. */
+const SECRETS_FROM = 6;
 /** The page for an event, by the prefix of its id. */
 const PLACES: Record<string, string> = {
   poll: 'polls',
@@ -112,55 +118,88 @@ function Days({ items }: { items: Dated[] }) {
   ));
 }
 
-function Subscribe({ member }: { member: string | undefined }) {
-  const [copied, setCopied] = useState(false);
-  const start = useAnswer('', {}).value;
-  const address = urlOf(`/api/v1/calendar${member ? `?member=${encodeURIComponent(member)}` : ''}`);
-  const copy = async () => {
-    await navigator.clipboard.writeText(address);
-    setCopied(true);
+const calendarPath = (member?: string) =>
+  `calendar${member ? `?member=${encodeURIComponent(member)}` : ''}`;
+
+function Address({ path }: { path: string }) {
+  const [copied, setCopied] = useState('');
+  const address = urlOf(`/api/v1/${path}`);
+  const copy = () => navigator.clipboard.writeText(address).then(() => setCopied(address));
+  return (
+    <>
+      <p>
+        {t('Add this address to your calendar program as a subscription.')}{' '}
+        {t('It then stays up to date by itself.')}
+      </p>
+      <Field label={t('Address')}>
+        {(attributes) => (
+          <input
+            {...attributes}
+            readonly
+            dir="ltr"
+            value={address}
+            onFocus={(event) => event.currentTarget.select()}
+          />
+        )}
+      </Field>
+      <Action run={copy}>{copied === address ? t('Copied') : t('Copy the address')}</Action>
+    </>
+  );
+}
+
+/** Makes an address with a secret. Only its hash is stored, so the address is shown only once. */
+function SecretAddress({ id }: { id: string }) {
+  const { value: member, reload } = useAnswer('members/{id}', { id });
+  const [secret, setSecret] = useState('');
+  const subscribe = async () => {
+    const next = toHex(crypto.getRandomValues(new Uint8Array(SECRET_BYTES)));
+    await submitOnce('member.subscribe', { hash: await sha256(next) });
+    setSecret(next);
+    await reload();
   };
+  if (secret)
+    return (
+      <>
+        <Address path={`${calendarPath(id)}&secret=${secret}`} />
+        <p class="note warn" role="status">
+          {t('Keep it secret: anybody who has it can read your calendar.')}{' '}
+          {t('It is shown only now, and ends if this device is removed from your account.')}
+        </p>
+      </>
+    );
+  return (
+    member && (
+      <>
+        <p>
+          {member.subscription
+            ? t('You have a personal address. If you replace it, the old one stops working.')
+            : t(
+                'With a personal address, your calendar program shows your meetings and deadlines.',
+              )}
+        </p>
+        <Action run={subscribe}>
+          {member.subscription ? t('Replace my address') : t('Get my address')}
+        </Action>
+      </>
+    )
+  );
+}
+
+function Subscribe({ id, member }: { id: string; member: string | undefined }) {
+  const isPrivate = useAnswer('', {}).value?.reads === 'members';
+  const cluster = useConstitution().value;
   return (
     <Section title={t('In your own calendar')} card>
-      {start?.reads === 'members' ? (
-        <p>
-          {t('Only members may read here, and calendar programs cannot sign in.')}{' '}
-          {t('Save the file from time to time.')}
-        </p>
+      {!isPrivate ? (
+        <Address path={calendarPath(member)} />
+      ) : id && !isBorrowed() && Number(cluster?.rules) >= SECRETS_FROM ? (
+        <SecretAddress key={id} id={id} />
       ) : (
-        <>
-          <p>
-            {t('Add this address to your calendar program as a subscription.')}{' '}
-            {t('It then stays up to date by itself.')}
-          </p>
-          <Field label={t('Address')}>
-            {(attributes) => (
-              <input
-                {...attributes}
-                readonly
-                dir="ltr"
-                value={address}
-                onFocus={(event) => event.currentTarget.select()}
-              />
-            )}
-          </Field>
-        </>
+        cluster && <p>{t('Save the file from time to time.')}</p>
       )}
-      <div class="row">
-        {start?.reads !== 'members' && (
-          <Action run={copy}>{copied ? t('Copied') : t('Copy the address')}</Action>
-        )}
-        <Action
-          run={() =>
-            saveAnswer(
-              `calendar${member ? `?member=${encodeURIComponent(member)}` : ''}`,
-              'conclave.ics',
-            )
-          }
-        >
-          {t('Save as a file')}
-        </Action>
-      </div>
+      <Action run={() => saveAnswer(calendarPath(member), 'conclave.ics')}>
+        {t('Save as a file')}
+      </Action>
     </Section>
   );
 }
@@ -210,7 +249,7 @@ export function Calendar({ search }: { search: URLSearchParams }) {
           </Loaded>
         </div>
         <div class="stack">
-          <Subscribe member={member} />
+          <Subscribe id={id} member={member} />
         </div>
       </div>
     </>

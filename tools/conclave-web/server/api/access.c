@@ -30,6 +30,7 @@ struct access_member {
     role_set roles;
     char subject[VOTER_SUBJECT_BYTES]; /* as in the latest struct signer */
     bool has_vote;
+    uint8_t subscription[AUTH_SHA256_BYTES];
     bool is_stale; /* the data may be outdated, so only some rules accept it */
     unsigned in_force, key_count, first; /* see struct signer_keys and struct signer in signer.h */
     uint8_t keys[][AUTH_PUBLIC_KEY_BYTES];
@@ -38,6 +39,7 @@ struct access_member {
 /* An HTTP request that waits for a query to the cluster, or for a signature check. */
 struct waiter {
     struct http_request *request;
+    bool by_secret; /* the secret in its address must match the queried member */
     struct waiter *next;
 };
 
@@ -153,6 +155,7 @@ static bool keep_member(struct access *access, const struct signer *signer, uint
                                      .key_count = keys->count};
     memcpy(member->id, signer->member, sizeof member->id);
     memcpy(member->subject, signer->subject, sizeof member->subject);
+    memcpy(member->subscription, keys->subscription, sizeof member->subscription);
     memcpy(member->keys, keys->items, bytes);
     memory_free(*place);
     *place = member;
@@ -247,7 +250,30 @@ static bool refuse_signature(struct http_request *request)
                   "the token's signature is not that of a member's present key");
 }
 
-/* Continues with the waiting requests, or refuses them if their token has a wrong signature. */
+static bool uses_secret(const struct access *access, const struct http_request *request)
+{
+    return !access->settings.reads_public &&
+           strcmp(http_path(request), API_PREFIX "/calendar") == 0 &&
+           http_parameter(request, "secret") != NULL;
+}
+
+/* Returns whether the request's secret has this hash. Timing can reveal only the hash. */
+static bool has_secret(const struct http_request *request, const uint8_t hash[AUTH_SHA256_BYTES])
+{
+    uint8_t digest[AUTH_SHA256_BYTES];
+    auth_sha256(slice_of_text(http_parameter(request, "secret")), digest);
+    return memcmp(digest, hash, sizeof digest) == 0;
+}
+
+/* After a 401, a calendar program would ask for a password. */
+static void refuse_secret(struct gateway *gateway, struct http_request *request)
+{
+    http_charge(gateway->http, request, LIMIT_WEB_COST_WRONG);
+    problem_answer_as(request, 403, CONCLAVE_PROOF_NEEDED,
+                      "this address is wrong or has ended: get a new one on the page /calendar");
+}
+
+/* Continues with the waiting requests, or refuses those with a wrong signature or secret. */
 static void done(struct upstream_job *job)
 {
     struct access_question *question = (struct access_question *)job;
@@ -272,6 +298,8 @@ static void done(struct upstream_job *job)
         question->waiters = waiter->next;
         if (signer->code != CONCLAVE_OK) {
             job_answer_failure(waiter->request, signer->code, &signer->failure);
+        } else if (waiter->by_secret && !has_secret(waiter->request, signer->keys.subscription)) {
+            refuse_secret(gateway, waiter->request);
         } else if (!checked || signer->result == SIGNER_CURRENT) {
             api_handle_again(gateway, waiter->request);
         } else {
@@ -310,7 +338,8 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
         memory_free(joined ? NULL : question);
         return;
     }
-    *waiter = (struct waiter){request, question->waiters};
+    bool by_secret = member[0] != '\0' && uses_secret(access, request);
+    *waiter = (struct waiter){request, by_secret, question->waiters};
     question->waiters = waiter;
     if (joined) {
         return;
@@ -453,6 +482,25 @@ static bool check_token(struct gateway *gateway, struct http_request *request,
                : refuse(request, CONCLAVE_NOT_ACTIVE, NULL);
 }
 
+/* A secret that the cache does not know may be new, so only a query can refuse it. That also takes
+ * the same steps whether or not the member exists. */
+static bool check_secret(struct gateway *gateway, struct http_request *request)
+{
+    const struct access *access = &gateway->api->access;
+    const char *id = http_parameter(request, "member");
+    if (id == NULL || !envelope_id_valid(slice_of_text(id))) {
+        refuse_secret(gateway, request);
+        return false;
+    }
+    const struct access_member *member = find_member(access, id);
+    if (!is_usable(access, member, false) || !has_secret(request, member->subscription)) {
+        ask(gateway, request, id, "", NULL, false);
+        return false;
+    }
+    return role_allows(access_readers(), member->roles, false) ||
+           refuse(request, CONCLAVE_NOT_ACTIVE, NULL);
+}
+
 /* Lets a client notice a restore that has happened between two of its requests. */
 static void name_cluster(const struct access *access, struct http_request *request)
 {
@@ -478,6 +526,9 @@ bool access_check_query(struct gateway *gateway, struct http_request *request,
     if (!is_fresh(access, access->settings.generation, access->settings.since_ms)) {
         ask(gateway, request, "", "", NULL, false);
         return false;
+    }
+    if (uses_secret(access, request)) {
+        return check_secret(gateway, request);
     }
     if (text == NULL) { /* a token names the cluster itself */
         name_cluster(access, request);

@@ -7,6 +7,10 @@
  * `generation`, and data from an earlier generation is queried again. So a suspended member is
  * refused as soon as the event arrives.
  *
+ * Calendar programs cannot sign. Their address has a secret instead, which opens only the calendar
+ * of its member (governance/member/subscription.h). A new secret sends no event, so other gateways
+ * accept the old one for up to LIMIT_WEB_ACCESS_MS.
+ *
  * Threads verify the signatures of tokens (signer.h), once for each token. A wrong signature counts
  * as LIMIT_WEB_COST_WRONG requests towards the rate limit of the client's address. */
 #ifndef WEB_API_ACCESS_H

@@ -46,6 +46,10 @@ void signer_read_keys(struct answer member, struct signer_keys *keys)
     *keys = (struct signer_keys){.exists = member.json != NULL,
                                  .roles = role_of(member),
                                  .has_vote = answer_has(member, "has_vote")};
+    if (!convert_hex_parse(answer_text(member, "subscription.hash"), keys->subscription,
+                           sizeof keys->subscription)) {
+        memset(keys->subscription, 0, sizeof keys->subscription);
+    }
     for (size_t i = 0; i < count; i++) {
         struct answer item = answer_item(items, dated[i].place);
         if (convert_hex_parse(answer_text(item, "key"), keys->items[keys->count],

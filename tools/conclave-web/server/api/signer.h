@@ -26,7 +26,8 @@
 struct signer_keys {
     bool exists; /* there is such a member */
     role_set roles;
-    bool has_vote; /* on signer.subject */
+    bool has_vote;                           /* on signer.subject */
+    uint8_t subscription[AUTH_SHA256_BYTES]; /* hash of the calendar's secret; zeros: none */
     /* Number of keys in force, and of all keys; 0 for an unknown member. */
     unsigned in_force, count;
     uint8_t items[SIGNER_KEYS][AUTH_PUBLIC_KEY_BYTES];

@@ -699,6 +699,7 @@ MemberKey = TypedDict("MemberKey", {"key": Hex, "from": Integer, "until": Option
     "reason": Optional[str], "name": Optional[str]})
 SpareKey = TypedDict("SpareKey", {"key": Hex, "purpose": Literal["passkey", "code", "link"],
     "name": Optional[str], "from": Integer, "time": Time, "expires": Optional[Time]})
+MemberGetAnswer_Subscription = TypedDict("MemberGetAnswer_Subscription", {"key": Hex, "hash": Hex})
 MemberGetAnswer = TypedDict("MemberGetAnswer", {"applied": Integer, "id": str, "number": Integer,
     "name": str, "kind": Literal["model", "person", "service"], "key": Optional[Hex],
     "weight": Integer, "classes": list[str], "roles": list[str], "status": Literal["active",
@@ -707,9 +708,10 @@ MemberGetAnswer = TypedDict("MemberGetAnswer", {"applied": Integer, "id": str, "
     "specialization": NotRequired[str], "hours": NotRequired[Integer], "joined": bool,
     "joined_at": Optional[Time], "disputed": bool,
     "invitation": Optional[MemberGetAnswer_Invitation], "keys": list[MemberKey],
-    "spares": list[SpareKey], "out": NotRequired[bool], "has_vote": NotRequired[bool],
-    "in_service": NotRequired[bool], "inactive_in": NotRequired[list[str]],
-    "groups": NotRequired[list[str]], "powers": NotRequired[list[str]]})
+    "spares": list[SpareKey], "subscription": NotRequired[MemberGetAnswer_Subscription],
+    "out": NotRequired[bool], "has_vote": NotRequired[bool], "in_service": NotRequired[bool],
+    "inactive_in": NotRequired[list[str]], "groups": NotRequired[list[str]],
+    "powers": NotRequired[list[str]]})
 Member = TypedDict("Member", {"id": str, "number": Integer, "name": str, "kind": Literal["model",
     "person", "service"], "key": Optional[Hex], "weight": Integer, "classes": list[str],
     "roles": list[str], "status": Literal["active", "applicant", "suspended", "retired", "historic",
@@ -1658,6 +1660,7 @@ MemberDescribeBody = TypedDict("MemberDescribeBody", {"model": NotRequired[str],
 MemberRenameBody = TypedDict("MemberRenameBody", {"name": str})
 MemberRotateKeyBody = TypedDict("MemberRotateKeyBody", {"key": bytes, "proof": bytes})
 MemberRotateKeyResult = TypedDict("MemberRotateKeyResult", {"keys": Integer})
+MemberSubscribeBody = TypedDict("MemberSubscribeBody", {"hash": bytes})
 MemberConfirmBody = TypedDict("MemberConfirmBody", {"id": str, "key": bytes})
 MemberDisputeBody = TypedDict("MemberDisputeBody", {"by": bytes})
 InviteeInput = TypedDict("InviteeInput", {"id": str, "name": NotRequired[str],
@@ -2176,6 +2179,8 @@ class Sign(Protocol):
     @overload
     def __call__(self, kind: Literal["member.rotate-key"], body: MemberRotateKeyBody) -> bytes: ...
     @overload
+    def __call__(self, kind: Literal["member.subscribe"], body: MemberSubscribeBody) -> bytes: ...
+    @overload
     def __call__(self, kind: Literal["member.update"], body: MemberUpdateBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["member.confirm"], body: MemberConfirmBody) -> bytes: ...
@@ -2377,6 +2382,8 @@ class Submit(Protocol):
     def __call__(self, kind: Literal["member.revoke"], body: MemberRevokeBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["member.rotate-key"], body: MemberRotateKeyBody) -> Reply[MemberRotateKeyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["member.subscribe"], body: MemberSubscribeBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["member.update"], body: MemberUpdateBody) -> Reply[EmptyResult]: ...
     @overload
