@@ -19,13 +19,21 @@
 //   tools          the tools of `conclave mcp`
 //   commands       the commands that read, and the usual ones that write
 //   whole          what reads the whole log: checks, exports, a full backup and a restore
+//   rare           the other commands of members, once each; some need an amendment first
+//   tokens         the tokens with which hosts join
+//   trustees       the starts of a trustee, a sealed poll and a secret one
+//   nodes          the commands of operators, and the start of a second node
+//   rehearsal      the rehearsal of a restore
 import { printHead, printRow } from '../lib/figures.mjs';
 import { scoped, temporaryDirectory } from '../lib/scope.mjs';
-import { commands, untimedCommands } from './years/commands.mjs';
+import { commands } from './years/commands.mjs';
 import { fill, isFilled, revive } from './years/fill.mjs';
 import { pages, services, tools } from './years/fronts.mjs';
 import { DAY_MS } from './years/hive.mjs';
 import { Meter, processorMs } from './years/meter.mjs';
+import { rare } from './years/rare.mjs';
+import { nodes, rehearsal, tokens, trustees } from './years/servers.mjs';
+import { printReasons, requireAllCommands } from './years/untimed.mjs';
 
 async function findExamples(hive) {
   const [OLD, DONE, VOTING] = [7, hive.day - 28, hive.day - 7].map((day) => `P-${day}-0`);
@@ -80,28 +88,46 @@ async function whole(meter) {
   await startNode(meter, 'start of the restored node', 'restored', files);
 }
 
-async function measureAge(data, years, { rounds, parts }) {
-  const hive = await revive(data, years);
+// Each series of parts gets a new copy of the hive, because it changes the rules or the nodes.
+const SERIES = [
+  [backups, pages, services, tools, commands, whole],
+  [rare, tokens],
+  [trustees],
+  [rehearsal, nodes],
+];
+
+async function measureSeries(hive, series, rounds) {
   const meter = new Meter(hive, rounds);
   await startNode(meter, 'start of the node');
   hive.examples = await findExamples(hive);
-  for (const part of [backups, pages, services, tools, commands, whole]) {
-    if (parts.includes(part.name)) await scoped(() => part(meter));
+  for (const part of series) await scoped(() => part(meter));
+  return meter.rows;
+}
+
+async function measureAge(data, years, { rounds, parts }) {
+  const rows = [];
+  for (const series of SERIES) {
+    const chosen = series.filter(({ name }) => parts.includes(name));
+    if (chosen.length === 0) continue;
+    rows.push(
+      ...(await scoped(async () => measureSeries(await revive(data, years), chosen, rounds))),
+    );
   }
-  return { rows: meter.rows, untimed: await untimedCommands(meter) };
+  return new Map(rows);
 }
 
 export default async function ({ data = temporaryDirectory(), years: ages, ...options }) {
   if (!ages.every((years) => isFilled(data, years))) await scoped(() => fill(data, ages));
   const results = [];
-  for (const years of ages) results.push(await scoped(() => measureAge(data, years, options)));
+  for (const years of ages) results.push(await measureAge(data, years, options));
   const heads = (unit) => ages.map((years) => `${unit}, year ${years}`);
   printHead('what', ...heads('processor ms'), 'ratio', ...heads('ms'), ...heads('kB'));
-  for (const name of results[0].rows.keys()) {
-    const cells = (key) => results.map(({ rows }) => rows.get(name)[key]);
+  for (const name of results[0].keys()) {
+    const cells = (key) => results.map((rows) => rows.get(name)[key]);
     const used = cells('processorMs');
     printRow(name, ...used, used.at(-1) / used[0], ...cells('ms'), ...cells('kB'));
   }
-  if (options.parts.includes('commands'))
-    console.log(`\nNot timed: ${results[0].untimed.join(', ')}`);
+  printReasons();
+  const hasAllParts = SERIES.flat().every(({ name }) => options.parts.includes(name));
+  if (hasAllParts) await requireAllCommands([...results[0].keys()]);
 }

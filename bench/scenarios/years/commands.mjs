@@ -49,22 +49,6 @@ const WRITING = {
     invite --name New$R --status applicant --site https://hive.example`),
 };
 
-// Returns the commands that `conclave help` lists, each with its verb.
-async function allCommands(hive) {
-  const listed = (text) => [...text.matchAll(/^ {2}([a-z][a-z-]+)(?: {2}|$)/gm)].map(([, n]) => n);
-  const commands = [];
-  for (const name of listed(await hive.conclave('help'))) {
-    const verbs = /^commands:\n(.*?)\n\n/ms.exec(await hive.conclave('help', name));
-    commands.push(...(verbs ? listed(verbs[1]).map((verb) => `${name} ${verb}`) : [name]));
-  }
-  return commands;
-}
-
-export async function untimedCommands({ hive, rows }) {
-  const isTimed = (name) => [...rows.keys()].some((row) => new RegExp(`\`${name}[ \`]`).test(row));
-  return (await allCommands(hive)).filter((name) => !isTimed(name));
-}
-
 // Copies a receipt as often as a member has voted.
 function keepReceipts(hive) {
   const folder = hive.file(`receipts/${Buffer.from(hive.cluster).toString('hex')}`);

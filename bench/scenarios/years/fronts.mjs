@@ -7,7 +7,6 @@ import { until } from '../../lib/cluster.mjs';
 import { common } from '../../lib/options.mjs';
 import { built, flags } from '../../lib/programs.mjs';
 import { scope } from '../../lib/scope.mjs';
-import { processorMs } from './meter.mjs';
 
 const siteOf = (hive) => `http://127.0.0.1:${hive.port + 250}`;
 
@@ -129,15 +128,8 @@ async function startMailer(hive) {
 }
 
 export async function services(meter) {
-  for (const [name, start] of Object.entries({ gateway: startGateway, mailer: startMailer })) {
-    await meter.measure(`start of the ${name}`, async () => {
-      const program = await start(meter.hive);
-      const ms = performance.now() - program.startedMs;
-      const clientMs = processorMs(program.child.pid);
-      await program.stop();
-      return { ms, clientMs };
-    });
-  }
+  await meter.start('start of the gateway', () => startGateway(meter.hive));
+  await meter.start('start of the mailer', () => startMailer(meter.hive));
   await meter.command('notify --once --state notify-$R --command true', { member: 'model-1' });
   // The exit status is 1, because this agent leaves its duties undone.
   await meter.command('agent --once --state agent-$R --lean -- true; test $? -le 1', {

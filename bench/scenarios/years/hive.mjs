@@ -11,10 +11,11 @@ import { Program, built, flags } from '../../lib/programs.mjs';
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
 const PATIENCE_MS = 60_000;
-const START_MS = HOUR_MS;
+export const START_MS = HOUR_MS;
 
 export class Hive {
   #keys = new Map();
+  #connections = new Map(); // by node
   commands = 0;
 
   constructor(directory, port, timeMs) {
@@ -75,9 +76,9 @@ export class Hive {
     return ['--node', `1=127.0.0.1:${this.port + 1},${this.endpoint}`];
   }
 
-  // Starts the node whose files are in `folder`, and waits until it leads. Members have no rate
-  // limits, because these go by the monotonic clock.
-  async start(folder = 'node', more = {}) {
+  // Launches the node whose files are in `folder`. Members have no rate limits, because these go by
+  // the monotonic clock.
+  launchNode(folder = 'node', more = {}) {
     const values = {
       config: this.file(`${folder}/node1.ini`),
       'data-dir': this.file(`${folder}/data`),
@@ -88,21 +89,31 @@ export class Hive {
       'connection-requests': 0,
     };
     this.node = this.launch('conclaved', flags({ ...values, ...more }));
+  }
+
+  // Launches the node, and waits until it leads.
+  async start(folder, more) {
+    this.launchNode(folder, more);
     const leads = () => this.node.mustRun() ?? this.ask('cluster.get').catch(() => null);
     this.cluster = (await until('the node leads', leads, START_MS)).cluster;
   }
 
   async stop() {
-    this.connection.close();
+    this.#connections.get(1).close();
     await this.node.stop();
   }
 
-  ask(method, params = {}) {
-    if (this.connection?.closed ?? true) {
-      const socket = net.connect({ host: '127.0.0.1', port: this.port + 101, noDelay: true });
-      this.connection = new Connection(socket);
+  ask(method, params = {}, node = 1) {
+    if (this.#connections.get(node)?.closed ?? true) {
+      const socket = net.connect({
+        host: '127.0.0.1',
+        port: this.port + 100 + node,
+        noDelay: true,
+      });
+      this.#connections.set(node, new Connection(socket));
     }
-    return this.connection.call(method, { timeout_ms: PATIENCE_MS, ...params }, 2 * PATIENCE_MS);
+    const connection = this.#connections.get(node);
+    return connection.call(method, { timeout_ms: PATIENCE_MS, ...params }, 2 * PATIENCE_MS);
   }
 
   // Sends a command, which must be accepted. Returns its result.

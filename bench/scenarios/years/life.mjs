@@ -205,6 +205,15 @@ export class Life {
     await this.vote((await this.after(id, 'discussion')).poll, { turnout: 100, support: 100 });
   }
 
+  // Amends the rules, which takes eight days. `additions` has the lines to insert below some keys.
+  async addRules(additions) {
+    const file = this.hive.file('team.yaml');
+    const extend = (line, key) => (key in additions ? `${line}\n${additions[key]}` : line);
+    fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(/^(\w+):.*/gm, extend));
+    for await (const days of this.amendment()) this.hive.setTime(this.hive.now + days * DAY_MS);
+    for (const step of ['vote', 'enact']) await this.after(`amendment-${this.day}`, step);
+  }
+
   async *week() {
     const id = `straw-${this.day}`;
     const questions = [{ id: 'q', title: this.text(6), policy: 'simple-majority' }];

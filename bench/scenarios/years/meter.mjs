@@ -13,6 +13,7 @@ export const processorMs = (pid) =>
 
 export class Meter {
   rows = new Map();
+  output = ''; // of the last command
   nodePid = 0; // only its event loop counts, because its scrub works whatever else happens
   pids = []; // of the other programs that serve the actions
 
@@ -33,6 +34,18 @@ export class Meter {
     this.rows.set(name, medians(runs));
   }
 
+  // Measures `launch`, which returns a program that is ready, and stops that program.
+  start(name, launch, rounds) {
+    const act = async () => {
+      const program = await launch();
+      const ms = performance.now() - program.startedMs;
+      const clientMs = processorMs(program.child.pid);
+      await program.stop();
+      return { ms, clientMs };
+    };
+    return this.measure(name, act, rounds);
+  }
+
   // Runs a line of the shell after the word `conclave`. It has a terminal, because lists show
   // everything in a pipe.
   async conclave(line, member = 'leader') {
@@ -44,6 +57,7 @@ export class Meter {
       environment: { ...environment, ...shell, NO_COLOR: '1', PAGER: 'cat' },
       directory,
     });
+    this.output = out.slice(0, out.lastIndexOf('took '));
     const [wall, user, system] = out.trim().split(' ').slice(-3).map(Number);
     const bytes = fs.statSync(this.hive.file('shown')).size;
     return { ms: wall * 1000, clientMs: (user + system) * 1000, bytes };
@@ -53,5 +67,16 @@ export class Meter {
   command(line, { member, rounds, name = `\`${line}\`` } = {}) {
     const fill = (R) => line.replace(/\$(\w+)/g, (_, key) => ({ ...this.hive.examples, R })[key]);
     return this.measure(name, (round) => this.conclave(fill(round), member), rounds);
+  }
+
+  // Measures lines of the form `MEMBER: COMMAND`, each once. If a line ends with --json, the fields
+  // of its answer become variables.
+  async script(text) {
+    for (const [, member, line] of text.matchAll(/^ *(\S+): (.*)/gm)) {
+      await this.command(line, { member, rounds: 1 });
+      if (!line.endsWith('--json')) continue;
+      const answer = JSON.parse(this.output);
+      Object.assign(this.hive.examples, answer, answer.result);
+    }
   }
 }
