@@ -5,17 +5,25 @@
 
 #define FOLLOW_UP_MS 500u /* for a further request to a node that has just answered */
 
-/* Returns the trustees in service, or NULL if no node lists them. */
-static json_t *ask_trustees(struct scope *scope, const struct cluster_view *view)
+/* Asks the informant, or else each node in turn. The answer is missing if none gives it. */
+static struct answer ask_list(struct scope *scope, const struct cluster_view *view,
+                              const char *method)
 {
-    struct answer list = {.json = NULL};
+    struct answer list = answer_borrow(scope, NULL);
     size_t informant = cluster_view_informant(view);
     for (size_t i = 0; i < view->node_count && list.json == NULL; i++) {
         const struct cluster_node *node = &view->nodes[i];
         if (node->up && (informant == SIZE_MAX || i == informant)) {
-            list = cluster_view_ask_node(node, scope, "trustee.list", FOLLOW_UP_MS);
+            list = cluster_view_ask_node(node, scope, method, FOLLOW_UP_MS);
         }
     }
+    return list;
+}
+
+/* Returns the trustees in service, or NULL if no node lists them. */
+static json_t *ask_trustees(struct scope *scope, const struct cluster_view *view)
+{
+    struct answer list = ask_list(scope, view, "trustee.list");
     json_t *trustees = list.json == NULL ? NULL : json_array();
     answer_foreach (trustee, list, "trustees") {
         if (answer_has(trustee, "in_service")) {
@@ -46,6 +54,10 @@ struct answer trouble_health(struct scope *scope, struct cluster_view *view)
     }
     struct answer health = answer_own(scope, cluster_json(view));
     (void)json_object_set_new(health.json, "trustees", ask_trustees(scope, view));
+    if (answer_has(health, "trustees")) { /* otherwise this request would fail too */
+        struct answer tokens = ask_list(scope, view, "node.tokens");
+        (void)json_object_set(health.json, "tokens", answer_at(tokens, "items").json);
+    }
     return health;
 }
 

@@ -15,6 +15,8 @@
 #define CERTIFICATE_SOON_MS (7ull * 24u * 3600u * 1000u)
 /* A disk is filling if less than a tenth of it is free, and less than this. */
 #define DISK_LOW_BYTES (10ull << 30)
+/* A join token that is valid for longer is kept in reserve, rather than made for a new host. */
+#define TOKEN_LASTING_MS (7ull * 24u * 3600u * 1000u)
 /* An alarm that nobody has followed for this long says nothing about the time in between. */
 #define FOLLOW_GAP_MS 60000u
 
@@ -230,6 +232,37 @@ static void check_trustee(struct search *search, struct answer trustee)
     }
 }
 
+/* --- Join tokens --- */
+
+static bool has_lasting_token(struct answer health, const char *state, uint64_t now_ms)
+{
+    answer_foreach (token, health, "tokens") {
+        if (answer_is(token, "state", state) && answer_u64(token, "nodes") > 0 &&
+            answer_u64(token, "expires") > now_ms + TOKEN_LASTING_MS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Containers keep a token for the day when a volume is lost. The token ends when its maker leaves
+ * office, and nothing else would show that before that day. */
+static void check_tokens(struct search *search)
+{
+    struct answer health = search->health;
+    uint64_t now_ms = 0;
+    answer_foreach (node, health, "nodes") {
+        uint64_t clock_ms = answer_u64(node, "status.clock");
+        now_ms = clock_ms > now_ms ? clock_ms : now_ms;
+    }
+    if (now_ms == 0 || !answer_has(health, "tokens")) {
+        mark_unknown(search, "token");
+    } else if (has_lasting_token(health, "powerless", now_ms) &&
+               !has_lasting_token(health, "open", now_ms)) {
+        (void)add(search, "token", "token", answer_borrow(health.scope, NULL));
+    }
+}
+
 /* --- The list --- */
 
 static struct search search_all(struct answer health, const json_t *alarms)
@@ -261,6 +294,7 @@ static struct search search_all(struct answer health, const json_t *alarms)
             check_service(&search, node, &services[i]);
         }
     }
+    check_tokens(&search);
     return search;
 }
 

@@ -1,14 +1,16 @@
 /* Finds what an operator must mend: dead hosts and trustees, failed backups, filling disks,
- * certificates that are not renewed, and mail that is stuck. It needs no quorum.
+ * certificates that are not renewed, stuck mail and a join token that has ended. It needs no
+ * quorum.
  *
  *     struct answer health = trouble_fetch(scope, client, options, 3000);
  *     answer_foreach (trouble, trouble_list(health), "") {
  *         puts(trouble_words(trouble));
  *     }
  *
- * `health` is the object of cluster_json.h with the field `trustees`. A trouble is an object of
- * texts: `key`, which stays the same while it lasts, `kind`, and the values of its sentence, such
- * as `node`, `host`, `trustee` and `detail`. The details come from other machines, so escape them.
+ * `health` is the object of cluster_json.h with the fields `trustees` and `tokens`. A trouble is an
+ * object of texts: `key`, which stays the same while it lasts, `kind`, and the values of its
+ * sentence, such as `node`, `host`, `trustee` and `detail`. The details come from other machines,
+ * so escape them.
  */
 #ifndef TROUBLE_TROUBLE_H
 #define TROUBLE_TROUBLE_H

@@ -2,6 +2,13 @@
 #include "client/trouble/trouble.h"
 #include "client/words/time.h"
 
+/* These commands renew the join token. The catalogue would take their braces for placeholders. */
+#define NEW_TOKEN        "conclave cluster token --nodes 100 --for 3650d"
+#define RENEW_IN_COMPOSE NEW_TOKEN " | docker compose run --rm -T setup1 token"
+#define RENEW_IN_HELM                                   \
+    NEW_TOKEN " --json | jq '{stringData: {token}}' | " \
+              "kubectl patch secret RELEASE-token --patch-file /dev/stdin"
+
 /* Fills a message with the trouble's values. `id` is NULL for a kind of a later release. */
 static const char *say(struct answer trouble, const char *id)
 {
@@ -14,7 +21,8 @@ static const char *say(struct answer trouble, const char *id)
                                   words_label(answer_text(trouble, "trustee")), "member",
                                   words_label(answer_text(trouble, "operator")), "megabytes",
                                   words_number(trouble, "megabytes"), "date",
-                                  words_date(scope, answer_u64(trouble, "time")));
+                                  words_date(scope, answer_u64(trouble, "time")), "compose",
+                                  RENEW_IN_COMPOSE, "helm", RENEW_IN_HELM);
 }
 
 const char *trouble_title(struct answer trouble)

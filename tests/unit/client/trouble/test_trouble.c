@@ -281,6 +281,25 @@ static void a_detail_is_short_text_without_addresses(void **state)
     assert_true(detail.size > 290 && detail.size <= 300 && codec_utf8_valid(detail));
 }
 
+static void a_lasting_token_without_power_is_a_trouble(void **state)
+{
+    (void)state;
+    struct answer alarms = parse("{}");
+    struct answer health = without_host(three_hosts(), "nodes.2");
+    uint64_t now_ms = NOW_MS;
+    set(health, "", "tokens",
+        "[{'state': 'powerless', 'nodes': '2', 'expires': '1800086400000'},"
+        "{'state': 'open', 'nodes': '1', 'expires': '1800086400000'},"
+        "{'state': 'powerless', 'nodes': '0', 'expires': '2100000000000'}]");
+    assert_string_equal(follow(alarms, health, &now_ms, 10), "+node/3");
+    set(health, "tokens.2", "nodes", "'98'");
+    assert_string_equal(follow(alarms, health, &now_ms, 10), "+token");
+    /* The alarm stays while no node lists the tokens. */
+    assert_string_equal(follow(alarms, without_host(three_hosts(), "nodes.2"), &now_ms, 10), "");
+    set(health, "", "tokens", "[]");
+    assert_string_equal(follow(alarms, health, &now_ms, 10), "-token");
+}
+
 static int clear(void **state)
 {
     (void)state;
@@ -299,6 +318,7 @@ int main(void)
         cmocka_unit_test_teardown(a_lasting_trouble_begins_once_and_ends_once, clear),
         cmocka_unit_test_teardown(removing_a_node_ends_its_troubles, clear),
         cmocka_unit_test_teardown(a_disk_at_the_threshold_does_not_flap, clear),
+        cmocka_unit_test_teardown(a_lasting_token_without_power_is_a_trouble, clear),
         cmocka_unit_test_teardown(only_holders_of_nodes_are_concerned, clear),
         cmocka_unit_test_teardown(a_sentence_names_the_host_and_escapes_its_words, clear),
         cmocka_unit_test_teardown(a_detail_is_short_text_without_addresses, clear),
