@@ -437,7 +437,7 @@ async function report({ cluster, relay }) {
   const english = await read('bob', /^Report of/, 'Eva Muster resigns from the group Board');
   const german = await read('eva', /^Bericht/, 'Eva Muster tritt aus der Gruppe Vorstand');
   has(english, 'Decided', 'Who took part');
-  has(german, 'Entschieden', 'angenommen: Cheaper');
+  has(german, 'Entschieden', 'angenommen: Cheaper', 'beteiligten sich', 'In Zahlen', 'Warnungen');
   assert.doesNotMatch(german.text, /\b(the|of|and|by|due|closed)\b/);
   assert.equal((await cluster.conclave(['report', '--letter', 'xx'])).status, 2);
 }

@@ -8,8 +8,15 @@
 #include "client/answer/phrase.h"
 #include "client/report/report.h"
 #include "client/report/timezone.h"
+#include "client/words/name.h"
+#include "client/words/words.h"
 
 #define BEFORE_THE_LOG "Before the log began"
+
+const char *label_title(struct scope *scope, const char *title)
+{
+    return phrase_title(scope, words_of_title(scope, title));
+}
 
 /* --- Times --- */
 
@@ -47,10 +54,19 @@ const char *label_time(struct scope *scope, const char *zone, uint64_t time_ms)
 
 const char *label_long_day(struct scope *scope, const char *zone, uint64_t time_ms)
 {
-    return format_clock(scope, zone, time_ms, "%-d %B %Y");
+    const char *month = format_clock(scope, zone, time_ms, "%-m");
+    return words_say(scope, "date.other_year", "day", format_clock(scope, zone, time_ms, "%-d"),
+                     "month", words_lookup(scope, "date.month.", month, month), "year",
+                     format_clock(scope, zone, time_ms, "%Y"));
 }
 
 const char *label_long_time(struct scope *scope, const char *zone, uint64_t time_ms)
+{
+    return words_say(scope, "report.day_at", "day", label_long_day(scope, zone, time_ms), "clock",
+                     format_clock(scope, zone, time_ms, "%H:%M %Z"));
+}
+
+const char *label_english_time(struct scope *scope, const char *zone, uint64_t time_ms)
 {
     return format_clock(scope, zone, time_ms, "%-d %B %Y at %H:%M %Z");
 }
@@ -181,20 +197,8 @@ const char *label_change(struct answer measure)
                       now > before ? more : less);
 }
 
-const char *label_measure_name(const char *name)
+const char *label_measure_name(struct answer measure)
 {
-    static const char *const names[][2] = {{"decisions", "Decisions"},
-                                           {"passed", "Passed"},
-                                           {"turnout", "Turnout"},
-                                           {"time_to_decision", "Median time to decide"},
-                                           {"proposals", "New proposals"},
-                                           {"comments", "Comments"},
-                                           {"participants", "People who took part"},
-                                           {"reasons", "Ballots with a reason"}};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (strcmp(name, names[i][0]) == 0) {
-            return names[i][1];
-        }
-    }
-    return name;
+    const char *name = answer_text(measure, "name");
+    return words_lookup(measure.scope, "report.measure.", name, name);
 }

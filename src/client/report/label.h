@@ -12,9 +12,15 @@ const char *label_zone(struct answer period);
 const char *label_day(struct scope *scope, const char *zone, uint64_t time_ms) MUST_USE;
 const char *label_time(struct scope *scope, const char *zone, uint64_t time_ms) MUST_USE;
 
-/* Return "24 December 2026" and "24 December 2026 at 17:00 CET", for sentences. */
+/* Return "24 December 2026" and "24 December 2026 at 17:00 CET", in the catalogue's language. */
 const char *label_long_day(struct scope *scope, const char *zone, uint64_t time_ms) MUST_USE;
 const char *label_long_time(struct scope *scope, const char *zone, uint64_t time_ms) MUST_USE;
+
+/* Like label_long_time, for sentences that exist only in English. */
+const char *label_english_time(struct scope *scope, const char *zone, uint64_t time_ms) MUST_USE;
+
+/* Returns a title in quotation marks, shortened for a sentence. */
+const char *label_title(struct scope *scope, const char *title) MUST_USE;
 
 /* Returns the title of a period: "Week 52 of 2026" for a calendar period, else "The 7 days to 22
  * Dec 2026". */
@@ -36,7 +42,7 @@ const char *label_measure(struct answer measure, const char *path) MUST_USE;
  * "2 h shorter". Returns "" if one of them is not known. */
 const char *label_change(struct answer measure) MUST_USE;
 
-/* Returns words for the name of a measure, or `name` itself if it is unknown. */
-const char *label_measure_name(const char *name);
+/* Returns words for the name of a measure, or the name itself if it is unknown. */
+const char *label_measure_name(struct answer measure);
 
 #endif

@@ -45,17 +45,17 @@ static const char *describe_times(struct answer expected, const char *zone)
     }
     if (!answer_has(expected, "likely")) {
         return scope_format(scope, "missed, or reached after %s",
-                            label_long_time(scope, zone, from_ms));
+                            label_english_time(scope, zone, from_ms));
     }
     if (!answer_has(expected, "to")) {
         return scope_format(scope, "by %s, but it may be missed",
-                            label_long_time(scope, zone, answer_u64(expected, "likely")));
+                            label_english_time(scope, zone, answer_u64(expected, "likely")));
     }
     if (from_ms / MINUTE_MS == to_ms / MINUTE_MS) {
-        return scope_format(scope, "by %s", label_long_time(scope, zone, to_ms));
+        return scope_format(scope, "by %s", label_english_time(scope, zone, to_ms));
     }
-    return scope_format(scope, "between %s and %s", label_long_time(scope, zone, from_ms),
-                        label_long_time(scope, zone, to_ms));
+    return scope_format(scope, "between %s and %s", label_english_time(scope, zone, from_ms),
+                        label_english_time(scope, zone, to_ms));
 }
 
 const char *forecast_text(struct answer forecast, const char *zone)

@@ -42,8 +42,7 @@ static void write_figures(struct layout *layout)
     }
     layout_put(layout, "<ul class=\"figures\" role=\"list\">\n");
     answer_foreach (measure, measures, "") {
-        put_element(layout, "<li><span class=\"label\">",
-                    label_measure_name(answer_text(measure, "name")), "</span> ");
+        put_element(layout, "<li><span class=\"label\">", label_measure_name(measure), "</span> ");
         put_element(layout, "<span class=\"value\">", label_measure(measure, "now"), "</span> ");
         put_element(layout, "<span class=\"change\">", label_change(measure), "</span>");
         chart_measure(layout, measure);

@@ -395,7 +395,8 @@ static void write_alert(struct layout *layout, struct answer alert)
     const struct layout_item item = {
         .title = answer_text(alert, "text"),
         .id = "",
-        .status = answer_text(alert, "level"),
+        .status =
+            words_say(layout->scope, is_critical(alert) ? "report.critical" : "report.warning"),
         .tone = is_critical(alert) ? LAYOUT_BAD : LAYOUT_WARN,
         .details = {has_time ? layout_time(layout, alert, "time") : ""}};
     layout->form->item(layout, &item);
@@ -405,11 +406,11 @@ static void write_alerts(struct layout *layout)
 {
     struct answer alerts = answer_at(layout->report, "alerts");
     struct layout_choice choice = layout_choose(alerts, is_critical);
-    layout->form->section(layout, "alerts", "Alerts");
+    layout->form->section(layout, "alerts", words_say(layout->scope, "report.alerts"));
     layout_write_list(layout, &choice, write_alert);
     layout_write_rest(layout, &choice, "most important alerts");
     if (choice.count == 0) {
-        layout_paragraph(layout, "There are no alerts.");
+        layout_say(layout, "report.no_alerts");
     }
     layout->form->section_end(layout);
 }
@@ -456,8 +457,8 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
     layout.is_translated = form->is_letter && strcmp(words_say(&texts, "language"), "en") != 0;
     if (!layout.is_translated) {
         write_head(&layout);
-        form->summary(&layout, answer_at(layout.report, "summary"));
     }
+    form->summary(&layout, answer_at(layout.report, "summary"));
     write_decided(&layout);
     write_open(&layout);
     write_late(&layout);
@@ -465,8 +466,8 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
     layout_write_process(&layout);
     write_roadmap(&layout);
     write_tasks(&layout);
+    layout_write_measures(&layout);
     if (!layout.is_translated) {
-        layout_write_measures(&layout);
         layout_write_people(&layout);
         layout_write_rationales(&layout);
         layout_write_insight(&layout);
@@ -474,8 +475,8 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
         layout_write_operations(&layout);
         write_foot(&layout);
     } else {
-        form->foot(&layout, words_say(&texts, "report.see_page", "alerts",
-                                      words_figure(&texts, answer_count(report, "alerts"))));
+        write_alerts(&layout);
+        form->foot(&layout, words_say(&texts, "report.see_page"));
     }
     if (texts.failed) {
         out->status = CONCLAVE_NO_MEMORY;

@@ -5,6 +5,7 @@
 #include "client/report/timezone.h"
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
+#include "client/words/time.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -57,6 +58,33 @@ static bool is_over(struct answer report)
     return answer_u64(report, "period.until") <= now_ms + 1;
 }
 
+static const char *translate_measure(struct answer measure, const char *path)
+{
+    if (!answer_has(measure, path)) {
+        return "-";
+    }
+    const char *number = words_number(measure, path);
+    return answer_is(measure, "unit", "ms")
+               ? words_duration(measure.scope, answer_u64(measure, path))
+           : answer_is(measure, "unit", "percent")
+               ? words_say(measure.scope, "share.percent", "number", number)
+               : number;
+}
+
+/* Writes a line for each measure, because columns of text do not line up in Arabic. */
+static void write_translated_measures(struct layout *layout, bool compares)
+{
+    layout->form->section(layout, "measures", words_say(layout->scope, "report.numbers"));
+    answer_foreach (measure, layout->report, "measures") {
+        const char *before = words_say(layout->scope, "report.before", "value",
+                                       translate_measure(measure, "before"));
+        layout_paragraph(
+            layout, "%s: %s", label_measure_name(measure),
+            words_note(layout->scope, translate_measure(measure, "now"), compares ? before : ""));
+    }
+    layout->form->section_end(layout);
+}
+
 void layout_write_measures(struct layout *layout)
 {
     static const struct layout_column columns[] = {
@@ -64,6 +92,10 @@ void layout_write_measures(struct layout *layout)
     struct answer measures = answer_at(layout->report, "measures");
     bool compares = layout_has_measures(layout, "before");
     if (!compares && !layout_has_measures(layout, "now")) {
+        return;
+    }
+    if (layout->is_translated) {
+        write_translated_measures(layout, compares);
         return;
     }
     layout->form->section(layout, "measures",
@@ -75,8 +107,7 @@ void layout_write_measures(struct layout *layout)
     }
     layout->form->table(layout, "Measures", columns, compares ? COUNT(columns) : 2);
     answer_foreach (measure, measures, "") {
-        const char *const cells[] = {label_measure_name(answer_text(measure, "name")),
-                                     label_measure(measure, "now"),
+        const char *const cells[] = {label_measure_name(measure), label_measure(measure, "now"),
                                      label_measure(measure, "before"), label_change(measure)};
         layout->form->row(layout, cells);
     }

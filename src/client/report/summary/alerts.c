@@ -35,17 +35,16 @@ static void add(const struct alerts *alerts, bool is_critical, uint64_t time_ms,
 }
 
 /* Adds an alert such as "12 more open polls have no quorum yet." if `count` is above EACH_MAX. */
-static void add_rest(const struct alerts *alerts, size_t count, const char *one, const char *many)
+static void add_rest(const struct alerts *alerts, size_t count, const char *id)
 {
     if (count > EACH_MAX) {
-        add(alerts, false, alerts->facts->now_ms,
-            phrase_count(alerts->scope, count - EACH_MAX, one, many));
+        add(alerts, false, alerts->facts->now_ms, words_count(alerts->scope, id, count - EACH_MAX));
     }
 }
 
 static const char *title_of(struct answer item)
 {
-    return phrase_title(item.scope, answer_text(item, "title"));
+    return label_title(item.scope, answer_text(item, "title"));
 }
 
 bool alerts_misses_quorum(const struct facts *facts, struct answer poll)
@@ -65,13 +64,11 @@ static void add_polls(const struct alerts *alerts, struct answer report)
         if (alerts_misses_quorum(facts, facts_poll(facts, answer_text(item, "id"), item.scope)) &&
             count++ < EACH_MAX) {
             add(alerts, closes_ms <= facts->now_ms + CRITICAL_MS, closes_ms,
-                scope_format(alerts->scope, "The poll %s has no quorum yet and closes on %s.",
-                             title_of(item),
-                             label_long_time(alerts->scope, alerts->zone, closes_ms)));
+                words_say(alerts->scope, "report.alert.quorum", "title", title_of(item), "time",
+                          label_long_time(alerts->scope, alerts->zone, closes_ms)));
         }
     }
-    add_rest(alerts, count, "more open poll has no quorum yet.",
-             "more open polls have no quorum yet.");
+    add_rest(alerts, count, "report.alert.more_quorum");
 }
 
 /* Returns the trustees of a poll that lack a flag, such as "tr1, tr2", and counts them. */
@@ -81,7 +78,7 @@ static const char *list_trustees(struct answer poll, const char *lacking, uint64
     *count = 0;
     answer_foreach (trustee, poll, "hidden.trustees") {
         if (!answer_has(trustee, lacking)) {
-            builder_add_item(&names, ", ", answer_text(trustee, "id"));
+            builder_add_item(&names, words_comma(), answer_text(trustee, "id"));
             ++*count;
         }
     }
@@ -98,13 +95,10 @@ static const char *describe_trustees(const struct alerts *alerts, struct answer 
     uint64_t present = answer_count(poll, "hidden.trustees") - missing;
     *waits = !is_open && present < answer_u64(poll, "hidden.need");
     if (is_open && missing > 0) {
-        return scope_format(alerts->scope,
-                            "The key of the poll %s was made without %s. It can be opened only "
-                            "if %s of the other trustees answer.",
-                            title_of(poll), names,
-                            answer_u64(poll, "hidden.may_lose") == 0
-                                ? "all"
-                                : answer_format(poll, "{hidden.need}"));
+        return words_say(
+            alerts->scope,
+            answer_u64(poll, "hidden.may_lose") == 0 ? "report.alert.key_all" : "report.alert.key",
+            "title", title_of(poll), "names", names, "number", words_number(poll, "hidden.need"));
     }
     if (!*waits) {
         return NULL;
@@ -112,13 +106,15 @@ static const char *describe_trustees(const struct alerts *alerts, struct answer 
     bool is_first = answer_u64(poll, "hidden.round") < 2;
     uint64_t until_ms =
         answer_u64(poll, answer_has(poll, "hidden.open_by") ? "hidden.open_by" : "closes_at");
-    return scope_format(alerts->scope,
-                        "The poll %s waits for trustees to %s. No answer has come from %s. After "
-                        "%s, %s.",
-                        title_of(poll),
-                        answer_is(poll, "hidden.phase", "opening") ? "open it" : "make its key",
-                        names, label_long_time(alerts->scope, alerts->zone, until_ms),
-                        is_first ? "it ends without a result" : "its first ballots decide");
+    const char *wait = words_say(alerts->scope,
+                                 answer_is(poll, "hidden.phase", "opening")
+                                     ? "report.alert.opening"
+                                     : "report.alert.preparing",
+                                 "title", title_of(poll), "names", names);
+    const char *end = words_say(alerts->scope,
+                                is_first ? "report.alert.then_nothing" : "report.alert.then_first",
+                                "time", label_long_time(alerts->scope, alerts->zone, until_ms));
+    return scope_join(alerts->scope, " ", wait, end);
 }
 
 /* Adds alerts for sealed and secret polls that lack trustees, or have ended for that reason. */
@@ -138,12 +134,10 @@ static void add_trustees(const struct alerts *alerts, struct answer report)
     long_list_foreach (item, report, "decided") {
         if (answer_is(item, "outcome", "not_opened") && count++ < EACH_MAX) {
             add(alerts, false, answer_u64(item, "closed"),
-                scope_format(alerts->scope,
-                             "The vote on %s has no result, because too few trustees answered.",
-                             title_of(item)));
+                words_say(alerts->scope, "report.alert.not_opened", "title", title_of(item)));
         }
     }
-    add_rest(alerts, count, "more vote lacks trustees.", "more votes lack trustees.");
+    add_rest(alerts, count, "report.alert.more_trustees");
 }
 
 /* Adds an alert for a proposal that is late or stuck. */
@@ -155,14 +149,13 @@ static void add_proposal(const struct alerts *alerts, struct answer item)
     const char *helper = words_helper(answer_at(proposal, "step"));
     if (!is_stuck || answer_is(proposal, "step.stuck", "late")) {
         add(alerts, is_stuck, due_ms,
-            scope_format(alerts->scope, "The proposal %s has been late since %s%s.", title_of(item),
-                         label_long_day(alerts->scope, alerts->zone, due_ms),
-                         is_stuck ? scope_format(alerts->scope, ", and waits for %s", helper)
-                                  : ""));
+            words_say(alerts->scope, is_stuck ? "report.alert.late_waits" : "report.alert.late",
+                      "title", title_of(item), "day",
+                      label_long_day(alerts->scope, alerts->zone, due_ms), "helper", helper));
     } else {
         add(alerts, true, answer_u64(item, "since"),
-            scope_format(alerts->scope, "The proposal %s waits for %s: %s.", title_of(item), helper,
-                         words_stuck(answer_at(proposal, "step"))));
+            words_say(alerts->scope, "report.alert.stuck", "title", title_of(item), "helper",
+                      helper, "reason", words_stuck(answer_at(proposal, "step"))));
     }
 }
 
@@ -176,13 +169,9 @@ static void add_proposals(const struct alerts *alerts, struct answer report)
             add_proposal(alerts, item);
         }
     }
-    if (answer_has(alerts->facts->cluster, "constitution")) {
-        add_rest(alerts, stuck, "more proposal is stuck.", "more proposals are stuck.");
-    } else {
-        add_rest(alerts, stuck, "more proposal waits for a chair.",
-                 "more proposals wait for a chair.");
-    }
-    add_rest(alerts, late, "more proposal is late.", "more proposals are late.");
+    bool is_bound = answer_has(alerts->facts->cluster, "constitution");
+    add_rest(alerts, stuck, is_bound ? "report.alert.more_stuck" : "report.alert.more_chair");
+    add_rest(alerts, late, "report.alert.more_late");
 }
 
 /* Adds one alert for all overdue tasks. */
@@ -193,12 +182,10 @@ static void add_tasks(const struct alerts *alerts, struct answer report)
     uint64_t due_ms = answer_u64(oldest, "due");
     if (count > 0) {
         add(alerts, false, due_ms,
-            scope_format(alerts->scope, "%s %s by %s, due on %s.",
-                         phrase_count(alerts->scope, count,
-                                      "task is overdue:", "tasks are overdue, the oldest of them"),
-                         title_of(oldest),
-                         words_name(alerts->scope, WORDS_MEMBER, answer_text(oldest, "owner")),
-                         label_long_day(alerts->scope, alerts->zone, due_ms)));
+            words_count(alerts->scope, "report.alert.overdue", count, "title", title_of(oldest),
+                        "name",
+                        words_name(alerts->scope, WORDS_MEMBER, answer_text(oldest, "owner")),
+                        "day", label_long_day(alerts->scope, alerts->zone, due_ms)));
     }
 }
 
@@ -213,9 +200,9 @@ static void add_turnout(const struct alerts *alerts)
         return;
     }
     add(alerts, false, now->until_ms < facts->now_ms ? now->until_ms : facts->now_ms,
-        scope_format(alerts->scope, "Turnout fell from %s to %s.",
-                     phrase_share(alerts->scope, before->voted, before->of),
-                     phrase_share(alerts->scope, now->voted, now->of)));
+        words_say(alerts->scope, "report.alert.turnout", "before",
+                  phrase_share(alerts->scope, before->voted, before->of), "now",
+                  phrase_share(alerts->scope, now->voted, now->of)));
 }
 
 struct answer alerts_make(const struct facts *facts, struct answer report)

@@ -1,9 +1,8 @@
 /* The sentences of the summary about votes. See summary.h. */
 #include <string.h>
-#include <inttypes.h>
 
 #include "client/report/summary/summary.h"
-#include "client/answer/phrase.h"
+#include "client/report/label.h"
 #include "client/report/facts/lists.h"
 #include "client/words/count.h"
 #include "client/words/figures.h"
@@ -18,7 +17,7 @@
 
 static const char *title_of(struct answer item)
 {
-    return phrase_title(item.scope, answer_text(item, "title"));
+    return label_title(item.scope, answer_text(item, "title"));
 }
 
 /* Returns whether an item of `decided` was decided by a vote in the period. */
@@ -38,48 +37,46 @@ static struct answer first_vote(struct answer report)
     return answer_borrow(report.scope, NULL);
 }
 
-const char *summary_decided(const struct facts *facts, struct answer report)
+static const char *describe_votes(const struct facts *facts, struct answer report)
 {
+    struct scope *scope = facts->scope;
     const struct counts *counts = &facts->periods[PERIOD_NOW];
     struct answer first = first_vote(report);
-    struct builder text = builder_begin(facts->scope);
-    size_t unvoted = answer_count(report, "unvoted");
     if (first.json == NULL) {
-        builder_add(&text, unvoted > 0 ? "No vote ended" : "Nothing was decided");
-    } else if (counts->decisions == 1) {
+        return words_say(scope, answer_count(report, "unvoted") > 0 ? "report.summary.no_vote"
+                                                                    : "report.summary.no_decision");
+    }
+    if (counts->decisions == 1) {
         const char *end = words_vote_ended(title_of(first), answer_text(first, "outcome"),
                                            answer_at(first, "winners"));
-        builder_format(&text, "One vote ended: %s",
-                       words_note(facts->scope, end, answer_text(first, "tie")));
-    } else if (counts->passed == 0 || counts->passed == counts->decisions) {
-        static const char *const texts[2][2] = {{"none", "all"}, {"neither", "both"}};
-        builder_format(&text, "%" PRIu64 " votes ended, and %s passed", counts->decisions,
-                       texts[counts->decisions == 2][counts->passed > 0]);
-    } else {
-        builder_format(&text,
-                       "%" PRIu64 " votes ended: %" PRIu64 " passed, and %" PRIu64 " did not",
-                       counts->decisions, counts->passed, counts->decisions - counts->passed);
+        return words_say(scope, "report.summary.one_vote", "text",
+                         words_note(scope, end, answer_text(first, "tie")));
     }
-    if (unvoted > 0) {
-        builder_format(&text, "; %s enacted without a vote",
-                       phrase_count(facts->scope, unvoted, "proposal was", "proposals were"));
-    }
-    if (counts->straw > 0) {
-        builder_format(&text, "; %s nobody",
-                       phrase_count(facts->scope, counts->straw, "result of a straw poll binds",
-                                    "results of straw polls bind"));
-    }
-    if (counts->cancelled > 0) {
-        builder_format(&text, "; %s cancelled",
-                       phrase_count(facts->scope, counts->cancelled, "poll was", "polls were"));
-    }
-    if (counts->imported > 0) {
-        builder_format(
-            &text, "; %s imported",
-            phrase_count(facts->scope, counts->imported, "decision was", "decisions were"));
-    }
-    builder_add(&text, ".");
-    return text.text;
+    static const char *const alike[2][2] = {{"report.summary.none", "report.summary.all"},
+                                            {"report.summary.neither", "report.summary.both"}};
+    uint64_t failed = counts->decisions - counts->passed;
+    const char *id = counts->passed > 0 && failed > 0 ? "report.summary.some"
+                                                      : alike[counts->decisions == 2][failed == 0];
+    return words_say(scope, id, "number", words_figure(scope, counts->decisions), "passed",
+                     words_figure(scope, counts->passed), "failed", words_figure(scope, failed));
+}
+
+static const char *count_if_any(struct scope *scope, const char *id, uint64_t count)
+{
+    return count == 0 ? "" : words_count(scope, id, count);
+}
+
+const char *summary_decided(const struct facts *facts, struct answer report)
+{
+    struct scope *scope = facts->scope;
+    const struct counts *counts = &facts->periods[PERIOD_NOW];
+    const char *text =
+        scope_join(scope, "; ", describe_votes(facts, report),
+                   count_if_any(scope, "report.summary.unvoted", answer_count(report, "unvoted")),
+                   count_if_any(scope, "report.summary.straw", counts->straw),
+                   count_if_any(scope, "report.summary.cancelled", counts->cancelled),
+                   count_if_any(scope, "report.summary.imported", counts->imported));
+    return scope_format(scope, "%s.", text);
 }
 
 /* --- The most important decision --- */
@@ -100,21 +97,14 @@ static const char *describe_superseded(struct answer report)
     const char *title = answer_has(old, "by_title")
                             ? answer_text(old, "by_title")
                             : answer_text(find_decided(report, answer_text(old, "by")), "title");
-    const char *by = phrase_title(report.scope, title);
+    const char *by = label_title(report.scope, title);
     size_t others = answer_count(report, "superseded") - 1;
-    struct builder text = builder_begin(report.scope);
-    if (answer_is(old, "title", title)) {
-        builder_format(&text, "A new decision on %s replaced the earlier one", by);
-    } else {
-        builder_format(&text, "%s replaced %s", by, title_of(old));
-    }
-    if (others > 0) {
-        builder_format(&text, ", and %s replaced",
-                       phrase_count(report.scope, others, "more earlier decision was",
-                                    "more earlier decisions were"));
-    }
-    builder_add(&text, ".");
-    return text.text;
+    const char *text = words_say(report.scope,
+                                 answer_is(old, "title", title) ? "report.summary.renewed"
+                                                                : "report.summary.replaced",
+                                 "later", by, "title", title_of(old));
+    const char *more = count_if_any(report.scope, "report.summary.more_replaced", others);
+    return scope_format(report.scope, "%s.", words_commas(report.scope, text, more));
 }
 
 /* Returns by how many thousandths the support of a vote differs from the needed share, or
@@ -157,11 +147,11 @@ static struct answer find_closest(const struct facts *facts)
 
 static const char *describe_closest(const struct facts *facts, struct answer decision)
 {
-    const char *title = phrase_title(facts->scope, lists_title(facts, decision));
+    const char *title = label_title(facts->scope, lists_title(facts, decision));
     const char *support = words_support(answer_at(decision, "tally"));
-    return facts->periods[PERIOD_NOW].decisions == 1
-               ? scope_format(facts->scope, "The vote on %s was close: %s.", title, support)
-               : scope_format(facts->scope, "The closest vote was on %s: %s.", title, support);
+    bool is_only = facts->periods[PERIOD_NOW].decisions == 1;
+    return words_say(facts->scope, is_only ? "report.summary.close" : "report.summary.closest",
+                     "title", title, "support", support);
 }
 
 /* Returns the vote in which the most members took part, or a missing answer. */
@@ -180,13 +170,10 @@ static struct answer find_widest(struct answer report)
 
 static const char *describe_widest(const struct facts *facts, struct answer decided)
 {
-    const char *voters =
-        scope_format(facts->scope, "%" PRIu64 " of %s", answer_u64(decided, "voted"),
-                     phrase_count(facts->scope, answer_u64(decided, "of"), "member", "members"));
-    return facts->periods[PERIOD_NOW].decisions == 1
-               ? scope_format(facts->scope, "%s voted on it.", voters)
-               : scope_format(facts->scope, "The widest vote was on %s, with %s.",
-                              title_of(decided), voters);
+    bool is_only = facts->periods[PERIOD_NOW].decisions == 1;
+    return words_count(facts->scope, is_only ? "report.summary.voted" : "report.summary.widest",
+                       answer_u64(decided, "of"), "voted", words_number(decided, "voted"), "title",
+                       title_of(decided));
 }
 
 const char *summary_important(const struct facts *facts, struct answer report)
@@ -196,5 +183,5 @@ const char *summary_important(const struct facts *facts, struct answer report)
     return answer_count(report, "superseded") > 0 ? describe_superseded(report)
            : closest.json != NULL                 ? describe_closest(facts, closest)
            : widest.json != NULL                  ? describe_widest(facts, widest)
-                                                  : "No earlier decision lost its force.";
+                                 : words_say(facts->scope, "report.summary.none_replaced");
 }

@@ -10,6 +10,7 @@
 #include <cmocka.h>
 #include <conclave_source_dir.h>
 
+#include "client/words/catalogue.h"
 #include "common/base/memory.h"
 #include "unit/support/machine_json.h"
 #include "unit/support/report_source.h"
@@ -300,6 +301,24 @@ static void memory_may_end(void **state)
     assert_true(failed > 10);
 }
 
+static void summary_and_alerts_are_translated(void **state)
+{
+    (void)state;
+    struct scope scope = {0};
+    assert_true(words_set_language(&scope, "de"));
+    json_t *report = make(read_week());
+    json_t *empty = make(report_json(nothing));
+    scope_clear(&scope);
+    expect_text(empty, "summary.3", "Niemand beteiligte sich bisher, wie in der Woche davor.");
+    char *alerts = json_dumps(json_object_get(report, "alerts"), 0);
+    assert_non_null(strstr(alerts, "überfällig"));
+    assert_null(strstr(alerts, "The p"));
+    assert_null(strstr(alerts, " on "));
+    free(alerts);
+    json_decref(empty);
+    json_decref(report);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -310,6 +329,7 @@ int main(void)
         cmocka_unit_test(people_of_the_week),
         cmocka_unit_test(rationales_of_the_week),
         cmocka_unit_test(summary_and_alerts),
+        cmocka_unit_test(summary_and_alerts_are_translated),
         cmocka_unit_test(any_query_may_fail),
         cmocka_unit_test(memory_may_end),
         cmocka_unit_test(ballots_may_be_archived),

@@ -5,7 +5,7 @@ import type { TargetedSubmitEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
-import { language, locale, t, tx } from '../lib/language.tsx';
+import { locale, t, tx } from '../lib/language.tsx';
 import { kindOf, periodAt, periodBeside, titleOf } from '../lib/period.ts';
 import { navigate } from '../lib/router.ts';
 import { saveAnswer, saveTable } from '../lib/save.ts';
@@ -313,12 +313,10 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
         <p class={`note ${alert.level === 'critical' ? 'bad' : 'warn'}`}>
           <span>
             <b>{alert.level === 'critical' ? t('Urgent') : t('Look at this')}:</b>{' '}
-            <bdi lang="en">{alert.text}</bdi>
+            {alert.text}
           </span>
         </p>
       ))}
-      {/* The summary exists only in English. The sections below have all of its facts. */}
-      {language === 'en' && (
         <Section title={t('In short')}>
           <ul class="sentences">
             {summary.map((sentence) => (
@@ -326,7 +324,6 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
             ))}
           </ul>
         </Section>
-      )}
       <Figures
         items={measures.map(({ name, unit, now, before }) => ({
           name: measureNames()[name] ?? name,
