@@ -312,18 +312,17 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
       {alerts.map((alert) => (
         <p class={`note ${alert.level === 'critical' ? 'bad' : 'warn'}`}>
           <span>
-            <b>{alert.level === 'critical' ? t('Urgent') : t('Look at this')}:</b>{' '}
-            {alert.text}
+            <b>{alert.level === 'critical' ? t('Urgent') : t('Look at this')}:</b> {alert.text}
           </span>
         </p>
       ))}
-        <Section title={t('In short')}>
-          <ul class="sentences">
-            {summary.map((sentence) => (
-              <li>{sentence}</li>
-            ))}
-          </ul>
-        </Section>
+      <Section title={t('In short')}>
+        <ul class="sentences">
+          {summary.map((sentence) => (
+            <li>{sentence}</li>
+          ))}
+        </ul>
+      </Section>
       <Figures
         items={measures.map(({ name, unit, now, before }) => ({
           name: measureNames()[name] ?? name,
