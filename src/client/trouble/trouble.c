@@ -234,19 +234,9 @@ static void check_trustee(struct search *search, struct answer trustee)
 
 /* --- Join tokens --- */
 
-static bool has_lasting_token(struct answer health, const char *state, uint64_t now_ms)
-{
-    answer_foreach (token, health, "tokens") {
-        if (answer_is(token, "state", state) && answer_u64(token, "nodes") > 0 &&
-            answer_u64(token, "expires") > now_ms + TOKEN_LASTING_MS) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Containers keep a token for the day when a volume is lost. The token ends when its maker leaves
- * office, and nothing else would show that before that day. */
+ * office, and nothing else would show that before that day. Only ending the old token ends the
+ * trouble, because a new one may never have reached the containers. */
 static void check_tokens(struct search *search)
 {
     struct answer health = search->health;
@@ -255,11 +245,14 @@ static void check_tokens(struct search *search)
         uint64_t clock_ms = answer_u64(node, "status.clock");
         now_ms = clock_ms > now_ms ? clock_ms : now_ms;
     }
-    if (now_ms == 0 || !answer_has(health, "tokens")) {
-        mark_unknown(search, "token");
-    } else if (has_lasting_token(health, "powerless", now_ms) &&
-               !has_lasting_token(health, "open", now_ms)) {
-        (void)add(search, "token", "token", answer_borrow(health.scope, NULL));
+    answer_foreach (token, health, "tokens") {
+        if (answer_is(token, "state", "powerless") && answer_u64(token, "nodes") > 0 &&
+            answer_u64(token, "expires") > now_ms + TOKEN_LASTING_MS) {
+            const char *id = scope_format(health.scope, "%.12s", answer_text(token, "key"));
+            json_t *trouble = add(search, key_of(search, "token", id), "token",
+                                  answer_borrow(health.scope, NULL));
+            set_text(trouble, "token", id);
+        }
     }
 }
 
@@ -326,6 +319,7 @@ static bool is_unknown(const struct search *search, const char *key, struct answ
 {
     return json_object_get(search->unknown, key) != NULL ||
            !answer_has(search->health, "cluster") ||
+           (answer_has(alarm, "trouble.token") && !answer_has(search->health, "tokens")) ||
            (answer_has(alarm, "trouble.trustee") && !answer_has(search->health, "trustees"));
 }
 

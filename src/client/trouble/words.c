@@ -3,11 +3,11 @@
 #include "client/words/time.h"
 
 /* These commands renew the join token. The catalogue would take their braces for placeholders. */
-#define NEW_TOKEN        "conclave cluster token --nodes 100 --for 3650d"
-#define RENEW_IN_COMPOSE NEW_TOKEN " | docker compose run --rm -T setup1 token"
-#define RENEW_IN_HELM                                   \
-    NEW_TOKEN " --json | jq '{stringData: {token}}' | " \
-              "kubectl patch secret RELEASE-token --patch-file /dev/stdin"
+#define NEW_TOKEN "conclave cluster token --nodes 100 --for 3650d"
+static const char RENEW_IN_COMPOSE[] = NEW_TOKEN " | docker compose run --rm -T setup1 token";
+static const char RENEW_IN_HELM[] = NEW_TOKEN
+    " --json | jq '{stringData: {token}}' | "
+    "kubectl patch secret RELEASE-token --patch-file /dev/stdin";
 
 /* Fills a message with the trouble's values. `id` is NULL for a kind of a later release. */
 static const char *say(struct answer trouble, const char *id)
@@ -16,13 +16,15 @@ static const char *say(struct answer trouble, const char *id)
     const char *host = words_say(scope, "trouble.host", "node",
                                  words_label(answer_text(trouble, "node")), "address",
                                  scope_safe(scope, answer_text(trouble, "host")));
+    const char *end = scope_format(scope, "conclave cluster end-token %s",
+                                   words_label(answer_text(trouble, "token")));
     return id == NULL ? ""
                       : words_say(scope, id, "host", host, "trustee",
                                   words_label(answer_text(trouble, "trustee")), "member",
                                   words_label(answer_text(trouble, "operator")), "megabytes",
                                   words_number(trouble, "megabytes"), "date",
                                   words_date(scope, answer_u64(trouble, "time")), "compose",
-                                  RENEW_IN_COMPOSE, "helm", RENEW_IN_HELM);
+                                  RENEW_IN_COMPOSE, "helm", RENEW_IN_HELM, "end", end);
 }
 
 const char *trouble_title(struct answer trouble)

@@ -179,6 +179,7 @@ const struct shape shapes_of_gateway[] = {
         MAY("trustee", ID, ""),
         MAY("operator", ID, "The member who runs the trustee"),
         MAY("time", TIME, "When the backup was saved, or the certificate expires"),
+        MAY("token", TEXT, "The id of a join token"),
         MAY("megabytes", NUMBER, "Free on the disk"),
         MAY("detail", TEXT, "In the words of the host")),
     GATEWAY("warning", "",

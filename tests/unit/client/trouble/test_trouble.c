@@ -289,15 +289,16 @@ static void a_lasting_token_without_power_is_a_trouble(void **state)
     uint64_t now_ms = NOW_MS;
     set(health, "", "tokens",
         "[{'state': 'powerless', 'nodes': '2', 'expires': '1800086400000'},"
-        "{'state': 'open', 'nodes': '1', 'expires': '1800086400000'},"
+        "{'state': 'open', 'nodes': '1', 'expires': '2100000000000'},"
         "{'state': 'powerless', 'nodes': '0', 'expires': '2100000000000'}]");
     assert_string_equal(follow(alarms, health, &now_ms, 10), "+node/3");
+    set(health, "tokens.2", "key", "'0123456789abcdef'");
     set(health, "tokens.2", "nodes", "'98'");
-    assert_string_equal(follow(alarms, health, &now_ms, 10), "+token");
+    assert_string_equal(follow(alarms, health, &now_ms, 10), "+token/0123456789ab");
     /* The alarm stays while no node lists the tokens. */
     assert_string_equal(follow(alarms, without_host(three_hosts(), "nodes.2"), &now_ms, 10), "");
     set(health, "", "tokens", "[]");
-    assert_string_equal(follow(alarms, health, &now_ms, 10), "-token");
+    assert_string_equal(follow(alarms, health, &now_ms, 10), "-token/0123456789ab");
 }
 
 static int clear(void **state)

@@ -3210,6 +3210,8 @@ export type Trouble = {
   operator?: string;
   /** When the backup was saved, or the certificate expires */
   time?: Time;
+  /** The id of a join token */
+  token?: string;
   /** Free on the disk */
   megabytes?: Integer;
   /** In the words of the host */

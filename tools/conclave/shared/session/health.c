@@ -74,5 +74,9 @@ struct answer health_glance(struct cli *cli)
 void health_print(const struct output *output, struct answer trouble)
 {
     output_print(output, OUTPUT_NOTICE, "! ");
-    output_words(output, strlen("! "), answer_text(trouble, "text"));
+    if (answer_is(trouble, "kind", "token")) { /* line breaks would split its long commands */
+        output_block(output, 0, answer_text(trouble, "text"));
+    } else {
+        output_words(output, strlen("! "), answer_text(trouble, "text"));
+    }
 }

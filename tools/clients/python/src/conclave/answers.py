@@ -1424,7 +1424,8 @@ Health = TypedDict("Health", {"health": str, "up": Integer, "of": Integer, "may_
     "nodes": list[NodeHealth], "warnings": list[Warning], "counts": Optional[ClusterCounts]})
 Trouble = TypedDict("Trouble", {"key": str, "kind": str, "text": str, "node": NotRequired[str],
     "host": NotRequired[str], "trustee": NotRequired[str], "operator": NotRequired[str],
-    "time": NotRequired[Time], "megabytes": NotRequired[Integer], "detail": NotRequired[str]})
+    "time": NotRequired[Time], "token": NotRequired[str], "megabytes": NotRequired[Integer],
+    "detail": NotRequired[str]})
 Troubles_Trustees = TypedDict("Troubles_Trustees", {"id": str, "key": Hex, "operator": str,
     "node": NotRequired[Integer], "named": bool, "in_service": bool, "state": Literal["running",
     "silent", "unknown"]})
