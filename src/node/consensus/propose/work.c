@@ -60,7 +60,8 @@ enum work_kind work_kind(struct slice kind)
         {"member.affiliate", WORK_CALLS},    {"member.leave", WORK_MEMBER},
         {"proposal.join", WORK_MOVES},       {"member.describe", WORK_CALLS},
         {"meeting.take-up", WORK_MOVES},     {"meeting.open-vote", WORK_MOVES},
-        {"meeting.close", WORK_MOVES},
+        {"meeting.close", WORK_MOVES},       {"member.add-key", WORK_SIGNER},
+        {"member.rotate-key", WORK_SIGNER},  {"member.subscribe", WORK_SIGNER},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {
@@ -133,6 +134,8 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
             times->members < LIMIT_NAMED_MEMBERS ? times->members : LIMIT_NAMED_MEMBERS, times);
     case WORK_ENTERS:
         return PROOF_US + times->open_polls * ROLL_CHANGE_US;
+    case WORK_SIGNER:
+        return (LIMIT_KEYS_IN_FORCE + 1) * PROOF_US;
     case WORK_ATTENDS:
         return SMALL_US + times->open_polls * PRESENCE_US;
     case WORK_MEMBER:

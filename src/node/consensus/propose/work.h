@@ -24,6 +24,7 @@ enum work_kind {
     WORK_PROPOSES, /* likewise, and under a constitution may try out its effects */
     WORK_CLOSES,   /* poll.close, poll.cancel */
     WORK_ENTERS,   /* adds a key, perhaps the first of a member on the rolls of open polls */
+    WORK_SIGNER,   /* finds which of its author's keys has signed it */
     WORK_MEMBER,   /* changes a member */
     WORK_ATTENDS,  /* changes who is present in open polls */
     WORK_GROUP,    /* changes the members that it names */

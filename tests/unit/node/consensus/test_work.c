@@ -140,9 +140,21 @@ static void emptying_a_group_is_long(void **state)
     assert_int_equal(removal_us(all, &many), LIMIT_NAMED_MEMBERS * removal_us(one, &many));
 }
 
+/* Each can verify 16 signatures, which take at least 44 microseconds each. */
+static void searching_the_signing_key_is_not_small(void **state)
+{
+    (void)state;
+    static const char *const kinds[] = {"member.add-key", "member.rotate-key", "member.subscribe"};
+    const struct machine_times times = {.members = 100};
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        assert_in_range(work_us(work_kind(slice_of_text(kinds[i])), 150, &times), 704, 2000);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(searching_the_signing_key_is_not_small),
         cmocka_unit_test(commands_that_begin_a_vote_are_long),
         cmocka_unit_test(large_amendments_are_long),
         cmocka_unit_test(small_commands_can_check_large_effects),
