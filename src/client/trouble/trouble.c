@@ -16,7 +16,7 @@
 /* A disk is filling if less than a tenth of it is free, and less than this. */
 #define DISK_LOW_BYTES (10ull << 30)
 /* A join token that is valid for longer is kept in reserve, rather than made for a new host. */
-#define TOKEN_LASTING_MS (7ull * 24u * 3600u * 1000u)
+#define TOKEN_LASTING_MS (90ull * 24u * 3600u * 1000u)
 /* An alarm that nobody has followed for this long says nothing about the time in between. */
 #define FOLLOW_GAP_MS 60000u
 

@@ -288,7 +288,7 @@ static void a_lasting_token_without_power_is_a_trouble(void **state)
     struct answer health = without_host(three_hosts(), "nodes.2");
     uint64_t now_ms = NOW_MS;
     set(health, "", "tokens",
-        "[{'state': 'powerless', 'nodes': '2', 'expires': '1800086400000'},"
+        "[{'state': 'powerless', 'nodes': '2', 'expires': '1802592000000'},"
         "{'state': 'open', 'nodes': '1', 'expires': '2100000000000'},"
         "{'state': 'powerless', 'nodes': '0', 'expires': '2100000000000'}]");
     assert_string_equal(follow(alarms, health, &now_ms, 10), "+node/3");
