@@ -367,7 +367,7 @@ const char *sim_constitution_decide(struct sim *sim, const msgpack_object *kind,
     bool lacks_power = strcmp(code, "not_chair") == 0;
     bool is_modelled =
         unpack_begins(kind, "delegation.") || unpack_is(kind, "member.add-key") ||
-        unpack_is(kind, "member.rotate-key") ||
+        unpack_is(kind, "member.rotate-key") || unpack_is(kind, "member.subscribe") ||
         (unpack_is(kind, "member.remove-key") && unpack_get(body, "id") == NULL) ||
         (!lacks_power && (unpack_begins(kind, "node.") || unpack_begins(kind, "cluster.")));
     SOMETIMES(sim, lacks_power, power_refused);

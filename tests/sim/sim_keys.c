@@ -13,6 +13,7 @@
 
 #define KEYS_FROM     4u /* the first state machine version with several keys */
 #define TAKEN_FROM    5u /* from here on, a key that the chair removes still stops recoveries */
+#define SECRETS_FROM  6u /* the first with member.subscribe */
 #define KEYS_AT_ONCE  16u
 #define KEYS_OF_A_RUN 4u              /* members have at most this many keys in force */
 #define KEYS_MADE     (SIM_KEYS - 8u) /* leaves room for keys from recoveries and votes */
@@ -162,12 +163,27 @@ static const char *remove_key(struct sim *sim, unsigned author, const msgpack_ob
     return "ok";
 }
 
+static const char *subscribe(struct sim *sim, const struct sim_member *member)
+{
+    if (sim->model->rules < SECRETS_FROM) {
+        return "unknown_kind";
+    }
+    if (member->historic) {
+        return "not_active";
+    }
+    sim_count(sim, SIM_subscribed);
+    return "ok";
+}
+
 const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
                             const msgpack_object *body)
 {
     struct sim_model *model = sim->model;
     struct sim_member *member = &model->members[author];
     struct slice bytes = unpack_bytes(unpack_get(body, "key"));
+    if (unpack_is(kind, "member.subscribe")) {
+        return subscribe(sim, member);
+    }
     bool rotates = unpack_is(kind, "member.rotate-key");
     if (!rotates && !unpack_is(kind, "member.add-key") && !unpack_is(kind, "member.remove-key")) {
         return NULL;
@@ -313,6 +329,13 @@ static void pair_any_key(struct sim *sim, struct buffer *body, const struct sim_
 const char *sim_keys_command(struct sim *sim, struct buffer *body, unsigned number)
 {
     const struct sim_member *member = &sim->model->members[number];
+    if (sim->model->rules >= SECRETS_FROM && draw(sim, 8) == 0) {
+        const uint8_t hash[AUTH_SHA256_BYTES] = {(uint8_t)draw(sim, 256)};
+        buffer_clear(body);
+        codec_write_map(body, 1);
+        pair_key(body, "hash", hash);
+        return "member.subscribe";
+    }
     uint64_t choice = draw(sim, count_in_force(member) > 1 ? 6 : 3);
     bool full = member->key_count >= KEYS_MADE;
     if (choice == 0 && !full) {

@@ -29,7 +29,8 @@ bool sim_keys_is_used(struct sim_model *model, struct slice bytes);
 const char *sim_keys_check(struct sim *sim, unsigned author, const msgpack_object *command,
                            const msgpack_object *envelope);
 
-/* Decides member.add-key, member.remove-key and member.rotate-key. Returns NULL for other kinds. */
+/* Decides member.add-key, member.remove-key, member.rotate-key and member.subscribe. Returns NULL
+ * for other kinds. */
 const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
                             const msgpack_object *body);
 
@@ -58,7 +59,7 @@ void sim_keys_prove(const struct sim *sim, const char *id, const struct auth_key
 void sim_keys_pair_new(struct sim *sim, struct buffer *body, const char *id,
                        const struct auth_key *key, const struct auth_key *old);
 
-/* Writes a command that changes the member's own keys. Returns its kind. */
+/* Writes a command that changes the member's own keys or calendar secret. Returns its kind. */
 const char *sim_keys_command(struct sim *sim, struct buffer *body, unsigned member);
 
 /* Writes a command by which a chair removes a key of the member. Returns its kind. */
