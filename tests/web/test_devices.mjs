@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
+import { keyOf } from '../chaos/lib/rpc.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { HiddenPolls } from './support/hidden.mjs';
@@ -13,7 +14,7 @@ import { assertPlainPage } from './support/plain_words.mjs';
 import { Team } from './support/world.mjs';
 
 const { agreementOf } = await clientModule('enrol.ts');
-const { keyOfSecret, newDeviceKey } = await clientModule('key_seed.ts');
+const { keyOfSecret, keyOfSeed, newDeviceKey, newSeed } = await clientModule('key_seed.ts');
 const { codeOf, newSecret } = await clientModule('letters.ts');
 
 const pick = async (page, label) => (await fieldOf(page, label)).evaluate((field) => field.click());
@@ -252,8 +253,14 @@ async function forgetOften(world) {
   const keys = async () => (await devicesOf(world, 'sam')).map(({ key }) => key);
   const secret = newSecret();
   await add(await keyOfSecret('code', secret), { spare: 'code' });
-  for (let count = 0; count < 13; count++)
-    await add(await newDeviceKey(), { name: 'Chrome on Linux' });
+  const seeds = Array.from({ length: 13 }, newSeed);
+  for (const seed of seeds) await add(await keyOfSeed(seed), { name: 'Chrome on Linux' });
+  await team.submit(
+    'sam',
+    'member.subscribe',
+    { hash: Buffer.alloc(32, 1) },
+    keyOf(Buffer.from(seeds[2])),
+  );
   const before = await keys();
   const phone = await open(await browser.createBrowserContext(), `${site}/sign-in`);
   await press(phone, 'I have a recovery code');
@@ -261,7 +268,9 @@ async function forgetOften(world) {
   await press(phone, 'Sign in with the code');
   await sees(phone, 'Signed in as Sam Seldom');
   await until('twelve devices', async () => (await keys()).length === 12);
-  assert.deepEqual((await keys()).slice(0, 11), [...before.slice(0, 2), ...before.slice(5)]);
+  const [keyFile, oldest, , subscriber, , , ...newer] = before;
+  assert.deepEqual((await keys()).slice(0, 11), [keyFile, oldest, subscriber, ...newer]);
+  assert.equal((await world.cluster.json(['member', 'show', 'sam'])).subscription.key, subscriber);
   await phone.close();
 }
 
