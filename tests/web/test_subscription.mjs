@@ -3,12 +3,18 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import test from 'node:test';
+import ICAL from 'ical.js';
 import { Hosts } from '../process/support/hosts.mjs';
 import { fieldOf, launch, open, press, sees } from './support/browser.mjs';
 import { faultsOf, settled } from './support/looks.mjs';
 import { Wire } from './support/wire.mjs';
 
 const ALL = [1, 2, 3];
+
+const titlesIn = ({ body }) =>
+  new ICAL.Component(ICAL.parse(String(body)))
+    .getAllSubcomponents('vevent')
+    .map((event) => new ICAL.Event(event).summary);
 
 test('a member of a private group subscribes', { timeout: 300_000 }, async (t) => {
   const hosts = await Hosts.open(t);
@@ -44,7 +50,7 @@ test('a member of a private group subscribes', { timeout: 300_000 }, async (t) =
     await press(page, button);
     const url = new URL(await (await fieldOf(page, 'Address')).evaluate((field) => field.value));
     const target = url.pathname + url.search;
-    for (const n of ALL) assert.match(String((await get(n, target)).body), /SUMMARY:.*Summer fair/);
+    for (const n of ALL) assert.match(titlesIn(await get(n, target)).join(), /Summer fair/);
     return target;
   }
   let address = await subscribe('Get my address');
@@ -75,6 +81,37 @@ test('a member of a private group subscribes', { timeout: 300_000 }, async (t) =
     const old = address;
     address = await subscribe('Replace my address');
     await ends(old);
+  });
+
+  await t.test('the command line makes an address', async () => {
+    const as = 'cy+1';
+    await hosts.json(['invite', '--name', 'Cy', '--id', as, '--links', hosts.file('more')]);
+    await hosts.json(['join'], {
+      as,
+      input: fs.readFileSync(hosts.file(`more/${as}.link`), 'utf8'),
+    });
+    const command = ['calendar', '--subscribe'];
+    async function works(n, text) {
+      const { origin, pathname, search } = new URL(text);
+      assert.equal(origin, siteOf(n));
+      assert.match(search, /^\?member=cy%2B1&secret=[0-9a-f]{32}$/);
+      assert.match(titlesIn(await get(n, pathname + search)).join(), /Summer fair/);
+      return pathname + search;
+    }
+    const first = await works(1, (await hosts.json(command, { as })).address);
+    const environment = { CONCLAVE_SITE: siteOf(2) };
+    await works(2, (await hosts.conclave([...command, '--quiet'], { as, environment })).out);
+    await ends(first);
+    const { out } = await hosts.conclave([...command, '--site', `${siteOf(3)}/`], {
+      as,
+      environment,
+    });
+    assert.match(out, /\nkeep this address secret/);
+    await hosts.refused([...command, '--site', 'nowhere'], /needs the address of the pages/, {
+      as,
+    });
+    await hosts.refused([...command, '--all'], /without --all/, { as });
+    await works(3, out.split('\n')[0]);
   });
 
   await t.test('a suspension interrupts it', async () => {

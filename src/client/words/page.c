@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "client/answer/builder.h"
+
 const char *page_site(struct scope *scope, const char *typed)
 {
     static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
@@ -16,6 +18,15 @@ const char *page_site(struct scope *scope, const char *typed)
         return NULL;
     }
     return scope_copy(scope, slice_of(typed, typed[size - 1] == '/' ? size - 1 : size));
+}
+
+const char *page_parameter(struct scope *scope, const char *text)
+{
+    struct builder encoded = builder_begin(scope);
+    for (; *text != '\0'; text++) {
+        builder_add_slice(&encoded, *text == '+' ? slice_of_text("%2B") : slice_of(text, 1));
+    }
+    return encoded.text;
 }
 
 const char *page_of_subject(struct scope *scope, const char *subject)

@@ -11,6 +11,9 @@
  * http or https URL without a user, a query or a fragment. */
 const char *page_site(struct scope *scope, const char *typed);
 
+/* Encodes a text of id characters for the query of a URL, where "+" would mean a space. */
+const char *page_parameter(struct scope *scope, const char *text);
+
 /* Returns the path of the page of a subject: "/proposals/P-001" for "proposal/P-001". Returns "/"
  * for "". */
 const char *page_of_subject(struct scope *scope, const char *subject);

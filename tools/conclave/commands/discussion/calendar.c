@@ -1,10 +1,13 @@
 /* conclave calendar: writes meetings and deadlines as iCalendar, for calendar programs. */
 #include <errno.h>
+#include <sodium.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 
 #include "client/calendar/calendar.h"
 #include "client/words/page.h"
+#include "commands/people/link.h"
+#include "common/base/state_version.h"
 #include "shared/session/target.h"
 #include "client/answer/format.h"
 #include "shell/files/out_file.h"
@@ -12,6 +15,7 @@
 
 #define CALENDAR_BYTES (256u * 1024u * 1024u)
 #define REMIND_MAX_MS  (UINT64_C(365) * 86400000u)
+#define SECRET_BYTES   16u
 
 /* Chooses the member whose calendar is written. Sets `member` to NULL for the calendar of
  * everybody. Without --mine and --all, it is the user's own calendar if there is a key file.
@@ -83,8 +87,49 @@ static int deliver(struct cli *cli, const struct buffer *text, size_t events)
     return 0;
 }
 
+/* Makes the user's secret address. Checks everything first, because this ends the previous one. */
+static int subscribe(struct cli *cli)
+{
+    struct scope *scope = &cli->scope;
+    if (args_given(&cli->args, "all") || args_given(&cli->args, "out") ||
+        args_given(&cli->args, "remind")) {
+        return cli_usage(cli, "use --subscribe without --all, --out and --remind");
+    }
+    TRY(cli_check_rules(cli, "--subscribe", STATE_VERSION_6));
+    const char *site = link_site(cli);
+    if (site == NULL) {
+        site = answer_text(cli_ask(cli, "cluster.get"), "site");
+        TRY(cli->status);
+    }
+    site = page_site(scope, site);
+    if (site == NULL) {
+        return cli_usage(cli, "--subscribe needs the address of the pages, such as "
+                              "--site https://vote.example.org");
+    }
+    uint8_t bytes[SECRET_BYTES];
+    uint8_t hash[AUTH_SHA256_BYTES];
+    randombytes_buf(bytes, sizeof bytes);
+    const char *secret = scope_hex(scope, slice_of(bytes, sizeof bytes));
+    auth_sha256(slice_of_text(secret), hash);
+    struct answer reply = cli_submit(cli, "member.subscribe",
+                                     PARAMS(param_bytes("hash", slice_of(hash, sizeof hash))));
+    TRY(cli->status);
+    const char *address = scope_format(scope, "%s/api/v1/calendar?member=%s&secret=%s", site,
+                                       page_parameter(scope, cli->author), secret);
+    if (json_object_set_new(reply.json, "address", json_string(address)) != 0) {
+        return cli_no_memory(cli);
+    }
+    if (!cli->output.json) {
+        output_print(&cli->output, OUTPUT_PLAIN, "%s\n", address);
+    }
+    return cli_done(cli, reply, "keep this address secret; it replaces any earlier one");
+}
+
 static int run_calendar(struct cli *cli)
 {
+    if (args_given(&cli->args, "subscribe")) {
+        return subscribe(cli);
+    }
     const char *site = args_text(&cli->args, "site");
     struct calendar_options options = {.site = site == NULL ? "" : page_site(&cli->scope, site)};
     struct buffer text;
@@ -121,11 +166,12 @@ static const struct args_option calendar_options[] = {
     {.name = "site",
      .argument = "URL",
      .help = "Link each event to its web page at this address (default: show a command)"},
+    {.name = "subscribe", .help = "Print a new secret address of your calendar; the old one ends"},
     ARGS_END};
 
 static const struct command calendar_commands[] = {
     {.summary = "Write meetings and deadlines for calendar programs (iCalendar)",
-     .usage = "[--mine | --all] [--out FILE] [--remind DURATION]",
+     .usage = "[--mine | --all] [--out FILE] [--remind DURATION] | --subscribe [--site URL]",
      .details =
          "The calendar has meetings, the closing times of open polls, the deadlines of tasks and "
          "of the steps of proposals, and the next reports on work. With --mine, it has all "
@@ -134,6 +180,7 @@ static const struct command calendar_commands[] = {
          "subscribe to the file show all changes.",
      .manual = "See CALENDARS.",
      .examples = "conclave calendar --out ~/conclave.ics\n"
+                 "conclave calendar --subscribe\n"
                  "conclave calendar --all --quiet --out /var/www/html/hive.ics\n",
      .options = calendar_options,
      .run = run_calendar},

@@ -9,6 +9,7 @@
 #include "client/words/catalogue.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
+#include "client/words/page.h"
 #include "client/words/time.h"
 #include "client/words/todo.h"
 #include "services/mailer/alarms.h"
@@ -24,16 +25,6 @@
 static const char *title_of(struct answer object)
 {
     return words_of_title(object.scope, safe(object, "title"));
-}
-
-/* Returns a text for the query of a URL. */
-static const char *encode(struct scope *scope, const char *text)
-{
-    struct builder encoded = builder_begin(scope);
-    for (; *text != '\0'; text++) {
-        builder_add_slice(&encoded, *text == '+' ? slice_of_text("%2B") : slice_of(text, 1));
-    }
-    return encoded.text;
 }
 
 /* --- Invitations --- */
@@ -395,7 +386,7 @@ static void write_lost(struct draft *draft)
     draft->mail->subject = words_say(scope, "mail.lost.subject", "group", draft->group);
     say(draft, words_say(scope, "mail.lost.text", "group", draft->group),
         scope_format(scope, "/lost?member=%s&ticket=%s",
-                     encode(scope, answer_text(draft->member, "id")),
+                     page_parameter(scope, answer_text(draft->member, "id")),
                      answer_text(draft->fields, "ticket.token")));
     say(draft, words_say(scope, "mail.lost.other"), NULL);
 }
@@ -412,7 +403,7 @@ static void write_request(struct draft *draft)
     draft->mail->subject = words_say(scope, "mail.request.subject", "name", name);
     say(draft, words_say(scope, "mail.request.text", "name", name),
         scope_format(scope, "/people/recover?request=%s",
-                     encode(scope, answer_text(draft->letter, "request"))));
+                     page_parameter(scope, answer_text(draft->letter, "request"))));
 }
 
 static void write_warning(struct draft *draft)
