@@ -1,8 +1,10 @@
 // The cluster's events, from one stream for the whole tab.
 //
 // If the connection is lost, the next one continues after the last event, so no event is missed or
-// repeated. After the message `reset`, events may be missing, so all answers are reloaded. Hidden
-// tabs close their stream, because browsers allow only six connections to a server.
+// repeated. After the message `reset`, events may be missing, so all answers are reloaded.
+//
+// Browsers allow only six connections to a server. So hidden tabs close their stream, and a tab
+// reloads its answers periodically while other tabs have STREAMS_MAX streams.
 import type * as Api from 'conclave-client/answers.ts';
 import { readMessages, type Message } from 'conclave-client/event_stream.ts';
 import { pause, Problem, problemOf } from 'conclave-client/problem.ts';
@@ -25,6 +27,7 @@ const HIDDEN_MS = 10_000;
 // events.
 const AWAY_MS = 10 * 60_000;
 const PACE_MS = 1000;
+const STREAMS_MAX = 5;
 
 /** Each listener gets new events, or null if events may be missing. */
 const listeners = new Set<(events: ClusterEvent[] | null) => void>();
@@ -169,6 +172,26 @@ async function readStream(isLate: boolean) {
   }
 }
 
+/** Calls `read` once fewer than STREAMS_MAX other tabs have a stream. */
+async function withFreeStream(read: (hasWaited: boolean) => Promise<void>) {
+  const locks = globalThis.navigator?.locks; // browsers have them only on secure sites
+  if (!locks) return read(false);
+  for (let hasWaited = false; ; hasWaited = true) {
+    for (let number = 0; number < STREAMS_MAX; number++) {
+      const name = `conclave-stream-${number}`;
+      const hasRead = await locks.request(name, { ifAvailable: true }, async (lock) => {
+        if (lock) await read(hasWaited);
+        return lock !== null;
+      });
+      if (hasRead) return undefined;
+    }
+    await pause(CHECK_MS);
+    await becomeVisible();
+    last = '';
+    publish(null);
+  }
+}
+
 /** Waits until the page is visible. */
 async function becomeVisible() {
   if (!document.hidden) return;
@@ -191,7 +214,8 @@ export async function follow() {
   for (let waitMs = RETRY_MS, isLate = document.hidden; ; isLate = true) {
     await becomeVisible();
     forgetOld();
-    const lost = await readStream(isLate).then(() => null, errorOf);
+    const reading = withFreeStream((hasWaited) => readStream(isLate || hasWaited));
+    const lost = await reading.then(() => null, errorOf);
     if (state === 'live') {
       // the connection worked, so retry soon
       become('connecting');
