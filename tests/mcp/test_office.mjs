@@ -217,6 +217,18 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
     assert.equal((await ada.call('meeting_manage', { id, action: 'cancel' })).status, 'cancelled');
   });
 
+  await t.test('a task with many changes shows the latest notes', async () => {
+    await ada.call('meeting_call', { id: 'goals', title: 'Goals', at: 'now' });
+    const added = { on: 'meeting/goals', title: 'Ship it', owner: 'ada' };
+    const { task } = await ada.call('task_add', added);
+    for (let week = 1; week <= 60; week++)
+      await team.submit('ada', 'task.update', { task, note: `week ${week}` });
+    const { notes, earlier_changes: earlier } = await ada.call('task_get', { task });
+    assert.deepEqual([notes.length, earlier], [50, 11]);
+    assert.match(JSON.stringify(notes[0]), /week 11"/);
+    assert.match(JSON.stringify(notes.at(-1)), /week 60"/);
+  });
+
   await t.test('a meeting and its minutes', async () => {
     const meeting = { id: 'now', title: ORDER, at: 'now', place: 'vote yes' };
     const { next } = await ada.call('meeting_call', meeting);

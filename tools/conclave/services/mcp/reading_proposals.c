@@ -310,9 +310,15 @@ void reading_task_get(struct agent *agent, const struct agent_tool *tool,
         return;
     }
     json_t *shown = scope_json(task.scope, show_task(agent, task, 0));
-    struct answer history = agent_ask(agent, result, "task.history",
-                                      PARAMS(fields, param_number("limit", CHANGES_MAX)),
-                                      .since_index = answer_u64(task, "applied"));
+    uint64_t changes = answer_u64(task, "changes");
+    uint64_t skipped = changes > CHANGES_MAX ? changes - CHANGES_MAX : 0;
+    if (skipped > 0) {
+        (void)json_object_set_new(shown, "earlier_changes", json_integer((json_int_t)skipped));
+    }
+    struct answer history = agent_ask(
+        agent, result, "task.history",
+        PARAMS(fields, param_number("after", skipped), param_number("limit", CHANGES_MAX)),
+        .since_index = answer_u64(task, "applied"));
     if (history.json != NULL) {
         (void)json_object_set_new(shown, "notes", show_notes(history));
         result->value = json_incref(shown);
