@@ -143,11 +143,14 @@ function Change({ task, mayDrop, close }: { task: Api.Task; mayDrop: boolean; cl
   );
 }
 
+/** The cluster allows so many changes of one task. */
+const CHANGES_MAX = 1000;
+
 /** Shows the notes of a task. */
 function History({ task }: { task: Api.Task }) {
   const answer = useAnswer(
     'tasks/{task}/history',
-    { task: task.task, limit: 1000 },
+    { task: task.task, limit: CHANGES_MAX },
     (event) => event.type === 'task.changed' && event.task === task.task,
   );
   return (
@@ -187,8 +190,10 @@ function Item({
 }) {
   const [open, setOpen] = useState('');
   const isImposed = useIsImposed(task, reader);
-  const notes = async () =>
-    (await get('tasks/{task}/history', { task: task.task })).items.map(({ note }) => note);
+  const notes = async () => {
+    const history = await get('tasks/{task}/history', { task: task.task, limit: CHANGES_MAX });
+    return history.items.map(({ note }) => note);
+  };
   const time = <Time at={task.due} />;
   return (
     <li class="task">
