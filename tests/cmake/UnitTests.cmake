@@ -10,7 +10,7 @@ set(UNIT_EXCEPTIONS
     "conclave-web:^test_web_"    # also in tests/regress
     # These files replace functions of libc or libsodium for their whole program. Two of them replace the same function, so there are two programs.
     "replaced:^test_(curve_faulty_library|log_journal_unreadable|machine_signatures|node_key|tree_page_size)$"
-    "resources:^test_kv_log_resources$")
+    "resources:^test_(kv_log_resources|state_unreadable)$")
 
 # What a program is linked with, before conclave_test_support.
 set(UNIT_LIBRARIES_sim conclave_sim)

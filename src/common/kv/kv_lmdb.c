@@ -441,6 +441,12 @@ static enum conclave_code lmdb_remove(struct kv_transaction *base, struct slice 
 
 /* --- The store --- */
 
+/* Reports a sector that the disk cannot read as damage, because trying again does not help. */
+static enum conclave_code unreadable_as_damage(enum conclave_code code)
+{
+    return code == CONCLAVE_IO && errno == EIO ? CONCLAVE_CORRUPT : code;
+}
+
 static enum conclave_code lmdb_sync(struct kv *kv)
 {
     (void)kv;
@@ -505,7 +511,9 @@ static enum conclave_code lmdb_check_trees(struct kv *kv, struct tree_place *pla
     *bytes = 0;
     TRY(lmdb_begin(kv, false, &transaction));
     store.context = transaction_of(transaction);
-    enum conclave_code code = tree_file_check_part(directory, &store, place, bytes);
+    errno = 0;
+    enum conclave_code code =
+        unreadable_as_damage(tree_file_check_part(directory, &store, place, bytes));
     lmdb_abort(transaction);
     return code;
 }
@@ -551,7 +559,9 @@ enum conclave_code kv_lmdb_open(const char *directory, size_t map_bytes, struct 
     lmdb->base.operations = &lmdb_operations;
     int rv = pthread_mutex_init(&lmdb->mutex, NULL);
     ASSERT(rv == 0);
-    enum conclave_code code = kv_environment_open(&lmdb->environment, directory, map_bytes);
+    errno = 0;
+    enum conclave_code code =
+        unreadable_as_damage(kv_environment_open(&lmdb->environment, directory, map_bytes));
     if (code != CONCLAVE_OK) {
         rv = pthread_mutex_destroy(&lmdb->mutex);
         ASSERT(rv == 0);

@@ -10,7 +10,7 @@
 
 /* Opens or creates `directory` (mode 0750). `map_bytes` is the initial size of the map, or 0 for
  * the default. Removes stale readers. Errors: IO, NO_MEMORY, DISK_FULL, CORRUPT (not an LMDB
- * environment of this version). kv_close closes the store. */
+ * environment of this version, or the disk cannot read it). kv_close closes the store. */
 enum conclave_code kv_lmdb_open(const char *directory, size_t map_bytes, struct kv **kv) MUST_USE;
 
 #endif
