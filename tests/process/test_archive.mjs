@@ -159,6 +159,9 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
     // Rebuild a state from the archive and the log, and create a second archive after the first.
     await allow(before + 3);
     await cluster.local('kill', '2');
+    fs.rmSync(path.join(nodeDirectory(2), 'state/TRUST'));
+    assert.match((await archive(2, '--before', String(before + 2), nodeDirectory(2))).error, /no trusted state: start the node once/);
+    assert.ok(fs.existsSync(path.join(nodeDirectory(2), 'state/APPLIED')), 'a refusal deletes nothing');
     fs.rmSync(path.join(nodeDirectory(2), 'state'), { recursive: true });
     assert.match((await archive(2, '--before', String(before + 2), nodeDirectory(2))).error, /no trusted state: start the node once/);
     await cluster.local('restart', '2');

@@ -24,6 +24,7 @@
 #include "common/base/logger.h"
 #include "common/base/memory.h"
 #include "common/base/state_version.h"
+#include "common/kv/kv_lmdb.h"
 #include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/state.h"
 #include "node/daemon/data_dir.h"
@@ -254,10 +255,9 @@ static enum conclave_code open_state(struct archiving *archiving)
     if (code != CONCLAVE_OK) {
         return fail(archiving, "what the node has signed (checkpoint) cannot be read", code);
     }
-    code =
-        state_trust_open(archiving->directory.state, archiving->identity.node_id, &archiving->kv);
-    if (code == CONCLAVE_OK) {
-        code = read_state(archiving, final_size);
+    if (state_trust_holds(archiving->directory.state, archiving->identity.node_id)) {
+        code = kv_lmdb_open(archiving->directory.state, 0, &archiving->kv);
+        code = code == CONCLAVE_OK ? read_state(archiving, final_size) : code;
     }
     if (code != CONCLAVE_OK) {
         return fail(archiving, "its state cannot be read", code);
