@@ -259,6 +259,24 @@ run recover --dry-run "$data"
 decided=$(sed -n 's/^decided *up to entry \([0-9]*\).*/\1/p' "$directory/out")
 acknowledged=$(sed -n 's/.*"index": *"\([0-9]*\)".*/\1/p' "$directory/conclave.out")
 check 'recover knows that the command was decided' test "$decided" -ge "$acknowledged"
+
+# A copy of the node has another entry at that index, from a later term.
+cp -a "$data" "$directory/fork"
+cp "$directory/copy.mdb" "$directory/fork/log/data.mdb"
+rm -r "$directory/fork/state"
+for name in six seven; do
+    run copied stopped "$directory/fork"
+    start "$name" --node-id 1 --data-dir "$directory/fork"
+    check "the copy starts ($name)" wait_for 120 started "$name"
+    [[ $name = six ]] || check 'and takes a command' conclave member update alice --name Alison
+    kill "$pid"
+    check "and stops ($name)" ended_with "$pid" 0
+done
+rm -r "$directory/fork/state"
+cp -a "$data/state" "$directory/fork/state"
+run recover --dry-run "$directory/fork"
+check 'recover notices that another entry was applied' said 1 '*its log is another than it has applied*'
+
 cp "$directory/copy.mdb" "$data/log/data.mdb"
 for try in first second; do
     run --node-id 1 --data-dir "$data" --log-file "$directory/$try.log"

@@ -276,7 +276,8 @@ static void read_state(struct recover_survivor *survivor)
     if (!state_trust_holds(path, survivor->identity.node_id)) {
         return;
     }
-    note_decided(survivor, applied_file_read(path).index);
+    survivor->last_applied = applied_file_read(path);
+    note_decided(survivor, survivor->last_applied.index);
     if (kv_lmdb_open(copy, 0, &kv) != CONCLAVE_OK) {
         return;
     }

@@ -18,6 +18,7 @@ struct recover_survivor {
     uint64_t decided_index; /* the last entry that is known to be committed */
     uint64_t applied_index; /* of the state on disk, which lags after a crash; 0: none is trusted */
     uint8_t digest[KV_DIGEST_BYTES];
+    struct replica_position last_applied; /* from applied_file.h; zeros: unknown */
     struct checkpoint_facts saved; /* checkpoints that this node has signed, and the final one */
 };
 

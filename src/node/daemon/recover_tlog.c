@@ -194,6 +194,10 @@ static enum conclave_code replay_entry(void *context, uint64_t index, const stru
         memcmp(survivor->digest, record->replay.digest, sizeof survivor->digest) != 0) {
         code = other_tlog(reading, "its state was made of");
     }
+    if (code == CONCLAVE_OK && index == survivor->last_applied.index &&
+        entry->term != survivor->last_applied.term) {
+        code = other_tlog(reading, "it has applied");
+    }
     return code;
 }
 
