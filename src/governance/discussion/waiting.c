@@ -444,7 +444,7 @@ static void until_key(struct key *key, uint64_t number)
     key_u64(key, number);
 }
 
-/* Cancels the next visit of waiting_age to a spared comment. Does nothing for other comments. */
+/* Removes the deadline that waiting_spare has given a comment, if it has one. */
 static enum conclave_code end_sparing(struct machine_context *context, uint64_t number)
 {
     struct key until;
@@ -499,10 +499,10 @@ static enum conclave_code unlist(struct machine_context *context, const struct c
     return set_mentions(context, comment, comment->mentions, slice_of("", 0), false);
 }
 
-/* Unlists a comment that has become old, unless it is spared. Edits and answers from before
- * version 6 have spared nothing, although they can be recent, so they spare it now. */
-static enum conclave_code visit_first(struct machine_context *context,
-                                      const struct comment *comment)
+/* Takes a comment that was written 60 days ago off the to-do lists, unless it has a later deadline.
+ * Edits and answers from before version 6 have set no deadline, so such a comment gets one now. */
+static enum conclave_code unlist_if_due(struct machine_context *context,
+                                        const struct comment *comment)
 {
     const struct subject subject = comment_subject(comment);
     struct key key;
@@ -535,7 +535,7 @@ static enum conclave_code unlist_oldest(struct machine_context *context, struct 
         if (comment.time_ms + AGE_MS >= context->head.time_ms) {
             break; /* at the new comment, if not before */
         }
-        TRY(visit_first(context, &comment));
+        TRY(unlist_if_due(context, &comment));
         TRY(share_add(context, &counter));
     }
     return CONCLAVE_OK;

@@ -24,9 +24,9 @@ enum share_kind {
     SHARE_STRAW_POLLS,     /* open straw polls; no scope */
     SHARE_TRUSTEES,        /* trustees that an author added; no scope */
     SHARE_NODE_TRUSTEES,   /* trustees that a node announced; author 0; scope: the node u64 */
-    SHARE_AGED_COMMENTS,   /* comments that waiting_age has passed; author 0; no scope */
-    SHARE_SPARED_COMMENT,  /* one that it visits again; author 0; scope: when u64, comment u64 */
-    SHARE_SPARED_UNTIL     /* no counter, but that time as u64; author 0; scope: the comment u64 */
+    SHARE_AGED_COMMENTS,   /* comments that waiting_age has checked; author 0; no scope */
+    SHARE_SPARED_COMMENT,  /* a comment's deadline; author 0; scope: time u64, comment u64 */
+    SHARE_SPARED_UNTIL     /* no counter, but the deadline u64; author 0; scope: comment u64 */
 };
 
 struct share_item {
