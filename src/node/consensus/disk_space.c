@@ -83,8 +83,8 @@ void disk_space_applied(struct replica *replica, bool applied)
     }
 }
 
-/* Entries are applied only while the reserved space suffices. Otherwise a write could fail inside
- * LMDB, which cannot tell a full disk from a broken one. */
+/* Entries are applied only while reserved space is left, because LMDB cannot tell a full disk from
+ * a broken one. A flush can still exceed that space, and is then repeated (kv_buffered.h). */
 unsigned disk_space_may_apply(const struct replica *replica, unsigned most)
 {
     const struct disk_space *space = &replica->disk_space;
