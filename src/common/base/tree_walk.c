@@ -179,6 +179,19 @@ static void end_part(struct walk *walk, struct slice last)
 
 /* --- Values --- */
 
+/* Reads the pages of a long value after the first one. LMDB reads them through its map, where an
+ * unreadable sector would end the process with SIGBUS. */
+static bool read_value_pages(struct look *look, uint64_t first, uint64_t pages)
+{
+    uint8_t page[TREE_PAGE_BYTES_MAX];
+    for (uint64_t i = 1; i < pages; i++) {
+        if (!read_at(look, first + i, page, look->page_bytes)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Visits the overflow pages of a long value. The header of the first one has the page count. There
  * may be more pages than the value needs, because LMDB keeps them when a shorter value replaces it
  * in the same transaction. */
@@ -212,7 +225,8 @@ static bool visit_overflow(struct walk *walk, const struct tree_node *node, uint
         }
     }
     walk->met.overflow_pages += pages;
-    return true;
+    /* Only the stores that can be rebuilt have values in the main tree. The log has sub-trees. */
+    return walk->skips_big || walk->kind != TREE_MAIN || read_value_pages(look, *number, needed);
 }
 
 /* Visits the pages in a list of free pages. The list has a count, and then the page numbers in

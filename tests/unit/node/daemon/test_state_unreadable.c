@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include <errno.h>
+#include <string.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -14,9 +15,11 @@
 #include "support/scratch.h"
 
 #define META_BYTES 8192 /* LMDB's two meta pages */
+#define MARK       'x'  /* each byte of the long value */
 
 static char directory[SCRATCH_PATH_BYTES];
-static int read_error; /* errno of each read behind the meta pages, or 0 */
+static int read_error;    /* errno of each read behind the meta pages, or 0 */
+static bool is_value_bad; /* the later pages of the long value cannot be read */
 
 /* Replaces the C library's function. */
 // NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): libc's names are reserved
@@ -26,7 +29,12 @@ ssize_t pread(int file, void *bytes, size_t size, off_t offset)
         errno = read_error;
         return -1;
     }
-    return syscall(SYS_pread64, file, bytes, size, offset);
+    ssize_t got = syscall(SYS_pread64, file, bytes, size, offset);
+    if (is_value_bad && got > 0 && *(const uint8_t *)bytes == MARK) {
+        errno = EIO;
+        return -1;
+    }
+    return got;
 }
 
 static struct kv *open_state(void)
@@ -50,11 +58,13 @@ static bool is_kept(void)
 static int setup(void **state)
 {
     (void)state;
+    uint8_t value[10000];
+    memset(value, MARK, sizeof value);
     scratch_make(directory);
     struct kv *kv = open_state();
     struct kv_transaction *transaction;
     assert_int_equal(kv_begin(kv, true, &transaction), CONCLAVE_OK);
-    assert_int_equal(kv_put(transaction, slice_of_text("key"), slice_of_text("value")),
+    assert_int_equal(kv_put(transaction, slice_of_text("key"), slice_of(value, sizeof value)),
                      CONCLAVE_OK);
     assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
     kv_close(kv);
@@ -65,6 +75,7 @@ static int teardown(void **state)
 {
     (void)state;
     read_error = 0;
+    is_value_bad = false;
     scratch_remove(directory);
     return 0;
 }
@@ -73,6 +84,13 @@ static void an_unreadable_state_is_replaced(void **state)
 {
     (void)state;
     read_error = EIO;
+    assert_false(is_kept());
+}
+
+static void so_is_one_with_an_unreadable_long_value(void **state)
+{
+    (void)state;
+    is_value_bad = true;
     assert_false(is_kept());
 }
 
@@ -101,6 +119,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(an_unreadable_state_is_replaced, setup, teardown),
+        cmocka_unit_test_setup_teardown(so_is_one_with_an_unreadable_long_value, setup, teardown),
         cmocka_unit_test_setup_teardown(other_errors_delete_nothing, setup, teardown),
         cmocka_unit_test_setup_teardown(the_scrub_finds_an_unreadable_page, setup, teardown),
     };
