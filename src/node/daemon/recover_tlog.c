@@ -120,6 +120,13 @@ static enum conclave_code other_tlog(struct reading *reading, const char *what)
     return CONCLAVE_NOT_PROVEN;
 }
 
+/* Returns true if no log can have both `applied` and an entry with this index and term. */
+static bool contradicts(struct replica_position applied, uint64_t index, uint64_t term)
+{
+    return index == applied.index ? term != applied.term
+                                  : index < applied.index && term > applied.term;
+}
+
 /* Marks the entries up to `index` as decided, and begins a new tail. */
 static void set_decided(struct recover_tlog *record, uint64_t index)
 {
@@ -194,8 +201,7 @@ static enum conclave_code replay_entry(void *context, uint64_t index, const stru
         memcmp(survivor->digest, record->replay.digest, sizeof survivor->digest) != 0) {
         code = other_tlog(reading, "its state was made of");
     }
-    if (code == CONCLAVE_OK && index == survivor->last_applied.index &&
-        entry->term != survivor->last_applied.term) {
+    if (code == CONCLAVE_OK && contradicts(survivor->last_applied, index, entry->term)) {
         code = other_tlog(reading, "it has applied");
     }
     return code;
