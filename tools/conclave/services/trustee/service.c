@@ -428,6 +428,9 @@ static void serve(struct service *service)
                    enrolment_submit(home, follower->trust.endpoints[follower->endpoint]);
         uint64_t next_ms = follower_look(follower) && list_jobs(service) ? run_jobs(service)
                                                                          : NEVER;
+        if (follower->replay.audit == NULL) {
+            service->listed_leaves = 0; /* wakes the jobs when the replay has been rebuilt */
+        }
         if (follower->is_misled || survey_is_overdue(&service->survey, follower)) {
             start_again(service);
         } else if (!follower->stopped && follower->fork.size == 0) {
