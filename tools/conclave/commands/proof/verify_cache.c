@@ -71,7 +71,8 @@ void verify_cache_save(struct verify *verify)
     struct verify_kept kept = verify->kept;
     const struct audit_summary *summary = &kept.progress.summary;
     audit_suspend(verify->audit, &kept.progress);
-    if (summary->final_size != summary->leaves || summary->false_results > 0) {
+    if (summary->final_size != summary->leaves || summary->false_results > 0 ||
+        verify->has_later_signers) {
         return;
     }
     if (verify->use == VERIFY_CACHE_FILL) {

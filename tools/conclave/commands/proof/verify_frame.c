@@ -155,7 +155,9 @@ static int check_proof(struct verify *verify, const json_t *json)
     if (convert_u64(json, "from") != summary.leaves) {
         return verify_bad_line(verify, "\"from\" is not the number of leaves in the entries");
     }
+    const uint64_t logged_set = audit_present_signers(verify->audit)->set.number;
     TRY(each_link(verify, json, expect_link, NULL));
+    verify->has_later_signers = audit_present_signers(verify->audit)->set.number != logged_set;
     TRY(verify_conclude(
         verify, audit_covered(verify->audit, slice_of_text(convert_text(json, "note")), &proof)));
     return check_checkpoint(verify, json, "to", proven);

@@ -56,6 +56,7 @@ struct verify {
     enum verify_cache_use use;
     struct replay_cache cache;
     struct verify_kept kept; /* as it was read */
+    bool has_later_signers;  /* the auditor has followed a link that is not in the log yet */
     struct verify_signatures *signatures;
     enum verify_expected expected;
     struct audit *audit;
