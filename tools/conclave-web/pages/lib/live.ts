@@ -176,19 +176,20 @@ async function readStream(isLate: boolean) {
 async function withFreeStream(read: (hasWaited: boolean) => Promise<void>) {
   const locks = globalThis.navigator?.locks; // browsers have them only on secure sites
   if (!locks) return read(false);
-  for (let hasWaited = false; ; hasWaited = true) {
+  for (let waitedMs = 0; ; waitedMs += CHECK_MS) {
     for (let number = 0; number < STREAMS_MAX; number++) {
       const name = `conclave-stream-${number}`;
       const hasRead = await locks.request(name, { ifAvailable: true }, async (lock) => {
-        if (lock) await read(hasWaited);
+        if (lock) await read(waitedMs > 0);
         return lock !== null;
       });
       if (hasRead) return undefined;
     }
+    become('connecting');
+    last = '';
+    if (waitedMs % RETRY_MAX_MS === 0) publish(null);
     await pause(CHECK_MS);
     await becomeVisible();
-    last = '';
-    publish(null);
   }
 }
 
