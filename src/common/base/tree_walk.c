@@ -81,10 +81,15 @@ static bool visit_page(struct look *look, uint64_t number)
 /* Reads a page with pread, because the first access to a mapped page can cost ten times as much. */
 static bool read_at(struct look *look, uint64_t page, uint8_t *bytes, size_t size)
 {
-    ssize_t got = pread(look->file, bytes, size, (off_t)(page * look->page_bytes));
-    if (got != (ssize_t)size) {
-        look->failure = CONCLAVE_IO;
-        return false;
+    /* A read stops short before a bad sector, and only the next one reports the error. */
+    for (size_t done = 0; done < size;) {
+        ssize_t got =
+            pread(look->file, bytes + done, size - done, (off_t)(page * look->page_bytes + done));
+        if (got <= 0) {
+            look->failure = CONCLAVE_IO;
+            return false;
+        }
+        done += (size_t)got;
     }
     look->bytes += size < look->page_bytes ? look->page_bytes : size; /* count a whole page */
     if (look->is_whole) {

@@ -19,13 +19,17 @@
 
 static char directory[SCRATCH_PATH_BYTES];
 static int read_error;    /* errno of each read behind the meta pages, or 0 */
+static bool reads_short;  /* the first such read still returns half of its bytes */
 static bool is_value_bad; /* the later pages of the long value cannot be read */
 
 /* Replaces the C library's function. */
 // NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): libc's names are reserved
 ssize_t pread(int file, void *bytes, size_t size, off_t offset)
 {
-    if (read_error != 0 && offset >= META_BYTES) {
+    if (reads_short && offset >= META_BYTES) {
+        reads_short = false;
+        size /= 2;
+    } else if (read_error != 0 && offset >= META_BYTES) {
         errno = read_error;
         return -1;
     }
@@ -94,6 +98,14 @@ static void so_is_one_with_an_unreadable_long_value(void **state)
     assert_false(is_kept());
 }
 
+static void a_bad_sector_in_the_middle_of_a_read_is_damage(void **state)
+{
+    (void)state;
+    read_error = EIO;
+    reads_short = true;
+    assert_false(is_kept());
+}
+
 static void other_errors_delete_nothing(void **state)
 {
     (void)state;
@@ -120,6 +132,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(an_unreadable_state_is_replaced, setup, teardown),
         cmocka_unit_test_setup_teardown(so_is_one_with_an_unreadable_long_value, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_bad_sector_in_the_middle_of_a_read_is_damage, setup,
+                                        teardown),
         cmocka_unit_test_setup_teardown(other_errors_delete_nothing, setup, teardown),
         cmocka_unit_test_setup_teardown(the_scrub_finds_an_unreadable_page, setup, teardown),
     };
