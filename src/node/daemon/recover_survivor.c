@@ -130,11 +130,13 @@ static enum conclave_code copy_file(const struct recover_survivor *survivor, con
     }
     (void)close(from);
     if (failed != 0) {
-        settings_error_set(error,
-                           "%s: the copy of %s/%s cannot be made: %s (--work names another "
-                           "directory for it)",
-                           path, survivor->path, name, strerror(failed));
-        return failed == ENOSPC || failed == EDQUOT ? CONCLAVE_DISK_FULL : CONCLAVE_IO;
+        bool is_full = failed == ENOSPC || failed == EDQUOT;
+        bool is_optional = strncmp(name, "state/", strlen("state/")) == 0;
+        settings_error_set(error, "%s: the copy of %s/%s cannot be made: %s (%s)", path,
+                           survivor->path, name, strerror(failed),
+                           is_optional && !is_full ? "to continue without this file, move it away"
+                                                   : "--work names another directory for it");
+        return is_full ? CONCLAVE_DISK_FULL : CONCLAVE_IO;
     }
     return CONCLAVE_OK;
 }
