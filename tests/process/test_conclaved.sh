@@ -272,12 +272,32 @@ for name in six seven; do
     kill "$pid"
     check "and stops ($name)" ended_with "$pid" 0
 done
+cp -a "$data" "$directory/ahead"
+rm -f "$directory"/ahead/checkpoint* # so that only the applied entry is evidence
+run recover --dry-run "$directory/fork" "$directory/ahead"
+check 'recover notices that another survivor applied another entry' said 1 '*its log is another than a further survivor has applied*'
 rm -r "$directory/fork/state"
 cp -a "$data/state" "$directory/fork/state"
 run recover --dry-run "$directory/fork"
 check 'recover notices that another entry was applied' said 1 '*its log is another than it has applied*'
 
 cp "$directory/copy.mdb" "$data/log/data.mdb"
+
+# Two survivors have this log. The first is chosen, but only the second knows that there was more.
+cp "$directory/copy.mdb" "$directory/ahead/log/data.mdb"
+cp -a "$directory/ahead" "$directory/lagging"
+rm -r "$directory/lagging/state"
+run recover --out "$directory/short.backup" "$directory/lagging" "$directory/ahead"
+check 'recover knows the loss from any survivor' said 2 '*another survivor had applied entry *--accept-loss'
+
+rm "$directory/ahead/state/data.mdb"
+mkdir "$directory/ahead/state/data.mdb" # reading fails, as with a bad sector
+run recover --dry-run "$directory/ahead"
+check 'recover says what to do about an unreadable state' said 1 '*state/data.mdb cannot be made: *move it away)'
+rmdir "$directory/ahead/state/data.mdb"
+run recover --out "$directory/short.backup" "$directory/ahead"
+check 'and still knows the loss without it' said 2 '*this node had applied entry *'
+
 for try in first second; do
     run --node-id 1 --data-dir "$data" --log-file "$directory/$try.log"
     check "an older log is refused, $try try" said 1 "conclaved: $data: *"

@@ -201,8 +201,12 @@ static enum conclave_code replay_entry(void *context, uint64_t index, const stru
         memcmp(survivor->digest, record->replay.digest, sizeof survivor->digest) != 0) {
         code = other_tlog(reading, "its state was made of");
     }
-    if (code == CONCLAVE_OK && contradicts(survivor->last_applied, index, entry->term)) {
-        code = other_tlog(reading, "it has applied");
+    for (unsigned i = 0; code == CONCLAVE_OK && i < record->survivor_count; i++) {
+        const struct recover_survivor *witness = &record->survivors[i];
+        if (contradicts(witness->last_applied, index, entry->term)) {
+            code = other_tlog(reading, witness == survivor ? "it has applied"
+                                                           : "a further survivor has applied");
+        }
     }
     return code;
 }
@@ -282,7 +286,6 @@ enum conclave_code recover_tlog_read(struct recover_tlog *record, struct setting
 
 bool recover_tlog_lacks(const struct recover_tlog *record, char what[RECOVER_LINE_BYTES])
 {
-    const struct recover_survivor *survivor = record->survivor;
     uint64_t leaves = record->replay.tree.size;
     if (record->signed_leaves > leaves) {
         (void)snprintf(what, RECOVER_LINE_BYTES,
@@ -291,12 +294,19 @@ bool recover_tlog_lacks(const struct recover_tlog *record, char what[RECOVER_LIN
                        record->signed_leaves, leaves, record->signed_leaves - leaves);
         return true;
     }
-    const uint64_t known_index = survivor->decided_index;
+    const struct recover_survivor *furthest = record->survivor;
+    for (unsigned i = 0; i < record->survivor_count; i++) {
+        if (record->survivors[i].decided_index > furthest->decided_index) {
+            furthest = &record->survivors[i];
+        }
+    }
+    const uint64_t known_index = furthest->decided_index;
     if (known_index > record->last_index) {
         (void)snprintf(what, RECOVER_LINE_BYTES,
-                       "this node had applied entry %" PRIu64 ", and here is entry %" PRIu64
+                       "%s had applied entry %" PRIu64 ", and here is entry %" PRIu64
                        " the last: %" PRIu64 " are lost",
-                       known_index, record->last_index, known_index - record->last_index);
+                       furthest == record->survivor ? "this node" : "another survivor", known_index,
+                       record->last_index, known_index - record->last_index);
         return true;
     }
     return false;
