@@ -40,6 +40,11 @@ async function pin(site, home, n, { url = SITE, name = NAME, ...options } = {}) 
   assert.equal(status, 0, error);
 }
 
+async function endorsementsOf(n) {
+  const resolve = `${NAME}:443:${address(n)}`;
+  return (await run('curl', ['-sk', '--resolve', resolve, `${SITE}/endorsements.pem`])).out;
+}
+
 // Runs a query while the name leads to these hosts. Returns what the command has printed on standard error.
 async function reaches(site, home, numbers, options) {
   resolveTo(numbers);
@@ -122,6 +127,7 @@ test('contexts of the former release reach every gateway', async (t) => {
     ['idle', 'at3'],
     ['waiting', 'at2'],
     ['cheated', 'at2'],
+    ['slow', 'at2'],
   ]) {
     fs.cpSync(site.file(from), site.file(home), { recursive: true });
   }
@@ -162,14 +168,7 @@ test('contexts of the former release reach every gateway', async (t) => {
 
   await t.test('a server without the keys gets no secret and no trust', async () => {
     await site.certificate('other');
-    const genuine = (
-      await run('curl', [
-        '-sk',
-        '--resolve',
-        `${NAME}:443:${address(1)}`,
-        `${SITE}/endorsements.pem`,
-      ])
-    ).out;
+    const genuine = await endorsementsOf(1);
     const [cert, key] = ['pem', 'key'].map((type) =>
       fs.readFileSync(site.file(`other.${type}`), 'utf8'),
     );
@@ -196,6 +195,24 @@ test('contexts of the former release reach every gateway', async (t) => {
     );
     assert.deepEqual([...new Set(requests)], ['GET /endorsements.pem accept host user-agent']);
     assert.deepEqual(contextOf(site, 'cheated'), context);
+  });
+
+  await t.test('a slow request is repeated with the pins that a probe has got', async (slow) => {
+    // The second address has the endorsements, but answers no request.
+    const genuine = await endorsementsOf(1);
+    const [cert, key] = ['pem', 'key'].map((type) => fs.readFileSync(site.file(`other.${type}`)));
+    const server = https.createServer({ cert, key }, (request, response) => response.end(genuine));
+    await new Promise((resolve) => {
+      server.listen(443, address(6), resolve);
+    });
+    const gateway = site.programs.get('1 web').child;
+    slow.after(() => {
+      gateway.kill('SIGCONT');
+      server.close();
+    });
+    gateway.kill('SIGSTOP');
+    const started = (child) => child.stderr.once('data', () => gateway.kill('SIGCONT'));
+    assert.match(await reaches(site, 'slow', [1, 6], { started }), NOTICE);
   });
 
   const clock = new Clock(site.file('clock'));
@@ -264,9 +281,9 @@ test('contexts of the former release reach every gateway', async (t) => {
           (home) => contextOf(site, home).ca !== contextOf(site, 'waiting').ca,
         ),
       );
-      await site.until('the agent has started', () =>
-        running.agent.out.includes('waiting for work'),
-      );
+      await site
+        .until('the agent has started', () => running.agent.out.includes('waiting for work'))
+        .catch((error) => assert.fail(`${running.agent.error}${error.message}`));
 
       await site.join(2, '', ...(await site.certificate('trusted', { issuer: 'public' })));
       await site.stop(2, ['web']);

@@ -210,6 +210,20 @@ bool gateway_ends_wait(struct client_connection *connection, const struct client
     return transfer->running && client_race_ends_wait(race);
 }
 
+/* Returns true if a transfer that has distrusted a certificate should be repeated with new pins. */
+static bool finds_new_pins(struct client_route route, struct client_transfer *transfer,
+                           uint64_t deadline_ms)
+{
+    transfer->has_distrusted = false;
+    if (transfer->ca_version == route.client->trust.ca_version &&
+        !gateway_follow_pin(route, transfer->distrusted_ip, deadline_ms)) {
+        return false;
+    }
+    route.endpoint->avoided.count = 0; /* the new pins may fit these addresses */
+    route.connection->session->has_new_pins = true;
+    return true;
+}
+
 bool gateway_wait(struct client_route route, struct client_transfer *transfer, uint64_t deadline_ms)
 {
     struct client_connection *connection = route.connection;
@@ -217,13 +231,13 @@ bool gateway_wait(struct client_route route, struct client_transfer *transfer, u
     bool in_time = client_http_wait(&connection->session->http, connection->interrupt,
                                     tick_ms < deadline_ms ? tick_ms : deadline_ms) ||
                    (client_now_ms() < deadline_ms && !client_is_interrupted(route.client));
+    /* The race comes first, because its probes can advance this transfer, and change the pins. */
+    in_time = !gateway_ends_wait(connection, transfer, in_time ? connection->race : NULL) &&
+              in_time;
     if (transfer->has_distrusted && !transfer->sent && in_time) {
-        transfer->has_distrusted = false;
-        connection->session->has_new_pins =
-            gateway_follow_pin(route, transfer->distrusted_ip, deadline_ms);
-        in_time = !connection->session->has_new_pins;
+        in_time = !finds_new_pins(route, transfer, deadline_ms);
     }
-    return !gateway_ends_wait(connection, transfer, in_time ? connection->race : NULL) && in_time;
+    return in_time;
 }
 
 /* Returns true once after the pins have changed. The transfer that has led to that was not sent. */

@@ -63,5 +63,6 @@ bool gateway_follow_pin(struct client_route route, const char *ip, uint64_t dead
     }
     buffer_close(pins);
     *pins = next;
+    client->trust.ca_version++;
     return true;
 }

@@ -338,6 +338,7 @@ void client_http_start(struct client_http *http, struct client_transfer *transfe
                                          .is_plain_gateway = request->is_plain_gateway,
                                          .filter = request->filter,
                                          .heard_ms = client_now_ms()};
+    transfer->ca_version = request->trust == NULL ? 0 : request->trust->ca_version;
     buffer_init(&transfer->body, request->answer_bytes_max);
     bool added = add_header(transfer, "Expect:"); /* saves a round trip for large bodies */
     for (const char *const *header = request->headers; added && header != NULL && *header != NULL;

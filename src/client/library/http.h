@@ -27,6 +27,7 @@
 /* The contents of the TLS files of conclave_options. Each may be empty. */
 struct client_http_trust {
     struct buffer ca, certificate, key;
+    uint64_t ca_version; /* rises whenever `ca` changes */
 };
 
 struct client_http_server {
@@ -58,6 +59,7 @@ struct client_transfer {
      * may go on at another. The caller may clear it. */
     bool has_distrusted;
     char distrusted_ip[IP_TEXT_BYTES];
+    uint64_t ca_version;        /* of the trust with which the transfer began */
     uint64_t sent_ms, heard_ms; /* `heard_ms`: when the transfer began, or last received bytes */
     /* After the end: OK if the whole answer has arrived. Otherwise `why` has the reason as advice
      * about a gateway, `cause` has it in the words of libcurl, and this is UNREACHABLE, NO_MEMORY,
