@@ -131,7 +131,7 @@ static enum conclave_code copy_file(const struct recover_survivor *survivor, con
     (void)close(from);
     if (failed != 0) {
         bool is_full = failed == ENOSPC || failed == EDQUOT;
-        bool is_optional = strncmp(name, "state/", strlen("state/")) == 0;
+        bool is_optional = strcmp(name, "state/data.mdb") == 0; /* APPLIED knows as much */
         settings_error_set(error, "%s: the copy of %s/%s cannot be made: %s (%s)", path,
                            survivor->path, name, strerror(failed),
                            is_optional && !is_full ? "to continue without this file, move it away"
