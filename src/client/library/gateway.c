@@ -210,7 +210,8 @@ bool gateway_ends_wait(struct client_connection *connection, const struct client
     return transfer->running && client_race_ends_wait(race);
 }
 
-/* Returns true if a transfer that has distrusted a certificate should be repeated with new pins. */
+/* Handles a failed certificate check. Returns true if the pinned certificates have changed, so that
+ * the request should be retried. */
 static bool finds_new_pins(struct client_route route, struct client_transfer *transfer,
                            uint64_t deadline_ms)
 {
@@ -231,7 +232,8 @@ bool gateway_wait(struct client_route route, struct client_transfer *transfer, u
     bool in_time = client_http_wait(&connection->session->http, connection->interrupt,
                                     tick_ms < deadline_ms ? tick_ms : deadline_ms) ||
                    (client_now_ms() < deadline_ms && !client_is_interrupted(route.client));
-    /* The race comes first, because its probes can advance this transfer, and change the pins. */
+    /* Probe other addresses (race.h) before looking for a certificate error. While they are probed,
+     * this transfer's handshake can fail, and the pinned certificates can change. */
     in_time = !gateway_ends_wait(connection, transfer, in_time ? connection->race : NULL) &&
               in_time;
     if (transfer->has_distrusted && !transfer->sent && in_time) {

@@ -81,7 +81,7 @@ static bool visit_page(struct look *look, uint64_t number)
 /* Reads a page with pread, because the first access to a mapped page can cost ten times as much. */
 static bool read_at(struct look *look, uint64_t page, uint8_t *bytes, size_t size)
 {
-    /* A read stops short before a bad sector, and only the next one reports the error. */
+    /* Continue after a short read: at a bad sector, only the next pread fails with EIO. */
     for (size_t done = 0; done < size;) {
         ssize_t got =
             pread(look->file, bytes + done, size - done, (off_t)(page * look->page_bytes + done));

@@ -131,7 +131,8 @@ static enum conclave_code copy_file(const struct recover_survivor *survivor, con
     (void)close(from);
     if (failed != 0) {
         bool is_full = failed == ENOSPC || failed == EDQUOT;
-        bool is_optional = strcmp(name, "state/data.mdb") == 0; /* APPLIED knows as much */
+        /* The last applied index is also in the file APPLIED. */
+        bool is_optional = strcmp(name, "state/data.mdb") == 0;
         settings_error_set(error, "%s: the copy of %s/%s cannot be made: %s (%s)", path,
                            survivor->path, name, strerror(failed),
                            is_optional && !is_full ? "to continue without this file, move it away"

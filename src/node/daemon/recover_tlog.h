@@ -29,8 +29,8 @@ struct recover_tail {
 struct recover_tlog {
     const struct recover_survivor *survivor;
     uint64_t last_index; /* last entry to read */
-    /* All surviving nodes, including this one. What they have signed, stored as checkpoints
-     * and applied is compared too. */
+    /* All surviving nodes, including this one. The log is checked against their checkpoints and
+     * their last applied entries. */
     const struct recover_survivor *survivors;
     unsigned survivor_count;
 
