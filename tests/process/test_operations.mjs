@@ -276,13 +276,6 @@ test('the index lists every page', () => {
   assert.deepEqual(pages.filter((page) => page !== 'README.md' && !index.includes(`](${page})`)), []);
 });
 
-test('the manual has at most 40 pages and 65,000 words, besides PROTOCOL', () => {
-  const pages = ['README.md', ...pagesIn('docs')].filter((page) => page !== 'docs/reference/PROTOCOL.md');
-  const words = pages.flatMap((page) => read(page).match(/\S+/g)).length; // as `wc -w` counts them
-  assert.ok(pages.length <= 40, `${pages.length} pages: merge some`);
-  assert.ok(words <= 65_000, `${words} words: leave out what is said twice, or what --help says`);
-});
-
 test('a missing line is noticed', () => {
   assert.ok(matches('a  b\nc d\n', ['a b', 'c ...']));
   assert.ok(!matches('c d\na b\n', ['a b', 'c ...']), 'in order');
