@@ -1,8 +1,10 @@
 # shellcheck shell=bash
-# Makes Debian root file systems for tests, and keeps them in ~/.cache/conclave. The release and the mirror are those of this machine.
+# Makes Debian root file systems for tests, and keeps them in ~/.cache/conclave. The mirror is that of this machine. So is the release,
+# unless the caller sets `suite` afterwards.
 
 # shellcheck source=/dev/null
 codename=$(. /etc/os-release && echo "$VERSION_CODENAME")
+suite=$codename
 
 # Prints the address at which apt finds the main suite of this machine's release.
 find_mirror() {
@@ -13,14 +15,14 @@ find_mirror() {
 
 # mmdebstrap mounts /dev and /proc in the new root. In a mount namespace, these mounts end with it even if it is killed.
 bootstrap() { # ROOT MMDEBSTRAP_OPTION...
-    unshare --mount mmdebstrap --mode=root --aptopt='Acquire::Check-Valid-Until "false"' "${@:2}" "$codename" "$1" \
-        "deb $(find_mirror) $codename main"
+    unshare --mount mmdebstrap --mode=root --aptopt='Acquire::Check-Valid-Until "false"' "${@:2}" "$suite" "$1" \
+        "deb $(find_mirror) $suite main"
 }
 
 # Prints the directory of a root. Runs `MAKE DIRECTORY` first, unless the root was made by the same scripts from the same INPUTS.
 cached_root() { # MAKE INPUTS
     local cache=${XDG_CACHE_HOME:-$HOME/.cache}/conclave root
-    root=$cache/$codename-$({ cat "$0" "${BASH_SOURCE[0]}" && echo "$2"; } | sha256sum | cut -c 1-12)
+    root=$cache/$suite-$({ cat "$0" "${BASH_SOURCE[0]}" && echo "$2"; } | sha256sum | cut -c 1-12)
     mkdir -p "$cache"
     exec 9>"$cache/lock"
     [[ -d $root ]] || flock 9 # another test may be making it
