@@ -163,7 +163,7 @@ services:
       RELAY: ${RELAY:-}
       RELAY_LOGIN: ${RELAY_LOGIN:-}
       RELAY_CA: ${RELAY_CA:-}
-      MAIL_FROM: ${RELAY:+${MAIL_FROM:?set MAIL_FROM in .env to the address of the sender}}
+      MAIL_FROM: ${MAIL_FROM:-}
       OFFICER: ${OFFICER}
       OFFICER_MAIL: ${OFFICER_MAIL:-}
     volumes: ['mail:/data/mail']
