@@ -51,7 +51,6 @@ x-offsite: &offsite
 x-node: &node
   <<: *container
   entrypoint: [conclaved, --config, /data/node/conclaved.ini]
-  ulimits: {nofile: 65536}
   healthcheck:
     <<: *health
     test: [CMD, curl, --silent, --fail, 'http://127.0.0.1:7301/readyz']
