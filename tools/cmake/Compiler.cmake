@@ -30,8 +30,14 @@ else()
     set(CMAKE_C_FLAGS_DEBUG "-O0 -g3")
 endif()
 
+# A user's compiler may have warnings that we have never seen, so only .ci/run makes them errors. It uses the environment, which reaches every
+# build that it starts.
+option(CONCLAVE_WERROR "Treat warnings as errors" OFF)
+if(DEFINED ENV{CONCLAVE_WERROR})
+    set_property(CACHE CONCLAVE_WERROR PROPERTY VALUE "$ENV{CONCLAVE_WERROR}")
+endif()
 set(WERROR "")
-if(PROJECT_IS_TOP_LEVEL) # a project that includes Conclave may have a newer compiler, with new warnings
+if(CONCLAVE_WERROR AND PROJECT_IS_TOP_LEVEL)
     set(WERROR -Werror -Wno-error=deprecated-declarations) # even a stable Debian gets libraries that deprecate functions
 endif()
 add_compile_definitions(_GNU_SOURCE)
