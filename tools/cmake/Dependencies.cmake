@@ -1,11 +1,38 @@
 # Every library we use, found by pkg-config, as PkgConfig::<NAME>. tools/setup installs them all.
 find_package(PkgConfig REQUIRED)
+cmake_path(SET CONCLAVE_TOP NORMALIZE "${CMAKE_CURRENT_LIST_DIR}/../..")
+
+# Stops with an error unless VERSION is in the range that tools/setup.d/requirements has for MODULE.
+function(conclave_check_version MODULE VERSION)
+    file(STRINGS "${CONCLAVE_TOP}tools/setup.d/requirements" ROW REGEX "^[a-z]+ +library +([^ ]+\\|)?${MODULE}[ |]")
+    separate_arguments(ROW UNIX_COMMAND "${ROW}")
+    list(GET ROW 3 FROM)
+    list(GET ROW 4 BELOW)
+    if(NOT FROM STREQUAL "-" AND VERSION VERSION_LESS FROM)
+        set(NEEDED "${FROM} or later")
+    elseif(NOT BELOW STREQUAL "-" AND VERSION VERSION_GREATER_EQUAL BELOW)
+        set(NEEDED "a version below ${BELOW}, such as ${FROM}")
+    else()
+        return()
+    endif()
+    message(FATAL_ERROR "The library ${MODULE} ${VERSION} cannot be used: Conclave needs ${NEEDED}. Run tools/setup --build, or put the folder with the right ${MODULE}.pc first in PKG_CONFIG_PATH.${WITHOUT_LIBRARY}")
+endfunction()
+
+# Removes an earlier search from CMake's cache, because the library may have been upgraded or replaced since.
+function(conclave_forget NAME)
+    foreach(LIBRARY IN LISTS ${NAME}_LIBRARIES)
+        unset(pkgcfg_lib_${NAME}_${LIBRARY} CACHE)
+    endforeach()
+    unset(${NAME}_FOUND CACHE)
+endfunction()
 
 # conclave_find(NAME MODULE...): the first of the modules that is installed.
 function(conclave_find NAME)
+    conclave_forget(${NAME})
     foreach(MODULE IN LISTS ARGN)
         pkg_check_modules(${NAME} QUIET IMPORTED_TARGET GLOBAL ${MODULE})
         if(${NAME}_FOUND)
+            conclave_check_version(${MODULE} "${${NAME}_VERSION}")
             # Debian 13's msgpack-c.pc says -Iinclude, a path relative to nothing; its headers are in /usr/include.
             get_target_property(FOLDERS PkgConfig::${NAME} INTERFACE_INCLUDE_DIRECTORIES)
             if(FOLDERS)
@@ -19,7 +46,7 @@ function(conclave_find NAME)
         endif()
     endforeach()
     list(JOIN ARGN "' or '" MODULES)
-    message(FATAL_ERROR "The library '${MODULES}' was not found by pkg-config; run tools/setup, which installs every package that Conclave needs, then configure again.${WITHOUT_LIBRARY}")
+    message(FATAL_ERROR "The library '${MODULES}' was not found by pkg-config; run tools/setup --core, which installs every package that Conclave needs, then configure again.${WITHOUT_LIBRARY}")
 endfunction()
 
 conclave_find(MSGPACK msgpack msgpack-c) # the first name is Debian 12's, the second Debian 13's
@@ -42,11 +69,16 @@ conclave_find(EXPAT expat)
 conclave_find(UTF8PROC libutf8proc)
 conclave_find(EVENT libevent)
 
+# The programs load these when they need them (src/common/base/library.h), so the build uses only their headers.
+conclave_find(CURL libcurl)
+conclave_find(ICAL libical)
+conclave_find(IDN2 libidn2)
+
 # libcsv has no pkg-config file.
 find_path(CSV_INCLUDE csv.h)
 find_library(CSV_LIBRARY csv)
 if(NOT CSV_INCLUDE OR NOT CSV_LIBRARY)
-    message(FATAL_ERROR "The library 'libcsv' was not found; run tools/setup, which installs every package that Conclave needs, then configure again.")
+    message(FATAL_ERROR "The library 'libcsv' was not found; run tools/setup --core, which installs every package that Conclave needs, then configure again.")
 endif()
 add_library(Csv::CSV UNKNOWN IMPORTED GLOBAL)
 set_target_properties(Csv::CSV PROPERTIES
@@ -58,13 +90,12 @@ if(NOT CONCLAVE_SERVERS)
 endif()
 
 set(WITHOUT_LIBRARY " The command line does not need it: to build only that, configure with -D CONCLAVE_SERVERS=OFF.")
-conclave_find(RAFT raft)
-if(NOT RAFT_VERSION MATCHES "^0\\.22\\.")
-    message(FATAL_ERROR "libraft ${RAFT_VERSION} was found but Conclave is written for the series 0.22; run tools/setup, which installs libraft-dev 0.22 (on Debian 12 from its backports), or put the folder of its raft.pc first in PKG_CONFIG_PATH.${WITHOUT_LIBRARY}")
+if(NOT CMAKE_CROSSCOMPILING) # tools/setup builds libraft there, if apt lacks it
+    set(ENV{PKG_CONFIG_PATH} "$ENV{PKG_CONFIG_PATH}:${CONCLAVE_TOP}build/raft/lib/pkgconfig")
 endif()
+conclave_find(RAFT raft)
 
-# Link libraft statically if its archive is installed: Debian 12 has this series only in its backports, and our package must install without
-# them.
+# Link libraft statically if its archive is installed. The driver uses fields of struct raft, so an upgrade of the system must not replace it.
 pkg_get_variable(RAFT_LIBDIR raft libdir)
 if(EXISTS "${RAFT_LIBDIR}/libraft.a")
     set_target_properties(PkgConfig::RAFT PROPERTIES
