@@ -86,7 +86,7 @@
 #define STATE_VERSION_3 3u
 #define STATE_VERSION_4 4u
 #define STATE_VERSION_5 5u
-#define STATE_VERSION_6 6u /* not released yet, so its meaning may still change */
+#define STATE_VERSION_6 6u
 
 /* The latest version that this program supports. -DCONCLAVE_STATE_VERSION_MAX=2 builds a program
  * like an old release (conclaved-rules-2), to test upgrades. */
