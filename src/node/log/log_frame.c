@@ -10,7 +10,8 @@
 #define SECTORS_IN_BLOCK (LOG_FRAME_BLOCK_BYTES / LOG_FRAME_SECTOR_BYTES)
 #define BLOCK_PAYLOAD    (SECTORS_IN_BLOCK * LOG_FRAME_PAYLOAD_BYTES)
 
-static const char magic[16] = "conclave journal";
+#define MAGIC_BYTES 16u
+static const char magic[MAGIC_BYTES + 1] = "conclave journal"; /* stored without its NUL */
 
 static void store(uint8_t *at, unsigned byte_count, uint64_t value)
 {
@@ -35,7 +36,7 @@ static uint64_t load(const uint8_t *at, unsigned byte_count)
 void log_frame_write_file(uint8_t block[LOG_FRAME_BLOCK_BYTES], const struct log_frame_file *file)
 {
     memset(block, 0, LOG_FRAME_BLOCK_BYTES);
-    memcpy(block, magic, sizeof magic);
+    memcpy(block, magic, MAGIC_BYTES);
     store(block + 16, 8, FILE_VERSION);
     store(block + 24, 8, file->bytes);
     store(block + 32, 8, file->id);
@@ -45,7 +46,7 @@ void log_frame_write_file(uint8_t block[LOG_FRAME_BLOCK_BYTES], const struct log
 enum conclave_code log_frame_read_file(const uint8_t block[LOG_FRAME_BLOCK_BYTES],
                                        struct log_frame_file *file)
 {
-    if (memcmp(block, magic, sizeof magic) != 0 || load(block + 16, 8) != FILE_VERSION ||
+    if (memcmp(block, magic, MAGIC_BYTES) != 0 || load(block + 16, 8) != FILE_VERSION ||
         load(block + FILE_CHECKSUM_OFFSET, 8) != XXH3_64bits(block, FILE_CHECKSUM_OFFSET)) {
         return CONCLAVE_CORRUPT;
     }

@@ -189,7 +189,7 @@ static void test_links(void **state)
 static void test_statement(void **state)
 {
     (void)state;
-    static const uint8_t cluster[16] = "0123456789abcdef";
+    static const uint8_t cluster[] = "0123456789abcdef";
     static const char want[] = "conclave web v1\n0123456789abcdef\0\0\1\2\3\4\5\6bob";
     uint8_t id[16];
     uint64_t not_after_ms;
