@@ -11,6 +11,7 @@
 
 #define END_MS    (UINT64_C(253402300800) * 1000u) /* start of the year 10000 */
 #define DAY_S     INT64_C(86400)
+#define WEEK_S    (7 * DAY_S)
 #define REFRESH_S 3600
 #define PRODUCT   "-//Conclave//Calendar//EN"
 /* Size limit of an escaped text. An escape has up to four times the bytes of its character. */
@@ -18,13 +19,19 @@
 #define EVENTS_MAX_BYTES (256u * 1024u * 1024u)
 #define LAST_LINE        "END:VCALENDAR\r\n"
 
+/* libical 4 allocates recurrence rules, and counts their references. */
+#if ICAL_MAJOR_VERSION >= 4
+#define RECURRENCE_FUNCTIONS(F) F(icalrecurrencetype_new_from_string) F(icalrecurrencetype_unref)
+#else
+#define RECURRENCE_FUNCTIONS(F) F(icalrecurrencetype_from_string)
+#endif
+
 #define ICAL_FUNCTIONS(F)               \
     F(icalcomponent_add_component)      \
     F(icalcomponent_add_property)       \
     F(icalcomponent_as_ical_string_r)   \
     F(icalcomponent_free)               \
     F(icalcomponent_new)                \
-    F(icaldurationtype_from_int)        \
     F(icalerror_set_errors_are_fatal)   \
     F(icalmemory_free_buffer)           \
     F(icalparameter_new_tzid)           \
@@ -58,10 +65,9 @@
     F(icalproperty_new_version)         \
     F(icalproperty_new_x)               \
     F(icalproperty_set_x_name)          \
-    F(icalrecurrencetype_from_string)   \
     F(icaltime_from_timet_with_zone)    \
     F(icaltimezone_get_utc_timezone)    \
-    F(icaltriggertype_from_int)
+    RECURRENCE_FUNCTIONS(F)
 
 static struct {
     ICAL_FUNCTIONS(LIBRARY_FUNCTION)
@@ -76,8 +82,15 @@ static const char *start(struct scope *scope)
     if (started) {
         return NULL;
     }
-    if (!library_load("libical.so.3", symbols, sizeof symbols / sizeof symbols[0], &lib, reason)) {
-        return scope_format(scope, "%s (install the package libical3)", reason);
+#if ICAL_MAJOR_VERSION >= 4
+    const char *name =
+        scope_format(scope, "libical.so.%d.%d", ICAL_MAJOR_VERSION, ICAL_MINOR_VERSION);
+#else
+    const char *name = "libical.so.3";
+#endif
+    if (!library_load(name, symbols, sizeof symbols / sizeof symbols[0], &lib, reason)) {
+        return scope_format(scope, "%s (install the package libical%d)", reason,
+                            ICAL_MAJOR_VERSION);
     }
     lib.icalerror_set_errors_are_fatal(0);
     started = true;
@@ -126,6 +139,35 @@ static struct icaltimetype local_time_of(int64_t local_s)
     return time;
 }
 
+/* Returns whole weeks, or else days, hours, minutes and seconds (RFC 5545, 3.3.6). libical's own
+ * function gives different units in its versions 3 and 4. */
+static struct icaldurationtype duration_of(uint64_t length_s)
+{
+    if (length_s % WEEK_S == 0) {
+        return (struct icaldurationtype){.weeks = (unsigned)(length_s / WEEK_S)};
+    }
+    return (struct icaldurationtype){.days = (unsigned)(length_s / DAY_S),
+                                     .hours = (unsigned)(length_s / 3600u % 24u),
+                                     .minutes = (unsigned)(length_s / 60u % 60u),
+                                     .seconds = (unsigned)(length_s % 60u)};
+}
+
+/* Returns a new RRULE, or NULL. */
+static icalproperty *new_rule(const char *text)
+{
+#if ICAL_MAJOR_VERSION >= 4
+    struct icalrecurrencetype *rule = lib.icalrecurrencetype_new_from_string(text);
+    if (rule == NULL) {
+        return NULL;
+    }
+    icalproperty *property = lib.icalproperty_new_rrule(rule);
+    lib.icalrecurrencetype_unref(rule);
+    return property;
+#else
+    return lib.icalproperty_new_rrule(lib.icalrecurrencetype_from_string(text));
+#endif
+}
+
 static void append_text(struct ical *ical, icalcomponent *component, struct buffer *buffer)
 {
     char *text = ical->failed ? NULL : lib.icalcomponent_as_ical_string_r(component);
@@ -152,8 +194,7 @@ static void put_x(struct ical *ical, icalcomponent *component, const char *name,
  * Outlook ignores this property, and uses X-PUBLISHED-TTL. */
 static void put_refresh(struct ical *ical, icalcomponent *component)
 {
-    icalproperty *refresh =
-        lib.icalproperty_new_refreshinterval(lib.icaldurationtype_from_int(REFRESH_S));
+    icalproperty *refresh = lib.icalproperty_new_refreshinterval(duration_of(REFRESH_S));
     icalparameter *type = lib.icalparameter_new_value(ICAL_VALUE_DURATION);
     if (refresh != NULL && type != NULL) {
         lib.icalproperty_add_parameter(refresh, type);
@@ -274,7 +315,7 @@ static void put_observance(struct ical *ical, icalcomponent *definition,
     put(ical, component, lib.icalproperty_new_tzoffsetfrom(observance->from_s));
     put(ical, component, lib.icalproperty_new_tzoffsetto(observance->to_s));
     if (rule != NULL) {
-        put(ical, component, lib.icalproperty_new_rrule(lib.icalrecurrencetype_from_string(rule)));
+        put(ical, component, new_rule(rule));
     } else if (observance->count > 1) {
         /* The first onset is repeated, because ical.js ignores DTSTART if there is an RDATE. */
         for (size_t i = 0; i < observance->count; i++) {
@@ -347,7 +388,8 @@ static void put_reminder(struct ical *ical, icalcomponent *component, const stru
         return;
     }
     icalcomponent *alarm = lib.icalcomponent_new(ICAL_VALARM_COMPONENT);
-    struct icaltriggertype before = lib.icaltriggertype_from_int(-(int)(ical->remind_ms / 1000u));
+    struct icaltriggertype before = {.duration = duration_of(ical->remind_ms / 1000u)};
+    before.duration.is_neg = 1;
     put(ical, alarm, lib.icalproperty_new_action(ICAL_ACTION_DISPLAY));
     put(ical, alarm, lib.icalproperty_new_trigger(before));
     put(ical, alarm, lib.icalproperty_new_description(clean(ical, event->summary, false)));
@@ -405,8 +447,7 @@ static void put_times(struct ical *ical, icalcomponent *component, const struct 
         put_span(ical, component, event, event->begins_ms);
     }
     if (event->rule != NULL) {
-        put(ical, component,
-            lib.icalproperty_new_rrule(lib.icalrecurrencetype_from_string(event->rule)));
+        put(ical, component, new_rule(event->rule));
     }
     for (size_t i = 0; i < event->exception_count; i++) {
         if (event->exceptions[i].moved_ms == 0) {
