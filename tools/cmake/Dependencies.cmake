@@ -111,3 +111,31 @@ if(BUILD_TESTING)
     conclave_find(CMOCKA cmocka)
     conclave_find(FUSE fuse3)
 endif()
+
+# Development branches of libsodium and libraft have the version numbers of releases. So also run the checks with which a node starts.
+if(NOT CMAKE_CROSSCOMPILING)
+    try_run(CHECK_STATUS CHECK_COMPILED
+        SOURCE_FROM_CONTENT check_libraries.c [[
+            #include "common/auth/signature_probes.c"
+            #include "common/base/assert.c"
+            #include "common/kv/kv_libraries.c"
+            #include "node/consensus/raft/core_check.c"
+            int main(void)
+            {
+                char problem[LIBRARY_PROBLEM_BYTES];
+                if (kv_libraries_check(problem) && signature_probes_check_libsodium(problem) && core_check(problem)) {
+                    return 0;
+                }
+                fputs(problem, stderr);
+                return 1;
+            }]]
+        COMPILE_DEFINITIONS -D_GNU_SOURCE
+        CMAKE_FLAGS "-DINCLUDE_DIRECTORIES=${CONCLAVE_TOP}src;${CONCLAVE_TOP}include"
+        LINK_LIBRARIES PkgConfig::RAFT PkgConfig::LMDB PkgConfig::XXHASH PkgConfig::SODIUM
+        COMPILE_OUTPUT_VARIABLE COMPILER_OUTPUT RUN_OUTPUT_VARIABLE CHECK_OUTPUT NO_CACHE)
+    if(NOT CHECK_COMPILED)
+        message(FATAL_ERROR "A test program cannot be built with libraft, LMDB, xxHash and libsodium:\n${COMPILER_OUTPUT}")
+    elseif(NOT CHECK_STATUS EQUAL 0)
+        message(FATAL_ERROR "A node would not start with the libraries of this system: ${CHECK_OUTPUT}")
+    endif()
+endif()

@@ -2,10 +2,10 @@
 #include "common/auth/fast_verify.h"
 
 #include <pthread.h>
-#include <sodium.h>
 #include <stdatomic.h>
 #include <stdio.h>
 
+#include "common/auth/signature_probes.h"
 #include "common/base/private_library.h"
 
 #define POINT_BYTES           32u
@@ -76,50 +76,6 @@ bool fast_verify_accepts(const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES], struct
 
 /* --- Loading --- */
 
-/* Signatures that pass the byte comparisons, and on which Ed25519 libraries differ. They are from
- * tests/unit/common/auth/test_auth_odd.c. */
-static const struct probe {
-    const char *name, *message, *public_key, *signature;
-} probes[] = {
-    {"ordinary", "ballot 0", "88aa55e6afeed8960a3191de78600347db8acd0a3795412f275f049b86260488",
-     "3e54c441927f9f0ee5e13e34f0b0404c5043651a8f4b7ef087a1c42262a85d0a"
-     "20d746ef3b6ce5d8438c4f453440ba277949d923a221c974153a948957874106"},
-    {"A has mixed order", "ballot 1",
-     "99555efe5dbf5b50b6fb4d8c38ee05c4ea8a97011c08e11366e8c8c00e8ce5d5",
-     "3e54c441927f9f0ee5e13e34f0b0404c5043651a8f4b7ef087a1c42262a85d0a"
-     "bef361641b4ce408beeb94ec69e81206b6cb85bd4fdbf4e4000c16714d85220b"},
-    {"A and R have mixed order", "ballot 3",
-     "99555efe5dbf5b50b6fb4d8c38ee05c4ea8a97011c08e11366e8c8c00e8ce5d5",
-     "607055ca3d4aa8af26961afb12b1e60a75fac88f9c260ff25806631dbb269159"
-     "dfd5f4b0018975a6378f73d71ecf0978b0ea23ca172b2320e4d78df4fb681b05"},
-    {"A has mixed order, valid only with the cofactor", "ballot 0",
-     "99555efe5dbf5b50b6fb4d8c38ee05c4ea8a97011c08e11366e8c8c00e8ce5d5",
-     "3e54c441927f9f0ee5e13e34f0b0404c5043651a8f4b7ef087a1c42262a85d0a"
-     "c3831380bfab2862cc1715d591977b45073ea1a5d854adb4bb78dce37f579008"},
-    {"R has mixed order, valid only with the cofactor", "ballot 0",
-     "88aa55e6afeed8960a3191de78600347db8acd0a3795412f275f049b86260488",
-     "5b61c2e3b93e6c06450f327ea72cdfeb8cde6aa020d2dd827ab3f86e708c8393"
-     "f4994198613501ef01effd11bb1610b3da9ca252b63e921244f7e9e669a9f70c"},
-};
-
-static void from_hex(const char *hex, uint8_t *bytes, size_t size)
-{
-    int rv = sodium_hex2bin(bytes, size, hex, 2 * size, NULL, NULL, NULL);
-    ASSERT(rv == 0);
-}
-
-static bool agrees_with_libsodium(const struct probe *probe)
-{
-    uint8_t public_key[AUTH_PUBLIC_KEY_BYTES];
-    uint8_t signature[AUTH_SIGNATURE_BYTES];
-    struct slice message = slice_of_text(probe->message);
-    from_hex(probe->public_key, public_key, sizeof public_key);
-    from_hex(probe->signature, signature, sizeof signature);
-    bool valid = crypto_sign_verify_detached(signature, message.data, message.size, public_key) ==
-                 0;
-    return accepts(public_key, message, signature) == valid;
-}
-
 static void load(void)
 {
     static const struct library_symbol symbol = {"lib25519_sign_ed25519_open"};
@@ -130,14 +86,13 @@ static void load(void)
     if (!is_loaded) {
         return;
     }
-    for (size_t i = 0; i < sizeof probes / sizeof probes[0]; i++) {
-        if (!agrees_with_libsodium(&probes[i])) {
-            (void)snprintf(reason, sizeof reason,
-                           "lib25519 and libsodium disagree about the test signature \"%s\"",
-                           probes[i].name);
-            state = FAST_VERIFY_DISAGREES;
-            return;
-        }
+    const char *misjudged = signature_probes_find_misjudged(accepts);
+    if (misjudged != NULL) {
+        (void)snprintf(reason, sizeof reason,
+                       "lib25519 and libsodium disagree about the test signature \"%s\"",
+                       misjudged);
+        state = FAST_VERIFY_DISAGREES;
+        return;
     }
     state = FAST_VERIFY_ON;
 }

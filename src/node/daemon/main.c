@@ -10,8 +10,11 @@
 #include "common/auth/auth.h"
 #include "common/auth/fast_verify.h"
 #include "common/auth/process.h"
+#include "common/auth/signature_probes.h"
 #include "common/base/file_owner.h"
 #include "common/base/version.h"
+#include "common/kv/kv_libraries.h"
+#include "node/consensus/raft/core_check.h"
 #include "node/daemon/archive.h"
 #include "node/daemon/copy_check.h"
 #include "node/daemon/node.h"
@@ -34,6 +37,24 @@ static bool open_standard_files(void)
         }
     }
     return true;
+}
+
+/* Returns false, with a message, if a library would make the node misread its data or disagree with
+ * its peers. The system may have replaced a library since the build. */
+static bool check_libraries(void)
+{
+    char problem[LIBRARY_PROBLEM_BYTES];
+    if (kv_libraries_check(problem) && signature_probes_check_libsodium(problem) &&
+        core_check(problem)) {
+        return true;
+    }
+    (void)fprintf(stderr, "conclaved: %s. No data was read or changed.\n", problem);
+    return false;
+}
+
+static bool only_asks_for_text(int argc, char **argv)
+{
+    return argc == 2 && (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "--help") == 0);
 }
 
 static enum node_status prepare(const struct config *config)
@@ -94,6 +115,9 @@ int main(int argc, char **argv)
         return NODE_FAILED;
     }
     tls_pool_buffers();
+    if (!only_asks_for_text(argc, argv) && !check_libraries()) {
+        return NODE_CONFIG;
+    }
     if (argc > 1 && strcmp(argv[1], "recover") == 0) {
         return recover_run(argc - 1, argv + 1);
     }

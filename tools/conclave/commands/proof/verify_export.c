@@ -24,6 +24,7 @@
 #include "proof/audit/receipt.h"
 #include "proof/audit/replay.h"
 #include "common/auth/fast_verify.h"
+#include "common/auth/signature_probes.h"
 #include "common/base/memory.h"
 #include "common/base/portable.h"
 #include "shell/files/kept_file.h"
@@ -409,6 +410,10 @@ static void warn_of_faulty_library(struct cli *cli)
     const char *use = getenv("CONCLAVE_LIB25519");
     const char *problem;
     bool is_off = use != NULL && strcmp(use, "off") == 0;
+    char sodium_problem[LIBRARY_PROBLEM_BYTES];
+    if (!signature_probes_check_libsodium(sodium_problem)) {
+        warnings_now(cli, "the result may be wrong: %s", sodium_problem);
+    }
     if (!is_off && fast_verify_start(&problem) == FAST_VERIFY_DISAGREES) {
         warnings_now(cli, "%s, so signatures are checked with libsodium alone", problem);
     }

@@ -1,0 +1,45 @@
+/* See core_check.h. */
+#include "node/consensus/raft/core_check.h"
+
+#include <raft.h>
+#include <stdio.h>
+
+#define OWN_ID   1u
+#define VOTER_ID 2u /* another server, so that the core starts no election */
+
+/* Returns NULL if the core takes the configuration with which it starts, or else the reason. */
+static const char *try_start(struct raft *raft)
+{
+    struct raft_snapshot_metadata metadata = {.index = 1, .term = 1, .configuration_index = 1};
+    struct raft_event event = {.type = RAFT_START,
+                               .start = {.term = 1, .metadata = &metadata, .start_index = 2}};
+    struct raft_update update;
+    raft_configuration_init(&metadata.configuration);
+    if (raft_configuration_add(&metadata.configuration, VOTER_ID, "-", RAFT_VOTER) != 0 ||
+        raft_step(raft, &event, &update) != 0) {
+        return "it does not start";
+    }
+    if (raft->configuration.servers != metadata.configuration.servers) {
+        raft_configuration_close(&metadata.configuration);
+        return "it manages memory like the development branch";
+    }
+    return NULL;
+}
+
+bool core_check(char problem[LIBRARY_PROBLEM_BYTES])
+{
+    struct raft raft = {0};
+    const char *reason = "it cannot be initialised";
+    if (raft_init(&raft, NULL, NULL, OWN_ID, "-") == 0) {
+        raft.tracer = NULL;
+        reason = try_start(&raft);
+        raft_close(&raft, NULL);
+    }
+    if (reason == NULL) {
+        return true;
+    }
+    (void)snprintf(problem, LIBRARY_PROBLEM_BYTES,
+                   "this libraft %d.%d.%d cannot be used, because %s: install the release 0.22.1",
+                   RAFT_VERSION_MAJOR, RAFT_VERSION_MINOR, RAFT_VERSION_RELEASE, reason);
+    return false;
+}
