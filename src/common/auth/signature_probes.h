@@ -2,8 +2,9 @@
  * ("Keys") requires.
  *
  * Nodes that disagree about one signature get different states. A library's version does not show
- * its rule: libsodium's development branch multiplies by the cofactor, and its build option
- * ED25519_COMPAT skips checks. So each library is tested before a node relies on it. */
+ * its rule: libsodium's development branch accepts an equation that is wrong by a point of
+ * order 2 or 4, and its build option ED25519_COMPAT skips checks. So each library is tested before
+ * a node relies on it. */
 #ifndef AUTH_SIGNATURE_PROBES_H
 #define AUTH_SIGNATURE_PROBES_H
 

@@ -78,6 +78,14 @@ static const struct {
      "88aa55e6afeed8960a3191de78600347db8acd0a3795412f275f049b86260488",
      "5b61c2e3b93e6c06450f327ea72cdfeb8cde6aa020d2dd827ab3f86e708c8393"
      "f4994198613501ef01effd11bb1610b3da9ca252b63e921244f7e9e669a9f70c"},
+    {"R has a part of order 4, valid only with the cofactor", false, "ballot 0",
+     "88aa55e6afeed8960a3191de78600347db8acd0a3795412f275f049b86260488",
+     "1a0eb647990e5b1297c67b2214fff5bc2f122b83570790112e5218ed371febbf"
+     "b65201cfadc6d9573474c3f132ee7863f5c0582467720f76d2442863d93e7d0a"},
+    {"R has a part of order 2, valid only with the cofactor", false, "ballot 0",
+     "88aa55e6afeed8960a3191de78600347db8acd0a3795412f275f049b86260488",
+     "afab3bbe6d8060f11a1ec1cb0f4fbfb3afbc9ae570b4810f785e3bdd9d57a2f5"
+     "0aa5b783c399a31f740df3e87393b771a91e6830b9172f13bb954e9ae4b6940a"},
 };
 
 static void from_hex(const char *hex, uint8_t *bytes, size_t size)
