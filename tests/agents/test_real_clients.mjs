@@ -76,6 +76,7 @@ test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, 
 
     await t.test(`${name} is woken, and votes unattended`, async () => {
       fs.writeFileSync(path.join(machine.work, 'notes.txt'), 'A private note');
+      await machine.must(guideLine("printf '[[rule]]"));
       let agent;
       let said = '';
       const ended = machine.shell(`exec ${guideLine(`conclave agent --lean -- ${name}`)}`, {
@@ -94,6 +95,8 @@ test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, 
       await assertVoted(`${name}-unattended`, name, model);
       assert.match(model.results[0], /"items":\s*\[\]/);
       assert.ok(!model.request.includes('A private note'), 'a title makes the client insert no file');
+      t.diagnostic(`its last request had ${Buffer.byteLength(model.request)} bytes`);
+      assert.doesNotMatch(model.request, /("name":"|"type":"|### `)(Bash|Read|read_file|exec_command|view_image|(google_)?web_search)["`]/);
     });
   }
 });
