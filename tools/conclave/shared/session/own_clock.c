@@ -76,8 +76,9 @@ int own_clock_check_zone(struct cli *cli, const struct until *until)
     const char *zone = until->kind == UNTIL_LOCAL_TIME ? until_unknown_zone() : NULL;
     if (zone != NULL) {
         return cli_usage(cli,
-                         "this machine does not know the time zone TZ=%s: set one such as "
-                         "TZ=Europe/Berlin, or write the time in UTC, such as 2026-12-31T16:00Z",
+                         "this machine does not know the time zone TZ=%s: install the package "
+                         "tzdata and use a name from /usr/share/zoneinfo, or write the time in "
+                         "UTC, such as 2026-12-31T16:00Z",
                          zone);
     }
     own_clock_warn_zone(cli, until);
