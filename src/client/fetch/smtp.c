@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "client/library/libcurl.h"
+#include "common/tls/chain.h"
 
 #define CONNECT_MS  20000L
 #define MAIL_MS     60000L
@@ -142,6 +143,8 @@ const char *smtp_open(struct scope *scope, const struct smtp_options *options, s
         SET(CURLOPT_CAINFO_BLOB, &ca);
         SET(CURLOPT_CAINFO, (const char *)NULL);
         SET(CURLOPT_CAPATH, (const char *)NULL);
+    } else if (chain_system_file() != NULL) {
+        SET(CURLOPT_CAINFO, chain_system_file());
     }
     *smtp = made;
     return code == CURLE_OK ? NULL : libcurl.curl_easy_strerror(code);

@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <strings.h>
 
+#include "common/base/archive.h"
+#include "common/tls/chain.h"
 #include "common/base/decimal.h"
 #include "common/base/portable.h"
 #include "common/base/version.h"
@@ -258,14 +260,17 @@ static bool add_header(struct client_transfer *transfer, const char *header)
 static CURLcode set_trust(CURL *handle, const struct client_http_trust *trust)
 {
     CURLcode code = CURLE_OK;
-    const char *system_file = getenv("SSL_CERT_FILE"); /* as OpenSSL and the program curl do */
+    const char *system_file = chain_system_file();
     if (trust != NULL && trust->ca.size > 0) {
         SET(CURLOPT_CAINFO_BLOB, BLOB(trust->ca, CURL_BLOB_COPY)); /* pins can change meanwhile */
         SET(CURLOPT_CAINFO, (char *)NULL);
         /* This fails if the TLS library has no directory of certificates to turn off. */
         (void)libcurl.curl_easy_setopt(handle, CURLOPT_CAPATH, (char *)NULL);
-    } else if (system_file != NULL && system_file[0] != '\0') {
+    } else if (system_file != NULL) {
         SET(CURLOPT_CAINFO, system_file);
+    }
+    if (archive_system_cas() != NULL) {
+        SET(CURLOPT_PROXY_CAINFO, archive_system_cas());
     }
     if (trust != NULL && trust->certificate.size > 0) {
         SET(CURLOPT_SSLCERT_BLOB, BLOB(trust->certificate, CURL_BLOB_NOCOPY));

@@ -4,7 +4,9 @@
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
+#include <stdlib.h>
 
+#include "common/base/archive.h"
 #include "common/tls/internal.h"
 
 STACK_OF(X509) * chain_parse(struct slice pem)
@@ -74,12 +76,29 @@ bool chain_all_cover(STACK_OF(X509) * certificates, const char *host)
     return true;
 }
 
+const char *chain_system_file(void)
+{
+    const char *chosen = getenv("SSL_CERT_FILE");
+    if (chosen != NULL && chosen[0] != '\0') {
+        return chosen;
+    }
+    return archive_system_cas();
+}
+
+static bool trust_system(X509_STORE *store)
+{
+    const char *file = chain_system_file();
+    if (file != NULL) {
+        (void)X509_STORE_load_file(store, file); /* without it, the default directory remains */
+    }
+    return X509_STORE_set_default_paths(store) == 1;
+}
+
 bool chain_is_trusted(STACK_OF(X509) * chain, STACK_OF(X509) * anchors, uint64_t time_ms)
 {
     X509_STORE *store = X509_STORE_new();
     X509_STORE_CTX *check = X509_STORE_CTX_new();
-    bool is_trusted = store != NULL && check != NULL &&
-                      (anchors != NULL || X509_STORE_set_default_paths(store) == 1) &&
+    bool is_trusted = store != NULL && check != NULL && (anchors != NULL || trust_system(store)) &&
                       X509_STORE_CTX_init(check, store, sk_X509_value(chain, 0), chain) == 1 &&
                       X509_STORE_CTX_set_purpose(check, X509_PURPOSE_SSL_SERVER) == 1;
     if (is_trusted) {

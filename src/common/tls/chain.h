@@ -29,4 +29,8 @@ bool chain_all_cover(STACK_OF(X509) * certificates, const char *host);
  * `anchors` is NULL, the client trusts the system's CAs, or those of SSL_CERT_FILE. */
 bool chain_is_trusted(STACK_OF(X509) * chain, STACK_OF(X509) * anchors, uint64_t time_ms);
 
+/* Returns the file with the system's CAs, which SSL_CERT_FILE overrides as in OpenSSL and the
+ * program curl. Returns NULL if the libraries' own default is right. */
+const char *chain_system_file(void);
+
 #endif

@@ -9,6 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/archive.h"
 #include "common/base/portable.h"
 #include "commands/host/reach.h"
 #include "shell/frame/program.h"
@@ -18,6 +19,9 @@
 /* Prefers the conclaved beside this program, so that both have the same version. */
 static const char *find_program(struct cli *cli)
 {
+    if (archive_programs() != NULL) {
+        return host_path(cli, archive_programs(), "conclaved");
+    }
     char *own = realpath("/proc/self/exe", NULL);
     const char *beside = own == NULL ? "" : host_path(cli, dirname(own), "conclaved");
     free(own);

@@ -119,8 +119,8 @@ static int upgrade_node(struct upgrade *upgrade, const char *unit)
     return 0;
 }
 
-/* Restarts a gateway, a trustee or the mailer. The package does so itself, `cmake --install` does
- * not. */
+/* Restarts a gateway, a trustee or the mailer. The package does so itself, but the archive and
+ * `cmake --install` do not. */
 static int upgrade_service(struct upgrade *upgrade, const char *unit)
 {
     if (!is_outdated(upgrade->cli, unit)) {

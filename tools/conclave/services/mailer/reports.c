@@ -8,6 +8,7 @@
 #include "client/report/period.h"
 #include "client/report/timezone.h"
 #include "client/words/catalogue.h"
+#include "common/base/archive.h"
 #include "common/base/clock.h"
 #include "services/mailer/letters.h"
 #include "shared/session/target.h"
@@ -113,11 +114,14 @@ void reports_make(struct mailer *mailer, struct answer fields, struct answer let
         }
     }
     (void)snprintf(reports->key, sizeof reports->key, "%s", key_of(fields, letter));
+    const char *program = portable_own_program("conclave");
+    if (archive_programs() != NULL) {
+        program = scope_format(scope, "%s/conclave", archive_programs());
+    }
     /* The child finds the cluster as this process did: by these options, and the environment. */
     static const char *const passed[] = {"context", "cluster", "key", "ca", "cert", "cert-key"};
     const char *words[9 + sizeof passed / sizeof passed[0]] = {
-        portable_own_program("conclave"), "report", "--period",
-        answer_text(letter, "key"),       "--zone", mailer->zone};
+        program, "report", "--period", answer_text(letter, "key"), "--zone", mailer->zone};
     size_t count = 6;
     words[count++] = scope_format(scope, "--letter=%s", language_of(fields));
     if (mailer->cli->context == NULL) {

@@ -5,11 +5,24 @@
 #include <locale.h>
 #include <string.h>
 
+#include "common/base/archive.h"
+
+/* Sets the user's locale. Returns true if it exists, and is UTF-8. */
+static bool set_own_locale(void)
+{
+    return setlocale(LC_CTYPE, "") != NULL && strcmp(nl_langinfo(CODESET), "UTF-8") == 0;
+}
+
 bool text_start(void)
 {
-    bool own = setlocale(LC_CTYPE, "") != NULL && strcmp(nl_langinfo(CODESET), "UTF-8") == 0;
+    if (set_own_locale()) {
+        return true;
+    }
+    char *earlier = archive_locale_begin();
+    bool own = set_own_locale();
     if (!own) {
         (void)setlocale(LC_CTYPE, "C.UTF-8"); /* for wcwidth; part of every glibc */
     }
+    archive_locale_end(earlier);
     return own;
 }
