@@ -51,6 +51,9 @@ set(CPACK_COMPONENT_DEVELOPMENT_PACKAGE_GROUP libconclave-dev)
 set(CPACK_DEB_COMPONENT_INSTALL ON)
 
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64) # after a cross build, cpack would name the processor that it runs on
+    set(CPACK_DEBIAN_PACKAGE_ARCHITECTURE arm64)
+endif()
 set(CPACK_DEBIAN_PACKAGE_HOMEPAGE "")
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_NAME conclave)
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SECTION net)
@@ -61,8 +64,7 @@ set(CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers
 # `conclave host --also` runs ssh, and the gateway runs certbot if it gets its certificate by ACME. rclone copies backups.
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "openssh-client, certbot, rclone")
 # Debian 12 lacks lib25519, so its package has a private copy, and apt ignores the recommendation.
-cmake_host_system_information(RESULT CODENAME QUERY DISTRIB_VERSION_CODENAME)
-if(CODENAME STREQUAL trixie)
+if(EXISTS "/usr/lib/${CMAKE_LIBRARY_ARCHITECTURE}/lib25519.so.1" AND NOT EXISTS "${PROJECT_SOURCE_DIR}/build/lib/conclave")
     string(APPEND CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS ", lib25519-1")
 else()
     string(APPEND CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS ", lib25519-1")
