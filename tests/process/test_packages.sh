@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests that tools/packages gives every package the version of the programs. The Debian packages need a build of their own, so only the long tier
-# makes them here. test_deploy.sh tests their contents.
+# Tests that tools/packages gives every package the version of the programs. The Debian packages and the archive need a build of their own, so only
+# the long tier makes them here. test_deploy.sh and tests/hosts test their contents.
 set -euo pipefail
 
 # shellcheck source=tests/process/support/check.sh
@@ -19,6 +19,8 @@ if [[ ${CONCLAVE_LONG_TESTS:-0} = 1 ]]; then
     for name in conclave libconclave-dev; do
         check "$name has the version" test "$(dpkg-deb --field "$name"_*.deb Version)" = "$version"
     done
+    tar -xf "conclave-$version-linux-$(uname -m).tar.gz" --one-top-level=unpacked --strip-components=1
+    check 'the archive has it' grep -qF " $version " <<<"$(unpacked/bin/conclaved --version)"
 else
     "$top/tools/packages" --out . source chart typescript python
 fi

@@ -1,6 +1,7 @@
 # Makes the systemd units from the templates in cluster/systemd/, and installs them. This script runs during `cmake --install`, because a unit names
 # its program by the full path, which only the installation knows (--prefix). The caller sets BINDIR, TEMPLATES and OUTPUT.
 cmake_policy(VERSION 3.25)
+file(LOCK "${OUTPUT}/units.lock") # an installation with another prefix would write the same files
 
 # install_unit(UNIT TEMPLATE...): joins the templates, and fills them in with the variables of the caller.
 function(install_unit UNIT)
@@ -65,3 +66,4 @@ foreach(NAME IN ITEMS conclave-web conclave-trustee conclave-mail conclave-backu
 endforeach()
 install_unit(conclave-backup@.timer conclave-backup.timer)
 install_unit(conclave-backup-retry@.timer conclave-backup-retry.timer)
+file(LOCK "${OUTPUT}/units.lock" RELEASE)
