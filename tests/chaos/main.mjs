@@ -175,7 +175,7 @@ async function check(world, historyFile) {
 
 function report(world, people, done, result) {
   const { counts, problems, second } = result;
-  const all = [...world.violations, ...people.errors, ...problems, ...(second.ok ? [] : [`the second checker: ${second.text}`])];
+  const all = [...world.sanitizerReports(), ...world.violations, ...people.errors, ...problems, ...(second.ok ? [] : [`the second checker: ${second.text}`])];
   for (const { id, out: why } of world.nodes) if (why) say(`node ${id} was out at the end: ${why}`);
   if (leftOut.length > 0) say(`faults left out, because they need root: ${leftOut.join(' ')}`);
   say(`${done.length} faults; ${result.polls} polls and ${result.entries} log entries, the same on ${result.nodes} nodes; `
@@ -210,14 +210,17 @@ async function runVotes(world) {
   const done = await (options.kills ? kills : faults)(world, people);
   await sleep(1000);
   await people.stop();
-  return report(world, people, done, await check(world, historyFile));
+  const result = await check(world, historyFile);
+  await world.stopNodes();
+  return report(world, people, done, result);
 }
 
 // Kills the leader while it enacts proposals. Returns whether all was well.
 async function runEffects(world) {
   say(`chaos: ${options.nodes} nodes, ${options.effects} kills of the leader while effects run, seed ${options.seed}`);
   const problems = await killDuringEffects(world, { ...options, ...await openCluster(world) }, say, () => interrupted);
-  const all = [...world.violations, ...problems];
+  await world.stopNodes();
+  const all = [...world.sanitizerReports(), ...world.violations, ...problems];
   for (const problem of all.slice(0, 50)) say(`PROBLEM: ${problem}`);
   say(all.length === 0 ? 'verdict: the effects of each proposal ran all or none, and once, with one notice each' : `verdict: FAILED, ${all.length} problems`);
   fs.writeFileSync(path.join(out, 'report.txt'), `${lines.join('\n')}\n`);
@@ -230,6 +233,9 @@ async function main() {
   let good = false;
   try {
     good = await (options.effects ? runEffects : runVotes)(world);
+  } catch (error) {
+    for (const problem of world.sanitizerReports()) say(`PROBLEM: ${problem}`);
+    throw error;
   } finally {
     await world.close();
     keepLogs(world, good);

@@ -9,6 +9,9 @@ import { nowUs, until } from './time.mjs';
 
 const readyTimeoutMs = 180_000; // the machine may be busy
 const statusMs = 2000;
+// gcc's AddressSanitizer refuses to start after a preloaded library, such as the clock.
+const asanOptions = `${process.env.ASAN_OPTIONS ?? ''}:verify_asan_link_order=0`;
+const sanitizerReport = /^.*(?:[a-z]Sanitizer|: runtime error: ).*(?:\n.*){0,40}/m;
 
 class Node {
   constructor(id, directory) {
@@ -98,7 +101,7 @@ export class World {
       '--tls-key', path.join(certificates, `node${node.id}.key`), ...bootstrap];
     const log = fs.openSync(node.logFile, 'a');
     const [launcher, ...words] = this.launcher(node);
-    const child = spawn(launcher, [...words, 'env',
+    const child = spawn(launcher, [...words, 'env', `ASAN_OPTIONS=${asanOptions}`,
       `LD_PRELOAD=${path.join(this.programs, 'chaos-clock.so')}`, `CHAOS_CLOCK_FILE=${node.clockFile}`, ...conclaved],
     { stdio: ['ignore', log, log], detached: true });
     fs.closeSync(log);
@@ -200,6 +203,24 @@ export class World {
   }
 
   // --- the end ---
+
+  // Lets the nodes exit normally, because LeakSanitizer only looks for leaks then.
+  async stopNodes() {
+    for (const node of this.nodes) {
+      const stopped = this.kill(node, 'SIGTERM');
+      if (await until(() => !node.up, readyTimeoutMs, 50) === null) throw new Error(`node ${node.id} does not stop: ${this.lastLine(node)}`);
+      await stopped;
+    }
+  }
+
+  // Returns the beginning of each node's first report from a sanitizer. Exit statuses would not
+  // show them all, because some faults allow a node to fail.
+  sanitizerReports() {
+    return this.nodes.filter((node) => node.bootstrapped).flatMap((node) => {
+      const found = sanitizerReport.exec(fs.readFileSync(node.logFile, 'utf8'));
+      return found === null ? [] : [`a sanitizer reports in node ${node.id}:\n${found[0]}`];
+    });
+  }
 
   async close() {
     for (const node of this.nodes) {
