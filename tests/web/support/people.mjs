@@ -6,8 +6,8 @@ import { Team } from './world.mjs';
 
 // Starts a cluster and a browser in which the chair, Ada Lind, is signed in. `device(address)` opens a page that has a storage of its own, and
 // `faults()` returns the errors of all pages. The site has a host name, because passkeys do not work at an IP address.
-export async function startGroup(t, browserName = 'chrome') {
-  const cluster = await Cluster.start(t, 3, { web: true });
+export async function startGroup(t, browserName = 'chrome', clusterOptions = {}) {
+  const cluster = await Cluster.start(t, 3, { web: true, ...clusterOptions });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
   await team.submit('chair', 'member.rename', { name: 'Ada Lind' });
