@@ -169,6 +169,8 @@ set(HIDDEN_MUTANTS
 
 add_custom_target(mutants)
 set(MUTANT_TABLE "")
+set(SHARDS 6) # the bugs are dealt in turn to so many tests
+set(SHARD 0)
 foreach(MUTANT IN LISTS MUTANTS CONSTITUTION_MUTANTS HIDDEN_MUTANTS)
     set(OPTION "")
     if(MUTANT IN_LIST CONSTITUTION_MUTANTS)
@@ -197,11 +199,17 @@ foreach(MUTANT IN LISTS MUTANTS CONSTITUTION_MUTANTS HIDDEN_MUTANTS)
     target_link_options(${NAME} PRIVATE ${TEST_LINKER})
     add_dependencies(mutants ${NAME})
     string(APPEND MUTANT_TABLE "${BUG}\t${FILE}\t${WHAT}\t${OPTION}\n")
+    math(EXPR SHARD "${SHARD} % ${SHARDS} + 1")
+    list(APPEND SHARD_BUGS_${SHARD} ${BUG})
 endforeach()
 file(GENERATE OUTPUT "${PROJECT_BINARY_DIR}/mutants.tsv" CONTENT "${MUTANT_TABLE}")
 # ctest sees the tests of this configuration only if it is named, because their programs are not part of `all`.
-add_test(NAME simulator-mutants CONFIGURATIONS mutants COMMAND "${PROJECT_SOURCE_DIR}/tools/dev/campaign" --mutants --build "${PROJECT_BINARY_DIR}")
-set_tests_properties(simulator-mutants PROPERTIES TIMEOUT 14400 LABELS mutant RUN_SERIAL ON)
+foreach(SHARD RANGE 1 ${SHARDS})
+    list(JOIN SHARD_BUGS_${SHARD} "," BUGS)
+    add_test(NAME simulator-mutants-${SHARD} CONFIGURATIONS mutants
+        COMMAND "${PROJECT_SOURCE_DIR}/tools/dev/campaign" --mutants --only ${BUGS} --build "${PROJECT_BINARY_DIR}")
+    set_tests_properties(simulator-mutants-${SHARD} PROPERTIES TIMEOUT 14400 LABELS mutant RUN_SERIAL ON)
+endforeach()
 
 # The bugs that a unit test must find; some of them are also in the table above. The program TEST-mutant-NAME is the unit test with that bug, and
 # must fail. The target `unit-mutants` builds all these programs.

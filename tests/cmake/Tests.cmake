@@ -148,6 +148,7 @@ add_executable(mcp-conformance-server "${TEST_DIR}/mcp/conformance_server.c")
 target_link_libraries(mcp-conformance-server PRIVATE conclave_mcp)
 
 include(ScriptTests)
+include(Shards)
 include(Chaos)
 include(Generator)
 include(Tiers)

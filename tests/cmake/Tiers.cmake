@@ -1,9 +1,10 @@
 # Says which tests each tier of tests/run has, and in which order they start. Each list has regular expressions for whole names. A test that is in
-# neither CORE_TESTS nor LONG_TESTS belongs to `tests/run --all`, except that unit tests are always core tests.
+# neither CORE_TESTS nor LONG_TESTS belongs to `tests/run --all`, except that unit tests are always core tests. tests/parts divides the
+# long tier into parts.
 
 # What `tests/run` has besides the unit tests. They must work without root, git's history, and any package beyond `tools/setup --core`.
 set(CORE_TESTS
-    "process/test_(backup_parts|disk_copies|hidden_lying_node|import|kill_leader|lint|local|lying_node|new_disk|readme|receipts|recover)"
+    "process/test_(backup_parts|disk_copies|hidden_lying_node|import|kill_leader|lint|local|lying_node|new_disk|parts|readme|receipts|recover)"
     "process/test_(restarts|second_client|sim_objects|stored|summaries|summary|trustees|verify_constitution|vote_options|web_events)"
     "releases/test_stored_.*" chaos/test_loopback)
 add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim conclaved-without-signatures conclave-wrong-auditor test-cut-off)
@@ -11,16 +12,18 @@ add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim 
 # Tests for which .ci/run has no time, mostly long stories in browsers and on hosts.
 set(LONG_TESTS
     "web/test_(association|chair|changes|club|constitution|hidden_votes|ids|languages|lost_access|mail_pages|meetings|names|nodes|options)"
-    "web/test_(moving|overview|page_bytes|pages|people|plain_words|proxies|rules|rules_kept|sitting|veto|withheld)"
+    "web/test_(moving|overview|page_bytes|pages|people|plain_words|proxies|rules|rules_kept|sitting|veto|webkit|withheld)"
     "web/test_mailers.*"
-    "hosts/test_(acme|ansible|assemblies|last_copy|mail_programs|offsite|old_cluster|queues|terraform|upgrade_settings)"
-    "journeys/test_(quarter|restore_release|upgrade)"
+    "hosts/test_(acme|ansible|archive.*|arm64.*|assemblies|last_copy|mail_programs|offsite|old_cluster|queues|systems_.*|terraform|upgrade_settings)"
+    "journeys/test_(lose_a_host_.|quarter|restore_release|upgrade)"
     "containers/test_.*" agents/test_real_clients chaos/test_ends clients/test_lost_host
-    "process/test_(acme_orders|auto_replace|hive|release_client_3|sim_seeds|upgrade_release_[34])" "releases/test_new_histories_.*"
+    "process/test_(acme_orders|auto_replace|hive|release_client_[36]|sim_seeds.*|trustee_chaos_5|upgrade_release_[345])"
+    "releases/test_(browser_storage_6|new_histories_.*)"
     "(process|web)/test_trouble" hosts/test_backup_trouble bench/hidden generator-all-kinds life-table)
 # The slowest unit tests, which only the long tier repeats under sanitizers.
 if(CONCLAVE_SANITIZE)
-    list(APPEND LONG_TESTS "test_audit_(elections|hidden|receipt|workflow|.*random)" "test_(replica_soak|report_memory|secret_count|sim)"
+    list(APPEND LONG_TESTS "test_audit_(elections|hidden|receipt|workflow|.*random)" "test_(replica_soak|report_memory|secret_count)"
+        "test_sim(_constitutions|_hidden|_joining)?"
         "test_machine_(areas_random|attached|extremes|review_conditions|roles|secret|shares|slate_hidden|spare_keys)")
 endif()
 
@@ -36,11 +39,11 @@ set(SLOW_BROWSER_TESTS "web/test_(association|chair|club|hidden_votes|pages|peop
 # The tests that take longest start first.
 set(SLOW_TESTS ${SLOW_BROWSER_TESTS} containers/test_helm "hosts/test_(ansible|three_commands)" "journeys/test_.*"
     "process/test_(operations|tls|upgrade.*)"
-    recorded generator web/test_api "test_(rpc_flood|machine_commands|machine_shares|replica_soak|sim)")
+    recorded generator web/test_api "test_(rpc_flood|machine_commands|machine_shares|replica_soak)" "test_sim(_constitutions|_hidden|_joining)?")
 # Unit tests that mostly wait for timeouts. They take one slot, and start early.
 set(WAITING_TESTS "test_(cli_vote_terminal|client|client_commands|net_connection|net_peers_named|net_tls)")
 # These run alone, because other tests would change how long their voters wait. The hive sets its deadlines by the load at its start.
-set(LONE_TESTS "process/test_(flood|hive)" "chaos/test_(chaos|ends|machines)")
+set(LONE_TESTS "process/test_(flood|hive)" "(chaos/test_(chaos|ends|machines)|hosts/test_arm64.*)")
 
 # Replaces the expressions in each list by the tests that they match.
 get_property(ALL_TESTS DIRECTORY PROPERTY TESTS)
@@ -61,6 +64,7 @@ set_property(TEST ${CORE_TESTS} APPEND PROPERTY LABELS core)
 set_property(TEST ${LONG_TESTS} APPEND PROPERTY LABELS long)
 set_property(TEST ${THREAD_TESTS} APPEND PROPERTY LABELS threads)
 set_property(TEST ${LONE_TESTS} APPEND PROPERTY LABELS alone)
+set_property(TEST chaos/test_chaos chaos/test_effects APPEND PROPERTY LABELS sanitized) # the long tier repeats them in build/asan
 set_property(TEST process/test_flood APPEND PROPERTY LABELS quiet) # it bounds the latency, so nothing may be installed meanwhile
 set_tests_properties(${LONG_TESTS} PROPERTIES TIMEOUT 3600)
 set_tests_properties(${SLOW_BROWSER_TESTS} PROPERTIES PROCESSORS 2)

@@ -1,4 +1,5 @@
 // Three hosts under one name: lose one, and only the operator notices. The short form loses only the first host, which has the active mailer.
+// The long form loses each in turn. With CONCLAVE_LOST_HOST=N, only that host is lost, and the alarm takes its default of five minutes.
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { runSteps } from '../hosts/support/steps.mjs';
@@ -7,14 +8,15 @@ import { Club } from './support/club.mjs';
 import { SITE } from './support/internet.mjs';
 import { checkAfter, hastenAlarms, outageOf } from './support/outage.mjs';
 
-const LOST = byTier([1], [1, 2, 3]);
+const ONLY = process.env.CONCLAVE_LOST_HOST;
+const LOST = ONLY ? [Number(ONLY)] : byTier([1], [1, 2, 3]);
 
 async function setUp(_, club) {
   await club.found();
   await club.mail.next(club.alice.address, /test/i);
   assert.equal(club.internet.issued, 1);
   assert.equal((await club.internet.request(club.hosts[1], `${SITE}/api/v1/members`)).status, 401);
-  await hastenAlarms(club.hosts);
+  if (!ONLY) await hastenAlarms(club.hosts);
 }
 
 async function unsubscribeEverywhere(_, club) {

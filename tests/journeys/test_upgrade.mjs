@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { runSteps } from '../hosts/support/steps.mjs';
+import { byTier } from '../process/support/tier.mjs';
 import { Club } from './support/club.mjs';
 import { SITE } from './support/internet.mjs';
 import { commandIn, install, typeAt } from './support/manual.mjs';
@@ -34,7 +35,7 @@ async function upgrade(_, club) {
 async function addMail(_, club) {
   await typeAt(club.hosts[0], commandIn('MAIL.md', 'host mail'));
   await club.mail.next(club.alice.address, /test/i);
-  await hastenAlarms(club.hosts);
+  if (byTier(true, false)) await hastenAlarms(club.hosts);
 }
 
 async function replaceHost(_, club) {

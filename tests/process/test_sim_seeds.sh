@@ -1,23 +1,16 @@
 #!/bin/bash
-# Runs the simulator with more seeds than test_sim, which has up to 60: with 4 seeds of three nodes and 4 of five, and in the long tier with
-# 1,000 each. CONCLAVE_SIM_SEEDS sets another number.
+# test_sim_seeds.sh [NODES [SHARD]]: runs the simulator with the seeds after those of test_sim, which has up to 60. A shard has 2 seeds, and in the
+# long tier 500. CONCLAVE_SIM_SEEDS sets another number. tests/cmake/Shards.cmake lists the shards.
 set -euo pipefail
 
-seeds=4
-[[ ${CONCLAVE_LONG_TESTS:-0} != 1 ]] || seeds=1000
+nodes=${1:-3}
+shard=${2:-1}
+seeds=2
+[[ ${CONCLAVE_LONG_TESTS:-0} != 1 ]] || seeds=500
+seeds=${CONCLAVE_SIM_SEEDS:-$seeds}
 
 cd "${CONCLAVE_SOURCE_DIR:?the repository}"
 directory=$(mktemp -d)
 trap 'rm -rf "$directory"' EXIT
-failures=0
-for nodes in 3 5; do
-    if tools/dev/campaign --build "${CONCLAVE_BIN_DIR:?where the programs are}" --nodes "$nodes" --first 61 \
-        --seeds "${CONCLAVE_SIM_SEEDS:-$seeds}" --out "$directory/$nodes"; then
-        printf 'ok - %d nodes\n' "$nodes"
-    else
-        printf 'not ok - %d nodes\n' "$nodes"
-        failures=$((failures + 1))
-    fi
-done
-printf '%d passed, %d failed, 0 skipped\n' "$((2 - failures))" "$failures"
-[[ $failures -eq 0 ]]
+tools/dev/campaign --build "${CONCLAVE_BIN_DIR:?where the programs are}" --nodes "$nodes" --first $((61 + (shard - 1) * seeds)) --seeds "$seeds" \
+    --out "$directory"

@@ -1,7 +1,7 @@
 // Kills nodes and trustees (kill -9) in every phase of sealed, two-round and secret polls. In each poll a minority of the trustees is also lost
 // for good, at a phase that the seed chooses. Every poll must open, and count each voter's last acknowledged ballot once.
 //
-// CONCLAVE_CHAOS_SEED fixes victims and answers, but not the kernel's scheduling.
+// CONCLAVE_CHAOS_SEED fixes victims and answers, but not the kernel's scheduling. CONCLAVE_CHAOS_NODES is 3 (the default) or 5.
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
@@ -139,25 +139,25 @@ async function holdPoll(assembly, random, poll, kind, lostAt) {
   }
 }
 
-for (const nodes of byTier([3], [3, 5])) {
-  test(`${nodes} nodes and trustees, seed ${seed}`, { timeout: 1_700_000 }, async (t) => {
-    const cluster = await Cluster.start(t, nodes, { trustees: true });
-    const assembly = await Assembly.of(cluster, ['ada', 'bob', 'cy', 'dee']);
-    const random = new Random(seed, `trustees ${nodes}`);
-    for (const [kind, { steps }] of Object.entries(KINDS)) {
-      // A loss while a key is made costs 10 s, so the short tier has it only in one poll and in the second round of another.
-      const late = ['vote', 'close', ...steps];
-      for (const lostAt of byTier([random.pick(kind === 'secret' ? ['open', ...KEY] : late)], ['open', ...KEY, ...late])) {
-        await t.test(`${kind}: a minority is lost at ${lostAt}`, () => holdPoll(assembly, random, `${kind}-${lostAt}`, kind, lostAt));
-      }
+const nodes = Number(process.env.CONCLAVE_CHAOS_NODES ?? 3);
+
+test(`${nodes} nodes and trustees, seed ${seed}`, { timeout: 1_700_000 }, async (t) => {
+  const cluster = await Cluster.start(t, nodes, { trustees: true });
+  const assembly = await Assembly.of(cluster, ['ada', 'bob', 'cy', 'dee']);
+  const random = new Random(seed, `trustees ${nodes}`);
+  for (const [kind, { steps }] of Object.entries(KINDS)) {
+    // A loss while a key is made costs 10 s, so the short tier has it only in one poll and in the second round of another.
+    const late = ['vote', 'close', ...steps];
+    for (const lostAt of byTier([random.pick(kind === 'secret' ? ['open', ...KEY] : late)], ['open', ...KEY, ...late])) {
+      await t.test(`${kind}: a minority is lost at ${lostAt}`, () => holdPoll(assembly, random, `${kind}-${lostAt}`, kind, lostAt));
     }
-    await t.test('all seeds are erased, and the log verifies', async () => {
-      const trustees = Array.from({ length: nodes }, (_, i) => `trustee${i + 1}`);
-      await assembly.until('the notes are erased', () => trustees.every((trustee) => assembly.notes(trustee).length === 0));
-      for (const trustee of trustees) assert.doesNotMatch(assembly.log(trustee), /level=error|false step|seed of this poll is lost|^conclave:/m);
-      const backup = path.join(cluster.directory, 'backup');
-      await cluster.json(['backup', 'save', backup]);
-      await cluster.json(['backup', 'verify', backup]);
-    });
+  }
+  await t.test('all seeds are erased, and the log verifies', async () => {
+    const trustees = Array.from({ length: nodes }, (_, i) => `trustee${i + 1}`);
+    await assembly.until('the notes are erased', () => trustees.every((trustee) => assembly.notes(trustee).length === 0));
+    for (const trustee of trustees) assert.doesNotMatch(assembly.log(trustee), /level=error|false step|seed of this poll is lost|^conclave:/m);
+    const backup = path.join(cluster.directory, 'backup');
+    await cluster.json(['backup', 'save', backup]);
+    await cluster.json(['backup', 'verify', backup]);
   });
-}
+});

@@ -3,16 +3,15 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import { until } from '../../process/support/cluster.mjs';
-import { byTier } from '../../process/support/tier.mjs';
 import { textOf } from '../../web/support/people.mjs';
 
 const ALARM_PATIENCE_MS = 900_000;
 
-// An alarm waits five minutes, so that a reboot mails nobody. Only the long tier has that time.
+// An alarm waits five minutes, so that a reboot mails nobody. Shortens that wait to 20 seconds.
 export async function hastenAlarms(hosts) {
   const dropIn = '/etc/systemd/system/conclave-mail@hive.service.d';
   await Promise.all(
-    byTier(hosts, []).map((host) =>
+    hosts.map((host) =>
       host.run(
         `mkdir -p ${dropIn}; cat >${dropIn}/override.conf
     systemctl daemon-reload; systemctl restart conclave-mail@hive`,
