@@ -1,0 +1,63 @@
+# Runs .ci/run on Debian 12, for ci.yml and nightly.yml.
+name: Debian
+
+on:
+  workflow_call:
+    inputs:
+      part:
+        description: A name from `tests/run --parts`. Without it, the checks of a change run.
+        type: string
+        default: ''
+
+permissions:
+  contents: read
+
+jobs:
+  run:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: debian:bookworm
+      options: --privileged --init # the tests make namespaces and mounts
+    env:
+      CACHED: |
+        ~/.cache/ccache
+        ~/.cache/conclave
+    steps:
+      - name: Install what the actions need
+        run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends ca-certificates git zstd
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the tests build earlier releases
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20 # the client package needs it, and Debian 12 has 18
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - uses: actions/cache/restore@v4
+        with:
+          path: ${{ env.CACHED }}
+          key: checks-${{ github.sha }}
+          restore-keys: checks-
+      - run: .ci/run ${PART:+--part "$PART"}
+        env:
+          PART: ${{ inputs.part }}
+      - uses: actions/cache/save@v4
+        if: inputs.part == '' # a cache for each part would exceed the repository's quota
+        with:
+          path: ${{ env.CACHED }}
+          key: checks-${{ github.sha }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: failure-${{ inputs.part || 'checks' }}-${{ github.run_attempt }}
+          path: |
+            build/*.log
+            build/*/junit-*.xml
+            build/*/*runs/findings
