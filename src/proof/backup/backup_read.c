@@ -11,6 +11,7 @@
 #include "common/base/bounded_file.h"
 #include "common/base/buffer.h"
 #include "common/base/memory.h"
+#include "common/codec/utf8.h"
 #include "common/json/entry_line.h"
 
 #define BASE64_VARIANT sodium_base64_VARIANT_URLSAFE_NO_PADDING
@@ -55,7 +56,7 @@ static bool add_bytes(struct reading *reading, const json_t *value)
 {
     size_t size = json_string_length(value);
     size_t got = 0;
-    if (!json_is_string(value)) {
+    if (!json_is_string(value) || !codec_ascii_valid(slice_of(json_string_value(value), size))) {
         return false;
     }
     uint8_t *at = buffer_reserve(&reading->bytes, size + 1);
