@@ -21,8 +21,10 @@
 
 /* libical 4 allocates recurrence rules, and counts their references. */
 #if ICAL_MAJOR_VERSION >= 4
+#define SONAME                  "libical.so.4.0"
 #define RECURRENCE_FUNCTIONS(F) F(icalrecurrencetype_new_from_string) F(icalrecurrencetype_unref)
 #else
+#define SONAME                  "libical.so.3"
 #define RECURRENCE_FUNCTIONS(F) F(icalrecurrencetype_from_string)
 #endif
 
@@ -82,13 +84,7 @@ static const char *start(struct scope *scope)
     if (started) {
         return NULL;
     }
-#if ICAL_MAJOR_VERSION >= 4
-    const char *name =
-        scope_format(scope, "libical.so.%d.%d", ICAL_MAJOR_VERSION, ICAL_MINOR_VERSION);
-#else
-    const char *name = "libical.so.3";
-#endif
-    if (!library_load(name, symbols, sizeof symbols / sizeof symbols[0], &lib, reason)) {
+    if (!library_load(SONAME, symbols, sizeof symbols / sizeof symbols[0], &lib, reason)) {
         return scope_format(scope, "%s (install the package libical%d)", reason,
                             ICAL_MAJOR_VERSION);
     }
