@@ -21,7 +21,7 @@ static const char *try_start(struct raft *raft)
     }
     if (raft->configuration.servers != metadata.configuration.servers) {
         raft_configuration_close(&metadata.configuration);
-        return "it manages memory like the development branch";
+        return "it manages memory differently";
     }
     return NULL;
 }
@@ -39,7 +39,7 @@ bool core_check(char problem[LIBRARY_PROBLEM_BYTES])
         return true;
     }
     (void)snprintf(problem, LIBRARY_PROBLEM_BYTES,
-                   "this libraft %d.%d.%d cannot be used, because %s: install the release 0.22.1",
-                   RAFT_VERSION_MAJOR, RAFT_VERSION_MINOR, RAFT_VERSION_RELEASE, reason);
+                   "this libraft is not the release 0.22.1, because %s: install that release",
+                   reason);
     return false;
 }
