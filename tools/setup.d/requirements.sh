@@ -94,6 +94,7 @@ describe_unmet() { # ROW
     [[ $below = - ]] || text+=" but below $below"
     if version=$(installed_version "$kind" "$name" "$from"); then
         text+="; $version is installed"
+        [[ $kind != program ]] || text+=" as $(type -P "$name")"
     elif has_apt && read -r _ version < <(find_offer "$package" - -); then
         text+="; apt has $version"
     elif [[ $kind != package ]]; then

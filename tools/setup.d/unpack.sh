@@ -67,6 +67,7 @@ provide_lib25519() {
     if [[ -e $LIBRARY_DIR/lib25519.so.1 && -e $LIBRARY_DIR/lib25519-1.source ]] || is_installed lib25519-1; then
         return 0
     elif is_offered lib25519-1 -; then
+        [[ $EUID -eq 0 ]] || sudo -n true 2>/dev/null || return 1 # it is optional, so it is not worth asking for a password
         install_packages lib25519-1
         return
     fi
@@ -95,6 +96,7 @@ provide_belenios() {
     read_trixie || die "the tests need belenios-tool 3, but apt lacks it, and could not read Debian 13 from this system's mirror"
     mapfile -t libraries < <(apt-cache "${trixie[@]}" depends --recurse --important belenios-tool | grep -E '^z?lib')
     unpack_from_trixie "$SERVER_DIR/belenios" belenios-tool "${libraries[@]}" || die "apt could not download belenios-tool (see above)"
+    [[ $EUID -ne 0 ]] || chown -R --reference="$TOP/build" "$SERVER_DIR"
     loader=$(cd "$SERVER_DIR" && find belenios/usr/lib -type f -name 'ld-linux*' -print -quit)
     cat >"$SCRATCH/belenios-tool" <<END
 #!/bin/sh
