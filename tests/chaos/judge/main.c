@@ -200,7 +200,7 @@ static void check_agreement(const struct history *history)
 
 int main(int argc, char **argv)
 {
-    struct history history;
+    static struct history history; /* never freed, so it must stay reachable for LeakSanitizer */
     if (argc != 3) {
         (void)fprintf(stderr, "usage: chaos-judge HISTORY FINALS\n");
         return 2;
