@@ -109,6 +109,9 @@ conclave_find(ZLIB zlib)
 conclave_find(EVENT_OPENSSL libevent_openssl)
 if(BUILD_TESTING)
     conclave_find(CMOCKA cmocka)
+    if(CMOCKA_VERSION VERSION_GREATER_EQUAL 2) # it deprecates assertions whose replacements cmocka 1 lacks
+        target_compile_definitions(PkgConfig::CMOCKA INTERFACE CMOCKA_DISABLE_DEPRECATION_WARNINGS)
+    endif()
     conclave_find(FUSE fuse3)
 endif()
 
