@@ -14,7 +14,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { availableParallelism, homedir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 
-const lastRelease = '432eb99b';
+const lastRelease = '681e00bf5';
 const monthMs = 30 * 24 * 3600 * 1000;
 const top = resolve(import.meta.dirname ?? new URL('.', import.meta.url).pathname, '..');
 process.chdir(top);
