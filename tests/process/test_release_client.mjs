@@ -53,6 +53,18 @@ const paramsSince4 = (scenario, index) => {
   };
 };
 
+const paramsSince6 = (scenario) => {
+  const [meeting, group] = [{ id: scenario.id('weekly') }, { group: 'chair' }];
+  return {
+    'ask.list': {}, 'cluster.logo': {}, 'cluster.restorers': {}, 'constitution.list': {}, 'departure.list': {}, 'link.list': {}, 'member.count': {},
+    'node.tokens': {}, 'notice.list': {}, 'recovery.list': {}, 'text.withholdings': {}, 'trustee.list': {},
+    'group.get': group, 'group.holders': group, 'group.list': {}, 'text.find': { of: scenario.id('ada') }, 'text.search': { q: 'soup' },
+    'meeting.attendance': meeting, 'meeting.business': meeting, 'meeting.occurrences': { ...meeting, limit: 1 }, 'meeting.revisions': meeting,
+    'meeting.sitting': meeting, 'meeting.sittings': meeting,
+    'command.check': { author: 'chair', kind: 'poll.close', body: secondClient.encode({ id: scenario.id('lunch') }) },
+  };
+};
+
 // Returns params for every method that reads. `index` is the entry of a ballot.
 const paramsOf = (scenario, index) => ({
   hello: {}, status: {}, 'cluster.get': {}, 'node.list': {}, watch: {},
@@ -66,13 +78,25 @@ const paramsOf = (scenario, index) => ({
   'log.read': { from: index, limit: 1 },
   'record.checkpoint': {}, 'record.receipt': { index, position: 0 }, 'record.proof': { leaf: 1, to: 5 }, 'record.leaves': { from: 1, limit: 1 },
   ...(version >= 4 && paramsSince4(scenario, index)),
+  ...(version >= 6 && paramsSince6(scenario)),
 });
+
+// These methods write, or need a session, a signature, a constitution or a hidden poll, which the scenario lacks.
+const NOT_CALLED = /^(submit|prove|key\.whose|node\.credentials|host\..*|.*\.original|constitution\.(check|get)|poll\.(box|ceremony|key|rankings|steps)|trustee\.work)$/;
+
+function documentedMethods() {
+  if (version >= 6) {
+    const page = fs.readFileSync(path.join(releaseSource, 'docs/reference/PROTOCOL.md'), 'utf8');
+    return page.split('<!-- methods: ')[1].match(/(?<=^#### `)[a-z.]+/gm);
+  }
+  const page = fs.readFileSync(path.join(releaseSource, 'docs/PROTOCOL.md'), 'utf8');
+  const table = /<!-- (?:roles: printed|methods: written by tools\/(?:dev\/)?reference) -->([^]*?)\n\n/.exec(page)[1];
+  return table.match(/(?<=^\| `)[a-z.]+(?=`)/gm);
+}
 
 // Calls each method in the release's PROTOCOL.md that reads. Returns a list of [method, answer].
 async function callAll(cluster, scenario) {
-  const page = fs.readFileSync(path.join(releaseSource, 'docs/PROTOCOL.md'), 'utf8');
-  const table = /<!-- (?:roles: printed|methods: written by tools\/(?:dev\/)?reference) -->([^]*?)\n\n/.exec(page)[1];
-  const methods = [...table.matchAll(/^\| `([a-z.]+)`/gm)].map(([, method]) => method).filter((method) => !['submit', 'prove'].includes(method));
+  const methods = documentedMethods().filter((method) => !NOT_CALLED.test(method));
   const params = paramsOf(scenario, Number(scenario.steps.get('vote, again').index));
   assert.deepEqual(Object.keys(params).sort(), methods.sort(), 'methods in the PROTOCOL.md of the release');
   const client = await secondClient.Client.connect(cluster.endpoint(await cluster.leader()));
@@ -171,12 +195,15 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     }
   });
 
-  const upgraded = await cluster.json(['cluster', 'upgrade'], { programs: release });
-  assert.ok(Number(upgraded.result.rules) > version);
+  const raises = Number((await cluster.json(['status'])).nodes[0].status.rules_max) > version;
+  if (raises) {
+    const upgraded = await cluster.json(['cluster', 'upgrade'], { programs: release });
+    assert.ok(Number(upgraded.result.rules) > version);
+  }
 
   await t.test("the release's second client passes the release's test", async () => {
     const { status, out, error } = await run(process.execPath,
-      ['--import', path.join(support, 'release_second_client.mjs'), path.join(releaseSource, 'tests/process/second_client.mjs')],
+      ['--import', path.join(support, 'release_second_client.mjs'), path.join(releaseSource, 'tests/process', version >= 6 ? 'test_second_client.mjs' : 'second_client.mjs')],
       { environment: { CONCLAVE_SOURCE_DIR: releaseSource, CONCLAVE_BIN_DIR: binaryDirectory, CONCLAVE_RUNNING: JSON.stringify(cluster), NODE_TEST_CONTEXT: '' } });
     assert.equal(status, 0, `broken promise: clients written from the PROTOCOL.md of the release\n${out}${error}`);
   });
@@ -187,7 +214,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
   });
 
   const [underLatest, byNew] = await runScenarios(
-    { cluster, programs: release, tag: 'tag-c', name: "the release's conclave, new nodes", canReplay: false },
+    { cluster, programs: release, tag: 'tag-c', name: "the release's conclave, new nodes", canReplay: !raises },
     { cluster, programs: binaryDirectory, tag: 'tag-d', name: 'the new conclave' },
   );
 
@@ -244,6 +271,6 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     await runProgram(cluster.directory, flags, { endpoint: cluster.endpoint(2), poll: 'library', member: scenario.id('ada'), key: scenario.key('ada') });
   });
 
-  await t.test("the release's open ballots for a sealed poll stay out of the log", () => voteOpenly(cluster, release, secondClient));
+  if (version < 5) await t.test("the release's open ballots for a sealed poll stay out of the log", () => voteOpenly(cluster, release, secondClient));
   t.diagnostic(`${Math.round((Date.now() - started) / 1000)} s`);
 });

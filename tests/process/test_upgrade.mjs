@@ -20,6 +20,7 @@ const oldGiven = process.env.CONCLAVE_OLD_BIN_DIR;
 const nodes = [1, 2, 3];
 const oldVersion = Number(process.env.CONCLAVE_OLD_VERSION ?? 2);
 const latest = 6; // the latest state machine version of the new programs
+const raises = oldVersion < latest; // otherwise only the programs change
 const passing = new Set(['no_leader', 'not_leader', 'unknown_outcome', 'busy', 'rate_limited', 'shutting_down']);
 
 // Casts ballots for all voters, one after the other for each voter, on connections to any node,
@@ -165,24 +166,26 @@ test('one version replaces another and is replaced again, under load', { timeout
     await roll('new', async (node) => {
       if (node === 3) return;
       await lead(node); // a new program among old ones
-      await refused(waits);
-      await refused(waits, [3]); // through a follower with the old program
+      if (raises) {
+        await refused(waits);
+        await refused(waits, [3]); // through a follower with the old program
+      }
       await lead(3); // an old program among new ones
-      await refused(waits);
+      if (raises) await refused(waits);
       if (oldGiven) { // old and new nodes must store the same replies, or one of them is quarantined
         const { secondClient } = await import('./support/release_second_client.mjs');
         await refuseAll(cluster, `mixed-${node}`, secondClient);
         if (before >= 4) await runAssembly(new Scenario({ cluster, programs: programs.old, tag: `assembly-${node}`, name: 'old and new nodes' }));
         await isHealthy();
       }
-      assert.match((await cluster.conclave(['status'])).out, new RegExp(`state machine version ${before}; version ${latest} waits for .*node 3 supports version ${before}`));
+      if (raises) assert.match((await cluster.conclave(['status'])).out, new RegExp(`state machine version ${before}; version ${latest} waits for .*node 3 supports version ${before}`));
     });
   });
 
   await t.test('all programs are new: the old version is still in force, and status says that all nodes are ready for the new one', async () => {
     assert.deepEqual(await rulesOf(), { in_force: String(before), ready: String(latest) });
     const page = await cluster.conclave(['status']);
-    assert.match(page.out, new RegExp(`state machine version ${before}; all nodes support version ${latest}: upgrade with conclave cluster upgrade`));
+    if (raises) assert.match(page.out, new RegExp(`state machine version ${before}; all nodes support version ${latest}: upgrade with conclave cluster upgrade`));
     const { text } = await until('the metrics', () => cluster.http(1, '/metrics'));
     assert.match(text, new RegExp(`^conclave_rules ${before}$`, 'm'));
     assert.match(text, new RegExp(`^conclave_rules_known ${latest}$`, 'm'));
@@ -196,8 +199,9 @@ test('one version replaces another and is replaced again, under load', { timeout
     assert.equal(await rulesInForce(), before);
   });
 
-  await t.test('forward again: a node that is down is waited for', async () => {
-    await roll('new');
+  await t.test('forward again', () => roll('new'));
+
+  if (raises) await t.test('a node that is down is waited for', async () => {
     await cluster.local('stop', '2');
     await refused(/node 2 \(127\.0\.0\.1:\d+\) is not connected: start it/);
     if (before === 2) { // features of the later version do not exist yet, and the message says what to do
@@ -219,7 +223,7 @@ test('one version replaces another and is replaced again, under load', { timeout
     await isHealthy();
   });
 
-  await t.test('a chair upgrades the cluster to the new version', async () => {
+  if (raises) await t.test('a chair upgrades the cluster to the new version', async () => {
     if (before < 5) {
       const named = await cluster.conclave(['cluster', 'address', '3', '--peer', 'localhost:7103', '--client', 'localhost:7203']);
       assert.match(named.error, /--peer localhost:7103: host names need state machine version 5, and the cluster runs version/);
@@ -268,7 +272,7 @@ test('one version replaces another and is replaced again, under load', { timeout
     }
   });
 
-  await t.test('an old program refuses to start, and says what to do', async () => {
+  if (raises) await t.test('an old program refuses to start, and says what to do', async () => {
     await cluster.local('stop', '3');
     cluster.programs = programs.old;
     const result = await cluster.local('restart', '3').then(() => null, (error) => error.message);
@@ -291,7 +295,9 @@ test('one version replaces another and is replaced again, under load', { timeout
   assert.equal(proofs.length, 3); // ada voted twice
   const verified = await cluster.json(['verify', '--export', file, ...proofs], { endpoints: '127.0.0.1:1' });
   assert.equal(Number(verified.receipts), 3);
-  if (oldGiven) { // conclave-rules-2 has the new auditor
+  if (!raises) {
+    await cluster.json(['verify', '--export', file, ...proofs], { endpoints: '127.0.0.1:1', programs: programs.old });
+  } else if (oldGiven) { // conclave-rules-2 has the new auditor
     const tooOld = await old(['verify', '--export', file], { endpoints: '127.0.0.1:1' });
     assert.equal(tooOld.status, 1, tooOld.error);
     assert.match(tooOld.error, new RegExp(`from here on the cluster decides by rules later than ${before}, which this program does not know: verify it with a newer one`));

@@ -16,6 +16,20 @@ import {
 } from '../web/support/browser.mjs';
 import { linkIn } from '../web/support/people.mjs';
 
+async function upgrade(cluster) {
+  await cluster.local('down');
+  cluster.programs = binaryDirectory;
+  await cluster.local('up');
+}
+
+async function openReceipt(page, site) {
+  await page.goto(`${site}/verify`);
+  const button = await waitFor(page, 'the stored receipt', () =>
+    globalThis.document.querySelector('main li button'),
+  );
+  await button.click();
+}
+
 test('what a browser has stored', async (t) => {
   const cluster = await Cluster.start(t, 3, {
     web: true,
@@ -60,18 +74,11 @@ test('what a browser has stored', async (t) => {
   const link = await linkIn(before, 'Link for Mira');
   await before.close();
 
-  await cluster.local('down');
-  cluster.programs = binaryDirectory;
-  await cluster.local('up');
+  await upgrade(cluster);
 
   const page = await open(browser, `${site}/people/invite`);
   assert.equal(await linkIn(page, 'Link for Mira'), link);
-  await page.goto(`${site}/verify`);
-  await (
-    await waitFor(page, 'the stored receipt', () =>
-      globalThis.document.querySelector('main li button'),
-    )
-  ).click();
+  await openReceipt(page, site);
   await sees(page, 'The ballot was signed with the key in this browser.');
   await page.goto(`${site}/polls/dinner`);
   await press(page, 'Cast my vote: No');
@@ -80,3 +87,62 @@ test('what a browser has stored', async (t) => {
   assert.deepEqual([a, why], ['no', 'Too late.']);
   assert.deepEqual(page.faults, []);
 });
+
+async function vote(page, answer) {
+  await (await fieldOf(page, answer)).evaluate((field) => field.click());
+  await press(page, `Cast my vote: ${answer}`);
+  await sees(page, 'Your receipt proves');
+}
+
+if (Number(process.env.CONCLAVE_OLD_VERSION) >= 6) {
+  test('a shared browser has both members, their languages, and the trust anchor', async (t) => {
+    const programs = process.env.CONCLAVE_OLD_BIN_DIR;
+    const cluster = await Cluster.start(t, 3, { web: true, programs });
+    const site = cluster.webUrl();
+    const browser = await launch(t);
+    const invite = async (name) =>
+      (await cluster.json(['invite', '--name', name, '--id', name.toLowerCase(), '--site', site]))
+        .items[0].link;
+    const links = [await invite('Anna'), await invite('Bert')];
+    await cluster.json('poll open tea --title Tea --for 1h --question q,title=Tea?'.split(' '));
+
+    const anna = await open(browser, links[0]);
+    await press(anna, 'Join as Anna');
+    await vote(anna, 'Yes');
+    const anchor = await waitFor(anna, 'the anchor', () =>
+      Object.keys(globalThis.localStorage).find((name) => name.includes('anchor')),
+    ).then((handle) => handle.jsonValue());
+    await anna.close();
+    const bert = await open(browser, links[1]);
+    await sees(bert, 'both stay signed in');
+    await bert.select('select.language', 'de');
+    await press(bert, 'Als Bert beitreten');
+    await sees(bert, 'Ich bin Anna');
+    await bert.close();
+
+    await upgrade(cluster);
+
+    const page = await open(browser, `${site}/polls/tea`);
+    await press(page, 'Ich bin Anna');
+    await sees(page, 'Signed in as Anna');
+    await openReceipt(page, site);
+    await sees(page, 'The ballot was signed with the key in this browser.');
+    await page.goto(`${site}/polls/tea`);
+    await press(page, 'I’m Bert');
+    await sees(page, 'Ich bin Anna');
+    await page.select('select.language', 'en');
+    await sees(page, 'You vote as Bert.');
+    await vote(page, 'No');
+    const { items } = await cluster.json(['ballot', 'list', 'tea']);
+    assert.deepEqual(
+      items.map(({ member, answers }) => `${member} ${answers[0].a}`),
+      ['anna yes', 'bert no'],
+    );
+
+    // The checks above have used the release's anchor, because a damaged one in its place fails them.
+    await page.evaluate((name) => globalThis.localStorage.setItem(name, '"damaged"'), anchor);
+    await openReceipt(page, site);
+    await sees(page, 'Not proven:');
+    assert.deepEqual(page.faults, []);
+  });
+}

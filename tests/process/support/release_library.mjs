@@ -6,6 +6,7 @@ import { binaryDirectory, run, sourceDirectory } from './cluster.mjs';
 import { releaseSource } from './release_second_client.mjs';
 
 const release = process.env.CONCLAVE_OLD_BIN_DIR;
+const version = Number(process.env.CONCLAVE_OLD_VERSION);
 const compiler = process.env.CC ?? 'gcc';
 
 async function succeed(file, args, options) {
@@ -44,15 +45,19 @@ export async function installLibrary(directory) {
 const allowProbe = (code) => code.replace(/^static void commands_are_sent_again_byte_for_byte\(.*?^}/ms,
   (test) => test.replaceAll('(two, 0', '(two, fake_node_request_count(two) - 1'));
 
+// Removes the test of client/library/guard.h, which is no part of the installed library.
+const withoutGuard = (code) => code.replace(/^\/\* A guard that .*?(?=^static void commands_have_a_limit)/ms, '').replace(/.*\(one_forked_node_.*/, '');
+
 // Runs the release's unit tests of libconclave with the installed library. Their support code needs internal libraries of the release.
 export async function runUnitTests(directory, flags) {
   const tests = path.join(releaseSource, 'tests');
   const support = ['unit/support/client_calls.c', 'unit/support/fake_node.c', 'support/loop.c'].map((file) => path.join(tests, file));
-  const internal = ['client', 'net', 'tls', 'auth', 'codec', 'base'].map((layer) => path.join(release, `libconclave_${layer}.a`));
+  const internal = [version >= 6 ? 'library' : 'client', 'net', 'tls', 'auth', 'codec', 'base'].map((layer) => path.join(release, `libconclave_${layer}.a`));
   const others = await pkgConfig(['cmocka', 'libuv']);
   await Promise.all(['test_client', 'test_client_commands'].map(async (name) => {
     const program = path.join(directory, name);
-    fs.writeFileSync(`${program}.c`, allowProbe(fs.readFileSync(path.join(tests, 'unit', `${name}.c`), 'utf8')));
+    const read = (folder) => fs.readFileSync(path.join(tests, folder, `${name}.c`), 'utf8');
+    fs.writeFileSync(`${program}.c`, version >= 6 ? withoutGuard(read('unit/client/library')) : allowProbe(read('unit')));
     await succeed(compiler, ['-std=c17', '-D_GNU_SOURCE', '-w', '-o', program, `${program}.c`, ...support, ...flags, ...internal,
       ...flags, ...others, '-I', path.join(releaseSource, 'src'), '-I', tests, '-I', path.join(tests, 'unit')]);
     await succeed(program, []);
