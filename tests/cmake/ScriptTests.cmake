@@ -39,6 +39,14 @@ add_script_tests(chaos chaos process)
 add_script_test(recorded process "${TEST_DIR}/recorded/run")
 add_script_test(recorded_gateway process "${TEST_DIR}/recorded/run" --gateway voting proof notify)
 
+# Replays the stored logs of a release's scenarios, for releases/test_stored_histories. Not installed.
+add_executable(scenario-replay "${TEST_DIR}/releases/support/scenario_replay.c")
+target_link_libraries(scenario-replay PRIVATE conclave_governance)
+# Only a release links the recorder. It is compiled here so that it still fits the next one.
+add_library(scenario-record OBJECT "${TEST_DIR}/releases/support/scenario_record.c")
+target_link_libraries(scenario-record PRIVATE conclave_test_support)
+add_dependencies(unit-tests scenario-replay scenario-record)
+
 # These take 15 to 30 minutes in the long tier. The simulator's campaign computes on several processors.
 set_tests_properties(process/test_sim_seeds process/test_trustee_chaos journeys/test_lose_a_host PROPERTIES TIMEOUT 3600)
 set_tests_properties(process/test_sim_seeds PROPERTIES PROCESSORS 4)
@@ -49,11 +57,11 @@ function(add_release_test NAME VERSION SCRIPT)
     add_script_test(${NAME} process "${TEST_DIR}/${FOLDER}/run" --release ${VERSION} ${SCRIPT})
 endfunction()
 
-foreach(VERSION 3 4)
+foreach(VERSION 3 4 6)
     add_release_test(process/test_upgrade_release_${VERSION} ${VERSION} test_upgrade.mjs)
     add_release_test(process/test_release_client_${VERSION} ${VERSION} test_release_client.mjs)
 endforeach()
-foreach(VERSION 3 4 5)
+foreach(VERSION 3 4 5 6)
     add_release_test(releases/test_new_histories_${VERSION} ${VERSION} test_new_histories.mjs)
 endforeach()
 add_release_test(process/test_one_host_release_5 5 test_one_host.mjs)
@@ -72,3 +80,4 @@ add_release_test(journeys/test_restore_release 5 test_restore_release.mjs)
 add_release_test(journeys/test_upgrade 5 test_upgrade.mjs)
 add_release_test(releases/test_election_upgrade 5 test_election_upgrade.mjs)
 add_release_test(releases/test_browser_storage 5 test_browser_storage.mjs)
+add_release_test(releases/test_browser_storage_6 6 test_browser_storage.mjs)

@@ -1,11 +1,13 @@
 // Lets a release write the archives in stored/ that are missing. Archives are never replaced.
 //
-//   tests/releases/run --release 5 store.mjs
+//   tests/releases/run --release 6 store.mjs
 import test from 'node:test';
 import { writeDeployment } from './support/deployment.mjs';
 import { isStored, pack, scratch } from './support/files.mjs';
 import { generate } from './support/generated.mjs';
 import { writeHistory } from './support/history.mjs';
+import { writeScenarios } from './support/scenarios.mjs';
+import { writeServices } from './support/services.mjs';
 
 const programs = process.env.CONCLAVE_OLD_BIN_DIR;
 const version = Number(process.env.CONCLAVE_OLD_VERSION);
@@ -19,7 +21,7 @@ function store(kind, write) {
   });
 }
 
-// The nodes' addresses are in their logs, so each kind of archive has ports that no other test uses.
+// The nodes' addresses are in their logs, so each file of tests has ports that no other one uses.
 store('history', (t, directory) =>
   writeHistory(directory, { programs, version, seed: 1, polls: 14, portBase: 10_400 }),
 );
@@ -27,8 +29,16 @@ if (version >= 5) {
   store('deployment', (t, directory) =>
     writeDeployment(t, directory, { programs, portBase: 10_700 }),
   );
-  // In release 5, this seed has a constitution and a secret poll.
-  store('generated', (t, directory) =>
-    generate(directory, programs, '--seed=24', '--commands=500'),
+  // Both seeds have a constitution and hidden polls. Seed 24 begins under version 5.
+  store('generated', (t, directory) => {
+    for (const seed of version >= 6 ? [1, 24] : [24])
+      generate(directory, programs, `--seed=${seed}`, '--commands=500');
+  });
+}
+if (version >= 6) {
+  store('services', (t, directory) => writeServices(t, directory, { programs, portBase: 10_700 }));
+  store('scenarios', (t, directory) => writeScenarios(t, directory, { programs, hidden: false }));
+  store('hidden-scenarios', (t, directory) =>
+    writeScenarios(t, directory, { programs, hidden: true }),
   );
 }

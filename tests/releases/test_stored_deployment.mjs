@@ -2,5 +2,11 @@
 import test from 'node:test';
 import { checkDeployment } from './support/deployment.mjs';
 import { unpack } from './support/files.mjs';
+import { checkServices } from './support/services.mjs';
 
-test('the hosts and members of release 5', (t) => checkDeployment(t, unpack('deployment-5')));
+for (const version of [5, 6]) {
+  test(`the hosts and members of release ${version}`, (t) =>
+    checkDeployment(t, unpack(`deployment-${version}`)));
+}
+
+test('the services of release 6', (t) => checkServices(t, unpack('services-6')));

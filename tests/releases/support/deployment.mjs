@@ -186,7 +186,7 @@ export async function writeDeployment(t, directory, { programs, portBase }) {
 
 // Returns the hosts an hour after they were stored, so that no poll or certificate has ended.
 // Settings have absolute paths, which must follow the files into their new directory.
-function reopen(directory) {
+export function reopen(directory) {
   const read = () => JSON.parse(fs.readFileSync(path.join(directory, 'made.json'), 'utf8'));
   const before = read().directory;
   for (const file of execFileSync('grep', ['-rlIF', before, directory], { encoding: 'utf8' })
@@ -199,11 +199,11 @@ function reopen(directory) {
   const hosts = new Deployment({ directory, base: made.portBase, environment: clock.environment });
   hosts.offsetMs = made.timeMs + 3_600_000 - Date.now();
   clock.set(hosts.offsetMs);
-  return { hosts, relayFiles: made.relay };
+  return { hosts, made };
 }
 
 export async function checkDeployment(t, directory) {
-  const { hosts, relayFiles } = reopen(directory);
+  const { hosts, made } = reopen(directory);
   t.after(() => hosts.end());
 
   await t.test("the hosts' settings start every service", async () => {
@@ -222,7 +222,7 @@ export async function checkDeployment(t, directory) {
     const relay = Object.assign(new Relay(), {
       tls: 'starttls',
       address: '127.0.0.1',
-      files: relayFiles,
+      files: made.relay,
     });
     await relay.listen();
     t.after(() => relay.close());

@@ -20,7 +20,13 @@ export const scratch = () => fs.mkdtempSync(`${root}/`);
 export function pack(name, directory) {
   const leftOut = ['*.log', '*.err', '*.out', '*.pid'].map((pattern) => `--exclude=${pattern}`);
   // A large dictionary finds what the nodes' files have in common.
-  const options = ['--sparse', '--owner=0', '--group=0', '--use-compress-program=xz -8'];
+  const options = [
+    '--sparse',
+    '--sort=name',
+    '--owner=0',
+    '--group=0',
+    '--use-compress-program=xz -8',
+  ];
   execFileSync('tar', ['-cf', archiveOf(name), ...options, ...leftOut, '-C', directory, '.']);
 }
 
