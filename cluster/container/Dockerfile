@@ -1,13 +1,23 @@
-# Builds the image of Conclave in two stages. The first builds the Debian package. The second contains the package, its dependencies, and
-# conclave-container with the programs that it calls. compose.yml and the Helm chart use this image for all their parts.
+# Builds the image of Conclave: the Debian package, its dependencies, and conclave-container with the programs that it calls. compose.yml and
+# the Helm chart use this image for all their parts. /.dockerignore lists the files that the build sees.
 #
 #   docker build -t conclave:VERSION -f cluster/container/Dockerfile .
-FROM debian:trixie-slim AS build
+
+# The compiler and the libraries stay in the cache when the sources change.
+FROM debian:trixie-slim AS tools
 WORKDIR /src
-COPY . .
-# This step installs git, which gives the version of a clone.
+COPY tools/setup tools/
+COPY tools/setup.d tools/setup.d
 RUN tools/setup --packages
-RUN tools/packages --out /packages debian
+
+# Replaces git's history with the version, so that `git fetch` causes no compilation.
+FROM tools AS sources
+COPY . .
+RUN tools/version >/tmp/version && mv /tmp/version .version && rm -rf .git
+
+FROM tools AS build
+COPY --from=sources /src .
+RUN tools/packages --out /packages debian && rm -rf build
 
 FROM debian:trixie-slim
 COPY --from=build /packages/conclave_*.deb /tmp/
