@@ -1,23 +1,16 @@
-// Lets the real Compose read cluster/container/compose.yml, and runs the services that it describes, without Docker.
+// Runs cluster/container/compose.yml with the newest Compose and podman, through changes of settings and losses of volumes.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
-import { run, sourceDirectory, until } from '../process/support/cluster.mjs';
-import { Assembly, request, troublesIn, untroubled, votersIn } from './support/assembly.mjs';
+import { run, until } from '../process/support/cluster.mjs';
+import { request, troublesIn, untroubled, votersIn } from './support/assembly.mjs';
 import { Compose } from './support/compose.mjs';
-import { Machine } from './support/machine.mjs';
-
-const file = path.join(sourceDirectory, 'cluster/container/compose.yml');
-
-test('the file needs the name of the first officer', async () => {
-  const { status, error } = await run('docker-compose', ['--file', file, '--env-file', '/dev/null', 'config'], { environment: { OFFICER: '' } });
-  assert.notEqual(status, 0);
-  assert.match(error, /set OFFICER/);
-});
+import { Machine, podman } from './support/machine.mjs';
 
 test('the life of a Compose project', async (t) => {
-  const machine = new Machine(t);
+  const machine = await Machine.start(t);
+  await podman('tag', 'conclave:built', 'conclave:local');
   const compose = new Compose(machine);
   const relay = await machine.relay(t, 'vote:a $ecret');
   const mail = () => ({ RELAY: relay.url, RELAY_LOGIN: relay.login, RELAY_CA: relay.ca, MAIL_FROM: 'vote@example.org', OFFICER_MAIL: 'alice@example.org' });
@@ -25,16 +18,13 @@ test('the life of a Compose project', async (t) => {
   let code, offsite;
   const backup = () => compose.container('backup');
   const voters = (count) => votersIn(() => compose.container('backup'), count);
-  const erase = (...volumes) => { for (const volume of volumes) fs.rmSync(compose.volume(volume), { recursive: true }); };
-  const assembly = new Assembly(machine.directory, {
-    node: () => `${compose.address('node2')}:7201`,
-    gateway: () => compose.gateway(),
-  });
-  const healthy = async () => {
-    for (const [name, { healthcheck }] of Object.entries(compose.services)) {
-      if (healthcheck) await until(`${name} is healthy`, async () => (await compose.container(name).exec(healthcheck.test.slice(1))).status === 0);
-    }
+  const erase = (...volumes) => compose.shell(`docker volume rm ${volumes.map((name) => `conclave_${name}`).join(' ')}`);
+  const assembly = compose.assembly();
+  // Without systemd, podman runs a health check only on request.
+  const healthy = async (...services) => {
+    for (const name of services) await until(`${name} is healthy`, async () => (await run('podman', ['healthcheck', 'run', `conclave-${name}-1`])).status === 0);
   };
+  const mailerLogs = (pattern) => until(`${pattern} in the log`, async () => pattern.test(await compose.shell('docker compose logs mailer 2>&1')));
 
   await machine.story(t, {
     'three nodes found and join, the gateway encrypts once PROXIES is gone, and the officer votes through it': async () => {
@@ -43,11 +33,9 @@ test('the life of a Compose project', async (t) => {
       await compose.down();
       await compose.up();
       assert.deepEqual(await voters(3), [1, 2, 3]);
-      await healthy();
+      await healthy('node1', 'node2', 'node3', 'web');
       for (const name of ['web', 'backup']) assert.equal((await compose.container(name).exec(['test', '-w', '/var/tmp'])).status, 0, name);
-      const printing = compose.start('setup1', ['invitation']);
-      assert.equal(await printing.ended, 0, printing.log);
-      await assembly.begin(/https:\/\/localhost:8443\/\S+/.exec(printing.log)[0], fs.readFileSync(path.join(compose.volume('backup'), 'ca.pem')));
+      await assembly.begin(await compose.invitation(), compose.ca());
       await assembly.vote('alice', 'yes');
       await untroubled(backup);
     },
@@ -56,7 +44,7 @@ test('the life of a Compose project', async (t) => {
       await compose.down();
       await compose.up(five());
       assert.deepEqual(await voters(5), [1, 2, 3, 4, 5]);
-      await healthy();
+      await healthy('node1', 'node2', 'node3', 'node4', 'node5', 'web');
       await assembly.vote('bob', 'yes');
       await assembly.count('trip');
     },
@@ -66,12 +54,12 @@ test('the life of a Compose project', async (t) => {
       await assembly.useLibraries(relay, 'https://localhost:8443');
     },
 
-    'a wrong password is logged, and a new one is tested': async () => {
+    'a missing sender and a wrong password are logged, and a new password is tested': async () => {
       relay.login = 'vote:another';
-      await compose.remove('mailer');
+      await compose.up({ ...five(), MAIL_FROM: '' });
+      await mailerLogs(/set MAIL_FROM in .env/);
       await compose.up({ ...five(), RELAY_LOGIN: 'vote:mistyped' });
-      await until('the refusal', () => /wrong password[^]*the mailer listens/.test(compose.container('mailer').log));
-      await compose.remove('mailer');
+      await mailerLogs(/wrong password[^]*the mailer listens/);
       await compose.up(five());
       await relay.next('alice@example.org', /test/i);
     },
@@ -91,19 +79,19 @@ test('the life of a Compose project', async (t) => {
       const [{ key }] = JSON.parse(await assembly.conclave(['cluster', 'tokens', '--json'])).items;
       await assembly.conclave(['cluster', 'end-token', key]);
       await compose.remove('node1', 'setup1');
-      erase('node1');
-      assert.equal(await compose.start('setup1').ended, 4);
-      const [, making, storing] = /with: conclave (.*) \| docker compose run --rm -T setup1 (\w+)/.exec(compose.container('setup1').log);
-      assert.equal(await compose.start('setup1', [storing], '').ended, 1);
-      assert.equal(await compose.start('setup1', [storing], await assembly.conclave(making.split(' '))).ended, 0);
-      await compose.up(five());
+      await erase('node1');
+      const refused = await compose.attempt('docker compose run --rm setup1');
+      assert.equal(refused.status, 4, refused.error);
+      const [, making, storing] = /with: conclave (.*) \| (docker compose .*)/.exec(refused.error);
+      assert.equal((await compose.attempt(storing, '')).status, 1);
+      await compose.shell(storing, await assembly.conclave(making.split(' ')));
       assert.deepEqual(await voters(5), [2, 3, 4, 5, 6]);
       await assembly.vote('carol', 'no');
       await assembly.count('lunch');
     },
 
     'Prometheus has the alerts, and scrapes all parts and a verified backup': async () => {
-      const ask = async (page) => JSON.parse((await request({ host: compose.address('prometheus'), port: 9090, path: `/api/v1/${page}` })).text).data;
+      const ask = async (page) => JSON.parse((await request({ host: '127.0.0.1', port: 9090, path: `/api/v1/${page}` })).text).data;
       const value = async (query) => (await ask(`query?query=${encodeURIComponent(query)}`)).result[0]?.value[1];
       const saved = await backup().exec(['conclave-container', 'backup']);
       assert.equal(saved.status, 0, saved.out + saved.error);
@@ -136,15 +124,16 @@ test('the life of a Compose project', async (t) => {
 
     'no second cluster is founded while a backup of the first exists': async () => {
       await compose.down();
-      erase('token', 'host1', 'node1', 'trustee1');
-      assert.equal(await compose.start('setup1').ended, 1);
-      assert.match(compose.container('setup1').log, /has a cluster's backup/);
+      await erase('token', 'host1', 'node1', 'trustee1');
+      const { status, error } = await compose.attempt('docker compose run --rm setup1');
+      assert.equal(status, 1);
+      assert.match(error, /has a cluster's backup/);
     },
 
     'after the loss of all volumes, the copy and a recovery code bring back votes and addresses': async () => {
       const cluster = fs.readdirSync(compose.volume('backups')).find((name) => /^[0-9a-f]{32}$/.test(name));
-      await compose.down();
-      erase(...fs.readdirSync(machine.directory).flatMap((name) => /^volume-(.*)/.exec(name)?.[1] ?? []));
+      await compose.shell('docker compose down --volumes');
+      assert.doesNotMatch(await podman('volume', 'ls'), /conclave_/);
       await compose.up({ ...mail(), ...offsite, SITE: 'https://vote.example.org', RESTORE: cluster, RESTORE_KEY: code });
       assert.deepEqual(await voters(3), [1, 2, 3]);
       await untroubled(backup);

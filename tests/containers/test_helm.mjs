@@ -52,7 +52,7 @@ function defineType(kubernetes, kind) {
 }
 
 test('the life of a release', async (t) => {
-  const machine = new Machine(t);
+  const machine = await Machine.start(t);
   const kubernetes = await Kubernetes.start(t, machine.directory, 'club');
   const relay = await machine.relay(t, 'vote:a $ecret');
   let kubelet, web, notes, cluster;
@@ -145,7 +145,7 @@ test('the life of a release', async (t) => {
       await assembly.vote('alice', 'yes');
       await untroubled(() => pod(0).containers.get('backup'));
       await until('healthy from outside', async () => /: healthy\n[^]*not asked directly/.test((await assembly.attempt(['status'])).out));
-      for (const secret of [await token(), invitation.split('#')[1]]) assert.ok(!machine.logs().includes(secret), 'a log has a secret');
+      for (const secret of [await token(), invitation.split('#')[1]]) assert.ok(!kubelet.logs().includes(secret), 'a log has a secret');
       assert.equal((await pod(1).containers.get('web').exec(['find', '/data', '-mindepth', '1', '-maxdepth', '1', '!', '-empty'])).out, '/data/web\n');
       for (const name of ['web', 'backup']) assert.equal((await pod(1).containers.get(name).exec(['test', '-w', '/var/tmp'])).status, 0, name);
     },
@@ -166,7 +166,7 @@ test('the life of a release', async (t) => {
       await assembly.useLibraries(relay, `https://${host}`);
       await untroubled(() => pod(0).containers.get('backup'));
       assert.equal(relay.all('alice@example.org', /test/i).length, 1);
-      assert.ok(!machine.logs().includes('$ecret'), 'a log has the password');
+      assert.ok(!kubelet.logs().includes('$ecret'), 'a log has the password');
     },
 
     'a node is not stopped while the quorum depends on it': async () => {

@@ -5,43 +5,37 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { sourceDirectory, until } from '../process/support/cluster.mjs';
-import { Assembly, untroubled, votersIn } from './support/assembly.mjs';
+import { untroubled, votersIn } from './support/assembly.mjs';
 import { Compose } from './support/compose.mjs';
 import { Kubelet } from './support/kubelet.mjs';
 import { Kubernetes } from './support/kubernetes.mjs';
-import { Machine, must } from './support/machine.mjs';
+import { Machine, podman } from './support/machine.mjs';
 
-const release = process.env.CONCLAVE_OLD_BIN_DIR;
-const oldSource = path.join(release, 'source');
-const oldPackage = (
-  await must(path.join(sourceDirectory, 'tests/hosts/support/package'), [release])
-).trim();
+const oldSource = path.join(process.env.CONCLAVE_OLD_BIN_DIR, 'source');
 
 test('the volumes of the release', async (t) => {
-  const machine = new Machine(t);
+  const machine = await Machine.start(t);
   const relay = await machine.relay(t);
 
   await machine.story(t, {
     'come up with the new Compose file': async () => {
-      const compose = new Compose(machine, oldSource);
+      const compose = new Compose(machine);
       const backup = () => compose.container('backup');
-      const assembly = new Assembly(machine.directory, {
-        node: () => `${compose.address('node2')}:7201`,
-        gateway: () => compose.gateway(),
-      });
-      machine.build(oldSource, oldPackage);
-      await compose.up();
-      await votersIn(backup, 3);
-      const printing = compose.start('setup1', ['invitation']);
-      assert.equal(await printing.ended, 0, printing.log);
-      await assembly.begin(
-        /https:\S+/.exec(printing.log)[0],
-        fs.readFileSync(path.join(compose.volume('backup'), 'ca.pem')),
+      const assembly = compose.assembly();
+      // The release asks for more open files than some machines allow.
+      const limits = path.join(machine.directory, 'limits.json');
+      const node = { ulimits: { nofile: 16384 } };
+      fs.writeFileSync(
+        limits,
+        JSON.stringify({ services: { node1: node, node2: node, node3: node } }),
       );
+      await podman('tag', 'conclave:release', 'conclave:0.1.0');
+      await compose.up({ COMPOSE_FILE: `${oldSource}/cluster/container/compose.yml:${limits}` });
+      await votersIn(backup, 3);
+      await assembly.begin(await compose.invitation(), compose.ca());
       await compose.down();
 
-      machine.build();
-      compose.source = sourceDirectory;
+      await podman('tag', 'conclave:built', 'conclave:local');
       await compose.up({
         RELAY: relay.url,
         RELAY_CA: relay.ca,
@@ -74,7 +68,7 @@ test('the volumes of the release', async (t) => {
           undefined,
           100,
         );
-      machine.build(oldSource, oldPackage);
+      kubelet.image = 'conclave:release';
       await kubernetes.helm(
         'install',
         'hive',
@@ -85,7 +79,7 @@ test('the volumes of the release', async (t) => {
       await podsWith('node');
       await votersIn(backup, 3);
 
-      machine.build();
+      kubelet.image = 'conclave:built';
       await kubernetes.helm(
         'upgrade',
         'hive',

@@ -1,129 +1,100 @@
-// Runs the services that the real Compose finds in compose.yml on a Machine.
-import assert from 'node:assert/strict';
+// Runs `docker compose` in cluster/container of the clone, against the engine of a Machine.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { sourceDirectory } from '../../process/support/cluster.mjs';
-import { DOCKERFILE, IMAGE_USER, must } from './machine.mjs';
+import { run } from '../../process/support/cluster.mjs';
+import { Assembly } from './assembly.mjs';
+import { CLONE, containerNamed, must } from './machine.mjs';
 
-const OWN_DIRECTORIES = /install -d -o \d+ -g \d+ (.*)/.exec(DOCKERFILE)[1].split(' ');
+const DIRECTORY = path.join(CLONE, 'cluster/container');
+
+const inspect = (type, name, format) =>
+  execFileSync('podman', [type, 'inspect', `--format=${format}`, name], {
+    encoding: 'utf8',
+  }).trim();
 
 export class Compose {
-  running = new Map(); // {container, network} by service
+  #options;
 
-  constructor(machine, source = sourceDirectory) {
-    Object.assign(this, { machine, source });
+  // `plugins` is the directory with the program docker-compose.
+  constructor(machine, plugins = process.env.CONCLAVE_COMPOSE_NEWEST) {
+    this.directory = fs.mkdtempSync(path.join(machine.directory, 'user-'));
+    fs.writeFileSync(
+      path.join(this.directory, 'config.json'),
+      JSON.stringify({ cliPluginsExtraDirs: [plugins] }),
+    );
+    this.#options = {
+      directory: DIRECTORY,
+      environment: { DOCKER_CONFIG: this.directory },
+      timeoutMs: 600_000,
+    };
   }
 
+  // Runs lines of shell. Returns {status, out, error}.
+  attempt(lines, input) {
+    return run('bash', ['-ec', lines], { ...this.#options, input });
+  }
+
+  // Runs lines of shell, which must succeed. Returns their output.
+  shell(lines, input) {
+    return must('bash', ['-ec', lines], { ...this.#options, input });
+  }
+
+  up(settings) {
+    const lines = Object.entries({ OFFICER: 'alice', ...settings }).map(
+      ([name, value]) => `${name}='${value}'\n`,
+    );
+    fs.writeFileSync(path.join(DIRECTORY, '.env'), lines.join(''));
+    return this.shell('docker compose up --detach');
+  }
+
+  down() {
+    return this.shell('docker compose down');
+  }
+
+  remove(...services) {
+    return this.shell(`docker compose rm --stop --force ${services.join(' ')}`);
+  }
+
+  async invitation() {
+    return /https:\/\/localhost:8443\/\S+/.exec(
+      await this.shell('docker compose run --rm setup1 invitation'),
+    )[0];
+  }
+
+  container(service) {
+    return containerNamed(`conclave-${service}-1`);
+  }
+
+  // Returns the directory of a volume.
   volume(name) {
-    return path.join(this.machine.directory, `volume-${name}`);
+    return inspect('volume', `conclave_${name}`, '{{.Mountpoint}}');
   }
 
-  // A named volume is made at its first use, with the owner and mode that its directory has in the image.
-  #mountOf({ type, source, target, read_only: readOnly = false }) {
-    const from = type === 'bind' ? source : this.volume(source);
-    const isNew = type === 'volume' && fs.mkdirSync(from, { recursive: true });
-    if (isNew && [...OWN_DIRECTORIES, '/prometheus'].includes(target))
-      fs.chownSync(from, IMAGE_USER, IMAGE_USER);
-    if (isNew && target === '/var/tmp') fs.chmodSync(from, 0o1777);
-    return { from, to: target, readOnly };
+  ca() {
+    return fs.readFileSync(path.join(this.volume('backup'), 'ca.pem'));
   }
 
-  // Starts a service. With `words`, this is `docker compose run`.
-  start(name, words, input) {
-    const { image, entrypoint, command, environment, volumes } = this.services[name];
-    const mounts = volumes.map((volume) => this.#mountOf(volume));
-    const network = this.machine.connect();
-    let line = [...(entrypoint ?? []), ...(words ?? command ?? [])];
-    if (image.startsWith('prom/prometheus:')) {
-      mounts.push({
-        from: execFileSync('bash', ['-c', 'realpath "$(type -P prometheus)"'], {
-          encoding: 'utf8',
-        }).trim(),
-        to: '/usr/local/bin/prometheus',
-      });
-      line = [
-        'prometheus',
-        '--config.file=/etc/prometheus/prometheus.yml',
-        '--storage.tsdb.path=/prometheus',
-      ];
-    }
-    const container = this.machine.start({
-      name,
-      network,
-      command: line,
-      environment,
-      mounts,
-      input,
-    });
-    if (words === undefined) {
-      this.machine.name(name, network.address);
-      this.running.set(name, { container, network });
-    }
-    return container;
-  }
-
-  // Starts the services that do not run, each after those that it depends on have succeeded.
-  async up(variables) {
-    const environment = { OFFICER: 'alice', ...variables };
-    const options = [
-      '--file',
-      path.join(this.source, 'cluster/container/compose.yml'),
-      '--env-file',
-      '/dev/null',
-      'config',
-      '--format',
-      'json',
-    ];
-    const config = await must('docker-compose', options, { environment });
-    this.services = JSON.parse(config.split('$$').join('$')).services; // the output is a Compose file again, in which $ is escaped
-    const missing = Object.keys(this.services).filter(
-      (name) => this.container(name)?.status !== null,
-    );
-    const needs = (name) => Object.entries(this.services[name].depends_on ?? {});
-    for (const name of missing) if (needs(name).length === 0) this.start(name);
-    await Promise.all(
-      missing
-        .filter((name) => needs(name).length > 0)
-        .map(async (name) => {
-          for (const [other, { condition }] of needs(name)) {
-            assert.equal(condition, 'service_completed_successfully');
-            assert.equal(await this.container(other).ended, 0, this.container(other).log);
-          }
-          this.start(name);
-        }),
-    );
-  }
-
-  async remove(...names) {
-    await Promise.all(
-      names.map(async (name) => {
-        await this.container(name).stop();
-        this.machine.name(name, null);
-        this.machine.disconnect(this.running.get(name).network);
-        this.running.delete(name);
-      }),
-    );
-  }
-
-  // Returns the options of a request to the gateway, whose certificate is self-signed.
-  gateway(host = `localhost:${this.services.web.ports[0].published}`) {
+  // Returns the options of a request to the gateway's published port. Its certificate is self-signed.
+  gateway(host = 'localhost:8443') {
     return {
       protocol: 'https:',
-      host: this.address('web'),
-      port: this.services.web.ports[0].target,
+      host: '127.0.0.1',
+      port: 8443,
       rejectUnauthorized: false,
       headers: { Host: host },
     };
   }
 
-  down() {
-    return this.remove(...this.running.keys());
-  }
-  container(name) {
-    return this.running.get(name)?.container;
-  }
-  address(name) {
-    return this.running.get(name).network.address;
+  assembly() {
+    return new Assembly(this.directory, {
+      node: () =>
+        inspect(
+          'container',
+          'conclave-node2-1',
+          '{{.NetworkSettings.Networks.conclave_default.IPAddress}}:7201',
+        ),
+      gateway: () => this.gateway(),
+    });
   }
 }

@@ -1,19 +1,45 @@
-// Stands in for the scheduler, the kubelet, the volume driver and the cluster's DNS. It runs the pods that the API server has on a Machine, and
-// reports their readiness. Each new pod gets a new address.
+// Stands in for the scheduler, the kubelet and the volume driver. It runs the pods that the API server has with podman, and reports their
+// readiness. Each new pod gets a new address.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { until } from '../../process/support/cluster.mjs';
 import { request } from './assembly.mjs';
 import { API_PORT } from './kubernetes.mjs';
-import { IMAGE_USER, MACHINE_ADDRESS } from './machine.mjs';
+import { MACHINE_ADDRESS, containerNamed, podman } from './machine.mjs';
 
+const NETWORK = '10.79.0';
+// The chart's security context. Kubernetes adds no writable directory except /dev/shm.
+const RESTRICTED = ['--cap-drop=all', '--security-opt=no-new-privileges', '--read-only', '--read-only-tmpfs=false', '--tmpfs=/dev/shm', '--image-volume=ignore'];
 const ROUND_MS = 300;
 const RESTART_MS = 1000;
 
 const fieldOf = (object, { fieldPath }) => fieldPath.split('.').reduce((value, key) => value[key], object);
 const expand = (text, environment) => text.replace(/\$\((\w+)\)/g, (whole, name) => environment[name] ?? whole);
+
+class Container {
+  log = '';
+  status = null; // the exit status, once the container has ended
+
+  constructor(name, options) {
+    const child = spawn('podman', ['run', `--name=${name}`, ...options], { stdio: ['ignore', 'pipe', 'pipe'] });
+    Object.assign(this, { name, child }, containerNamed(name));
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => { this.log += data; });
+    this.ended = once(child, 'close').then(([status]) => { this.status = status ?? 137; return this.status; });
+  }
+
+  // Repeats the request, because podman may still be starting the container.
+  stop(graceSeconds) {
+    return until(`the end of ${this.name}`, async () => {
+      await podman('stop', '--ignore', `--time=${graceSeconds}`, this.name);
+      return this.status !== null;
+    });
+  }
+}
 
 class Pod {
   containers = new Map(); // the latest run of each container, by name
@@ -22,9 +48,10 @@ class Pod {
   stopping = false;
   volumes = new Map(); // the directory of each volume, by name
 
-  constructor({ kubernetes, machine }, object) {
-    Object.assign(this, { kubernetes, machine, object, name: object.metadata.name, network: machine.connect() });
-    this.address = this.network.address;
+  constructor({ kubernetes, machine, image, started }, object, address) {
+    Object.assign(this, { kubernetes, machine, image, started, object, address, name: object.metadata.name });
+    const { hostname, subdomain } = object.spec;
+    execFileSync('podman', ['pod', 'create', '--share=net,uts', '--share-parent=false', `--network=pods:ip=${address},alias=${hostname}.${subdomain}`, this.name]);
   }
 
   async #project(directory, { serviceAccountToken, configMap, downwardAPI }) {
@@ -64,10 +91,14 @@ class Pod {
   }
 
   #start({ name, command, args = [], volumeMounts }, environment) {
-    const mounts = volumeMounts.map(({ name: volume, subPath = '', mountPath, readOnly = false }) =>
-      ({ from: path.join(this.volumes.get(volume), subPath), to: mountPath, readOnly }));
-    const words = [...command, ...args].map((word) => expand(word, environment));
-    const container = this.machine.start({ name: `${this.name}/${name}`, network: this.network, command: words, environment, mounts });
+    const { runAsUser, runAsGroup } = this.object.spec.securityContext;
+    const mounts = volumeMounts.map(({ name: volume, subPath = '', mountPath, readOnly }) =>
+      `--volume=${path.join(this.volumes.get(volume), subPath)}:${mountPath}:${readOnly ? 'ro' : 'rw'}`);
+    const variables = Object.entries(environment).map(([key, value]) => `--env=${key}=${value}`);
+    const [program, ...words] = [...command, ...args].map((word) => expand(word, environment));
+    const container = new Container(`${this.name}-${name}-${randomUUID().slice(0, 8)}`, [`--pod=${this.name}`, `--user=${runAsUser}:${runAsGroup}`,
+      ...RESTRICTED, ...mounts, ...variables, `--entrypoint=${program}`, this.image, ...words]);
+    this.started.push(container);
     this.containers.set(name, container);
     return container;
   }
@@ -83,11 +114,10 @@ class Pod {
   }
 
   async run() {
-    const { hostname, subdomain, securityContext, volumes, initContainers, containers } = this.object.spec;
-    assert.equal(securityContext.runAsUser, IMAGE_USER);
+    const { subdomain, securityContext, volumes, initContainers, containers } = this.object.spec;
+    assert.equal(securityContext.runAsUser, parseInt(await podman('image', 'inspect', '--format={{.User}}', this.image), 10));
     const { spec: service } = await this.kubernetes.call('GET', `services/${subdomain}`);
     assert.ok(service.clusterIP === 'None' && service.publishNotReadyAddresses && this.matches(service.selector), 'the pod has a name before it is ready');
-    this.machine.name(`${hostname}.${subdomain}`, this.address);
     await this.kubernetes.call('POST', `pods/${this.name}/binding`, { metadata: { name: this.name }, target: { kind: 'Node', name: 'machine' } });
     for (const volume of volumes) await this.#mount(volume);
     for (const spec of initContainers) await this.#keepRunning(spec, true);
@@ -121,16 +151,15 @@ class Pod {
   }
 
   async stop(isGraceful) {
-    const { hostname, subdomain, initContainers, containers } = this.object.spec;
+    const { terminationGracePeriodSeconds, initContainers, containers } = this.object.spec;
     Object.assign(this, { stopping: true, ready: false });
     await Promise.all([...initContainers, ...containers].map(async ({ name, lifecycle }) => {
       const container = this.containers.get(name);
       if (container?.status !== null) return;
       if (isGraceful && lifecycle) await container.exec(lifecycle.preStop.exec.command);
-      await container.stop(isGraceful ? 'SIGTERM' : 'SIGKILL');
+      await container.stop(isGraceful ? terminationGracePeriodSeconds : 0);
     }));
-    this.machine.name(`${hostname}.${subdomain}`, null);
-    this.machine.disconnect(this.network);
+    await podman('pod', 'rm', '--force', '--time=0', this.name);
   }
 }
 
@@ -138,6 +167,9 @@ export class Kubelet {
   pods = new Map();
   held = new Set(); // the names of pods that are not started for now
   error = null; // the first failure of the work in the background
+  image = 'conclave:built'; // for new pods, whichever image they name
+  started = []; // all containers so far
+  #nextAddress = 10;
   #ended = false;
 
   constructor(t, kubernetes, machine) {
@@ -149,6 +181,11 @@ export class Kubelet {
   end() {
     this.#ended = true;
     for (const pod of this.pods.values()) pod.stopping = true;
+    for (const { child } of this.started) child.kill('SIGKILL');
+  }
+
+  logs() {
+    return this.started.map(({ log }) => log).join('\n');
   }
 
   #watch(work) {
@@ -167,13 +204,14 @@ export class Kubelet {
   }
 
   async #loop() {
+    await podman('network', 'create', `--subnet=${NETWORK}.0/24`, 'pods');
     while (!this.#ended) {
       const known = new Map(this.pods); // a pod that is removed during the request may still be in its answer
       for (const object of (await this.kubernetes.call('GET', 'pods')).items) {
         const { name, deletionTimestamp } = object.metadata;
         const pod = known.get(name);
         if (pod === undefined && deletionTimestamp === undefined && !this.held.has(name) && !this.#ended) {
-          this.pods.set(name, new Pod(this, object));
+          this.pods.set(name, new Pod(this, object, `${NETWORK}.${this.#nextAddress++}`));
           this.#watch(this.pods.get(name).run());
         } else if (pod?.stopping === false && deletionTimestamp !== undefined) {
           this.#watch(this.#remove(pod, true));
