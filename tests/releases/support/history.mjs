@@ -171,15 +171,12 @@ async function refuseSimilarName(cluster) {
   assert.match(error, /similar is there already/);
 }
 
-// Even the node that was killed applies only the commands that its stored state lacks.
-async function expectKeptStates(cluster, exported) {
-  const total = linesOf(exported).flatMap(({ type, commands }) =>
-    type === 'batch' ? commands : [],
-  ).length;
-  for (const node of [1, 2, 3]) {
-    const { text } = await until('the metrics', () => cluster.http(node, '/metrics'));
-    const applied = Number(/^conclave_commands_applied_total (\d+)$/m.exec(text)[1]);
-    assert.ok(applied < total, `node ${node} has applied ${applied} of ${total} commands again`);
+// A node logs it if it discards its state. Not even the killed one may do that.
+function expectKeptStates(cluster) {
+  for (const name of ['node1.log', 'node2.log', 'node3.log']) {
+    const log = fs.readFileSync(path.join(cluster.data, name), 'utf8');
+    assert.match(log, /started/);
+    assert.doesNotMatch(log, /rebuil[dt]/);
   }
 }
 
@@ -230,10 +227,7 @@ export async function checkHistory(t, directory, version) {
     assert.equal(new Set(await cluster.digests()).size, 1);
     await cluster.json(['witness', file('witness'), '--once']);
   });
-  if (version >= 6)
-    await t.test('no node has replayed its whole log', () =>
-      expectKeptStates(cluster, file('export')),
-    );
+  if (version >= 6) await t.test('no node has rebuilt its state', () => expectKeptStates(cluster));
   if (version < 4) return;
   await t.test('a repeated import finds its poll', () => importAgain(cluster));
   await t.test('Anna is no old name of Ann', () => refuseSimilarName(cluster));
