@@ -43,7 +43,7 @@ add_script_test(recorded_gateway process "${TEST_DIR}/recorded/run" --gateway vo
 add_executable(scenario-replay "${TEST_DIR}/releases/support/scenario_replay.c")
 target_link_libraries(scenario-replay PRIVATE conclave_governance)
 # Only a release links the recorder. It is compiled here so that it still fits the next one.
-add_library(scenario-record OBJECT "${TEST_DIR}/releases/support/scenario_record.c")
+add_library(scenario-record OBJECT "${TEST_DIR}/releases/support/scenario_record.c" "${TEST_DIR}/releases/support/scenario_gaps.c")
 target_link_libraries(scenario-record PRIVATE conclave_test_support)
 add_dependencies(unit-tests scenario-replay scenario-record)
 
