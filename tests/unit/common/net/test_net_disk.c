@@ -213,7 +213,7 @@ static void start(struct world *world, unsigned i, struct disk_shown disk,
     peers_start(member->peers);
 }
 
-static void stop(struct world *world, unsigned i)
+static void stop_node(struct world *world, unsigned i)
 {
     struct member *member = &world->members[i];
     peers_close(member->peers, on_closed, member);
@@ -244,7 +244,7 @@ static int teardown(void **state)
     struct world *world = *state;
     for (unsigned i = 0; i < 2; i++) {
         if (world->members[i].peers != NULL) {
-            stop(world, i);
+            stop_node(world, i);
         }
     }
     net_close(world->net, on_net_closed, world);
@@ -331,7 +331,7 @@ static void test_a_caller_may_disconnect_while_its_disk_is_stored(void **state)
     start(world, 0, shown('1', "a"), NULL, 0);
     start(world, 1, shown('2', "ab"), NULL, 0);
     assert_true(loop_run_until(&world->loop, is_held, first, WAIT_MS));
-    stop(world, 1);
+    stop_node(world, 1);
     for (int i = 0; i < 20; i++) {
         (void)uv_run(&world->loop, UV_RUN_NOWAIT);
     }
@@ -354,11 +354,11 @@ static void test_an_old_copy_is_refused_after_a_restart(void **state)
     assert_true(loop_run_until(&world->loop, is_refused, second, WAIT_MS));
     assert_non_null(strstr(peers_refusal(second->peers), "start 2, but start 3 was seen"));
     assert_int_equal(status_of(second).error, NET_UNAUTHORISED);
-    stop(world, 1);
+    stop_node(world, 1);
     start(world, 1, shown('2', "abxyz"), NULL, 0);
     assert_true(loop_run_until(&world->loop, is_refused, second, WAIT_MS));
     assert_non_null(strstr(peers_refusal(second->peers), "two copies"));
-    stop(world, 1);
+    stop_node(world, 1);
     start(world, 1, shown('2', "abcd"), NULL, 0);
     assert_true(loop_run_until(&world->loop, is_connected, second, WAIT_MS));
     assert_string_equal(peers_refusal(second->peers), "");
@@ -384,7 +384,7 @@ static void test_a_snapshot_is_refused(void **state)
     assert_int_equal(peers_disks(first->peers, disks), 1);
     assert_true(disks[0].node_id == 2 && disks[0].disk.log_term == 3 &&
                 disks[0].disk.log_index == 7);
-    stop(world, 1);
+    stop_node(world, 1);
     disk = shown('2', "ab"); /* an earlier state of the disk */
     disk.log_term = 3;
     disk.log_index = 6;
@@ -392,11 +392,11 @@ static void test_a_snapshot_is_refused(void **state)
     assert_true(loop_run_until(&world->loop, is_refused, second, WAIT_MS));
     assert_non_null(strstr(peers_refusal(second->peers),
                            "node 2 had entry 7 in term 3 and comes back with 6 in term 3"));
-    stop(world, 1);
+    stop_node(world, 1);
     disk.log_index = 7;
     start(world, 1, disk, NULL, 0);
     assert_true(loop_run_until(&world->loop, is_connected, second, WAIT_MS));
-    stop(world, 1);
+    stop_node(world, 1);
     disk = shown('2', "abx"); /* still remembered, although the node was accepted in between */
     disk.log_term = disk.log_index = 3;
     start(world, 1, disk, NULL, 0);
@@ -418,19 +418,19 @@ static void test_token_of_a_first_disk(void **state)
     start(world, 1, shown('2', "a"), NULL, 0);
     assert_true(loop_run_until(&world->loop, is_unauthorised, second, WAIT_MS));
     assert_non_null(strstr(status_of(second).reason, "joins with the token of its ticket"));
-    stop(world, 1);
+    stop_node(world, 1);
     world->tokens[1] = "secre";
     start(world, 1, shown('2', "a"), NULL, 0);
     assert_true(loop_run_until(&world->loop, is_unauthorised, second, WAIT_MS));
     assert_int_equal(world->members[0].asked, 0);
-    stop(world, 1);
+    stop_node(world, 1);
     world->tokens[1] = "secret";
     start(world, 1, shown('2', "a"), NULL, 0);
     assert_true(loop_run_until(&world->loop, is_connected, second, WAIT_MS));
-    stop(world, 1);
+    stop_node(world, 1);
     start(world, 1, shown('x', "a"), NULL, 0); /* the same token with another disk */
     assert_true(loop_run_until(&world->loop, is_refused, second, WAIT_MS));
-    stop(world, 1);
+    stop_node(world, 1);
     world->tokens[1] = NULL;
     start(world, 1, shown('2', "ab"), NULL, 0);
     assert_true(loop_run_until(&world->loop, is_connected, second, WAIT_MS));

@@ -124,7 +124,7 @@ static bool member_closed(void *context)
     return ((struct member *)context)->closed;
 }
 
-static void stop(struct world *world, unsigned i)
+static void stop_node(struct world *world, unsigned i)
 {
     struct member *member = &world->members[i];
     peers_close(member->peers, on_closed, member);
@@ -142,7 +142,7 @@ static int teardown(void **state)
     struct world *world = *state;
     for (unsigned i = 0; i < NODES; i++) {
         if (world->members[i].peers != NULL) {
-            stop(world, i);
+            stop_node(world, i);
         }
         buffer_close(&world->members[i].last);
     }
@@ -277,7 +277,7 @@ static void test_a_returning_peer_is_reconnected(void **state)
     start(world, 1);
     await(world, 0, 2, true, NET_OK);
     assert_int_equal(world->members[0].losses[2], 0);
-    stop(world, 1);
+    stop_node(world, 1);
     await(world, 0, 2, false, NET_REFUSED);
     for (unsigned round = 0; round < 3; round++) {
         assert_int_equal(world->members[0].losses[2], 1 + round); /* reported once */
@@ -287,7 +287,7 @@ static void test_a_returning_peer_is_reconnected(void **state)
         await(world, 1, 1, true, NET_OK);
         expect_message(world, 1, 0, "again");
         expect_message(world, 0, 1, "again");
-        stop(world, 1);
+        stop_node(world, 1);
         await(world, 0, 2, false, NET_REFUSED);
     }
 }
@@ -309,10 +309,10 @@ static void test_another_disk_is_refused(void **state)
     start(world, 0);
     start(world, 1);
     await(world, 1, 1, true, NET_OK);
-    stop(world, 1);
+    stop_node(world, 1);
     start_as(world, 1, 'c', 'w');
     await(world, 1, 1, false, NET_UNAUTHORISED);
-    stop(world, 1);
+    stop_node(world, 1);
     start(world, 1);
     await(world, 1, 1, true, NET_OK);
 }
@@ -348,7 +348,7 @@ static void test_a_node_alone(void **state)
     peers_start(world->members[0].peers);
     assert_int_equal(peers_status(world->members[0].peers, status), 0);
     peers_send(world->members[0].peers, 1, slice_of_text("to myself"));
-    stop(world, 0);
+    stop_node(world, 0);
     assert_int_equal(world->members[0].messages, 0);
 }
 

@@ -213,7 +213,7 @@ static json_t *confirm_key(const char *officer, const char *member, const char *
                 machine_real_key(seed), keys_proof(member, seed));
 }
 
-static json_t *stop(const char *seed)
+static json_t *stop_by(const char *seed)
 {
     machine_sign_with(&audited, "dee", seed);
     return SEND("dee", "member.stop", "{'by':'%s'}", machine_real_key(seed));
@@ -248,7 +248,7 @@ static void only_officers_confirm_keys(void **state)
     FORGE("another key was waiting", confirm_key("ann", "dee", "false"));
 
     begin_wait();
-    OK(stop("dee"));
+    OK(stop_by("dee"));
     pass(30 * DAY);
     FORGE("less than 30 days before", confirm_key("ann", "dee", "next"));
 
@@ -267,14 +267,14 @@ static void only_older_keys_stop_a_recovery_and_they_stay(void **state)
     add_spare("code", "code");
     OK(remove_key("code"));
     begin_wait();
-    FORGE("its key had ended", stop("code"));
+    FORGE("its key had ended", stop_by("code"));
 
     recover();
-    FORGE("not older than the recovered one", stop("new"));
+    FORGE("not older than the recovered one", stop_by("new"));
 
     recover();
     pass(30 * DAY + 1);
-    FORGE("no recovery to stop", stop("dee"));
+    FORGE("no recovery to stop", stop_by("dee"));
 
     recover();
     FORGE("could still stop a recovery", remove_key("dee"));
@@ -324,7 +324,7 @@ static void a_key_needs_enough_officers_and_the_whole_wait(void **state)
     forge_timer(7 * DAY + 1, "granted", "without enough officers");
 
     begin_wait();
-    OK(stop("dee"));
+    OK(stop_by("dee"));
     forge_timer(7 * DAY + 1, "granted", "without enough officers");
 
     begin_wait();
