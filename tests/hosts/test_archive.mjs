@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
+import { makeCertificate } from '../process/support/certificate.mjs';
 import { Cluster } from '../process/support/cluster.mjs';
 import { Relay, SENDER } from '../web/support/mail.mjs';
 import { addTrial, bareRoot, makeArchive, must, passesWith, scratch } from './support/archive.mjs';
@@ -66,11 +67,12 @@ test("the system's certificates and name server", async (t) => {
   const relay = await Relay.start(t, scratch(), { name: 'DNS:relay.test' });
   const cluster = await Cluster.start(t, 3, { web: true });
   await cluster.local('up', '--https');
+  const unrelated = await makeCertificate(scratch(), 'unrelated', 'ed25519');
   const trusted = [relay.files.certificate, `${cluster.data}/gateway.pem`]
     .map((file) => fs.readFileSync(file))
     .join('');
   const conclave = (variables, line) =>
-    inside(root, ...variables, '/opt/bin/conclave', ...line.split(' '));
+    inside(root, ...variables, '/opt/bin/conclave', ...line.split(' '), '--timeout', '60s');
   const read = (variables) =>
     conclave(variables, `member list --endpoint ${cluster.webUrl().replace('http', 'https')}`);
   const send = (variables) =>
@@ -90,7 +92,7 @@ test("the system's certificates and name server", async (t) => {
     await t.test(system, async (subtest) => {
       fs.mkdirSync(path.dirname(root + file), { recursive: true });
       subtest.after(() => fs.rmSync(path.dirname(root + file), { recursive: true }));
-      fs.copyFileSync('/etc/ssl/certs/ca-certificates.crt', root + file);
+      fs.copyFileSync(unrelated.certificate, root + file);
       await assert.rejects(read(variables), /self.signed/);
       await assert.rejects(send(variables), /self.signed/);
       fs.appendFileSync(root + file, trusted);
