@@ -77,10 +77,11 @@ test('the archive, on a kernel with pages of 16 kB', async () => {
   const root = bareRoot(`${built}/root/guest`);
   addTrial(root, packaged(/linux-aarch64/));
   fs.writeFileSync(`${root}/init`, INIT, { mode: 0o755 });
+  // With -icount, the guest's clock counts its instructions, so a slow machine causes no timeouts.
   const boot = `find . | busybox cpio -o -H newc >"$1/initrd"
     mount --bind "$1" "$0/mnt"
     mount --rbind /dev "$0/dev"
-    exec chroot "$0" qemu-system-aarch64 -M virt -cpu neoverse-n1 -smp 2 -m 3G -nic none -nographic \\
+    exec chroot "$0" qemu-system-aarch64 -M virt -cpu neoverse-n1 -icount shift=0,sleep=off -m 3G -nic none -nographic \\
       -no-reboot -kernel /guest/kernel -initrd /mnt/initrd -append 'quiet panic=-1'`;
   const shown = await must('unshare', ['--mount', 'sh', '-ec', boot, `${built}/root`, scratch()], {
     directory: root,
