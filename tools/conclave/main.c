@@ -3,7 +3,7 @@
 
 #include "common/auth/process.h"
 #include "commands/commands.h"
-#include "common/base/archive.h"
+#include "common/base/bundle.h"
 #include "common/tls/tls.h"
 
 int main(int argc, char **argv)
@@ -16,6 +16,6 @@ int main(int argc, char **argv)
         (void)fputs("conclave: OpenSSL does not start\n", stderr);
         return 1;
     }
-    archive_start();
+    bundle_start();
     return cli_main(argc, argv);
 }

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "common/base/archive.h"
+#include "common/base/bundle.h"
 #include "common/tls/chain.h"
 #include "common/base/decimal.h"
 #include "common/base/portable.h"
@@ -269,8 +269,8 @@ static CURLcode set_trust(CURL *handle, const struct client_http_trust *trust)
     } else if (system_file != NULL) {
         SET(CURLOPT_CAINFO, system_file);
     }
-    if (archive_system_cas() != NULL) {
-        SET(CURLOPT_PROXY_CAINFO, archive_system_cas());
+    if (bundle_system_cas() != NULL) {
+        SET(CURLOPT_PROXY_CAINFO, bundle_system_cas());
     }
     if (trust != NULL && trust->certificate.size > 0) {
         SET(CURLOPT_SSLCERT_BLOB, BLOB(trust->certificate, CURL_BLOB_NOCOPY));

@@ -6,7 +6,7 @@
 #include <openssl/x509v3.h>
 #include <stdlib.h>
 
-#include "common/base/archive.h"
+#include "common/base/bundle.h"
 #include "common/tls/internal.h"
 
 STACK_OF(X509) * chain_parse(struct slice pem)
@@ -82,7 +82,7 @@ const char *chain_system_file(void)
     if (chosen != NULL && chosen[0] != '\0') {
         return chosen;
     }
-    return archive_system_cas();
+    return bundle_system_cas();
 }
 
 static bool trust_system(X509_STORE *store)

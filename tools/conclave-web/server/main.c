@@ -10,7 +10,7 @@
 #include "common/auth/auth.h"
 #include "common/auth/fast_verify.h"
 #include "common/auth/process.h"
-#include "common/base/archive.h"
+#include "common/base/bundle.h"
 #include "common/base/file_owner.h"
 #include "common/base/logger.h"
 #include "common/base/version.h"
@@ -285,7 +285,7 @@ int main(int argc, char **argv)
         (void)fputs("conclave-web: the process could not be set up\n", stderr);
         return EXIT_FAILED;
     }
-    archive_start();
+    bundle_start();
     if (argc == 2 && strcmp(argv[1], "--openapi") == 0) {
         return openapi_print(stdout) ? EXIT_STOPPED : EXIT_FAILED;
     }

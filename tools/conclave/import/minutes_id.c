@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "common/base/archive.h"
+#include "common/base/bundle.h"
 #include "common/codec/envelope.h"
 #include "common/codec/utf8.h"
 
@@ -107,9 +107,9 @@ bool minutes_id(const char *name, char *id, size_t size)
         return true;
     }
     /* The transliteration of "C.UTF-8" is the same on every machine. */
-    char *earlier = archive_locale_begin();
+    char *earlier = bundle_locale_begin();
     locale_t locale = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
-    archive_locale_end(earlier);
+    bundle_locale_end(earlier);
     if (locale == (locale_t)0) {
         return false;
     }

@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "common/base/archive.h"
+#include "common/base/bundle.h"
 #include "common/base/portable.h"
 #include "commands/host/reach.h"
 #include "shell/frame/program.h"
@@ -19,8 +19,8 @@
 /* Prefers the conclaved beside this program, so that both have the same version. */
 static const char *find_program(struct cli *cli)
 {
-    if (archive_programs() != NULL) {
-        return host_path(cli, archive_programs(), "conclaved");
+    if (bundle_programs() != NULL) {
+        return host_path(cli, bundle_programs(), "conclaved");
     }
     char *own = realpath("/proc/self/exe", NULL);
     const char *beside = own == NULL ? "" : host_path(cli, dirname(own), "conclaved");

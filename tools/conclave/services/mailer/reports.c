@@ -8,7 +8,7 @@
 #include "client/report/period.h"
 #include "client/report/timezone.h"
 #include "client/words/catalogue.h"
-#include "common/base/archive.h"
+#include "common/base/bundle.h"
 #include "common/base/clock.h"
 #include "services/mailer/letters.h"
 #include "shared/session/target.h"
@@ -115,8 +115,8 @@ void reports_make(struct mailer *mailer, struct answer fields, struct answer let
     }
     (void)snprintf(reports->key, sizeof reports->key, "%s", key_of(fields, letter));
     const char *program = portable_own_program("conclave");
-    if (archive_programs() != NULL) {
-        program = scope_format(scope, "%s/conclave", archive_programs());
+    if (bundle_programs() != NULL) {
+        program = scope_format(scope, "%s/conclave", bundle_programs());
     }
     /* The child finds the cluster as this process did: by these options, and the environment. */
     static const char *const passed[] = {"context", "cluster", "key", "ca", "cert", "cert-key"};

@@ -5,7 +5,7 @@
 #include <locale.h>
 #include <string.h>
 
-#include "common/base/archive.h"
+#include "common/base/bundle.h"
 
 /* Sets the user's locale. Returns true if it exists, and is UTF-8. */
 static bool set_own_locale(void)
@@ -18,11 +18,11 @@ bool text_start(void)
     if (set_own_locale()) {
         return true;
     }
-    char *earlier = archive_locale_begin();
+    char *earlier = bundle_locale_begin();
     bool own = set_own_locale();
     if (!own) {
         (void)setlocale(LC_CTYPE, "C.UTF-8"); /* for wcwidth; part of every glibc */
     }
-    archive_locale_end(earlier);
+    bundle_locale_end(earlier);
     return own;
 }

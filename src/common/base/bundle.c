@@ -1,5 +1,5 @@
-/* See archive.h. */
-#include "common/base/archive.h"
+/* See bundle.h. */
+#include "common/base/bundle.h"
 
 #include <iconv.h>
 #include <limits.h>
@@ -13,7 +13,7 @@
 
 #define LOADERS "/lib/conclave/loader/"
 
-static bool is_archive;
+static bool is_bundled;
 static char programs[PATH_MAX];
 static char charsets[PATH_MAX]; /* the directory of the converters and the locale */
 
@@ -34,7 +34,7 @@ static void restore(const char *variable, char *earlier)
     free(earlier);
 }
 
-void archive_start(void)
+void bundle_start(void)
 {
     char own[PATH_MAX] = "";
     if (readlink(portable_own_program(""), own, sizeof own - 1) < 0) {
@@ -44,7 +44,7 @@ void archive_start(void)
     if (end == NULL) {
         return;
     }
-    is_archive = true;
+    is_bundled = true;
     (void)snprintf(programs, sizeof programs, "%.*s/bin", (int)(end - own), own);
     (void)snprintf(charsets, sizeof charsets, "%.*s/lib/conclave/charsets", (int)(end - own), own);
 
@@ -57,12 +57,12 @@ void archive_start(void)
     restore("GCONV_PATH", earlier);
 }
 
-const char *archive_programs(void)
+const char *bundle_programs(void)
 {
-    return is_archive ? programs : NULL;
+    return is_bundled ? programs : NULL;
 }
 
-const char *archive_system_cas(void)
+const char *bundle_system_cas(void)
 {
     static const char *const files[] = {
         "/etc/ssl/certs/ca-certificates.crt",                /* Debian, Ubuntu, Arch, Gentoo */
@@ -71,7 +71,7 @@ const char *archive_system_cas(void)
         "/etc/ssl/ca-bundle.pem",                            /* SUSE */
         "/etc/ssl/cert.pem",                                 /* Alpine */
     };
-    for (size_t i = 0; is_archive && i < sizeof files / sizeof files[0]; i++) {
+    for (size_t i = 0; is_bundled && i < sizeof files / sizeof files[0]; i++) {
         if (access(files[i], R_OK) == 0) {
             return files[i];
         }
@@ -79,17 +79,17 @@ const char *archive_system_cas(void)
     return NULL;
 }
 
-char *archive_locale_begin(void)
+char *bundle_locale_begin(void)
 {
-    if (!is_archive) {
+    if (!is_bundled) {
         return NULL;
     }
     return point_to_charsets("LOCPATH");
 }
 
-void archive_locale_end(char *earlier)
+void bundle_locale_end(char *earlier)
 {
-    if (is_archive) {
+    if (is_bundled) {
         restore("LOCPATH", earlier);
     }
 }
