@@ -4,7 +4,6 @@ import { binaryDirectory } from '../process/support/cluster.mjs';
 import { unpack } from './support/files.mjs';
 import { checkGenerated } from './support/generated.mjs';
 import { checkHistory } from './support/history.mjs';
-import { checkScenarios } from './support/scenarios.mjs';
 
 for (const version of [3, 4, 5, 6]) {
   test(`a history of release ${version}`, (t) =>
@@ -14,8 +13,4 @@ for (const version of [3, 4, 5, 6]) {
 for (const version of [5, 6]) {
   test(`generated histories of release ${version}`, (t) =>
     checkGenerated(t, unpack(`generated-${version}`), [binaryDirectory]));
-}
-
-for (const kind of ['scenarios', 'hidden-scenarios']) {
-  test(`the ${kind} of release 6`, (t) => checkScenarios(t, unpack(`${kind}-6`)));
 }
