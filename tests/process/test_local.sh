@@ -42,12 +42,12 @@ up() { # NAME FLAG...: its exit status in $status, standard error in $said
 }
 
 # Returns 0 if the error names the HTTP port of a node, which the node opens first, and the process that uses it. Any node may fail first.
-# Only root can find the process, because a node hides its open files from other processes of its user.
+# A node hides its open files, so finding the process needs CAP_SYS_PTRACE. Root has that, except in a container.
 holds_port() {
     local n holder
     for n in 1 2 3; do
         holder=" (by the process with pid ${orphans[n - 1]})"
-        [[ $(id -u) = 0 ]] || holder=''
+        readlink "/proc/${orphans[n - 1]}/fd/0" >/dev/null || holder=''
         if [[ $status != 0 && $said == *"127.0.0.1:$((base + 200 + n)): it is in use$holder"* ]]; then
             return 0
         fi
