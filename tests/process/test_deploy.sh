@@ -57,7 +57,8 @@ while read -r library; do
     if [[ -z $owner ]] || ! grep -qwF -- "$owner" <<<"$relations"; then
         fail "conclave loads $library of $owner, which is neither needed nor recommended"
     fi
-done < <(grep -rhoE 'library_load\("[^"]+' "$source_dir/src" --include='*.c' | sed 's/.*"//')
+done < <(grep -rhoE 'library_load\("[^"]+' "$source_dir/src" --include='*.c' | sed 's/.*"//' &&
+    grep -aoE 'libical\.so[.0-9]+' "$work/unpacked/usr/bin/conclave") # its name depends on the build
 if [[ -d $source_dir/build/lib/conclave ]]; then
     diff -r "$source_dir/build/lib/conclave" "$work/unpacked/usr/lib/conclave" || fail "the package lacks Debian's lib25519, or its copyright"
 elif grep -qx VERSION_CODENAME=trixie /etc/os-release; then

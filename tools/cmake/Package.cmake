@@ -60,7 +60,8 @@ set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SHLIBDEPS ON)
 # The programs load libcurl, libical and libidn2 while they run, so dpkg-shlibdeps does not see them. Debian 13 renamed two of them, so both
 # names are listed. The certificates are those of mail relays and ACME servers.
-set(CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers, libcurl4t64 | libcurl4, libical3t64 | libical3, libidn2-0, tzdata, ca-certificates")
+string(REGEX MATCH "^[0-9]+" ICAL_MAJOR "${ICAL_VERSION}")
+set(CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers, libcurl4t64 | libcurl4, libical${ICAL_MAJOR}t64 | libical${ICAL_MAJOR}, libidn2-0, tzdata, ca-certificates")
 # `conclave host --also` runs ssh, and the gateway runs certbot if it gets its certificate by ACME. rclone copies backups.
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "openssh-client, certbot, rclone")
 # Debian 12 lacks lib25519, so its package has a private copy, and apt ignores the recommendation.
