@@ -6,7 +6,6 @@
 #include <stdint.h>
 
 #include <cmocka.h>
-#include <openssl/param_build.h>
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 #include <stdlib.h>
@@ -216,30 +215,33 @@ static void a_key_must_be_of_a_kind_that_browsers_have(void **state)
     assert_null(try_make((struct wish){.until = 800, .curve = "secp256k1"}));
 }
 
-/* Returns an RSA key whose "primes" are 2 to the power of `bits`, minus 1. */
+/* Appends 2 to the power of `bits`, minus 1. */
+static void push_mersenne(ASN1_SEQUENCE_ANY *fields, int bits)
+{
+    BIGNUM *number = BN_new();
+    ASN1_TYPE *field = ASN1_TYPE_new();
+    assert_true(BN_set_bit(number, bits) && BN_sub_word(number, 1));
+    ASN1_TYPE_set(field, V_ASN1_INTEGER, BN_to_ASN1_INTEGER(number, NULL));
+    assert_true(sk_ASN1_TYPE_push(fields, field) > 0);
+    BN_free(number);
+}
+
+/* Returns an RSA key whose first prime is 2 to the power of `bits`, minus 1. It is read from DER
+ * (RFC 8017, A.1.2), because EVP_PKEY_fromdata of OpenSSL 3.6 refuses it. */
 static EVP_PKEY *mersenne_key(int bits)
 {
-    static const char *const small[] = {"d", "rsa-exponent1", "rsa-exponent2", "rsa-coefficient1"};
-    BIGNUM *prime = BN_new(), *modulus = BN_new();
-    OSSL_PARAM_BLD *fields = OSSL_PARAM_BLD_new();
-    assert_true(BN_set_bit(prime, bits) && BN_sub_word(prime, 1) && BN_set_bit(modulus, 2048) &&
-                BN_sub_word(modulus, 1) && OSSL_PARAM_BLD_push_BN(fields, "n", modulus) &&
-                OSSL_PARAM_BLD_push_uint(fields, "e", 65537) &&
-                OSSL_PARAM_BLD_push_BN(fields, "rsa-factor1", prime) &&
-                OSSL_PARAM_BLD_push_uint(fields, "rsa-factor2", 3));
-    for (size_t i = 0; i < sizeof small / sizeof *small; i++) {
-        assert_true(OSSL_PARAM_BLD_push_uint(fields, small[i], 1));
+    /* version, n, e, d, p, q, two exponents and the coefficient */
+    const int field_bits[] = {0, 2048, 17, 1, bits, 2, 1, 1, 1};
+    ASN1_SEQUENCE_ANY *fields = sk_ASN1_TYPE_new_null();
+    for (size_t i = 0; i < sizeof field_bits / sizeof *field_bits; i++) {
+        push_mersenne(fields, field_bits[i]);
     }
-    OSSL_PARAM *params = OSSL_PARAM_BLD_to_param(fields);
-    EVP_PKEY_CTX *maker = EVP_PKEY_CTX_new_from_name(NULL, "RSA", NULL);
-    EVP_PKEY *key = NULL;
-    assert_true(EVP_PKEY_fromdata_init(maker) == 1 &&
-                EVP_PKEY_fromdata(maker, &key, EVP_PKEY_KEYPAIR, params) == 1);
-    EVP_PKEY_CTX_free(maker);
-    OSSL_PARAM_free(params);
-    OSSL_PARAM_BLD_free(fields);
-    BN_free(modulus);
-    BN_free(prime);
+    uint8_t *der = NULL;
+    int size = i2d_ASN1_SEQUENCE_ANY(fields, &der);
+    EVP_PKEY *key = d2i_PrivateKey(EVP_PKEY_RSA, NULL, &(const uint8_t *){der}, size);
+    assert_non_null(key);
+    OPENSSL_free(der);
+    sk_ASN1_TYPE_pop_free(fields, ASN1_TYPE_free);
     return key;
 }
 
