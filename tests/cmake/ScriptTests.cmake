@@ -39,7 +39,7 @@ add_script_tests(chaos chaos process)
 add_script_test(recorded process "${TEST_DIR}/recorded/run")
 add_script_test(recorded_gateway process "${TEST_DIR}/recorded/run" --gateway voting proof notify)
 
-# Replays the stored logs of a release's scenarios, for releases/test_stored_histories. Not installed.
+# Replays the stored logs of a release's scenarios, for releases/test_stored_scenarios. Not installed.
 add_executable(scenario-replay "${TEST_DIR}/releases/support/scenario_replay.c")
 target_link_libraries(scenario-replay PRIVATE conclave_governance)
 # Only a release links the recorder. It is compiled here so that it still fits the next one.
