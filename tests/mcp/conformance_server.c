@@ -44,7 +44,7 @@ static json_t *parse(const char *text, const char *argument)
 {
     json_error_t error;
     char json[4096];
-    char *insert = strstr(text, "%s");
+    const char *insert = strstr(text, "%s");
     int size = insert == NULL ? snprintf(json, sizeof json, "%s", text)
                               : snprintf(json, sizeof json, "%.*s%s%s", (int)(insert - text), text,
                                          argument, insert + 2);

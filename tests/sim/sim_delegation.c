@@ -183,7 +183,7 @@ static unsigned delegate_of(struct sim *sim, const struct sim_poll *poll, unsign
 static void lose(struct sim *sim, struct sim_poll *poll, enum sim_loss loss)
 {
     poll->lost[loss]++;
-    sim_count(sim, (enum sim_count)(SIM_vote_lost_no_ballot + loss));
+    sim_count(sim, (enum sim_count)(SIM_vote_lost_no_ballot + (unsigned)loss));
 }
 
 /* Gives an absent voter the answers of a delegate, without vetoes and reviews. */

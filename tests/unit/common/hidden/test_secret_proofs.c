@@ -144,8 +144,8 @@ static void a_changed_decryption_is_refused(void **state)
     struct ciphertext ciphertexts[] = {inputs[1], {CURVE_IDENTITY, CURVE_IDENTITY}};
     for (size_t i = 0; i < 2; i++) {
         struct decryption decryption;
-        struct slice words = slice_of(&decryption, sizeof decryption);
         decryption_make(&decryption, &election, election.key, ciphertexts[i], &share);
+        struct slice words = slice_of(&decryption, sizeof decryption);
         spoiled_words_expect_refusal(words, 5, decryption_accepted, &ciphertexts[i]);
         assert_false(decryption_accepted(words, &inputs[0]));
     }
