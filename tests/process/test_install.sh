@@ -99,7 +99,7 @@ by_cmake find_package -D CMAKE_PREFIX_PATH="$prefix"
 
 # Make a repository of the working tree, for FetchContent to clone.
 git init -q -b main "$work/repository"
-git -C "$source_dir" ls-files -z --cached --others --exclude-standard CMakeLists.txt include src tools/cmake tools/version |
+git -C "$source_dir" ls-files -z --cached --others --exclude-standard CMakeLists.txt include src tools/cmake tools/setup.d tools/version |
     (cd "$source_dir" && xargs -0 cp --parents -t "$work/repository")
 git -C "$work/repository" add --all
 git -C "$work/repository" -c user.name=test -c user.email=test@localhost commit -q -m all
