@@ -529,6 +529,20 @@ STORY(winners_of_an_upgrade_during_the_vote)
     expect_holders("board", "m1..m3");
 }
 
+/* An election that began under version 5 has not recorded its seats, so it can lose some. */
+STORY(winners_of_an_upgrade_are_skipped_if_their_seat_is_abolished)
+{
+    stage_restart_at(5);
+    found("m1");
+    open_vote(FIRST, "m2 m3");
+    upgrade();
+    amend("groups.board", "seats", "2");
+    vote("m4", "['m2']", FIRST);
+    count_vote(FIRST, "['m2','m3']");
+    expect_holders("board", "m1 m2");
+    expect_election(FIRST, "skipped", "['m3']");
+}
+
 STORY(winners_of_an_upgrade_during_the_runoff)
 {
     stage_restart_at(5);

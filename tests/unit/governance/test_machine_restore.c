@@ -112,6 +112,16 @@ static void the_restore_of_a_release_replays_as_it_was(void **state)
     machine_close(&audited);
 }
 
+static void a_code_restores_version_6_without_an_upgrade(void **state)
+{
+    (void)state;
+    assert_string_equal(keys_add_spare("chair", "code", "paper"), "ok");
+    machine_sign_with(&audited, "chair", "paper");
+    audited.upgrading_restores = false;
+    machine_audit_restore(&audited, "chair");
+    assert_string_equal(keys_outcome(json_array_get(audited.replies, 0)), "ok");
+}
+
 static void only_a_code_in_force_signs(void **state)
 {
     (void)state;
@@ -370,6 +380,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(polls_of_every_version_get_their_time_back),
         cmocka_unit_test(the_restore_of_a_release_replays_as_it_was),
+        KEYS_TEST(a_code_restores_version_6_without_an_upgrade),
         KEYS_TEST(only_a_code_in_force_signs),
         KEYS_TEST(a_settled_poll_waits_a_day_after_each_restore),
         KEYS_TEST(a_close_by_hand_shows_in_the_decision),
