@@ -37,6 +37,8 @@ async function hangGateway(_, club) {
   await club.hosts[0].run('systemctl kill --signal STOP conclave-web@hive conclave-node@hive');
   await club.isServedByAll();
   await club.hosts[0].run('systemctl kill --signal CONT conclave-node@hive');
+  const journal = await club.hosts[0].run('journalctl --sync; journalctl --unit conclave-web@hive');
+  assert.match(journal, /got SIGKILL.*watchdog_ms/);
 }
 
 test('a club loses its hosts, one at a time', async (t) => {
