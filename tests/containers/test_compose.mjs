@@ -24,6 +24,7 @@ test('the life of a Compose project', async (t) => {
   const healthy = async (...services) => {
     for (const name of services) await until(`${name} is healthy`, async () => (await run('podman', ['healthcheck', 'run', `conclave-${name}-1`])).status === 0);
   };
+  const savedCluster = () => fs.readdirSync(compose.volume('backups')).find((name) => /^[0-9a-f]{32}$/.test(name));
   const mailerLogs = (pattern) => until(`${pattern} in the log`, async () => pattern.test(await compose.shell('docker compose logs mailer 2>&1')));
 
   await machine.story(t, {
@@ -65,14 +66,25 @@ test('the life of a Compose project', async (t) => {
     },
 
     'a failed backup is a trouble, until it has been repeated': async () => {
-      const [parts] = fs.readdirSync(compose.volume('backups')).filter((name) => /^[0-9a-f]{32}$/.test(name))
-        .map((name) => path.join(compose.volume('backups'), name));
+      const parts = path.join(compose.volume('backups'), savedCluster());
       await compose.remove('backup');
       fs.chmodSync(parts, 0);
       await compose.up(five());
       await until('the trouble', async () => /backup/.test((await troublesIn(backup)).kinds));
       fs.chmodSync(parts, 0o700);
       await untroubled(backup);
+    },
+
+    'a first backup without the addresses is a trouble, until it has them': async () => {
+      const privatePart = path.join(compose.volume('backups'), savedCluster(), 'private');
+      await compose.remove('mailer');
+      fs.rmSync(privatePart);
+      await backup().exec(['conclave-container', 'backup']);
+      await until('the trouble', async () => /backup/.test((await troublesIn(backup)).kinds), undefined, 500);
+      await compose.remove('backup');
+      await compose.up(five());
+      await untroubled(backup);
+      assert.ok(fs.existsSync(privatePart));
     },
 
     'the first node loses its volume, and joins as a new node once the ended token is renewed': async () => {
@@ -93,6 +105,7 @@ test('the life of a Compose project', async (t) => {
     'Prometheus has the alerts, and scrapes all parts and a verified backup': async () => {
       const ask = async (page) => JSON.parse((await request({ host: '127.0.0.1', port: 9090, path: `/api/v1/${page}` })).text).data;
       const value = async (query) => (await ask(`query?query=${encodeURIComponent(query)}`)).result[0]?.value[1];
+      await mailerLogs(/is active(?![^]*the mailer listens)/); // it has restarted with the new node's key
       const saved = await backup().exec(['conclave-container', 'backup']);
       assert.equal(saved.status, 0, saved.out + saved.error);
       await until('seven targets', async () => await value('sum(up)') === '7', undefined, 250);
@@ -131,7 +144,7 @@ test('the life of a Compose project', async (t) => {
     },
 
     'after the loss of all volumes, the copy and a recovery code bring back votes and addresses': async () => {
-      const cluster = fs.readdirSync(compose.volume('backups')).find((name) => /^[0-9a-f]{32}$/.test(name));
+      const cluster = savedCluster();
       await compose.shell('docker compose down --volumes');
       assert.doesNotMatch(await podman('volume', 'ls'), /conclave_/);
       await compose.up({ ...mail(), ...offsite, SITE: 'https://vote.example.org', RESTORE: cluster, RESTORE_KEY: code });
@@ -139,6 +152,16 @@ test('the life of a Compose project', async (t) => {
       await untroubled(backup);
       assert.match((await backup().exec(['conclave-container', 'ask', 'tally', 'lunch'])).out, /2 of 3 in favour/);
       assert.equal((await assembly.askMailer('bob', 'settings')).zone, 'Asia/Calcutta');
+    },
+
+    'a restore says so if its backup lacks the addresses': async () => {
+      const cluster = await until('the first backup', savedCluster);
+      const privatePart = path.join(compose.volume('backups'), cluster, 'private');
+      await until('a complete backup', () => fs.existsSync(privatePart));
+      await compose.down();
+      await erase('token', 'host1', 'node1', 'trustee1', 'web', 'mail', 'backup');
+      fs.rmSync(privatePart);
+      assert.match(await compose.shell(`RESTORE=${cluster} docker compose run --rm setup1 2>&1`), /warning: the backup has no private part/);
     },
   });
 });

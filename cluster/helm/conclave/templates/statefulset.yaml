@@ -144,6 +144,9 @@ spec:
           command: [conclave-container, backups]
           env:
             - {name: CONCLAVE_BACKUP_HOURS, value: "{{ .Values.backupHours }}"}
+            {{- with $mail.relay }}
+            - {name: RELAY, value: {{ quote . }}}  # with mail, a backup needs the addresses
+            {{- end }}
             {{- include "conclave.offsite" . | nindent 12 }}
           ports:
             - {name: backup-metrics, containerPort: 7501}
