@@ -47,9 +47,9 @@ inside && first == "" { first = plain($0) }
 /(^|>)\[  PASSED  \] [0-9]+ test/ { good += number($0) }
 /(^|>)\[  FAILED  \] ([^ ]+: )?[0-9]+ test/ { bad += number($0) }
 /(^|>)\[  SKIPPED \] ([^ ]+: )?[0-9]+ test/ { left += number($0); listed = 1; next }
-/(^|>)# pass [0-9]+$/ { good += number($0) } # node --test
-/(^|>)# fail [0-9]+$/ { bad += number($0) }
-/(^|>)# skipped [0-9]+$/ { left += number($0) }
+/(^|>)(#|ℹ) pass [0-9]+$/ { good += number($0) } # node --test, which prints no TAP from version 23 on
+/(^|>)(#|ℹ) fail [0-9]+$/ { bad += number($0) }
+/(^|>)(#|ℹ) skipped [0-9]+$/ { left += number($0) }
 /(^|>)[0-9]+ passed, [0-9]+ failed, [0-9]+ skipped(<|$)/ {
     match($0, /[0-9]+ passed, [0-9]+ failed, [0-9]+ skipped/)
     split(substr($0, RSTART, RLENGTH), part, " ")
@@ -65,6 +65,12 @@ inside && first == "" { first = plain($0) }
     why = plain($0)
     sub(/^(not )?ok [0-9]+ - /, "", why)
     if (!sub(/ # SKIP /, ": ", why)) sub(/ # SKIP$/, "", why)
+    said = 1; tell(why)
+}
+/(^|>) *﹣ .* # / {
+    why = plain($0)
+    sub(/^﹣ /, "", why)
+    sub(/ (\([0-9.]+ms\) )?# /, ": ", why)
     said = 1; tell(why)
 }
 /(^|>)([^ ]+: )?skipped: / {

@@ -12,7 +12,7 @@ trap 'rm -rf "$directory"' EXIT
 cat >"$directory/junit.xml" <<'XML'
 <?xml version="1.0" encoding="UTF-8"?>
 <testsuite name="Linux-gcc"
-	tests="9"
+	tests="10"
 	>
 	<testcase name="test_one" classname="test_one" time="0.1" status="run">
 		<system-out>[==========] tests: Running 3 test(s).
@@ -43,6 +43,14 @@ cat >"$directory/junit.xml" <<'XML'
 # skipped 1
 </system-out>
 	</testcase>
+	<testcase name="process/test_new_node" classname="process/test_new_node" time="0.1" status="run">
+		<system-out>▶ the minutes
+  ﹣ the real minute 0001 (7.471764ms) # they are not here
+ℹ pass 3
+ℹ fail 0
+ℹ skipped 1
+</system-out>
+	</testcase>
 	<testcase name="process/test_script" classname="process/test_script" time="0.1" status="run">
 		<system-out>ok - this
 skipped: a part that needs root &amp; more
@@ -68,11 +76,12 @@ skipped: a part that needs root &amp; more
 	</testcase>
 </testsuite>
 XML
-# Passed: 2, 4, 5, the script, 7. Failed: two of test_two, test_dead. Skipped: 1, 1, 2 and three tests as a whole.
+# Passed: 2, 4, 5, 3, the script, 7. Failed: two of test_two, test_dead. Skipped: 1, 1, 1, 2 and three tests as a whole.
 cat >"$directory/wanted" <<'TEXT'
-19 3 7
+22 3 8
 test_one: test_of_the_moon
 process/test_node: the "real" minutes: they are not here
+process/test_new_node: the real minute 0001: they are not here
 process/test_script: a part that needs root & more
 chaos/test_chaos: there is no /dev/fuse on this machine
 process/test_terse: not today
