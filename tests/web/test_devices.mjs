@@ -67,6 +67,14 @@ const storeAsReleased = (page) =>
 const hasThought = () =>
   [...document.querySelectorAll('textarea')].some(({ value }) => value === 'Private thought');
 
+// Chromium ends its offline mode while a page unloads, so that a last retry could get through.
+async function leaveOffline(page) {
+  await page.evaluate(() => {
+    globalThis.fetch = () => Promise.reject(new TypeError('Failed to fetch'));
+  });
+  await page.goto('about:blank');
+}
+
 // Bert votes without a connection and closes his tab. Anna's tab was open meanwhile, or opens later.
 async function leaveQueued({ site, polls }, anna) {
   await polls.open('gate', 'A new gate?');
@@ -82,7 +90,7 @@ async function leaveQueued({ site, polls }, anna) {
     await sees(bert, 'it goes on when you return');
     const name = `conclave-ballot bert ${id}`;
     assert.ok(await bert.evaluate((key) => localStorage[key], name));
-    await bert.goto('about:blank');
+    await leaveOffline(bert);
     await bert.close();
     const ballots = async () => (await polls.get(`polls/${id}/ballots`)).items;
     assert.deepEqual(await ballots(), []);
@@ -297,7 +305,7 @@ async function voteOffline({ owner: page, site, polls }) {
     await press(page, 'Cast my vote: Abstain');
     await sees(page, 'it goes on when you return');
     assert.doesNotMatch(await storedIn(page), /abstain/);
-    await page.goto('about:blank');
+    await leaveOffline(page);
     await page.setOfflineMode(false);
     await page.goto(site);
     await until('the ballot', () => polls.get(`polls/${id}/ballots/olga`));
