@@ -171,7 +171,7 @@ services:
   backup:
     <<: *container
     entrypoint: [conclave-container, backups]
-    environment: {<<: [*endpoints, *offsite], RELAY: '${RELAY:-}'}  # with mail, a backup needs the addresses
+    environment: {<<: [*endpoints, *offsite], CONCLAVE_HAS_MAIL: '${RELAY:-}'}
     volumes: ['backup:/data/backup:ro', 'backups:/backups', 'tmp:/var/tmp']
     depends_on: *after-setup1
 

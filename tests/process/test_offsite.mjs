@@ -78,6 +78,11 @@ test('off-site copies', async (t) => {
     const head = JSON.parse(fs.readFileSync(file('one/000003.backup'), 'utf8').split('\n')[0]);
     assert.deepEqual([result.member, result.to, result.decrypted], ['chair', head.to, false]);
     assert.match(result.warnings.join(), /no private part/);
+    const withMail = { environment: { ...environment, CONCLAVE_HAS_MAIL: 'yes' } };
+    assert.match(
+      await conclave(1, ['backup', 'rehearse', 'one'], withMail),
+      /could restore the log, but not the addresses/,
+    );
     await conclave(4, ['backup', 'rehearse', 'download'], { key: await cluster.admit('eve') });
     assert.match(await rehearse(3, 'store:backups/none'), /no complete copy/);
     assert.match(await rehearse(1, 'other:backups'), /hint: .*rclone config/);

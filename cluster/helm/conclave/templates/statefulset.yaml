@@ -144,8 +144,8 @@ spec:
           command: [conclave-container, backups]
           env:
             - {name: CONCLAVE_BACKUP_HOURS, value: "{{ .Values.backupHours }}"}
-            {{- with $mail.relay }}
-            - {name: RELAY, value: {{ quote . }}}  # with mail, a backup needs the addresses
+            {{- if $mail.relay }}
+            - {name: CONCLAVE_HAS_MAIL, value: "yes"}
             {{- end }}
             {{- include "conclave.offsite" . | nindent 12 }}
           ports:

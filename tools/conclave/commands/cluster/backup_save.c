@@ -148,7 +148,7 @@ static int write_head(struct save *save)
     }
     if (save->wants_private) { /* now, because they may change while the entries are read */
         save->restorers = backup_access_restorers(cli_source(save->cli));
-        save->has_mail = answer_text(cluster, "mail_relay")[0] != '\0';
+        save->has_mail = backup_access_has_mail(cluster);
     }
     json_t *head = scope_json(cluster.scope, make_head(save, cluster));
     if (save->incremental) {

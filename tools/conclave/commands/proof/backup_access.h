@@ -29,6 +29,10 @@ struct backup_access {
 /* Reads all items of cluster.restorers. The result is missing after a failure. */
 struct answer backup_access_restorers(struct source *source) MUST_USE;
 
+/* Returns whether the assembly sends mail, so that its backups need a private part. `cluster` is
+ * the answer of cluster.get. CONCLAVE_HAS_MAIL stands for a relay that only the mailers know. */
+bool backup_access_has_mail(struct answer cluster);
+
 /* `audit` has replayed the backup at `path`. Returns 0 or the exit status. */
 int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
                        struct backup_access *access) MUST_USE;
