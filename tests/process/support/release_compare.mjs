@@ -3,10 +3,14 @@
 // Texts for people. They may be added or reworded, but not become empty.
 const PROSE = new Set(['message', 'hint', 'text', 'why', 'reason']);
 
+// A node names the library that it has found. On Debian 12, only the new programs have lib25519 beside them.
+const SIGNATURE_LIBRARIES = new Set(['lib25519', 'libsodium']);
+
 // Numbers, hashes and keys differ between two clusters, so only their form counts. Words must be the same.
 // Eight hexadecimal digits, as in a witness's name, can all be letters.
 function form(value) {
   if (typeof value === 'number') return 9;
+  if (SIGNATURE_LIBRARIES.has(value)) return 'a signature library';
   return typeof value === 'string' ? value.replace(/^-(?=\d+$)/, '').replace(/[\w-]{40,}/g, '#').replace(/[0-9a-f]{8,}|[0-9a-f]*\d[0-9a-f]*/g, '9') : value;
 }
 const isObject = (value) => value !== null && typeof value === 'object';
