@@ -90,4 +90,27 @@ check 'warnings stop that build' said ';-Werror;'
 echo 'int crypto_sign_verify_detached(void) { return 0; }' | gcc -shared -fPIC -x c -o "$work/lenient.so" -
 check 'CMake refuses a libsodium with another rule' ends_with 1 env "LD_PRELOAD=$work/lenient.so" "${configure[@]}"
 check 'it names the signature' said 'valid only with the cofactor'
+
+# This libraft claims the right version, but its raft_init stores two defaults where 0.22.0 does. A node runs the same check.
+real_raft() { # OPTION
+    PKG_CONFIG_PATH+=:$top/build/raft/lib/pkgconfig pkg-config "$1" raft
+}
+read -ra raft_options < <(real_raft --cflags)
+gcc -c -fPIC "${raft_options[@]}" -x c -o "$work/old_raft.o" - <<'END'
+#include <raft.h>
+#include <string.h>
+__typeof__(raft_init) __real_raft_init;
+int __wrap_raft_init(struct raft *raft, struct raft_io *io, struct raft_fsm *fsm, raft_id id, const char *address)
+{
+    const unsigned threshold_and_trailing[] = {1024, 2048};
+    int status = __real_raft_init(raft, io, fsm, id, address);
+    memcpy(&raft->snapshot, threshold_and_trailing, sizeof threshold_and_trailing);
+    return status;
+}
+END
+raft_libraries=$(real_raft --libs)
+pretend raft=0.22.1
+printf 'Cflags: %s\nLibs: -Wl,--wrap=raft_init,%s %s\n' "${raft_options[*]}" "$work/old_raft.o" "$raft_libraries" >>"$work/modules/raft.pc"
+check 'CMake refuses an older libraft under the right name' ends_with 1 "${configure[@]}"
+check 'it names the version' said 'libraft is not the release 0.22.1, because it is 0.22.0 or older'
 [[ $failures -eq 0 ]]
