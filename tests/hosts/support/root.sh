@@ -14,10 +14,14 @@ find_mirror() {
 }
 
 # mmdebstrap mounts /dev and /proc in the new root. In a mount namespace, these mounts end with it even if it is killed.
-bootstrap() { # ROOT MMDEBSTRAP_OPTION...
+# It also names a new file descriptor in a command for dash, which accepts only 0 to 9. So inherited descriptors are closed first.
+bootstrap() ( # ROOT MMDEBSTRAP_OPTION...
+    for descriptor in {3..9}; do
+        exec {descriptor}>&-
+    done
     unshare --mount mmdebstrap --mode=root --aptopt='Acquire::Check-Valid-Until "false"' "${@:2}" "$suite" "$1" \
         "deb $(find_mirror) $suite main"
-}
+)
 
 # Prints the directory of a root. Runs `MAKE DIRECTORY` first, unless the root was made by the same scripts from the same INPUTS.
 cached_root() { # MAKE INPUTS
