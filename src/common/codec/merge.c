@@ -208,6 +208,9 @@ static bool merge(struct buffer *merged, struct sides sides, bool is_top, struct
         codec_write_object(merged, chosen);
         return true;
     }
+    if (sides.base == NULL || sides.ours == NULL || sides.theirs == NULL) {
+        return false; /* both sides added the value, or one removed what the other changed */
+    }
     if (are(sides, MSGPACK_OBJECT_MAP)) {
         return sides.ours->via.map.size <= PAIRS_MAX && merge_maps(merged, sides, is_top, key);
     }
