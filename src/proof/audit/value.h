@@ -115,7 +115,10 @@ static inline uint32_t value_names(const msgpack_object *list)
 
 static inline struct slice value_name(const msgpack_object *list, uint32_t at)
 {
-    return value_bytes(list->type == MSGPACK_OBJECT_STR ? list : value_item(list, at));
+    if (list != NULL && list->type == MSGPACK_OBJECT_STR) {
+        return value_bytes(list);
+    }
+    return value_bytes(value_item(list, at));
 }
 
 static inline bool value_lists(const msgpack_object *list, struct slice name)
