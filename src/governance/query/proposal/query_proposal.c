@@ -116,7 +116,7 @@ enum conclave_code query_proposal_get(const struct query *query)
 {
     struct proposal_get_params params;
     struct proposal proposal;
-    struct proposal_revision revision;
+    struct proposal_revision revision = {0};
     TRY(query_decode(query, &params));
     enum conclave_code code = proposal_load(query->transaction, params.id, &proposal);
     if (code == CONCLAVE_NOT_FOUND) {
