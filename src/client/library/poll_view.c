@@ -220,6 +220,7 @@ enum conclave_code poll_view_confirm(struct conclave_client *client, const char 
                                      struct poll_view view, struct poll_view least,
                                      struct slice key)
 {
+    ASSERT(client != NULL && poll != NULL);
     const struct poll_view *known = poll_view_recall(client, poll);
     TRY(check_least(client, poll, view, least));
     if (known != NULL) {

@@ -173,6 +173,7 @@ static bool concerns_register(const struct member_change *change)
     if (slice_is_text(change->command->envelope->kind, "member.admit")) {
         return change->after.status == MEMBER_APPLICANT;
     }
+    ASSERT(change->before != NULL); /* only member.admit makes a new member */
     bool gone = change->before->status == MEMBER_RETIRED ||
                 change->before->status == MEMBER_REVOKED;
     return change->after.status == MEMBER_RETIRED && change->sets_status &&

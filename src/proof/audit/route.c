@@ -89,6 +89,7 @@ bool audit_routes_equal(const struct audit_track_steps *one, const struct audit_
 /* `seen` has a bit for each step that the search has visited. */
 static bool meets_vote(const struct audit_track_steps *track, uint32_t place, uint32_t *seen)
 {
+    ASSERT(track->count <= LIMIT_STEPS + 1);
     if (place >= track->count || (*seen >> place & 1) != 0 ||
         track->all[place].kind == AUDIT_STEP_ENACT) {
         return false;

@@ -544,6 +544,7 @@ static int serve_recipients(struct service *service, const struct config *config
     struct delivery *delivery = &service->delivery;
     for (size_t i = 0; i < config->count; i++) {
         TRY(append(service, &config->recipients[i]));
+        ASSERT(delivery->count == i + 1);
         forget_other_receiver(delivery->members[i]);
     }
     TRY(begin(service, once));

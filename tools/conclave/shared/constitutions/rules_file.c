@@ -256,6 +256,7 @@ static void pack_field(struct reading *reading, const struct form *table, struct
 
 static void pack_command(struct reading *reading, struct value value)
 {
+    ASSERT(value.node != NULL && value.map != NULL);
     struct form fields[SCHEMA_FIELDS_MAX + 1];
     bool is_first = value.node == node_at(reading->tree, value.map->first);
     codec_write_text(reading->packed, value.key);
