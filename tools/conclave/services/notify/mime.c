@@ -8,10 +8,9 @@
 
 #include "client/answer/builder.h"
 
-/* these bytes encode to 76 base64 characters, the longest line (RFC 2045) */
-#define LINE_BYTES         57u
-#define ENCODED_WORD_BYTES 39u /* keeps a header's line below 76 characters (RFC 2047) */
-#define PLAIN_BYTES        69u /* longer texts of a header are encoded, which also folds them */
+#define LINE_BYTES         76u /* the longest line that is encoded or folded (RFC 2045, RFC 2047) */
+#define PLAIN_LINE_BYTES   900u /* with a header's name and quotes, below the 998 of RFC 5322 */
+#define ENCODED_WORD_BYTES 39u  /* keeps a header's line below LINE_BYTES */
 
 struct writing {
     struct builder text;
@@ -29,38 +28,91 @@ static void add_line(struct writing *writing, const char *before, const char *va
     builder_format(&writing->text, "%s%s%s%s", before, value, after, writing->line_end);
 }
 
-static void add_base64(struct writing *writing, const char *before, const char *bytes, size_t size,
-                       const char *after)
+static bool is_printable(char byte)
 {
-    char encoded[LINE_BYTES / 3 * 4 + 1];
-    ASSERT(size <= LINE_BYTES);
-    add_line(writing, before,
-             sodium_bin2base64(encoded, sizeof encoded, (const uint8_t *)bytes, size,
-                               sodium_base64_VARIANT_ORIGINAL),
-             after);
+    return byte >= ' ' && byte <= '~';
 }
 
-/* Adds a header's text on one or more lines. If it has other characters than `plain`, adds it as
- * encoded words, each with whole characters. Readers decode those, so scope_safe first removes line
- * breaks and controls of direction. */
-static void add_words(struct writing *writing, const char *name, const char *text,
-                      const char *plain)
+/* Returns whether a text is printable ASCII in lines that need no folding. */
+static bool is_plain(const char *text)
 {
-    text = scope_safe(writing->text.scope, text);
-    size_t left = strlen(text);
-    builder_format(&writing->text, "%s:", name);
-    if (left <= PLAIN_BYTES && text[strspn(text, plain)] == '\0') {
-        add_line(writing, " ", text, "");
-        return;
+    size_t column = 0;
+    for (; *text != '\0'; text++) {
+        if (*text == '\n') {
+            column = 0;
+        } else if (!is_printable(*text) || ++column > PLAIN_LINE_BYTES) {
+            return false;
+        }
     }
-    while (left > 0) {
+    return true;
+}
+
+/* --- Headers --- */
+
+/* Adds a header's text as encoded words, each with whole characters. */
+static void add_encoded_words(struct writing *writing, const char *text)
+{
+    for (size_t left = strlen(text); left > 0;) {
+        char encoded[ENCODED_WORD_BYTES / 3 * 4 + 1];
         size_t size = left < ENCODED_WORD_BYTES ? left : ENCODED_WORD_BYTES;
         while (((unsigned char)text[size] & 0xc0u) == 0x80u) {
             size--;
         }
-        add_base64(writing, " =?UTF-8?B?", text, size, "?=");
+        (void)sodium_bin2base64(encoded, sizeof encoded, (const uint8_t *)text, size,
+                                sodium_base64_VARIANT_ORIGINAL);
+        add_line(writing, " =?UTF-8?B?", encoded, "?=");
         text += size;
         left -= size;
+    }
+}
+
+/* Adds a header's text as it is, and begins a new line before a word that does not fit. `column` is
+ * the size of the header's name with its colon. */
+static void add_folded_words(struct writing *writing, const char *text, size_t column)
+{
+    const char *const start = scope_format(writing->text.scope, " %s", text);
+    for (text = start; text[strspn(text, " ")] != '\0';) {
+        size_t blanks = strspn(text, " ");
+        size_t size = blanks + strcspn(text + blanks, " ");
+        if (text != start && column + size > LINE_BYTES) {
+            builder_add(&writing->text, writing->line_end);
+            column = 0;
+        }
+        builder_add_slice(&writing->text, slice_of(text, size));
+        column += size;
+        text += size;
+    }
+    builder_add(&writing->text, writing->line_end);
+}
+
+/* Returns a name as the phrase before an address: as it is, or else as a quoted string. */
+static const char *quote_name(struct scope *scope, const char *name)
+{
+    if (name[strspn(name, MIME_ALPHANUMERIC " '-")] == '\0') {
+        return name;
+    }
+    struct builder quoted = builder_begin(scope);
+    for (; *name != '\0'; name++) {
+        if (*name == '"' || *name == '\\') {
+            builder_add(&quoted, "\\");
+        }
+        builder_add_slice(&quoted, slice_of(name, 1));
+    }
+    return scope_format(scope, "\"%s\"", quoted.text);
+}
+
+/* Adds a header with a user's text. Readers decode encoded words, so scope_safe first removes line
+ * breaks and controls of direction, and a text that could pass for an encoded word is encoded. */
+static void add_words(struct writing *writing, const char *header, const char *text, bool is_name)
+{
+    struct scope *scope = writing->text.scope;
+    text = scope_safe(scope, text);
+    const char *plain = is_name ? quote_name(scope, text) : text;
+    builder_add(&writing->text, header);
+    if (is_plain(plain) && strstr(plain, "=?") == NULL) {
+        add_folded_words(writing, plain, strlen(header));
+    } else {
+        add_encoded_words(writing, text);
     }
 }
 
@@ -83,8 +135,7 @@ static void add_addresses(struct writing *writing, const struct mime_mail *mail)
 {
     struct scope *scope = writing->text.scope;
     if (is_given(mail->from)) {
-        add_words(writing, "From", is_given(mail->from_name) ? mail->from_name : "Conclave",
-                  MIME_ALPHANUMERIC " '-");
+        add_words(writing, "From:", is_given(mail->from_name) ? mail->from_name : "Conclave", true);
         add_line(writing, " <", mime_ascii_address(scope, mail->from), ">");
     }
     add_line(writing, "To: ", mime_ascii_address(scope, mail->to), "");
@@ -93,19 +144,44 @@ static void add_addresses(struct writing *writing, const struct mime_mail *mail)
     }
 }
 
+/* --- The body --- */
+
+/* Adds one line in the encoding quoted-printable (RFC 2045, section 6.7), without its end. */
+static void add_quoted_printable(struct writing *writing, const char *line, size_t size)
+{
+    size_t column = 0;
+    for (size_t i = 0; i < size; i++) {
+        bool is_last_blank = line[i] == ' ' && i + 1 == size; /* a relay may drop it */
+        bool is_literal = is_printable(line[i]) && line[i] != '=' && !is_last_blank;
+        size_t width = is_literal ? 1 : 3;
+        if (column + width >= LINE_BYTES) {
+            add_line(writing, "", "=", "");
+            column = 0;
+        }
+        if (is_literal) {
+            builder_add_slice(&writing->text, slice_of(line + i, 1));
+        } else {
+            builder_format(&writing->text, "=%02X", (unsigned char)line[i]);
+        }
+        column += width;
+    }
+}
+
+/* Adds the last header, which names the encoding, and the body. */
 static void add_body(struct writing *writing, const char *body)
 {
-    /* Encoded text has CRLF at the ends of its lines (RFC 2045, section 6.8). */
-    struct builder lines = builder_begin(writing->text.scope);
+    bool is_encoded = !is_plain(body);
+    add_line(writing, "Content-Transfer-Encoding: ", is_encoded ? "quoted-printable" : "7bit",
+             writing->line_end);
     while (*body != '\0') {
         size_t size = strcspn(body, "\n");
-        builder_add_slice(&lines, slice_of(body, size));
-        builder_add(&lines, writing->line_end);
+        if (is_encoded) {
+            add_quoted_printable(writing, body, size);
+        } else {
+            builder_add_slice(&writing->text, slice_of(body, size));
+        }
+        builder_add(&writing->text, writing->line_end);
         body += size + (body[size] == '\n');
-    }
-    for (size_t at = 0; at < lines.size; at += LINE_BYTES) {
-        size_t left = lines.size - at;
-        add_base64(writing, "", lines.text + at, left < LINE_BYTES ? left : LINE_BYTES, "");
     }
 }
 
@@ -116,8 +192,7 @@ const char *mime_write(struct scope *scope, const struct mime_mail *mail)
     ASSERT(!is_given(mail->reply_to) || mime_is_address(mail->reply_to));
     struct writing writing = {builder_begin(scope), mail->has_crlf ? "\r\n" : "\n"};
     add_addresses(&writing, mail);
-    /* A subject with "=" is encoded, so that it cannot pass for an encoded word. */
-    add_words(&writing, "Subject", mail->subject, MIME_ALPHANUMERIC " '\"-.,:;!?()/&%+");
+    add_words(&writing, "Subject:", mail->subject, false);
     add_date(&writing, mail->time_ms);
     builder_format(&writing.text, "Message-ID: <%s", mail->id);
     const char *domain = is_given(mail->from) ? strchr(mime_ascii_address(scope, mail->from), '@')
@@ -130,7 +205,6 @@ const char *mime_write(struct scope *scope, const struct mime_mail *mail)
     add_line(&writing, "Auto-Submitted: ", "auto-generated", "");
     add_line(&writing, "MIME-Version: ", "1.0", "");
     add_line(&writing, "Content-Type: ", "text/plain; charset=UTF-8", "");
-    add_line(&writing, "Content-Transfer-Encoding: ", "base64", writing.line_end);
     add_body(&writing, mail->body);
     return writing.text.text;
 }

@@ -1,6 +1,7 @@
 /* Writes a mail of plain text (RFC 5322, RFC 2045). The result is ASCII, whatever its texts
- * contain: the body is in base64, and names and subjects are encoded words (RFC 2047) unless they
- * are harmless. */
+ * contain. Texts in ASCII stay as they are, because spam filters count needless encoding against a
+ * mail. Other bodies are quoted-printable, and other names and subjects encoded words (RFC 2047).
+ */
 #ifndef NOTIFY_MIME_H
 #define NOTIFY_MIME_H
 

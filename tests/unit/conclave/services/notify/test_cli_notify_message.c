@@ -144,8 +144,6 @@ static void a_mail_has_our_headers_only(void **state)
     (void)state;
     json_t *message = make();
     char expected[1024];
-    uint8_t body[1024];
-    size_t size;
     const struct recipient ada = {.target = "ada@example.org", .from = "vote@example.org"};
     const struct mime_mail parts = message_mail(answer_borrow(&texts, message), &ada, MONDAY_MS);
     const char *mail = mime_write(&texts, &parts);
@@ -158,16 +156,11 @@ static void a_mail_has_our_headers_only(void **state)
                    "Auto-Submitted: auto-generated\n"
                    "MIME-Version: 1.0\n"
                    "Content-Type: text/plain; charset=UTF-8\n"
-                   "Content-Transfer-Encoding: base64\n\n",
+                   "Content-Transfer-Encoding: quoted-printable\n\n"
+                   "For ada:\n\n"
+                   "Your vote is missing: K=C3=A4se Bcc: eve@example.org=20\n",
                    message_id(message));
     assert_memory_equal(mail, expected, strlen(expected));
-    const char *encoded = mail + strlen(expected);
-    assert_int_equal(strcspn(encoded, "\n"), 76);
-    assert_int_equal(sodium_base642bin(body, sizeof body, encoded, strlen(encoded), "\n", &size,
-                                       NULL, sodium_base64_VARIANT_ORIGINAL),
-                     0);
-    assert_memory_equal(body, "For ada:\n\nYour vote is missing: Käse Bcc:",
-                        strlen("For ada:\n\nYour vote is missing: Käse Bcc:"));
     json_decref(message);
 }
 
