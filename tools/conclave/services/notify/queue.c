@@ -11,6 +11,8 @@
 /* After so many failures in a row, the relay gets one attempt a second. */
 #define FAILED_MAX 10u
 #define FAILED_MS  1000u
+/* So many refusals in a row look like a limit of the account, and pause the queue. */
+#define REFUSED_MAX 5u
 /* Mails that wait fail more often than this, so after it none is left. */
 #define STUCK_GAP_MS 7200000u
 
@@ -48,7 +50,7 @@ const char *queue_use_relay(struct queue *queue, const struct relay_settings *se
     queue->relay_scope = (struct scope){.failed = false};
     queue->relay = NULL;
     queue->pause_ms = queue->stuck.since_ms = 0;
-    queue->silent = queue->failed = 0;
+    queue->silent = queue->failed = queue->refused = 0;
     queue->has_sent = false;
     return settings == NULL ? NULL : relay_open(&queue->relay_scope, settings, &queue->relay);
 }
@@ -151,6 +153,35 @@ static void record_stuck(struct queue *queue, uint64_t now_ms)
     }
 }
 
+/* Returns the pause of the whole queue that is the `count`-th in a row. */
+static uint64_t growing_pause_ms(unsigned count)
+{
+    return send_retry_ms(count < SILENT_MAX ? count : SILENT_MAX, 0, random_next(&random_system));
+}
+
+/* Returns whether the last mail may have been refused because the account is at its limit. Mails
+ * that any member can address, and a few mails that always fail, must not hold up the others. */
+static bool may_be_limit(const struct queue *queue)
+{
+    bool may_always_fail = queue->is_retry && queue->has_sent && queue->refused < REFUSED_MAX;
+    return queue->result.may_be_ours && !queue->is_unconfirmed && !may_always_fail;
+}
+
+/* Providers lock an account that keeps trying at its limit. Each pause is followed by several
+ * attempts, because the refusals may have been about those mails after all. */
+static void record_refusal(struct queue *queue)
+{
+    queue->refused++;
+    if (queue->refused == REFUSED_MAX) {
+        fprintf(queue->log,
+                "conclave: the relay has refused %u mails in a row, so all mails wait\n",
+                REFUSED_MAX);
+    }
+    if (queue->refused % REFUSED_MAX == 0) {
+        queue_pause(queue, growing_pause_ms(queue->refused / REFUSED_MAX));
+    }
+}
+
 /* Must precede record_stuck, because it reports only a reason that has changed. */
 static void record_pause(struct queue *queue)
 {
@@ -161,7 +192,7 @@ static void record_pause(struct queue *queue)
                     result->problem);
         }
         queue->silent += queue->silent < SILENT_MAX;
-        uint64_t wait_ms = send_retry_ms(queue->silent, 0, random_next(&random_system));
+        uint64_t wait_ms = growing_pause_ms(queue->silent);
         queue_pause(queue, wait_ms);
         result->wait_ms = wait_ms + FAILED_MS; /* the others go first, in case it was this mail */
         return;
@@ -173,6 +204,11 @@ static void record_pause(struct queue *queue)
     queue->failed = result->outcome == SEND_FAILED ? queue->failed + 1 : 0;
     if (queue->failed >= FAILED_MAX) {
         queue_pause(queue, FAILED_MS);
+    }
+    if (result->outcome == SEND_DONE) {
+        queue->refused = 0;
+    } else if (may_be_limit(queue)) {
+        record_refusal(queue);
     }
 }
 

@@ -4,8 +4,9 @@
  * its text -> queue_send hands it to a thread, so that a slow relay delays nothing else ->
  * queue_finish. The owners store their mails, and the queue has only their order.
  *
- * The failure modes are: the relay takes no mail at all (the whole queue pauses), or not this one
- * (the owner sets a later time from send_count_failure, and the other mails go on). */
+ * The failure modes are: the relay takes no mail at all, or refuses several in a row (the whole
+ * queue pauses), or not this one (the owner sets a later time from send_count_failure, and the
+ * other mails go on). */
 #ifndef NOTIFY_QUEUE_H
 #define NOTIFY_QUEUE_H
 
@@ -33,6 +34,7 @@ struct queue {
     uint64_t pause_ms; /* no mail is begun before this monotonic time */
     unsigned silent;   /* attempts in a row at which the relay took no mail at all */
     unsigned failed;   /* failed attempts in a row */
+    unsigned refused;  /* refusals since the last accepted mail that may be the account's limit */
     bool has_sent;     /* this relay has accepted a mail */
     struct queue_stuck stuck;
     uint64_t stuck_last_ms; /* the last failure that counts for `stuck` */

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "common/base/clock.h"
 #include "support/scratch.h"
 #include "tools/conclave/services/notify/queue.h"
 
@@ -201,6 +202,45 @@ static void an_unconfirmed_address_counts_only_if_the_relay_takes_no_mail(void *
     assert_int_equal(queue_stuck(queue, START_MS).since_ms, START_MS);
 }
 
+/* Makes an attempt even during a pause, and returns the pause that follows it. */
+static uint64_t pause_after(struct queue *queue, const char *to, unsigned attempts,
+                            bool is_unconfirmed)
+{
+    const struct mime_mail mail = {.to = to, .subject = "Tea", .id = "1", .body = "Now.\n"};
+    queue->pause_ms = 0;
+    uint64_t began_ms = clock_monotonic_ms(&clock_system);
+    assert_true(queue_send(queue, &mail, attempts, is_unconfirmed));
+    (void)queue_finish(queue, START_MS);
+    return queue->pause_ms == 0 ? 0 : queue->pause_ms - began_ms;
+}
+
+static void refusals_in_a_row_pause_the_queue_for_growing_times(void **state)
+{
+    struct queue *queue = &((struct fixture *)*state)->queue;
+    assert_int_equal(pause_after(queue, "0@example.org", 0, false), 0);
+    static const uint64_t least_ms[] = {5000, 10000, 20000, 40000, 80000, 160000, 160000};
+    for (unsigned round = 0; round < sizeof least_ms / sizeof least_ms[0]; round++) {
+        for (unsigned i = 0; i < 4; i++) {
+            (void)pause_after(queue, "75@example.org", round, false);
+        }
+        assert_true(pause_after(queue, "75@example.org", round, false) >= least_ms[round]);
+    }
+    assert_int_equal(pause_after(queue, "0@example.org", 7, false), 0);
+    assert_int_equal(pause_after(queue, "75@example.org", 0, false), 0);
+}
+
+static void bad_addresses_do_not_hold_up_other_mails(void **state)
+{
+    struct queue *queue = &((struct fixture *)*state)->queue;
+    for (unsigned kind = 0; kind < 3; kind++) { /* unknown, unconfirmed, and known to fail */
+        assert_int_equal(pause_after(queue, "0@example.org", 0, false), 0);
+        for (unsigned i = 0; i < 9; i++) {
+            const char *to = kind == 0 ? "67@example.org" : "75@example.org";
+            assert_int_equal(pause_after(queue, to, kind == 2, kind == 1), 0);
+        }
+    }
+}
+
 static void the_relay_can_be_replaced_during_a_mail(void **state)
 {
     struct fixture *fixture = *state;
@@ -259,6 +299,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             an_unconfirmed_address_counts_only_if_the_relay_takes_no_mail, open_queue, close_queue),
         cmocka_unit_test_setup_teardown(the_relay_can_be_replaced_during_a_mail, open_queue,
+                                        close_queue),
+        cmocka_unit_test_setup_teardown(refusals_in_a_row_pause_the_queue_for_growing_times,
+                                        open_queue, close_queue),
+        cmocka_unit_test_setup_teardown(bad_addresses_do_not_hold_up_other_mails, open_queue,
                                         close_queue),
         cmocka_unit_test(domains_are_international),
     };
