@@ -70,6 +70,14 @@ test('off-site copies', async (t) => {
       await conclave(0, ['backup', 'verify', downloaded(folder)]);
   });
 
+  await t.test('a key for one bucket that cannot delete is enough', async () => {
+    fs.appendFileSync(file('rclone.conf'), s3.makeNarrowKey('narrow'));
+    await save('three');
+    await copy('three', 'narrow:narrow/hive');
+    await save('three');
+    assert.equal(await copy('three', 'narrow:narrow/hive'), await chosen('narrow:narrow/hive'));
+  });
+
   await t.test('a rehearsal takes the newest chain, or the named one', async () => {
     assert.equal(await chosen(REMOTE), forked);
     assert.equal(await chosen(second), second);

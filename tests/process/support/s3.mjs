@@ -11,7 +11,9 @@ export const S3_SECRET = 'secret-of-the-store';
 
 // Starts the server. `config` of the result is an rclone.conf with the remote `store`.
 export async function startS3({ host = '127.0.0.1', port, directory }) {
-  const tools = execFileSync(INSTALLER, ['s3', 'minio-server'], { encoding: 'utf8' }).trim();
+  const tools = execFileSync(INSTALLER, ['s3', 'minio-server', 'minio-client'], {
+    encoding: 'utf8',
+  }).trim();
   const endpoint = `http://${host}:${port}`;
   const env = {
     HOME: directory,
@@ -39,6 +41,22 @@ secret_access_key = ${S3_SECRET}
         assert.equal(child.exitCode, null, 'the S3 server has ended');
         return (await fetch(`${endpoint}/minio/health/cluster`).catch(() => ({}))).ok;
       });
+    },
+    // Makes a bucket, and a key that can only list, read and write it. Returns an rclone.conf with that remote, `narrow`.
+    makeNarrowKey(bucket) {
+      const policy = `${directory}/policy.json`;
+      const Action = ['s3:ListBucket', 's3:GetObject', 's3:PutObject'];
+      const Resource = [`arn:aws:s3:::${bucket}`, `arn:aws:s3:::${bucket}/*`];
+      const Statement = [{ Effect: 'Allow', Action, Resource }];
+      fs.writeFileSync(policy, JSON.stringify({ Version: '2012-10-17', Statement }));
+      const alias = `http://conclave:${S3_SECRET}@${host}:${port}`;
+      const client = (...words) =>
+        execFileSync(`${tools}/mc`, words, { env: { HOME: directory, MC_HOST_store: alias } });
+      client('mb', `store/${bucket}`);
+      client('admin', 'user', 'add', 'store', 'narrow', S3_SECRET);
+      client('admin', 'policy', 'create', 'store', 'narrow', policy);
+      client('admin', 'policy', 'attach', 'store', 'narrow', '--user', 'narrow');
+      return s3.config.replace('[store]', '[narrow]').replace('id = conclave', 'id = narrow');
     },
     async stop() {
       child.kill('SIGKILL');

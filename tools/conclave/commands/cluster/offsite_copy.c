@@ -82,6 +82,8 @@ static const char *compare_last_part(struct copy *copy)
 {
     struct rclone *rclone = &copy->rclone;
     const char *problem = rclone_run(rclone, "", "lsf", "--files-only", ONLY_PARTS, copy->target);
+    /* S3 has no folders, so there only a missing bucket makes the listing fail. */
+    rclone_prepare_upload(rclone, problem == NULL);
     unsigned last = 0;
     for (const char *line = rclone->output; line != NULL && *line != '\0';
          line = strchr(line + 1, '\n')) {

@@ -16,11 +16,12 @@
 
 /* sftp is left out, because rclone accepts any server's key unless it may read a local file. */
 #define BACKENDS " s3 b2 webdav crypt "
-#define OPTIONS                                                                                  \
-    " type provider endpoint region location_constraint access_key_id secret_access_key acl"     \
-    " bucket_acl storage_class server_side_encryption sse_kms_key_id force_path_style"           \
-    " no_check_bucket account key hard_delete user pass url vendor bearer_token remote password" \
-    " password2 filename_encryption filename_encoding directory_name_encryption description "
+#define OPTIONS                                                                                 \
+    " type provider endpoint region location_constraint access_key_id secret_access_key acl"    \
+    " bucket_acl storage_class server_side_encryption sse_kms_key_id force_path_style"          \
+    " no_check_bucket no_head account key hard_delete user pass url vendor bearer_token remote" \
+    " password password2 filename_encryption filename_encoding directory_name_encryption"       \
+    " description "
 
 bool rclone_is_remote(const char *text)
 {
@@ -43,6 +44,17 @@ struct rclone rclone_open(struct cli *cli, const char *remote)
         .variables = {file == NULL ? NULL : scope_format(&cli->scope, "RCLONE_CONFIG=%s", file)}};
 }
 
+/* Adds a variable to rclone's environment, unless it is there already. */
+static void add_variable(struct rclone *rclone, const char *variable)
+{
+    size_t i = 0;
+    while (rclone->variables[i] != NULL && strcmp(rclone->variables[i], variable) != 0) {
+        i++;
+    }
+    ASSERT(i < RCLONE_VARIABLES_MAX);
+    rclone->variables[i] = variable;
+}
+
 /* --- Settings --- */
 
 static bool is_listed(struct scope *scope, const char *list, const char *word)
@@ -56,9 +68,8 @@ static const char *rename_remote(struct scope *scope, const char *remote, unsign
     return scope_format(scope, "offsite%u%s", layer, remote + strcspn(remote, ":"));
 }
 
-/* Adds the options of one section to the `count` variables. */
-static const char *add_options(struct rclone *rclone, struct answer section, unsigned layer,
-                               size_t *count)
+/* Adds the options of one section to the variables. */
+static const char *add_options(struct rclone *rclone, struct answer section, unsigned layer)
 {
     struct scope *scope = rclone->scope;
     const char *option;
@@ -72,9 +83,8 @@ static const char *add_options(struct rclone *rclone, struct answer section, uns
                 name[i] = (char)toupper(option[i]);
             }
             value = strcmp(option, "remote") == 0 ? rename_remote(scope, value, layer + 1) : value;
-            ASSERT(*count < RCLONE_VARIABLES_MAX);
-            rclone->variables[(*count)++] =
-                scope_format(scope, "RCLONE_CONFIG_OFFSITE%u_%s=%s", layer, name, value);
+            add_variable(rclone,
+                         scope_format(scope, "RCLONE_CONFIG_OFFSITE%u_%s=%s", layer, name, value));
         } else if (value[0] != '\0' && strcmp(value, "false") != 0) {
             return scope_format(scope,
                                 "hosts do not accept rclone's option %.60s: remove it, and put "
@@ -94,7 +104,6 @@ const char *rclone_open_setting(struct rclone *rclone, struct answer setting)
                               .name = remote,
                               .root = rename_remote(scope, remote, 0),
                               .variables = {"RCLONE_CONFIG=/dev/null"}};
-    size_t count = 1;
     for (unsigned layer = 0; layer < LAYERS_MAX; layer++) {
         const char *name = scope_copy(scope, slice_of(remote, strcspn(remote, ":")));
         struct answer section = answer_field(answer_at(setting, "config"), name);
@@ -104,7 +113,7 @@ const char *rclone_open_setting(struct rclone *rclone, struct answer setting)
         if (!is_listed(scope, BACKENDS, answer_text(section, "type"))) {
             return "hosts accept only remotes of the types s3, b2, webdav and crypt";
         }
-        const char *problem = add_options(rclone, section, layer, &count);
+        const char *problem = add_options(rclone, section, layer);
         (void)json_object_set(used, name, section.json);
         if (problem != NULL || !answer_is(section, "type", "crypt")) {
             (void)json_object_set(setting.json, "config", used);
@@ -116,6 +125,17 @@ const char *rclone_open_setting(struct rclone *rclone, struct answer setting)
 }
 
 /* --- Running --- */
+
+void rclone_prepare_upload(struct rclone *rclone, bool has_bucket)
+{
+    /* rclone 1.60 reads each upload back by its version, which Cloudflare R2 refuses. The store
+     * checks the upload's hash in any case. */
+    add_variable(rclone, "RCLONE_S3_NO_HEAD=true");
+    if (has_bucket) {
+        /* rclone would try to create the bucket, which a key for only that bucket may not do. */
+        add_variable(rclone, "RCLONE_S3_NO_CHECK_BUCKET=true");
+    }
+}
 
 /* Returns rclone's last failure as one short line. The cause is at its start or at its end. */
 static const char *find_reason(struct scope *scope, const char *log)
