@@ -14,7 +14,7 @@ const ACME = ['--acme', 'admin@example.org', '--acme-server', 'https://localhost
 const NEW_NAME = 'ballot.test';
 
 // Starts Pebble, which issues certificates for 90 days. The hosts trust its root as one of their system's.
-async function startPebble(t, site) {
+async function startPebble(t, site, settings = {}) {
   await site.certificate('pebble', { name: 'localhost' });
   fs.writeFileSync(
     site.file('pebble.json'),
@@ -27,6 +27,7 @@ async function startPebble(t, site) {
         httpPort: 80,
         tlsPort: 443,
         certificateValidityPeriod: 90 * 86_400,
+        ...settings,
       },
     }),
   );
@@ -196,6 +197,17 @@ test('five hosts need one certificate for each name and each renewal', async (t)
     await site.until('the former name has failed', () => failureCount() > earlier);
     assert.deepEqual(await site.certificateTroubles(), []);
   });
+});
+
+test("a refused order is reported with the server's reason", async (t) => {
+  const site = Site.open(t);
+  await startPebble(t, site, { domainBlocklist: [NAME] });
+  resolveTo([1]);
+  await site.add(1, ...ACME);
+  await site.until('the reason is a trouble', async () =>
+    /forbidden by policy/.test(JSON.stringify(await site.certificateTroubles())),
+  );
+  assert.match(failures(site, 1)[0], /reason="[^=]*forbidden by policy/);
 });
 
 test('a rolling upgrade of hosts that have a certificate each orders none', async (t) => {

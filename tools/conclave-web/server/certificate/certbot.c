@@ -103,6 +103,26 @@ const char *certbot_start(struct scope *scope, struct certbot *certbot, const ch
     return cause == ENOENT ? "certbot is not installed: apt install certbot" : strerror(cause);
 }
 
+/* Replaces `text` by the last error of the ACME server in the log of the last run, if it has one.
+ */
+static void read_server_error(struct scope *scope, const struct certbot *certbot,
+                              char text[OUTPUT_BYTES])
+{
+    static const char mark[] = "acme.messages.Error: urn:ietf:params:acme:error:";
+    FILE *file = fopen(scope_format(scope, "%s/letsencrypt.log", certbot->directory), "re");
+    if (file == NULL) {
+        return;
+    }
+    char line[OUTPUT_BYTES];
+    while (fgets(line, sizeof line, file) != NULL) {
+        if (strncmp(line, mark, strlen(mark)) == 0) {
+            line[strcspn(line, "\n")] = '\0';
+            (void)snprintf(text, OUTPUT_BYTES, "%s", line + strlen(mark));
+        }
+    }
+    (void)fclose(file);
+}
+
 /* Finds the cause of a failure among certbot's messages, and returns it as one line. */
 static const char *read_reason(struct scope *scope, const struct certbot *certbot)
 {
@@ -114,6 +134,10 @@ static const char *read_reason(struct scope *scope, const struct certbot *certbo
     text[file == NULL ? 0 : fread(text, 1, sizeof text - 1, file)] = '\0';
     if (file != NULL) {
         (void)fclose(file);
+    }
+    /* With Python 3.11, certbot 2.1 crashes while it passes on the server's refusal of an order. */
+    if (strstr(text, "\nAttributeError: ") != NULL) {
+        read_server_error(scope, certbot, text);
     }
     char *reason = text;
     for (size_t i = 0; i < sizeof marks / sizeof *marks && reason == text; i++) {
