@@ -106,4 +106,25 @@ auth xoauth2\nuser ${SENDER}\npasswordeval echo ${token}\n`,
     relay.replyTo = () => [550, '5.1.1 unknown'];
     assert.match(await send('eva@example.org', msmtp), theirs('550 5.1.1 unknown'));
   });
+
+  await t.test("the test mail fails if the mailer's user cannot send", async () => {
+    const relay = await Relay.start(t, home, { address: LAB_ADDRESS });
+    await host.run('cat >/etc/oauth.pem', { input: fs.readFileSync(relay.files.certificate) });
+    await host.run('cat >/etc/msmtprc; chmod 600 /etc/msmtprc', {
+      input: `account default\nhost ${LAB_ADDRESS}\nport ${relay.port}\ntls on\ntls_trust_file /etc/oauth.pem\n`,
+    });
+    await host.run(`mkdir -p /etc/systemd/system/conclave-mail@.service.d
+      printf '[Service]\\nEnvironment=CONCLAVE_SENDMAIL=/usr/bin/msmtp\\n' \\
+        >/etc/systemd/system/conclave-mail@.service.d/msmtp.conf
+      systemctl daemon-reload
+      echo | msmtp --from ${SENDER} root@example.org`);
+    const command = "conclave host mail --mail '100%$ure@example.org'";
+    const refused = await host.attempt(`${command} 2>&1`);
+    assert.notEqual(refused.status, 0);
+    assert.match(refused.out, /account default not found[^]*the user conclave-mail/);
+
+    await host.run(`chgrp conclave-mail /etc/msmtprc; chmod 640 /etc/msmtprc; ${command}`);
+    await relay.next('100%$ure@example.org');
+    assert.equal(await host.run("find /run -name 'conclave-mail-test*'"), '');
+  });
 });

@@ -388,7 +388,7 @@ static int found(struct cli *cli, struct founding *founding, bool is_begun)
     if (host_mail_is_given(cli)) {
         TRY(host_mail_read(cli, answer_borrow(&cli->scope, NULL), &founding->mail));
         TRY(host_mail_read_secrets(cli, &founding->mail));
-        TRY(host_mail_test(cli, &founding->mail));
+        TRY(host_mail_test(cli, host, &founding->mail));
     }
     TRY(host_create(cli, host));
     if (host->node_id != 0) {

@@ -13,6 +13,7 @@
 #include "client/trouble/trouble.h"
 #include "commands/host/former_mailer.h"
 #include "commands/host/host_commands.h"
+#include "commands/host/mail_trial.h"
 #include "commands/host/reach.h"
 #include "commands/host/units.h"
 #include "common/base/clock.h"
@@ -120,10 +121,10 @@ int host_mail_read_secrets(struct cli *cli, struct host_mail *mail)
 
 /* --- The test mail --- */
 
-int host_mail_test(struct cli *cli, const struct host_mail *mail)
+int host_mail_test(struct cli *cli, const struct host *host, const struct host_mail *mail)
 {
     const char *to = mail->address != NULL ? mail->address : mail->relay.from;
-    TRY(relay_test(cli, &mail->relay, to));
+    TRY(mail_trial_send(cli, host, &mail->relay, to));
     if (!cli->output.json && !cli->output.quiet) {
         output_field(&cli->output, "test mail", scope_format(&cli->scope, "sent to %s", to));
     }
@@ -276,7 +277,9 @@ static int turn_on(struct cli *cli, struct host *host, struct answer cluster,
     TRY(check_relay_is_meant(cli, mail, storage.stored));
     bool has_work = has_new_settings || has_new_secrets(mail, storage.stored) ||
                     !args_given(&cli->args, "if-changed");
-    TRY(has_work ? host_mail_test(cli, mail) : 0);
+    if (has_work) {
+        TRY(host_mail_test(cli, host, mail));
+    }
     TRY(host->layout->start != NULL ? former_mailer_retire(cli, host) : 0);
     TRY(has_new_settings ? describe(cli, host, mail->settings.json) : 0);
     TRY(has_work ? host_mail_store(cli, host, mail, member) : 0);

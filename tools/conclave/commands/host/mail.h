@@ -26,8 +26,8 @@ int host_mail_read(struct cli *cli, struct answer cluster, struct host_mail *mai
 /* Replaces the login and the CA by those of the options. May ask at the terminal. */
 int host_mail_read_secrets(struct cli *cli, struct host_mail *mail) MUST_USE;
 
-/* Sends the test mail, and says so. */
-int host_mail_test(struct cli *cli, const struct host_mail *mail) MUST_USE;
+/* Sends the test mail (mail_trial.h), and says so. */
+int host_mail_test(struct cli *cli, const struct host *host, const struct host_mail *mail) MUST_USE;
 
 /* Gives the login and the CA to the host's mailer. --mail becomes the address of `member`, unless
  * that is NULL or has an address. */

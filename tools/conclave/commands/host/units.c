@@ -85,6 +85,13 @@ const char *units_property(struct cli *cli, const char *unit, const char *proper
     return why != NULL ? "" : scope_copy(&cli->scope, slice_of(output, strcspn(output, "\n")));
 }
 
+const char *units_text(struct cli *cli, const char *unit)
+{
+    const char *output;
+    const char *why = program_ask(&cli->scope, SYSTEMCTL("cat", unit), slice_of_text(""), &output);
+    return why == NULL ? output : NULL;
+}
+
 bool units_is_enabled(struct cli *cli, const char *unit)
 {
     return strcmp(units_property(cli, unit, "UnitFileState"), "enabled") == 0;

@@ -28,6 +28,9 @@ int units_restart_later(struct cli *cli, const char *unit) MUST_USE;
 /* Returns a property such as "MainPID", or "" if systemd does not answer. */
 const char *units_property(struct cli *cli, const char *unit, const char *property);
 
+/* Returns the unit's file followed by its drop-ins, or NULL if systemd does not know the unit. */
+const char *units_text(struct cli *cli, const char *unit);
+
 bool units_is_enabled(struct cli *cli, const char *unit);
 bool units_is_active(struct cli *cli, const char *unit);
 
