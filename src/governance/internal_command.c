@@ -4,6 +4,7 @@
 #include "common/auth/set_aside.h"
 #include "common/base/state_version.h"
 #include "governance/cluster/node_lost.h"
+#include "governance/cluster/pulse.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/signers.h"
 #include "governance/state/parts.h"
@@ -23,6 +24,7 @@ static const struct internal_type types[] = {
     {SIGNERS_KEY_INTERNAL_TYPE, STATE_VERSION_4, signers_apply_key},
     {SIGNERS_INTERNAL_TYPE, STATE_VERSION_4, signers_apply_set},
     {TIMER_INTERNAL_TYPE, STATE_VERSION_4, timer_apply_internal_command},
+    {PULSE_INTERNAL_TYPE, STATE_VERSION_7, pulse_apply},
     {0, 0, NULL},
 };
 

@@ -6,6 +6,7 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
+#include "governance/cluster/pulse.h"
 #include "governance/cluster/restore.h"
 #include "governance/cluster/resume.h"
 #include "governance/command.h"
@@ -60,6 +61,7 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
         return CONCLAVE_CORRUPT;
     }
     struct machine_head *head = &context->head;
+    context->gap_from_ms = head->time_ms;
     if (MUTANT(log_time_goes_back) || batch->time_ms > head->stamp_ms) {
         head->stamp_ms = batch->time_ms;
     }
@@ -70,6 +72,7 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
     TRY(set_aside_begin(context, batch));
     TRY(replies_drop_old(context));
     TRY(resume_if_restored(context));
+    pulse_prepare(context, batch);
     for (uint32_t i = 0; i < batch->close_count; i++) {
         struct slice id;
         if (codec_get_string(&batch->closes[i], &id) != CONCLAVE_OK) {
@@ -263,7 +266,8 @@ enum conclave_code machine_times(struct kv_transaction *transaction, struct mach
                                     .open_polls = head.open_polls,
                                     .members = head.members,
                                     .checks_ballots = head.checks_ballots,
-                                    .has_constitution = head.constitution > 0};
+                                    .has_constitution = head.constitution > 0,
+                                    .awaits_pulse = head.awaits_pulse};
     memcpy(times->epoch, head.epoch, sizeof times->epoch);
     return code == CONCLAVE_OK && head.state_version >= STATE_VERSION_5
                ? withheld_any(transaction, &times->withholds)

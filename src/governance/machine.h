@@ -192,7 +192,8 @@ struct machine_times {
     uint32_t members;    /* members that were ever admitted */
     bool checks_ballots; /* every node checks the signatures of ballots (`ballot_checks`) */
     bool has_constitution;
-    bool withholds; /* a withholding of texts is in force (text/withheld.h) */
+    bool awaits_pulse; /* the leader must write a pulse (cluster/pulse.h) */
+    bool withholds;    /* a withholding of texts is in force (text/withheld.h) */
 };
 enum conclave_code machine_times(struct kv_transaction *transaction, struct machine_times *times)
     MUST_USE;

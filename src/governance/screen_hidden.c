@@ -1,10 +1,12 @@
 /* Finds commands that must stay out of the log, because their bytes alone would harm a sealed or
  * secret poll. See machine_screen_hidden. Nothing is written. */
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "governance/machine.h"
 #include "governance/poll/poll.h"
 #include "governance/screen.h"
+#include "governance/state/head.h"
 #include "governance/trustee/ceremony.h"
 
 struct screen {
@@ -40,18 +42,22 @@ bool machine_helps_to_open(struct slice kind)
            slice_is_text(kind, "trustee.part") || slice_is_text(kind, "trustee.result");
 }
 
-/* Answers the command if the present state would refuse it, or has decided it. The trial runs at
- * the earliest time at which the command is valid, so that a fast clock on this node closes no
- * poll. */
-static enum conclave_code try_command(struct screen *screen)
+/* A trial runs at the earliest time at which its command is valid, so that a fast clock on this
+ * node closes no poll. */
+static uint64_t trial_time_ms(const struct screen *screen)
 {
-    struct machine_screening *screening = screen->screening;
     uint64_t not_after_ms = screen->envelope.not_after_ms;
     uint64_t earliest_ms =
         not_after_ms > LIMIT_NOT_AFTER_AHEAD_MS ? not_after_ms - LIMIT_NOT_AFTER_AHEAD_MS : 0;
-    enum conclave_code code = screen_in_full(
-        screen->transaction, earliest_ms < screen->now_ms ? earliest_ms : screen->now_ms,
-        screen->command, &screening->bytes);
+    return earliest_ms < screen->now_ms ? earliest_ms : screen->now_ms;
+}
+
+/* Answers the command if the present state would refuse it, or has decided it. */
+static enum conclave_code try_command(struct screen *screen)
+{
+    struct machine_screening *screening = screen->screening;
+    enum conclave_code code = screen_in_full(screen->transaction, trial_time_ms(screen),
+                                             screen->command, &screening->bytes);
     if (screening->bytes.size > 0) {
         screening->verdict = MACHINE_ANSWERED;
         screening->may_change = true;
@@ -109,6 +115,18 @@ static enum conclave_code screen_ballot(struct screen *screen, const struct poll
             "this poll is %s, but the ballot is not encrypted, so it was neither counted "
             "nor stored: vote with a newer version of this program, or on the web pages",
             hiding_name(poll->hidden.hiding.mode));
+        return CONCLAVE_OK;
+    }
+    /* No entry has followed the deadline, so an outage may be about to move it. */
+    struct machine_head head;
+    TRY(head_load(screen->transaction, &head));
+    if (head.state_version >= STATE_VERSION_7 && poll->state == POLL_STATE_OPEN &&
+        !poll_awaits_trustees(poll) && head.time_ms <= poll->closes_at_ms &&
+        trial_time_ms(screen) > poll->closes_at_ms) {
+        screening->verdict = MACHINE_REFUSED;
+        screening->code = CONCLAVE_BUSY;
+        screening->may_change = true;
+        codec_error_set(&screening->error, "the cluster has yet to close or extend this poll");
         return CONCLAVE_OK;
     }
     TRY(try_command(screen));

@@ -8,6 +8,7 @@
 
 #include "tools/conclave/shared/constitutions/rules_file.h"
 #include "tools/conclave/commands/constitution/template.h"
+#include "common/base/state_version.h"
 #include "unit/support/machine_audit.h"
 #include "unit/support/tracks.h"
 
@@ -27,7 +28,7 @@ static void open_at(uint32_t version)
 int stage_open(void **state)
 {
     (void)state;
-    open_at(6);
+    open_at(STATE_VERSION_MAX);
     return 0;
 }
 

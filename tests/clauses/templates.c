@@ -122,17 +122,14 @@ static void begin_secret_election(const char *leavers)
 }
 
 /* Two members make elections open, and then elect a board. */
-static void expect_open_election(void)
+static void elect_openly(void)
 {
-    expect_status(FIRST_ELECTION, "rejected");
-    const char *told = words_election(stage_ask("proposal.get", "{'id':'" FIRST_ELECTION "'}"));
-    assert_non_null(strstr(told, "makes elections public"));
     propose("bob", "open", AMENDMENT,
             amended("policies", "election", "{'method':'approval','pass':[1,2,'>']}"));
     wait_for_step("open");
     settle("open", "ada bob", "");
     expect_status("open", "accepted");
-    wait_for(DAY + MOMENT);
+    wait_for(4 * DAY); /* a vote that is running goes on until it has failed */
     const char *next =
         answer_text(stage_ask("group.get", "{'group':'board'}"), "election.proposal");
     stand("ada bob", next);
@@ -141,6 +138,14 @@ static void expect_open_election(void)
     wait_for_count(next);
     wait_for(MOMENT);
     expect_holders("board", "ada bob");
+}
+
+static void expect_open_election(void)
+{
+    expect_status(FIRST_ELECTION, "rejected");
+    const char *told = words_election(stage_ask("proposal.get", "{'id':'" FIRST_ELECTION "'}"));
+    assert_non_null(strstr(told, "makes elections public"));
+    elect_openly();
 }
 
 STORY(template_club_of_two_gets_a_board)
@@ -152,6 +157,15 @@ STORY(template_club_of_two_gets_a_board)
 
 STORY(template_club_without_trustees_gets_a_board)
 {
+    begin_secret_election("");
+    wait_for(4 * DAY);
+    expect_status(FIRST_ELECTION, "voting at vote"); /* again, with the same candidates */
+    elect_openly();
+}
+
+STORY(template_club_without_trustees_gets_a_board_under_version_6)
+{
+    stage_restart_at(6);
     begin_secret_election("");
     wait_for(4 * DAY);
     expect_result(FIRST_ELECTION, "not_opened");

@@ -19,6 +19,7 @@
 #include "generator/records.h"
 #include "generator/upgraded.h"
 #include "governance/cluster/node_lost.h"
+#include "governance/cluster/pulse.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/signers.h"
 #include "governance/timer_command.h"
@@ -211,13 +212,24 @@ static void add_node_report(struct history *history, struct pending *pending)
     }
 }
 
+/* Reports an outage, or only that the cluster is up. Some pulses have an outdated offset. */
+static void add_pulse(struct history *history, struct pending *pending)
+{
+    bool is_resumed = chance(&history->random, 80);
+    uint64_t offset_ms = history->times.offset_ms + (chance(&history->random, 5) ? 1 : 0);
+    pulse_write_internal_command(add_internal_command(pending), is_resumed, offset_ms);
+}
+
 static void begin_batch(struct history *history, struct pending *pending)
 {
     struct kv_transaction *transaction;
     history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
     pending->parts = (struct batch_parts){.time_ms = next_stamp(history, transaction)};
     history->now_ms = pending->parts.time_ms - history->times.offset_ms;
-    if (chance(&history->random, 85)) { /* otherwise the leader is late */
+    if (history->version >= STATE_VERSION_7 &&
+        chance(&history->random, history->times.awaits_pulse ? 50 : 6)) {
+        add_pulse(history, pending);
+    } else if (chance(&history->random, 85)) { /* otherwise the leader is late */
         add_due(history, transaction, pending);
     }
     if (history->version >= STATE_VERSION_3 && chance(&history->random, 8)) {

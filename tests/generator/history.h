@@ -1,10 +1,10 @@
 /* One generated history: a log of commands by all kinds of members, and the state that it leads to.
  * docs/internals/HACKING.md, "The generator of histories", says how to run it.
  *
- * history.c plays the leader: it stamps batches, closes polls and runs timers. commands.c chooses
- * commands and authors, and draft.h writes their bodies. At the end records.c reads the whole
- * state, marked.c withholds all texts on trial, and backup.c verifies the export and restores the
- * backup.
+ * history.c plays the leader: it stamps batches, closes polls, runs timers and reports outages.
+ * commands.c chooses commands and authors, and draft.h writes their bodies. At the end records.c
+ * reads the whole state, marked.c withholds all texts on trial, and backup.c verifies the export
+ * and restores the backup.
  *
  * The seed chooses the state machine version: 4, the latest, or upgrades in between. Some histories
  * continue after a restore, and some have ids of the greatest length. Some commands and queries

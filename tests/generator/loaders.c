@@ -23,6 +23,7 @@
 #include "governance/run/lapse.h"
 #include "governance/run/slate.h"
 #include "governance/state/labels.h"
+#include "governance/state/period.h"
 #include "governance/state/replies.h"
 #include "governance/state/set_pack.h"
 #include "governance/state/set_reader.h"
@@ -434,6 +435,15 @@ static enum conclave_code load_lapse(const struct record *record)
     return lapse_due(record->transaction, &idle, PROPOSAL_REVISION, &due_ms);
 }
 
+static enum conclave_code load_period(const struct record *record)
+{
+    const struct period period = {.kind = record->rest.data[0],
+                                  .number = load_be32(record->rest.data + 1),
+                                  .instance = load_be64(record->rest.data + 5)};
+    struct period_record stored;
+    return period_load(record->transaction, &period, &stored);
+}
+
 static enum conclave_code load_slate(const struct record *record)
 {
     struct slate slate;
@@ -538,6 +548,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_CONCERN_COUNT] = load_concern_counts,
         [KEY_DISCUSSED] = load_number,
         [KEY_EXPERT] = load_number,
+        [KEY_PERIOD] = load_period,
         [KEY_READY] = load_number,
         [KEY_GROUP] = load_groups,
         [KEY_SEATS] = load_groups,

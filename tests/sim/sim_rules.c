@@ -17,6 +17,7 @@
 #define FIRST 2u /* the version of a cluster whose genesis does not name one */
 /* the first version with internal commands in batches and with cluster.upgrade */
 #define INTERNAL_COMMANDS_FROM 3u
+#define CONSTITUTIONS_FROM     5u
 #define GREET_MS               50u
 
 _Static_assert(SIM_LATEST == STATE_VERSION_MAX, "teach the simulator's model the new version");
@@ -41,7 +42,7 @@ void sim_rules_open(struct sim *sim)
                                  : first;
     /* Few upgrades are done in time for an adoption, and none for hidden polls or tokens. */
     if (sim->constitution->is_played || sim->hidden->is_played || sim->options.tokens) {
-        sim->mixed = sim->mixed && first >= SIM_LATEST - 2 && sim->constitution->is_played;
+        sim->mixed = sim->mixed && first >= CONSTITUTIONS_FROM - 1 && sim->constitution->is_played;
         first = sim->mixed ? first : SIM_LATEST;
         sim->rules_goal = SIM_LATEST;
     }

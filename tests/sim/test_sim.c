@@ -38,7 +38,7 @@ static void test_the_rules_are_reached(void **state)
     (void)state;
     static const enum sim_count marks[] = {SIM_began_under_2,
                                            SIM_subscribed,
-                                           SIM_began_under_6,
+                                           SIM_began_under_7,
                                            SIM_went_over_to_latest,
                                            SIM_member_joined,
                                            SIM_member_signed_in,

@@ -73,6 +73,11 @@
  *    - a member can preside (governance/workflow/floor.h), and a step can name its meeting
  *    restores (governance/cluster/restore.h):
  *    - a recovery code can sign, open polls are extended, and all members get a notice
+ * 7  outages:
+ *    - members' deadlines get back the time of an outage (governance/cluster/pulse.h)
+ *    - an election that was not counted votes again on its candidates
+ *    - a meeting without business can be made up (governance/meeting/make_up.h)
+ *    - the trustees of the nodes follow from three nodes to two
  *
  * A command that is new in a version says so in its description (src/common/schema).
  *
@@ -87,11 +92,12 @@
 #define STATE_VERSION_4 4u
 #define STATE_VERSION_5 5u
 #define STATE_VERSION_6 6u
+#define STATE_VERSION_7 7u
 
 /* The latest version that this program supports. -DCONCLAVE_STATE_VERSION_MAX=2 builds a program
  * like an old release (conclaved-rules-2), to test upgrades. */
 #ifndef CONCLAVE_STATE_VERSION_MAX
-#define CONCLAVE_STATE_VERSION_MAX 6
+#define CONCLAVE_STATE_VERSION_MAX 7
 #endif
 #define STATE_VERSION_MAX ((uint32_t)CONCLAVE_STATE_VERSION_MAX)
 

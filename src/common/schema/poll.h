@@ -42,7 +42,9 @@
       "How long a hidden poll waits for its trustees; default 7 days") \
     F(least, NUMBER, OPTIONAL, LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, \
       "The fewest ballots that a secret poll counts; default 3") \
-    F(second, MAP, OPTIONAL, 0, 0, "Gives a sealed poll a second round")
+    F(second, MAP, OPTIONAL, 0, 0, "Gives a sealed poll a second round") \
+    F(time_back, FLAG, OPTIONAL, 0, 0, \
+      "An [outage](SEMANTICS.md#outages) moves the deadline (version 7)")
 
 #define POLL_COMMANDS(C) \
     C(decision_state, DECISION_STATE, "decision.state", STATE_VERSION_5, CHAIRS, \
@@ -181,7 +183,7 @@
 #define POLL_EVENTS(E) \
     E(decision_stated, DECISION_STATED, "decision.stated", "an outcome has a new statement") \
     E(option_withdrawn, OPTION_WITHDRAWN, "option.withdrawn", "an option can no longer win") \
-    E(poll_extended, POLL_EXTENDED, "poll.extended", "an open poll has a later deadline") \
+    E(poll_extended, POLL_EXTENDED, "poll.extended", "an open poll has a new deadline") \
     E(poll_closed, POLL_CLOSED, "poll.closed", "a poll was closed or cancelled") \
     E(poll_opened, POLL_OPENED, "poll.opened", "a poll was opened")
 

@@ -14,7 +14,8 @@
 static bool ran_full_time(const struct poll *poll)
 {
     uint64_t closed_ms = poll_close_time(poll);
-    return poll->closed_by == POLL_BY_DEADLINE && closed_ms <= poll->closes_at_ms + CLOSED_LATE_MS;
+    return poll->closed_by == POLL_BY_DEADLINE &&
+           closed_ms <= poll->closes_at_ms + CLOSED_LATE_MS && !poll->has_lost_time;
 }
 
 /* Sets `voted` to whether the member has cast a ballot, also an encrypted or a void one. A vote

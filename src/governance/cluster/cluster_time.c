@@ -10,6 +10,7 @@
  * that the command may be older than the epoch, its nonce must end with the epoch. state/epoch.h
  * deals with older commands whose authors predicted the epoch.
  */
+#include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/state/epoch.h"
 #include "governance/state/events.h"
@@ -48,6 +49,7 @@ enum conclave_code cluster_apply_time(struct machine_context *context,
     head->epoch_until_ms = until_ms > head->epoch_until_ms ? until_ms : head->epoch_until_ms;
     epoch_begin(context);
     head->offset_ms = head->stamp_ms - body.time_ms;
+    head->awaits_pulse = head->state_version >= STATE_VERSION_7;
     struct codec_map map = codec_map_begin(&context->result);
     codec_write_text(&context->result, "back_ms");
     codec_write_u64(&context->result, time_ms - body.time_ms);

@@ -64,8 +64,14 @@ static enum conclave_code find_least(struct machine_context *context, uint32_t n
     for (uint32_t i = 0; i < nodes.count; i++) {
         present += nodes.nodes[i].role != NODE_REMOVED;
     }
+    const uint32_t version = context->head.state_version;
     bool is_small = (named > 0 ? named : present) < LIMIT_TRUSTEES_LEAST;
-    *least = is_small && context->head.state_version >= STATE_VERSION_6 ? 1 : LIMIT_TRUSTEES_LEAST;
+    *least = is_small && version >= STATE_VERSION_6 ? 1 : LIMIT_TRUSTEES_LEAST;
+    /* New polls must not name a host that has left. But while three hosts are present, no single
+     * trustee may be able to read them. */
+    if (named > 0 && version >= STATE_VERSION_7) {
+        *least = is_small && present < LIMIT_TRUSTEES_LEAST ? 1 : 2;
+    }
     return CONCLAVE_OK;
 }
 

@@ -7,6 +7,7 @@
 #include "governance/poll/poll_note.h"
 #include "governance/state/head.h"
 #include "governance/state/outage.h"
+#include "governance/state/period.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/workflow.h"
 #include "governance/workflow/workflow_step.h"
@@ -69,6 +70,35 @@ static enum conclave_code resume_poll(struct machine_context *context, const str
     return poll->closes_at_ms < outage->from_ms ? CONCLAVE_OK : extend(context, outage, poll);
 }
 
+/* Sets `has_moved` to whether an earlier outage has moved the present step. */
+static enum conclave_code find_moved(const struct workflow *workflow, bool *has_moved)
+{
+    struct period period = {
+        .kind = PERIOD_STEP, .number = workflow->run.number, .instance = workflow->run.steps};
+    struct period_record deadline;
+    struct period_record least;
+    TRY(period_load(workflow->context->transaction, &period, &deadline));
+    period.kind = PERIOD_STEP_LEAST;
+    TRY(period_load(workflow->context->transaction, &period, &least));
+    *has_moved = deadline.added_ms > 0 || least.added_ms > 0;
+    return CONCLAVE_OK;
+}
+
+/* The start of such a discussion no longer tells how much time is left, so this moves its ends. */
+static void move_ends(struct workflow *workflow, const struct outage *outage)
+{
+    struct workflow_run *run = &workflow->run;
+    const uint64_t lost_ms = outage->until_ms - outage->from_ms;
+    run->least_ms = workflow_discussion_least_ms(workflow) + lost_ms;
+    if (run->least_ms < outage->until_ms + RECAST_MS) {
+        run->least_ms = outage->until_ms + RECAST_MS;
+    }
+    run->due_ms += lost_ms;
+    if (run->due_ms < run->least_ms) {
+        run->due_ms = run->least_ms;
+    }
+}
+
 /* Moves the start of an election's discussion, so that lost nominations can be made again.
  * Otherwise the remaining candidates could be seated unopposed. */
 static enum conclave_code resume_nominations(struct workflow *workflow)
@@ -81,6 +111,12 @@ static enum conclave_code resume_nominations(struct workflow *workflow)
         return CONCLAVE_OK;
     }
     const struct track_step *step = &workflow->version.track.steps[run->step];
+    bool has_moved = false;
+    TRY(find_moved(workflow, &has_moved));
+    if (has_moved) {
+        move_ends(workflow, &outage);
+        return workflow_discussion_keep_open(workflow, step->quiet_ms);
+    }
     uint64_t used_ms = outage.from_ms > run->since_ms ? outage.from_ms - run->since_ms : 0;
     uint64_t most_ms = step->at_least_ms > RECAST_MS ? step->at_least_ms - RECAST_MS : 0;
     run->since_ms = outage.until_ms - (used_ms < most_ms ? used_ms : most_ms);
@@ -117,6 +153,7 @@ enum conclave_code resume_if_restored(struct machine_context *context)
         return CONCLAVE_OK;
     }
     outage.until_ms = context->head.time_ms;
+    context->gap_from_ms = context->head.time_ms; /* a pulse must not give this time back again */
     TRY(outage_save(context, &outage));
     TRY(resume_elections(context));
     struct key prefix;

@@ -1,4 +1,5 @@
 /* meeting.set-occurrence: cancels, moves or restores one occurrence of a meeting that repeats. */
+#include "governance/meeting/make_up.h"
 #include "governance/meeting/meeting_change.h"
 #include "governance/meeting/meeting_notice.h"
 #include "governance/state/body.h"
@@ -52,20 +53,14 @@ static enum conclave_code check_wanted(struct machine_context *context,
                : CONCLAVE_OK;
 }
 
-/* Checks the new time of an occurrence that officers can move only because the file says so. */
-static enum conclave_code check_movable(struct machine_context *context,
-                                        const struct meeting *meeting,
-                                        const struct meeting_occurrence *wanted)
+/* Checks that the new time is within `days` of the regular day, and leaves the full notice. */
+static enum conclave_code check_new_time(struct machine_context *context,
+                                         const struct meeting *meeting,
+                                         const struct meeting_occurrence *wanted, uint64_t days)
 {
     uint64_t now_ms = context->head.time_ms;
-    uint64_t present_ms = meeting_occurrence_on(&meeting->times, wanted->day).at_ms;
     uint64_t day = meeting_zone_to_local(&meeting->times.zone, wanted->at_ms) / MEETING_DAY_MS;
-    uint64_t days = meeting->movable_ms / MEETING_DAY_MS;
     uint64_t notice_ms = 0;
-    if (present_ms <= now_ms + LIMIT_ARRIVAL_EARLY_MS) {
-        return refuse(context, REFUSAL_MOVE_LATE, .meeting = meeting->id,
-                      .time = present_ms - LIMIT_ARRIVAL_EARLY_MS);
-    }
     if (day > wanted->day + days || day + days < wanted->day) {
         return refuse(context, REFUSAL_MOVE_FAR, .meeting = meeting->id, .limit = days);
     }
@@ -74,6 +69,46 @@ static enum conclave_code check_movable(struct machine_context *context,
                ? refuse(context, REFUSAL_MOVE_SUDDEN, .meeting = meeting->id,
                         .time = now_ms + notice_ms)
                : CONCLAVE_OK;
+}
+
+/* Checks the new time of an occurrence that officers can move only because the file says so. */
+static enum conclave_code check_movable(struct machine_context *context,
+                                        const struct meeting *meeting,
+                                        const struct meeting_occurrence *wanted)
+{
+    uint64_t present_ms = meeting_occurrence_on(&meeting->times, wanted->day).at_ms;
+    if (present_ms <= context->head.time_ms + LIMIT_ARRIVAL_EARLY_MS) {
+        return refuse(context, REFUSAL_MOVE_LATE, .meeting = meeting->id,
+                      .time = present_ms - LIMIT_ARRIVAL_EARLY_MS);
+    }
+    return check_new_time(context, meeting, wanted, meeting->movable_ms / MEETING_DAY_MS);
+}
+
+/* Checks the command. Sets `is_left` to whether the change is left to officers, even if the file or
+ * a vote has set the meeting. */
+static enum conclave_code check(struct machine_context *context, const struct command *command,
+                                const struct meeting *meeting, struct slice day,
+                                struct meeting_occurrence *wanted, bool *is_left)
+{
+    struct meeting_occurrence lost;
+    enum conclave_code code =
+        make_up_find(context->transaction, &context->head, meeting, context->head.time_ms, &lost);
+    if (store_failed(code)) {
+        return code;
+    }
+    if (code == CONCLAVE_OK && lost.day == wanted->day && wanted->status == OCCURRENCE_MOVED) {
+        *is_left = true;
+        TRY(meeting_check_reschedule(context, command, meeting));
+        TRY(meeting_check_beginning(context, wanted->at_ms));
+        return check_new_time(context, meeting, wanted, meeting_leeway_days(&meeting->times));
+    }
+    bool skips = meeting->skippable && wanted->status != OCCURRENCE_MOVED;
+    bool moves = !skips && meeting->movable_ms > 0 && wanted->status != OCCURRENCE_CANCELLED;
+    *is_left = skips || moves;
+    TRY(*is_left ? meeting_check_reschedule(context, command, meeting)
+                 : meeting_check_change(context, command, meeting));
+    TRY(check_wanted(context, meeting, day, wanted));
+    return moves ? check_movable(context, meeting, wanted) : CONCLAVE_OK;
 }
 
 /* Sets `day` to the day of the exception that `wanted` replaces. This is the day of `wanted`, or if
@@ -132,21 +167,15 @@ static enum conclave_code set(struct machine_context *context, const struct comm
     struct meeting was;
     struct meeting_occurrence wanted;
     uint64_t replaced = 0;
+    bool is_left = false;
     TRY(parse_wanted(context, body, &wanted));
     TRY(meeting_load_coming(context, body->id, copy, &was));
-    bool skips = was.skippable && wanted.status != OCCURRENCE_MOVED;
-    bool moves = !skips && was.movable_ms > 0 && wanted.status != OCCURRENCE_CANCELLED;
-    TRY(skips || moves ? meeting_check_reschedule(context, command, &was)
-                       : meeting_check_change(context, command, &was));
-    TRY(check_wanted(context, &was, body->day, &wanted));
-    if (moves) {
-        TRY(check_movable(context, &was, &wanted));
-    }
+    TRY(check(context, command, &was, body->day, &wanted, &is_left));
     TRY(find_replaced(context, &was, &wanted, &replaced));
     pack(&was.times, &wanted, replaced, packed);
     struct meeting meeting = was;
     meeting.times.exceptions = buffer_slice(packed);
-    meeting.origin = skips || moves ? was.origin : meeting_origin_of(command);
+    meeting.origin = is_left ? was.origin : meeting_origin_of(command);
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
     TRY(packed->status == CONCLAVE_OK ? meeting_save(context, &was, &meeting) : packed->status);

@@ -20,6 +20,7 @@ enum notice_kind {
     NOTICE_ABSENCE,     /* a holder has missed too many votes */
     NOTICE_ELECTION,    /* the cluster has submitted an election */
     NOTICE_NOT_ENACTED, /* a proposal has passed, but could not take effect */
+    NOTICE_OUTAGE,      /* deadlines have moved after an outage */
     NOTICE_KIND_END
 };
 

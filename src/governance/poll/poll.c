@@ -214,7 +214,8 @@ void poll_encode(struct buffer *buffer, const struct poll *poll)
     encode_slice(buffer, poll->imported_source);
     encode_bytes(buffer, poll->imported_sha256, POLL_SHA256_BYTES);
     labels_encode(buffer, &poll->electorate);
-    encode_u8(buffer, (poll->early_close ? 1 : 0) | (poll->ends_when_complete ? 2 : 0));
+    encode_u8(buffer, (poll->early_close ? 1 : 0) | (poll->ends_when_complete ? 2 : 0) |
+                          (poll->asks_time_back ? 4 : 0) | (poll->has_lost_time ? 8 : 0));
     encode_u64(buffer, poll->min_open_ms);
     encode_u64(buffer, poll->roll_heads);
     encode_u64(buffer, poll->roll_weight);
@@ -278,6 +279,8 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     uint8_t closing = decode_u8(&decoder);
     poll->early_close = (closing & 1u) != 0;
     poll->ends_when_complete = (closing & 2u) != 0;
+    poll->asks_time_back = (closing & 4u) != 0;
+    poll->has_lost_time = (closing & 8u) != 0;
     poll->min_open_ms = decode_u64(&decoder);
     poll->roll_heads = decode_u64(&decoder);
     poll->roll_weight = decode_u64(&decoder);

@@ -144,7 +144,10 @@ struct poll {
     uint32_t call;    /* 2 or more for a further call (call.h); otherwise 0 */
     /* How much later a manager may set the deadline of a binding vote; 0: not at all. */
     uint64_t extend_ms;
-    uint32_t extensions; /* how often `closes_at_ms` was moved */
+    uint32_t extensions; /* how often `closes_at_ms` was moved by poll.extend */
+    /* From STATE_VERSION_7 on (state/period.h): */
+    bool asks_time_back; /* it was opened by hand, but its deadline moves after an outage */
+    bool has_lost_time;  /* it has a record PERIOD_VOTE */
 
     /* The roll (the list of voters) and its totals, also frozen when the poll opens. */
     uint32_t roll; /* number of the poll that froze the roll: an earlier poll if it is shared */
@@ -200,6 +203,12 @@ static inline bool poll_is_straw(const struct poll *poll)
     return poll->constitution > 0 && poll->author.size > 0;
 }
 
+/* Returns whether the poll is the vote of a constitution's track. */
+static inline bool poll_is_binding(const struct poll *poll)
+{
+    return poll->constitution > 0 && !poll_is_straw(poll);
+}
+
 static inline bool poll_is_hidden(const struct poll *poll)
 {
     return poll->hidden.hiding.mode != HIDING_NONE;
@@ -214,7 +223,8 @@ static inline bool poll_awaits_trustees(const struct poll *poll)
 
 /* Returns when a poll is due that does not wait for its trustees after a close. That is just after
  * its deadline. But the first key of a hidden poll must be ready within half of its time, or the
- * trustees could leave the voters only a moment. Only a restore gives such a poll a `min_open_ms`.
+ * trustees could leave the voters only a moment. Only a restore or an outage gives such a poll a
+ * `min_open_ms`.
  */
 static inline uint64_t poll_regular_due(const struct poll *poll)
 {

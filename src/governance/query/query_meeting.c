@@ -4,7 +4,8 @@
 #include "common/base/memory.h"
 #include "common/base/slice_order.h"
 #include "common/schema/meeting.h"
-#include "governance/meeting/meeting.h"
+#include "governance/meeting/make_up.h"
+#include "governance/state/head.h"
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
 
@@ -79,6 +80,25 @@ static void write_meeting(struct buffer *buffer, const struct meeting *meeting, 
     }
 }
 
+/* Writes the pair `make_up`, if the meeting has an occurrence that can be made up. */
+static enum conclave_code write_make_up(const struct query *query, const struct meeting *meeting,
+                                        uint64_t now_ms)
+{
+    struct machine_head head;
+    struct meeting_occurrence occurrence;
+    TRY(head_load(query->transaction, &head));
+    enum conclave_code code = make_up_find(query->transaction, &head, meeting, now_ms, &occurrence);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    codec_write_text(query->answer, "make_up");
+    struct codec_map map = codec_map_begin(query->answer);
+    write_occurrence(query->answer, &meeting->times, &occurrence);
+    pair_u64(query->answer, "movable", meeting_leeway_days(&meeting->times) * MEETING_DAY_MS);
+    codec_map_end(map);
+    return CONCLAVE_OK;
+}
+
 enum conclave_code query_meeting_get(const struct query *query)
 {
     struct meeting_get_params params;
@@ -89,7 +109,7 @@ enum conclave_code query_meeting_get(const struct query *query)
     TRY(query_now(query, &now_ms));
     query_begin_shape(query);
     write_meeting(query->answer, &meeting, now_ms);
-    return CONCLAVE_OK;
+    return write_make_up(query, &meeting, now_ms);
 }
 
 /* --- The occurrences of one meeting --- */

@@ -7,6 +7,7 @@
 #include "governance/query/query_member.h"
 #include "governance/query/todo/todo.h"
 #include "governance/state/outage.h"
+#include "governance/state/period.h"
 
 #define NUMBER_BYTES sizeof "4294967295"
 
@@ -53,11 +54,17 @@ static void write_notice(struct buffer *item, uint32_t number, const struct noti
     pair_u64(item, "time", notice->time_ms);
 }
 
-/* Writes the pair `restored` if the notice has an outage. */
-static enum conclave_code write_outage(const struct query *query,
+/* Writes the pair `restored` or `down_ms` if the notice has an outage. */
+static enum conclave_code write_outage(const struct query *query, uint32_t number,
                                        const struct notice_record *notice, struct buffer *item)
 {
     struct outage outage = {0};
+    if (notice->kind == NOTICE_OUTAGE) {
+        const struct period period = {.kind = PERIOD_NOTICE, .number = number};
+        struct period_record record;
+        TRY(period_load(query->transaction, &period, &record));
+        pair_u64(item, "down_ms", record.lost_ms);
+    }
     if (notice->kind == NOTICE_RESTORE) {
         TRY(outage_after(query->transaction, notice->index - 1, &outage));
     }
@@ -118,7 +125,7 @@ enum conclave_code query_notice_list(const struct query *query)
             break;
         }
         write_notice(&page.item, number, &notice);
-        code = write_outage(query, &notice, &page.item);
+        code = write_outage(query, number, &notice, &page.item);
         if (code != CONCLAVE_OK || !page_claim_item(&page)) {
             break;
         }

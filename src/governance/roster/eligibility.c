@@ -1,6 +1,7 @@
 /* See eligibility.h. */
 #include "governance/roster/eligibility.h"
 
+#include "common/base/state_version.h"
 #include "governance/group/absence.h"
 #include "governance/group/election_plan.h"
 #include "governance/run/election_record.h"
@@ -148,6 +149,12 @@ enum conclave_code eligibility_check_candidate(struct machine_context *context, 
     }
     TRY(member_load(context->transaction, member, &candidate));
     if (occasion == ELIGIBILITY_BALLOT) {
+        bool has_left = candidate.status == MEMBER_RETIRED || candidate.status == MEMBER_REVOKED;
+        if (has_left && context->head.state_version >= STATE_VERSION_7) {
+            return refuse(context, REFUSAL_GROUP_MEMBER_STATUS, .member = candidate.id,
+                          .state = slice_of_text(member_status_name(candidate.status)),
+                          .group = group_name(&group));
+        }
         return eligibility_check(context, &group, &candidate, occasion);
     }
     TRY(seats_load(context->transaction, &group, &seats));

@@ -12,7 +12,7 @@ enum eligibility_occasion {
     ELIGIBILITY_SEAT,      /* `initial`, a command or an effect gives the seat */
     ELIGIBILITY_STANDS,    /* members nominate themselves */
     ELIGIBILITY_NOMINATED, /* another member nominates */
-    ELIGIBILITY_BALLOT     /* the slate is drawn up; only the member's groups are checked again */
+    ELIGIBILITY_BALLOT     /* the slate is drawn up; groups are checked again, and who has left */
 };
 
 /* Refuses a member who may not take a seat in the group. Writes nothing. */

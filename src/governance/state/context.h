@@ -54,6 +54,8 @@ struct machine_head {
     /* From STATE_VERSION_5 on: every node verifies ballots' signatures, not only their receiver. */
     bool checks_ballots;
     uint32_t constitution; /* the version of the constitution in force; 0: there is none */
+    /* From STATE_VERSION_7 on: log time was set back, and no pulse has followed (pulse.h). */
+    bool awaits_pulse;
 };
 
 struct enactment;
@@ -71,7 +73,9 @@ struct machine_context {
     uint32_t position;          /* of the current command in the batch */
     struct parts *parts;        /* the part of the entry that is being applied (parts.h) */
     struct machine_head head;
-    bool has_cluster; /* false before genesis */
+    uint64_t gap_from_ms; /* a pulse may report an outage since this log time (pulse.h) */
+    bool takes_pulse;     /* the batch closes no polls, so its first part may be a pulse */
+    bool has_cluster;     /* false before genesis */
     uint8_t cluster_id[ENVELOPE_CLUSTER_BYTES];
     struct poll *poll; /* the current poll with changes that are not yet written (poll/poll.h) */
     uint8_t envelope_hash[REPLY_HASH_BYTES]; /* SHA-256 of the current command's envelope */

@@ -53,6 +53,9 @@ enum conclave_code head_load(struct kv_transaction *transaction, struct machine_
         head->checks_ballots = decode_u8(&decoder) != 0;
         head->constitution = decode_u32(&decoder);
     }
+    if (head->state_version >= STATE_VERSION_7) {
+        head->awaits_pulse = decode_u8(&decoder) != 0;
+    }
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -85,6 +88,9 @@ enum conclave_code head_save(struct machine_context *context)
     if (head->state_version >= STATE_VERSION_5) {
         encode_u8(record, head->checks_ballots ? 1 : 0);
         encode_u32(record, head->constitution);
+    }
+    if (head->state_version >= STATE_VERSION_7) {
+        encode_u8(record, head->awaits_pulse ? 1 : 0);
     }
     struct key key;
     key_begin(&key, KEY_HEAD);

@@ -109,6 +109,7 @@
  *   READY           proposal, step, member u32  revision that they had read      ready.c
  *   DISCUSSED       proposal u32, member u32    step of their latest comment     discussed.c
  *   TIMER           time u64, kind u8, u32      empty; due at that log time      timer.c
+ *   PERIOD          kind u8, u32, instance u64  what outages did to a deadline   period.c
  *   TASK            task u32                    a task (no task: latest number)  task.c
  *   TASK            task u32, change u32        a change, place of its note      task.c
  *   TASK_SUBJECT    subject                     counts, earliest deadline        task.c
@@ -287,6 +288,7 @@ enum key_space {
     KEY_SITTING = 0x75,
     KEY_MEETING_QUEUE = 0x76,
     KEY_TIMER = 0x6c,
+    KEY_PERIOD = 0x77,
     KEY_RECENT = 0x6e,
     KEY_TRACK_ID = 0x60,
     KEY_TRACK = 0x61,

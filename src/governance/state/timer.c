@@ -11,12 +11,6 @@
 /* A timer that was set aside runs again this much later, so the nodes can be upgraded first. */
 #define AGAIN_AFTER_MS (UINT64_C(24) * 3600 * 1000)
 
-struct timer {
-    uint64_t run_ms; /* the first log time at which it is due: one millisecond after its `due_ms` */
-    uint8_t kind;
-    uint32_t number;
-};
-
 static void timer_key(struct key *key, const struct timer *timer)
 {
     key_of_u64(key, KEY_TIMER, timer->run_ms);
@@ -44,16 +38,15 @@ enum conclave_code timer_clear(struct machine_context *context, uint64_t due_ms,
     return store_remove_if_present(context->transaction, &key);
 }
 
-static void scan_timers(struct scan *scan)
+void timer_scan(struct scan *scan)
 {
     struct key prefix;
     key_begin(&prefix, KEY_TIMER);
     scan_begin(scan, &prefix);
 }
 
-/* Reads the next timer, in order of time. NOT_FOUND at the end. */
-static enum conclave_code read_next(struct kv_transaction *transaction, struct scan *scan,
-                                    struct timer *timer)
+enum conclave_code timer_scan_next(struct kv_transaction *transaction, struct scan *scan,
+                                   struct timer *timer)
 {
     struct slice rest;
     TRY(scan_next(transaction, scan, &rest, NULL));
@@ -69,8 +62,8 @@ enum conclave_code timer_next(struct kv_transaction *transaction, uint64_t *due_
 {
     struct scan scan;
     struct timer timer;
-    scan_timers(&scan);
-    TRY(read_next(transaction, &scan, &timer));
+    timer_scan(&scan);
+    TRY(timer_scan_next(transaction, &scan, &timer));
     *due_ms = timer.run_ms;
     return CONCLAVE_OK;
 }
@@ -80,11 +73,11 @@ enum conclave_code timer_count_due(struct kv_transaction *transaction, uint64_t 
 {
     struct scan scan;
     struct timer timer;
-    scan_timers(&scan);
+    timer_scan(&scan);
     enum conclave_code code = CONCLAVE_OK;
     *count = 0;
     while (*count < max) {
-        code = read_next(transaction, &scan, &timer);
+        code = timer_scan_next(transaction, &scan, &timer);
         if (code != CONCLAVE_OK || timer.run_ms > now_ms) {
             break;
         }
@@ -132,8 +125,8 @@ enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, 
     struct timer timer;
     *ran = 0;
     while (*ran < max && !context->timer_built_roll && context->timer_load < TIMER_LOAD_MAX) {
-        scan_timers(&scan); /* again from the start, because a handler may set an earlier timer */
-        enum conclave_code code = read_next(context->transaction, &scan, &timer);
+        timer_scan(&scan); /* again from the start, because a handler may set an earlier timer */
+        enum conclave_code code = timer_scan_next(context->transaction, &scan, &timer);
         if (code == CONCLAVE_NOT_FOUND ||
             (code == CONCLAVE_OK && timer.run_ms > context->head.time_ms)) {
             break;

@@ -69,6 +69,17 @@ enum conclave_code timer_clear(struct machine_context *context, uint64_t due_ms,
 /* Reads the log time at which the next timer is due. NOT_FOUND if there is none. */
 enum conclave_code timer_next(struct kv_transaction *transaction, uint64_t *due_ms) MUST_USE;
 
+struct timer {
+    uint64_t run_ms; /* the first log time at which it is due: one millisecond after its `due_ms` */
+    uint8_t kind;
+    uint32_t number;
+};
+
+/* Begin a scan of all timers in order of time, and read the next one. NOT_FOUND at the end. */
+void timer_scan(struct scan *scan);
+enum conclave_code timer_scan_next(struct kv_transaction *transaction, struct scan *scan,
+                                   struct timer *timer) MUST_USE;
+
 /* Counts the timers that are due at log time `now_ms`, up to `max`. */
 enum conclave_code timer_count_due(struct kv_transaction *transaction, uint64_t now_ms,
                                    uint32_t max, uint32_t *count) MUST_USE;

@@ -26,6 +26,7 @@ struct open_body {
     uint64_t open_within_ms;
     uint64_t least;
     const msgpack_object *second;
+    bool time_back; /* from STATE_VERSION_7 on */
 };
 
 struct imported_body {
@@ -217,7 +218,7 @@ static enum conclave_code parse_body(struct machine_context *context, const stru
         {"open_for_ms", CODEC_U64, false, offsetof(struct open_body, open_for_ms), 0, 0},
         {"classes", CODEC_ARRAY, false, offsetof(struct open_body, classes), 0, 0},
         {"imported", CODEC_MAP, false, offsetof(struct open_body, imported), 0, 0},
-        /* The next two fields are new in version 4, and the last five in version 5. */
+        /* The next two fields are new in version 4, five more in 5, and the last in 7. */
         {"category", CODEC_STRING, false, offsetof(struct open_body, category), 0, 0},
         {"delegation", CODEC_MAP, false, offsetof(struct open_body, delegation), 0, 0},
         {"description", CODEC_STRING, false, offsetof(struct open_body, description), 0, 0},
@@ -225,13 +226,15 @@ static enum conclave_code parse_body(struct machine_context *context, const stru
         {"open_within_ms", CODEC_U64, false, offsetof(struct open_body, open_within_ms), 0, 0},
         {"least", CODEC_U64, false, offsetof(struct open_body, least), 0, 0},
         {"second", CODEC_MAP, false, offsetof(struct open_body, second), 0, 0},
+        {"time_back", CODEC_BOOL, false, offsetof(struct open_body, time_back), 0, 0},
     };
     *body = (struct open_body){.closes_at_ms = UINT64_MAX,
                                .open_for_ms = UINT64_MAX,
                                .open_within_ms = UINT64_MAX,
                                .least = UINT64_MAX};
     size_t known = sizeof fields / sizeof fields[0] -
-                   (context->head.state_version < STATE_VERSION_5 ? 5 : 0);
+                   (context->head.state_version < STATE_VERSION_5 ? 5 : 0) -
+                   (context->head.state_version < STATE_VERSION_7 ? 1 : 0);
     return codec_decode_map(command->envelope->body, fields, count_fields(context, known, 2), true,
                             body, &context->error);
 }
@@ -266,6 +269,7 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
     TRY(straw_check_day(context, command, poll));
     TRY(poll_draft_roll(context, poll, roll));
     TRY(hidden_draft(context, poll, roll, &hiding));
+    poll->asks_time_back = body.time_back;
     poll->id = body.id;
     poll->title = body.title;
     poll->author = command->envelope->author;

@@ -55,6 +55,25 @@ enum conclave_code floor_find(struct workflow *workflow, uint32_t step, struct s
     return CONCLAVE_OK;
 }
 
+static bool holds_floor(const struct workflow_run *run)
+{
+    return run->floor != FLOOR_NONE && run->state == RUN_ACTIVE && run->stuck == STUCK_NOT;
+}
+
+enum conclave_code floor_is_in_room(struct workflow *workflow, bool *is_in_room)
+{
+    struct workflow_run holder = workflow->run;
+    struct room room = {0};
+    if (!holds_floor(&holder) && holder.main != 0) {
+        TRY(workflow_run_load(workflow->context->transaction, workflow->run.main, NULL, &holder));
+    }
+    if (holds_floor(&holder)) {
+        TRY(load_room(workflow->context, &holder.sitting, &room));
+    }
+    *is_in_room = room.takes_items;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code floor_follow(struct workflow *workflow, uint32_t to,
                                 const struct departure *departure)
 {

@@ -16,6 +16,10 @@
 enum conclave_code floor_find(struct workflow *workflow, uint32_t step, struct sitting_id *id)
     MUST_USE;
 
+/* Sets `is_in_room` to whether the proposal or its main proposal has the floor of a meeting that is
+ * still running. */
+enum conclave_code floor_is_in_room(struct workflow *workflow, bool *is_in_room) MUST_USE;
+
 /* Keeps or gives up the floor before the step `to` begins. */
 enum conclave_code floor_follow(struct workflow *workflow, uint32_t to,
                                 const struct departure *departure) MUST_USE;

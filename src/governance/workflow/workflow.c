@@ -1,4 +1,5 @@
 /* See workflow.h. */
+#include "governance/workflow/attached/slate_vote.h"
 #include "governance/workflow/workflow.h"
 
 #include "common/base/mutant.h"
@@ -203,17 +204,45 @@ static bool stays_on_agenda(const struct workflow *workflow, enum tally_outcome 
                 : outcome == TALLY_FAILED && workflow->context->poll->cast_heads == 0);
 }
 
+/* Returns whether the trustees or a restore have kept an election from being counted. That says
+ * nothing about its candidates, so its vote is repeated while it has attempts. */
+static bool is_uncounted_election(const struct workflow *workflow, enum tally_outcome outcome)
+{
+    const struct workflow_run *run = &workflow->run;
+    return workflow->context->head.state_version >= STATE_VERSION_7 &&
+           outcome == TALLY_NOT_OPENED && workflow_run_is_election(run) &&
+           run->state == RUN_ACTIVE && run->kind == STEP_VOTE && !has_route(workflow, outcome) &&
+           run->begun[run->step] < workflow->version.track.steps[run->step].attempts;
+}
+
 static enum conclave_code vote_again(struct workflow *workflow)
 {
     workflow->poll_closes = true;
     return floor_repeat(workflow);
 }
 
+/* Draws up the slate again, without those who may no longer stand. A vote that follows a count
+ * keeps the options which that count has left. */
+static enum conclave_code elect_again(struct workflow *workflow)
+{
+    struct slate slate;
+    enum conclave_code code =
+        slate_load(workflow->context->transaction, workflow->run.number, &slate);
+    if (store_failed(code)) {
+        return code;
+    }
+    if (slate.casting == 0 && slate.decided == 0) {
+        TRY(slate_release(workflow));
+    }
+    workflow->run.begun[workflow->run.step]++;
+    return vote_again(workflow);
+}
+
 /* What the end of a poll means for its proposal. */
 enum workflow_verdict {
     VERDICT_BY_OUTCOME, /* the outcome gives the stage */
     VERDICT_BY_ROUTE,   /* the route that the vote step has for the outcome gives the stage */
-    VERDICT_AGAIN,      /* the vote waits for a meeting again */
+    VERDICT_AGAIN,      /* the vote is repeated, at a meeting if it needs one */
     VERDICT_TO_CALL     /* the amendment is not rejected: its author can ask for a further call */
 };
 
@@ -229,7 +258,8 @@ static enum conclave_code find_verdict(struct machine_context *context, uint32_t
     enum conclave_code code = workflow_open(&workflow, context, proposal);
     if (code == CONCLAVE_OK && earns_call(&workflow, outcome)) {
         *verdict = VERDICT_TO_CALL; /* a further call comes before any route */
-    } else if (code == CONCLAVE_OK && stays_on_agenda(&workflow, outcome)) {
+    } else if (code == CONCLAVE_OK &&
+               (stays_on_agenda(&workflow, outcome) || is_uncounted_election(&workflow, outcome))) {
         *verdict = VERDICT_AGAIN;
     } else if (code == CONCLAVE_OK && has_route(&workflow, outcome)) {
         *verdict = VERDICT_BY_ROUTE;
@@ -255,7 +285,8 @@ static enum conclave_code follow_verdict(struct machine_context *context, uint32
         return take_route(context, proposal, outcome);
     }
     if (verdict == VERDICT_AGAIN) {
-        return workflow_with_run(context, proposal, vote_again);
+        return workflow_with_run(context, proposal,
+                                 outcome == TALLY_NOT_OPENED ? elect_again : vote_again);
     }
     if (verdict == VERDICT_TO_CALL) {
         return workflow_with_run(context, proposal,

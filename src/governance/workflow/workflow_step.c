@@ -373,6 +373,9 @@ enum conclave_code workflow_discussion_convene(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     run->since_ms = workflow->context->head.time_ms;
     run->due_ms = run->since_ms + workflow->version.track.steps[run->step].within_ms;
+    if (workflow->context->head.state_version >= STATE_VERSION_7) {
+        run->least_ms = 0; /* an outage at an earlier meeting may have moved it */
+    }
     TRY(workflow_meeting_discuss(workflow));
     TRY(attached_wake(workflow->context, run->number));
     TRY(workflow_set_timer(workflow));

@@ -24,6 +24,9 @@
 /* First version whose rules allow for members who resign, tie or go silent. */
 #define AUDIT_RULES_LIFE 6u
 
+/* First version in which an outage or the removal of a host decides nothing. */
+#define AUDIT_RULES_FAILURES 7u
+
 #define AUDIT_LINK_ID_BYTES (2u * LIMIT_ID_BYTES + 2u) /* "poll/question", with its NUL */
 #define AUDIT_UPHELD_MAX    100u /* most items in `upheld_by`; later ones are dropped */
 

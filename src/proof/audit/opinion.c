@@ -5,6 +5,7 @@
 #include "proof/audit/core.h"
 #include "proof/audit/joining.h"
 #include "proof/audit/poll_change.h"
+#include "proof/audit/pulse.h"
 #include "proof/audit/recovery.h"
 #include "proof/audit/replaced.h"
 #include "proof/audit/trustees.h"
@@ -337,11 +338,14 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
     enum conclave_code code = CONCLAVE_OK;
     audit_times_enter(&audit->times, entry->time_ms);
     audit->people.now_ms = audit->times.now_ms;
+    uint64_t gap_from_ms = audit->times.before_ms;
     if (audit->times.lost_from_ms != 0) {
+        gap_from_ms = audit->times.now_ms; /* a restore has its own rule */
         audit_polls_resume(&audit->polls, audit->times.lost_from_ms, audit->times.now_ms);
         audit_nominations_resume(audit, audit->times.lost_from_ms);
         audit->times.lost_from_ms = 0;
     }
+    TRY(audit_pulse_follow(audit, entry, gap_from_ms));
     struct audit_moment moment = {entry->index, audit->times.now_ms, audit->links.rules};
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->close_count; i++) {
         audit_part_begin(audit, PART_CLOSING, i);
@@ -370,6 +374,7 @@ enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_ent
 {
     TRY(audit_record_requested(audit, entry->index, entry->command_count));
     TRY(audit_workflow_run_finish(audit));
+    TRY(audit_pulse_check(audit));
     if (audit->replay.events.bound) {
         TRY(audit_compare_touched(audit));
     }

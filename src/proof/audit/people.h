@@ -5,6 +5,7 @@
 
 #include <conclave/limits.h>
 
+#include "proof/audit/period.h"
 #include "proof/audit/index.h"
 #include "proof/audit/value.h"
 
@@ -56,6 +57,7 @@ struct audit_recovery {
         AUDIT_STOPPED
     } state;
     uint64_t index, until_ms; /* where a state after the first began, and when it ends */
+    struct audit_period period;
     struct audit_confirmation *confirmations; /* owned, and not in a copy of the register */
     uint32_t count;
     /* At the grant: key_count, access_count, and how many of those keys could stop it. */
@@ -66,6 +68,7 @@ struct audit_recovery {
 struct audit_departure {
     const struct audit_person *first, *second; /* the officers while it is under way, or NULL */
     uint64_t index, until_ms, barred_until_ms;
+    struct audit_period period;
 };
 
 /* The latest invitation of a member. */

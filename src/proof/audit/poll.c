@@ -164,6 +164,7 @@ static enum conclave_code read_poll(struct paged *heap, struct audit_poll *poll,
     poll->opened_ms = moment.time_ms;
     poll->rules = moment.rules;
     poll->imported = value_get(body, "imported") != NULL;
+    poll->asks_time_back = value_true(value_get(body, "time_back"));
     poll->closes_ms = value_u64(value_get(body, "closes_at"), moment.time_ms + open_for_ms);
     if (!value_copy_id(poll->id, value_bytes(value_get(body, "id")))) {
         codec_error_set(error, "the poll has no id");

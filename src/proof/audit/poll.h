@@ -63,11 +63,15 @@ struct audit_poll {
     uint64_t opened_ms, closes_ms;
     uint64_t rules;   /* the state machine version at its opening */
     uint64_t cast_ms; /* log time of the last ballot or extension */
-    uint64_t held_ms; /* after a restore: it does not close by itself before this time */
+    uint64_t
+        held_ms; /* after a restore or an outage: it does not close by itself before this time */
     uint64_t closed_index, closed_ms; /* set when the poll is no longer open */
     bool waits;                       /* its closing was set aside, so only a chair can end it */
     bool imported;
-    uint32_t extensions; /* how often `closes_ms` was moved */
+    bool asks_time_back;
+    uint32_t extensions;                      /* how often poll.extend has moved `closes_ms` */
+    uint32_t outages;                         /* to which it has lost time */
+    struct audit_period period, least_period; /* of `closes_ms` and of `held_ms` */
     /* The chair who closed or cancelled the poll early. Empty if nobody did, and if the state
      * machine version does not record it. */
     char ended_by[LIMIT_ID_BYTES + 1];

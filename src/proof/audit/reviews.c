@@ -2,6 +2,7 @@
  * (docs/guides/TRACKS.md, "Reviews"). run.c compares the counts with what the step needs. */
 #include <stdio.h>
 
+#include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/core.h"
 #include "proof/audit/notes.h"
@@ -176,7 +177,7 @@ const char *audit_reviews_object_to_time(const struct audit *audit,
                                          const struct audit_authorship *proposal)
 {
     const struct audit_workflow_run *run = &proposal->run;
-    uint64_t least_ms = run->since_ms + run->step.at_least_ms;
+    uint64_t least_ms = audit_step_wait_ms(run);
     if (run->step.at_least_ms == 0 || audit->times.was_set) {
         return NULL;
     }
@@ -306,7 +307,7 @@ static const char *object_to_review(const struct audit_case *command,
         return "this member was recused";
     }
     if (run->file != NULL && run->step.late != AUDIT_LATE_STAYS && !run->late &&
-        command->audit->times.now_ms > run->since_ms + run->step.within_ms) {
+        command->audit->times.now_ms > audit_step_due_ms(run)) {
         return "the time of the step was over";
     }
     if (!is_asked(command->audit, proposal, command->author,

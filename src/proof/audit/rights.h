@@ -103,9 +103,11 @@ struct audit_workflow_run {
     enum audit_turn turn;
     char turn_word[LIMIT_ID_BYTES + 1];
     bool stuck;
-    uint64_t idle_ms;        /* when its step began, ended, or first became stuck or late */
-    bool awaits_meeting;     /* its discussion has not begun, because it needs a meeting */
-    uint64_t quiet_ms;       /* the end of the latest quiet time of its discussion, or 0 */
+    uint64_t idle_ms;               /* when its step began, ended, or first became stuck or late */
+    bool awaits_meeting;            /* its discussion has not begun, because it needs a meeting */
+    uint64_t quiet_ms;              /* the end of the latest quiet time of its discussion, or 0 */
+    uint64_t held_ms, moved_due_ms; /* the step's least time and deadline after an outage, or 0 */
+    struct audit_period least_period, period; /* of these two */
     uint64_t review_moment;  /* audit_people.declarations when its latest round of reviews began */
     struct audit_poll *poll; /* the open poll of its vote, or NULL */
     struct audit_matter *passed;     /* the last question that this revision passed, or NULL */

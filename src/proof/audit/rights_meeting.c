@@ -296,7 +296,31 @@ static uint32_t find_oldest(const struct audit_series *series, int64_t now_ms)
     return oldest;
 }
 
-static enum conclave_code set_occurrence(const struct audit_action *action,
+/* Returns whether the command makes up an occurrence that has passed without business. */
+static bool makes_up(const struct audit_action *action, const struct audit_meeting *meeting)
+{
+    /* By enum audit_meeting_repeat. docs/guides/MEETINGS.md has these limits. */
+    static const int64_t leeway_days[] = {0, 3, 13, 41, 167, 6, 13, 13};
+    const struct audit_series *series = &meeting->series;
+    int64_t now_ms = time_of(action->time_ms);
+    int64_t day = audit_day_parse(value_bytes(value_get(action->body, "day")));
+    if (action->rights->links->rules < AUDIT_RULES_FAILURES ||
+        action->rights->constitution == NULL || !audit_series_has_day(series, day) ||
+        !value_is(value_get(action->body, "status"), "moved")) {
+        return false;
+    }
+    uint32_t place = audit_series_find(series, day);
+    int64_t from_ms = place < series->exception_count ? series->exceptions[place].moved_ms
+                                                      : audit_series_regular(series, day);
+    int64_t to_ms = time_in(action, "at");
+    int64_t days = audit_zone_local(&series->zone, to_ms) / AUDIT_DAY_MS - day;
+    return from_ms != 0 && audit_series_ended(series, from_ms, now_ms) &&
+           audit_convening_was_idle(action->rights, meeting, from_ms) &&
+           (days < 0 ? -days : days) <= leeway_days[series->repeat] &&
+           audit_convening_suffices(action->rights, meeting, to_ms - now_ms);
+}
+
+static enum conclave_code set_occurrence(const struct audit_action *action, bool is_made_up,
                                          struct audit_series *series)
 {
     const msgpack_object *status = value_get(action->body, "status");
@@ -314,7 +338,7 @@ static enum conclave_code set_occurrence(const struct audit_action *action,
     uint32_t place = audit_series_find(series, wanted.day);
     int64_t regular_ms = audit_series_regular(series, wanted.day);
     int64_t moved_ms = place < series->exception_count ? series->exceptions[place].moved_ms : 0;
-    if (audit_series_ended(series, moved_ms == 0 ? regular_ms : moved_ms, now_ms)) {
+    if (!is_made_up && audit_series_ended(series, moved_ms == 0 ? regular_ms : moved_ms, now_ms)) {
         return audit_action_wrong(action, "the occurrence was over");
     }
     if (value_is(status, "moved") ? !can_begin(action, wanted.moved_ms) : wanted.moved_ms != 0) {
@@ -363,7 +387,8 @@ static bool is_left_to_officers(const struct audit_action *action,
     const msgpack_object *status = value_get(action->body, "status");
     if (audit_action_is(action, "meeting.set-occurrence")) {
         return (meeting->skippable && !value_is(status, "moved")) ||
-               (!value_is(status, "cancelled") && is_movable(action, meeting));
+               (!value_is(status, "cancelled") && is_movable(action, meeting)) ||
+               makes_up(action, meeting);
     }
     uint32_t fields = value_get(action->body, "agenda") != NULL;
     fields += value_get(action->body, "place") != NULL && meeting->origin == AUDIT_BY_FILE &&
@@ -440,7 +465,8 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     }
     struct audit_meeting changed = *meeting;
     changed.origin = is_left ? meeting->origin : action->origin;
-    TRY(is_single ? set_occurrence(action, &changed.series) : apply_times(action, &changed.series));
+    TRY(is_single ? set_occurrence(action, makes_up(action, meeting), &changed.series)
+                  : apply_times(action, &changed.series));
     TRY(check_agenda(action));
     if (!is_single) {
         audit_convening_change(action, meeting, &changed);

@@ -19,9 +19,9 @@ static uint64_t sooner(uint64_t one_ms, uint64_t other_ms)
 /* Returns when the step is late, or when the wait of `enact` is over. */
 static uint64_t end_of(const struct audit_workflow_run *run)
 {
-    return run->step.kind == AUDIT_STEP_ENACT ? run->since_ms + run->step.at_least_ms
+    return run->step.kind == AUDIT_STEP_ENACT ? audit_step_wait_ms(run)
            : run->late                        ? DEADLINE_NEVER
-                                              : run->since_ms + run->step.within_ms;
+                                              : audit_step_due_ms(run);
 }
 
 void audit_run_set_timer(struct audit *audit, struct audit_authorship *proposal)
@@ -84,7 +84,8 @@ enum conclave_code audit_run_begin(struct audit *audit, struct audit_authorship 
     run->state = AUDIT_RUN_ACTIVE;
     run->step = track->all[place];
     run->late = false;
-    run->quiet_ms = 0;
+    run->quiet_ms = run->held_ms = run->moved_due_ms = 0;
+    run->period = run->least_period = (struct audit_period){0};
     run->since_ms = audit->times.now_ms;
     run->restores = audit->constitution.restores;
     run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;

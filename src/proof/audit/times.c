@@ -3,6 +3,7 @@
 
 #include <arpa/inet.h>
 
+#include "proof/audit/links.h"
 #include "proof/audit/value.h"
 #include "common/auth/auth.h"
 #include "common/base/assert.h"
@@ -20,6 +21,7 @@ void audit_times_enter(struct audit_times *times, uint64_t stamp_ms)
         times->latest_ms = stamp_ms;
     }
     times->now_ms = times->next_ms;
+    times->woke_before_ms = times->woke_ms;
     times->woke_ms = times->now_ms > times->before_ms + 2 * DAY_MS ? times->now_ms : times->woke_ms;
 }
 
@@ -62,6 +64,7 @@ void audit_times_apply(struct audit_times *times, const struct envelope *envelop
         times->closed_ms = times->next_ms + DAY_MS;
     }
     times->was_set = true;
+    times->awaits_pulse = rules >= AUDIT_RULES_FAILURES;
     times->next_ms = value_u64(value_get(envelope->body, "time"), times->next_ms);
 }
 

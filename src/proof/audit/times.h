@@ -14,11 +14,14 @@ struct audit_times {
     uint64_t before_ms;    /* log time after the previous entry */
     uint64_t lost_from_ms; /* until the entry after a restore: when the backup ends; otherwise 0 */
     uint64_t woke_ms;      /* of the latest entry that followed over two days without any */
-    uint64_t now_ms;       /* log time of the current entry */
-    uint64_t latest_ms;    /* latest timestamp of an entry so far */
-    uint64_t next_ms; /* log time at `latest_ms`, after any cluster.time in the current entry */
-    bool was_set;     /* a chair has set log time back, so `epoch` is valid */
-    bool timers_lost; /* a timer or a closing was set aside, so a deadline may never come */
+    uint64_t woke_before_ms; /* `woke_ms` before the current entry */
+    uint64_t now_ms;         /* log time of the current entry */
+    uint64_t latest_ms;      /* latest timestamp of an entry so far */
+    uint64_t next_ms;  /* log time at `latest_ms`, after any cluster.time in the current entry */
+    bool was_set;      /* a chair has set log time back, so `epoch` is valid */
+    bool awaits_pulse; /* and no pulse has followed that (pulse.h) */
+    bool checks_deadlines; /* the pulse of the current entry may have moved deadlines */
+    bool timers_lost;      /* a timer or a closing was set aside, so a deadline may never come */
     /* Under a constitution, the timers that were set aside are due again by this time. */
     uint64_t again_ms;
     uint8_t epoch[AUDIT_EPOCH_BYTES];

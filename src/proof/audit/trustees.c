@@ -127,7 +127,11 @@ void audit_trustees_follow(struct audit *audit)
     const uint32_t before = people->trustees_lost ? 0 : people->trustees.count;
     const bool few_do = audit->links.rules >= RULES_FEW_TRUSTEES && before < LIMIT_TRUSTEES_LEAST &&
                         (before > 0 || present < LIMIT_TRUSTEES_LEAST);
-    if (people->trustees_follow_nodes && named.count >= (few_do ? 1 : LIMIT_TRUSTEES_LEAST)) {
+    uint32_t least = few_do ? 1 : LIMIT_TRUSTEES_LEAST;
+    if (audit->links.rules >= AUDIT_RULES_FAILURES && before > 0) {
+        least = few_do && present < LIMIT_TRUSTEES_LEAST ? 1 : 2;
+    }
+    if (people->trustees_follow_nodes && named.count >= least) {
         people->trustees = named;
         people->trustees_lost = false;
     }

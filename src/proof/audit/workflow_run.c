@@ -7,6 +7,7 @@
  * the steps at the end of the log. */
 #include <stdio.h>
 
+#include "proof/audit/constitution/discussion.h"
 #include "proof/audit/core.h"
 #include "proof/audit/run.h"
 
@@ -206,7 +207,7 @@ static enum conclave_code run_late(struct audit *audit, struct audit_authorship 
 static bool is_overdue(const struct audit *audit, const struct audit_workflow_run *run)
 {
     return run->state == AUDIT_RUN_ACTIVE && !run->late &&
-           audit->times.now_ms > run->since_ms + run->step.within_ms;
+           audit->times.now_ms > audit_step_due_ms(run);
 }
 
 /* Handles a deadline that has passed. */

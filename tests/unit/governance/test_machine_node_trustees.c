@@ -79,7 +79,7 @@ static void three_nodes_name_their_trustees(void **state)
     expect_named("245");
 }
 
-static void the_list_stays_while_a_node_is_replaced(void **state)
+static void the_others_serve_while_a_node_is_replaced(void **state)
 {
     (void)state;
     join_two();
@@ -87,7 +87,7 @@ static void the_list_stays_while_a_node_is_replaced(void **state)
     expect_named("");
     EXPECT("ok", "chair", "cluster.set", "{'trustees':['nodes']}");
     assert_string_equal(node_step_join(&audited, "token", "a2", "a", ""), "ok");
-    expect_named("-34");
+    expect_named("34");
     announce("a2", "ta"); /* the host has kept its trustee */
     expect_named("345");
     assert_int_equal(count_trustees(), 3);
@@ -109,7 +109,7 @@ static void a_node_gets_no_second_seat_and_few_trustees(void **state)
         announce("c", seed);
     }
     assert_int_equal(count_trustees(), 2 + 16);
-    expect_named("23-");
+    expect_named("23");
 }
 
 static void named_trustees_end_the_following(void **state)
@@ -141,14 +141,24 @@ static void one_or_two_nodes_have_as_many_trustees(void **state)
     join("c", "c", "tc");
     expect_named("134");
     EXPECT("ok", "chair", "node.remove", "{'id':3,'force':true}");
+    expect_named("14");
     EXPECT("ok", "chair", "node.remove", "{'id':4,'force':true}");
-    EXPECT("ok", "chair", "cluster.set", "{'trustees':['nodes']}");
-    expect_named("1--");
-    assert_int_equal(audited.auditor->people.trustees.count, 3);
-    EXPECT("ok", "chair", "cluster.set", "{'trustees':[]}");
-    EXPECT("ok", "chair", "cluster.set", "{'trustees':['nodes']}");
     expect_named("1");
     assert_int_equal(audited.auditor->people.trustees.count, 1);
+}
+
+static void version_6_keeps_the_trustee_of_a_removed_host(void **state)
+{
+    (void)state;
+    machine_audit_open(&audited, NULL, 6);
+    machine_audit_admit(&audited, "ann");
+    EXPECT("ok", "chair", "cluster.set", "{'trustees':['nodes']}");
+    join_two();
+    join("c", "c", "tc");
+    EXPECT("ok", "chair", "node.remove", "{'id':6,'force':true}");
+    expect_named("45-");
+    machine_audit_finish(&audited);
+    machine_close(&audited);
 }
 
 static void a_replacement_does_not_make_three_nodes_a_small_cluster(void **state)
@@ -258,8 +268,8 @@ static void the_hosts_of_a_restored_cluster_replace_the_lost_trustees(void **sta
     join("y", "y", "ty");
     assert_int_equal(count_trustees(), 5);
     EXPECT("ok", "ann", "node.remove", "{'id':3,'force':true}");
-    expect_named("12-");
-    assert_int_equal(auditor->people.trustees.count, 3);
+    expect_named("12");
+    assert_int_equal(auditor->people.trustees.count, 2);
 }
 
 /* Lets ann add a node under version `rules`. The operator is among the terms of hidden polls, so an
@@ -303,10 +313,11 @@ int main(void)
         KEYS_TEST(the_hosts_of_a_restored_cluster_replace_the_lost_trustees),
         KEYS_TEST(a_repeated_vote_stays_secret_and_waits_for_the_new_hosts),
         KEYS_TEST(it_waits_for_a_day_at_most),
-        KEYS_TEST(the_list_stays_while_a_node_is_replaced),
+        KEYS_TEST(the_others_serve_while_a_node_is_replaced),
         KEYS_TEST(a_node_gets_no_second_seat_and_few_trustees),
         KEYS_TEST(named_trustees_end_the_following),
         KEYS_TEST(one_or_two_nodes_have_as_many_trustees),
+        cmocka_unit_test(version_6_keeps_the_trustee_of_a_removed_host),
         KEYS_TEST(a_replacement_does_not_make_three_nodes_a_small_cluster),
         cmocka_unit_test(the_upgrade_to_version_6_names_the_only_trustee),
         cmocka_unit_test(the_first_chair_operates_a_node_added_under_version_4),

@@ -31,6 +31,7 @@ const struct shape shapes_of_gateway[] = {
         F("kind", TEXT, "Only for a straw poll, or a further call"),
         F("closed_early", TEXT, ""),
         MAY("restored", LIST(TEXT), ""),
+        MAY("outages", TEXT, ""),
         F("delegation", LIST(TEXT), ""),
         MAY("secrecy", TEXT, "While a hidden poll takes ballots: who could learn an answer"),
         MAY("hidden", LIST(TEXT), "What a hidden poll waits for, or how its ballots were opened")),

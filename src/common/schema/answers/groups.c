@@ -72,6 +72,7 @@ const struct shape shapes_of_groups[] = {
         F("index", NUMBER, ""),
         F("time", TIME, ""),
         MAY("restored", OBJECT(F("lost_from", TIME, ""), F("lost_until", TIME, "")), ""),
+        MAY("down_ms", NUMBER, "For `outage`: its greatest possible length"),
         WORDS("notice_words")),
 
     END_OF_SHAPES

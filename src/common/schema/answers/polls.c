@@ -64,6 +64,8 @@ const struct shape shapes_of_polls[] = {
         F("opened_at", TIME, ""),
         F("closes_at", TIME, ""),
         MAY("extended", NUMBER, "How often `closes_at` was moved"),
+        MAY("outages", NAMED("outages"), ""),
+        MAY("time_back", FLAG, "Its opener has asked that an outage moves the deadline"),
         F("closed_at", NULLABLE(TIME), ""),
         F("closed_by", NULLABLE(WORD("deadline, settled, chair or cancelled")), ""),
         F("closed_early", NULLABLE(NAMED("closed_early")), ""),
@@ -81,6 +83,10 @@ const struct shape shapes_of_polls[] = {
         MAY("restored", NAMED("restored_poll"), ""),
         MAY("hidden", NAMED("hidden"), "Only for a sealed or secret poll"),
         WORDS("poll_words")),
+    SHAPE("outages", "The poll or step has lost time to [outages](SEMANTICS.md#outages).",
+        F("count", NUMBER, ""),
+        F("lost_ms", NUMBER, "The most time that it can have lost"),
+        F("added_ms", NUMBER, "How much later it ends because of them")),
     SHAPE("restored_poll", "The poll was undecided in a [restored](RECORD.md#restoring) backup.",
         F("lost_from", TIME, "When the first such backup ends"),
         MAY("lost_until", TIME, "When the cluster was last back, unless that ended the poll"),
@@ -148,6 +154,7 @@ const struct shape shapes_of_polls[] = {
         MAY("in_force", FLAG, "Under a constitution: it was enacted, and not replaced"),
         MAY("recused", ID, ""),
         MAY("restored", NAMED("restored_poll"), ""),
+        MAY("outages", NAMED("outages"), ""),
         F("roll_changes", LIST(OBJECT(
             F("member", ID, ""),
             F("what", WORD("suspended, retired, active, weight, classes, roles, revoked, "

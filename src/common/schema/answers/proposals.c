@@ -142,6 +142,7 @@ const struct shape shapes_of_proposals[] = {
         MAY("meeting", NAMED("awaited_meeting"), "Only while the step waits for a meeting"),
         MAY("floor", ID, "The presided meeting in which the proposal has the floor"),
         MAY("call", NUMBER, "From 2 on in a further call of an amendment, otherwise 0"),
+        MAY("outages", NAMED("outages"), "For a vote, see its poll"),
         MAY("lapses", TIME, "When the cluster withdraws the proposal, unless somebody moves it"),
         MAY("open_ballots", FLAG, "A hidden vote on this amendment failed, so the next is open"),
         MAY("repeats", NUMBER, "How often the author can still repeat a vote without a quorum"),

@@ -147,6 +147,9 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
         TRY(query_write_hidden_decision(query, buffer, poll, decision->question));
     }
     TRY(poll_restored_write(query, poll, buffer));
+    struct period_record outages;
+    TRY(poll_outages_load(query->transaction, poll, &outages));
+    period_write(buffer, &outages);
     return write_changes(query, buffer, poll);
 }
 

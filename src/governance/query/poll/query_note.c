@@ -45,6 +45,23 @@ enum conclave_code poll_notes_write(const struct query *query, const struct poll
     return CONCLAVE_OK;
 }
 
+enum conclave_code poll_outages_load(struct kv_transaction *transaction, const struct poll *poll,
+                                     struct period_record *sum)
+{
+    *sum = (struct period_record){0};
+    for (uint32_t round = 0; poll->has_lost_time && round <= poll->hidden.round; round++) {
+        const struct period period = {
+            .kind = PERIOD_VOTE, .number = poll->number, .instance = round};
+        struct period_record record;
+        TRY(period_load(transaction, &period, &record));
+        sum->outages += record.outages;
+        sum->moves += record.moves;
+        sum->lost_ms += record.lost_ms;
+        sum->added_ms += record.added_ms;
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code poll_restored_write(const struct query *query, const struct poll *poll,
                                        struct buffer *buffer)
 {

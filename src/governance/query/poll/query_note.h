@@ -3,10 +3,15 @@
 #define GOVERNANCE_QUERY_NOTE_H
 
 #include "governance/poll/poll_note.h"
+#include "governance/state/period.h"
 
 /* Writes the pairs `description`, `extensions` and `extend_until` of a poll, if it has them. */
 enum conclave_code poll_notes_write(const struct query *query, const struct poll *poll,
                                     struct buffer *buffer) MUST_USE;
+
+/* Adds up what outages have done to the rounds of a poll. */
+enum conclave_code poll_outages_load(struct kv_transaction *transaction, const struct poll *poll,
+                                     struct period_record *sum) MUST_USE;
 
 /* Writes the pair `restored` if the poll was undecided at a restore. */
 enum conclave_code poll_restored_write(const struct query *query, const struct poll *poll,

@@ -69,8 +69,14 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     pair_string(buffer, "author", poll->author);
     pair_u64(buffer, "opened_at", poll->opened_at_ms);
     pair_u64(buffer, "closes_at", poll->closes_at_ms);
-    if (poll->extensions > 0) {
-        pair_u64(buffer, "extended", poll->extensions);
+    struct period_record outages;
+    TRY(poll_outages_load(query->transaction, poll, &outages));
+    if (poll->extensions > 0 || outages.moves > 0) {
+        pair_u64(buffer, "extended", (uint64_t)poll->extensions + outages.moves);
+    }
+    period_write(buffer, &outages);
+    if (poll->asks_time_back) {
+        pair_bool(buffer, "time_back", true);
     }
     codec_write_text(buffer, "closed_at");
     if (by == NULL) {

@@ -7,6 +7,7 @@
 #include "governance/query/proposal/query_option.h"
 #include "governance/run/lapse.h"
 #include "governance/state/head.h"
+#include "governance/state/period.h"
 #include "governance/workflow/ready.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
@@ -203,6 +204,28 @@ static enum conclave_code write_lapse(struct kv_transaction *transaction, struct
     return CONCLAVE_OK;
 }
 
+/* Writes what outages have done to the step's least time, or else to its deadline. */
+static enum conclave_code write_outages(struct kv_transaction *transaction, struct buffer *buffer,
+                                        const struct workflow_run *run,
+                                        const struct track_step *step)
+{
+    struct period period = {
+        .kind = PERIOD_STEP_LEAST, .number = run->number, .instance = run->steps};
+    struct period_record record;
+    TRY(period_load(transaction, &period, &record));
+    /* Without `quiet`, readers would take the discussion's start and `at_least` instead. */
+    if (record.moves > 0 && run->least_ms != 0 && run->state == RUN_ACTIVE &&
+        run->kind == STEP_DISCUSSION && step->quiet_ms == 0) {
+        pair_u64(buffer, "earliest", run->least_ms);
+    }
+    if (record.outages == 0) {
+        period.kind = PERIOD_STEP;
+        TRY(period_load(transaction, &period, &record));
+    }
+    period_write(buffer, &record);
+    return CONCLAVE_OK;
+}
+
 /* Clears the mark of a review that has enough reviewers again. */
 static enum conclave_code confirm_stuck(const struct query *query, struct reviewers_known *known,
                                         struct workflow_run *run)
@@ -267,6 +290,7 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
     if (step != NULL) {
         TRY(write_bound(transaction, buffer, &run, &version.track));
         TRY(write_ready(query, buffer, &run, &version.track));
+        TRY(write_outages(transaction, buffer, &run, step));
     } else if (is_older) {
         TRY(write_new_managers(transaction, buffer, &run));
     }

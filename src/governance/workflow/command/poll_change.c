@@ -31,11 +31,6 @@ static enum conclave_code check_running(struct machine_context *context, const s
 
 /* --- poll.extend --- */
 
-static bool is_binding(const struct poll *poll)
-{
-    return poll->constitution > 0 && !poll_is_straw(poll);
-}
-
 /* Refuses the command unless its author may extend this poll. */
 static enum conclave_code check_extender(struct machine_context *context,
                                          const struct command *command, const struct poll *poll)
@@ -59,7 +54,7 @@ static enum conclave_code check_extender(struct machine_context *context,
 static enum conclave_code check_deadline(struct machine_context *context, const struct poll *poll,
                                          uint64_t closes_at_ms)
 {
-    uint32_t most = is_binding(poll) ? 1 : LIMIT_EXTENSIONS;
+    uint32_t most = poll_is_binding(poll) ? 1 : LIMIT_EXTENSIONS;
     if (poll->extensions >= most && !MUTANT(extended_without_end)) {
         return refuse(context, REFUSAL_EXTEND_TOO_OFTEN, .poll = poll->id, .limit = most);
     }
@@ -95,7 +90,8 @@ static enum conclave_code extend(struct machine_context *context, const struct c
     }
     TRY(event_emit(context, "poll.extended", &event));
     /* A straw poll gets no notice, because every member may be allowed to hold many. */
-    return is_binding(poll) ? manager_acted(context, command, proposal, note.text) : CONCLAVE_OK;
+    return poll_is_binding(poll) ? manager_acted(context, command, proposal, note.text)
+                                 : CONCLAVE_OK;
 }
 
 enum conclave_code poll_apply_extend(struct machine_context *context, const struct command *command)

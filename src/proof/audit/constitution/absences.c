@@ -42,7 +42,7 @@ static enum conclave_code count_holder(struct audit *audit, const struct audit_p
     }
     uint64_t closed_ms = poll->hidden != NULL ? poll->hidden->closed_ms : poll->closed_ms;
     bool ran_full_time = closed_ms > poll->closes_ms &&
-                         closed_ms <= poll->closes_ms + AUDIT_OUTAGE_MS;
+                         closed_ms <= poll->closes_ms + AUDIT_OUTAGE_MS && poll->outages == 0;
     if (code != CONCLAVE_NOT_FOUND || !ran_full_time) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }

@@ -1,4 +1,5 @@
 /* See attached.h. */
+#include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/attached.h"
 
 #include "proof/audit/constitution/floor.h"
@@ -207,7 +208,7 @@ const char *audit_attached_object(const struct audit *audit,
                    : "only attached proposals take such a track, and they take no other";
     }
     const struct audit_workflow_run *run = &target->run;
-    bool is_late = run->late || audit->times.now_ms > run->since_ms + run->step.within_ms;
+    bool is_late = run->late || audit->times.now_ms > audit_step_due_ms(run);
     bool is_in_time = run->awaits_meeting
                           ? audit_floor_in_force(audit) && kind != AUDIT_ATTACHES_MOTION
                           : !is_late || !ends_when_late(target);

@@ -88,6 +88,13 @@ static bool has_notice(const struct audit_rights *rights, const struct audit_mee
            (sitting == NULL || (!sitting->closed && sitting->moved_ms <= at_ms - notice_ms));
 }
 
+bool audit_convening_was_idle(const struct audit_rights *rights,
+                              const struct audit_meeting *meeting, int64_t at_ms)
+{
+    const struct audit_sitting *sitting = audit_sittings_find(&rights->sittings, meeting, at_ms);
+    return has_notice(rights, meeting, at_ms, 0) && (sitting == NULL || sitting->last_item == NULL);
+}
+
 /* --- Attendance --- */
 
 enum conclave_code audit_convening_attend(const struct audit_action *action,
@@ -264,7 +271,7 @@ enum conclave_code audit_convening_follow(struct audit *audit, struct audit_auth
     }
     run->awaits_meeting = run->item.is_queued = false;
     run->since_ms = audit->times.now_ms;
-    run->quiet_ms = 0;
+    run->quiet_ms = run->held_ms = run->moved_due_ms = 0;
     audit_run_set_timer(audit, proposal);
     return CONCLAVE_OK;
 }

@@ -57,6 +57,10 @@ enum conclave_code audit_convening_compare(struct audit *audit,
 bool audit_convening_suffices(const struct audit_rights *rights,
                               const struct audit_meeting *meeting, int64_t notice_ms);
 
+/* Returns whether this occurrence had been announced, and nobody called an item or closed it. */
+bool audit_convening_was_idle(const struct audit_rights *rights,
+                              const struct audit_meeting *meeting, int64_t at_ms);
+
 /* Keeps the exceptions of a meeting if a new file has the same times, and still allows them. */
 void audit_convening_keep_skips(const struct audit_meeting *was, struct audit_meeting *meeting);
 

@@ -80,7 +80,7 @@ bool audit_discussion_is_blocked(const struct audit_rights *rights,
 static bool keep_open(struct audit_rights *rights, struct audit_workflow_run *run, uint64_t now_ms,
                       uint64_t for_ms)
 {
-    uint64_t deadline_ms = run->since_ms + run->step.within_ms;
+    uint64_t deadline_ms = audit_step_due_ms(run);
     if (run->state != AUDIT_RUN_ACTIVE || run->awaits_meeting || for_ms == 0 ||
         now_ms > deadline_ms) {
         return false;
@@ -118,13 +118,22 @@ static void resume(struct audit *audit, struct audit_authorship *election, uint6
     struct audit_workflow_run *run = &election->run;
     const uint64_t now_ms = audit->times.now_ms;
     if (run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_DISCUSSION || run->late ||
-        run->awaits_meeting || run->since_ms + run->step.within_ms < from_ms) {
+        run->awaits_meeting || audit_step_due_ms(run) < from_ms) {
         return;
     }
-    uint64_t moved_ms = run->since_ms + run->step.at_least_ms + (now_ms - from_ms);
+    const bool has_moved = run->period.added_ms > 0 || run->least_period.added_ms > 0;
+    const uint64_t lost_ms = now_ms - from_ms;
+    uint64_t moved_ms = (has_moved ? audit_step_least_ms(run) : audit_step_wait_ms(run)) + lost_ms;
     uint64_t end_ms = moved_ms > now_ms + DAY_MS ? moved_ms : now_ms + DAY_MS;
-    uint64_t since_ms = end_ms - run->step.at_least_ms;
-    run->since_ms = since_ms < now_ms ? since_ms : now_ms;
+    if (has_moved) { /* by an outage */
+        uint64_t due_ms = audit_step_due_ms(run) + lost_ms;
+        run->moved_due_ms = due_ms > end_ms ? due_ms : end_ms;
+        run->held_ms = end_ms;
+    } else {
+        uint64_t since_ms = end_ms - run->step.at_least_ms;
+        run->since_ms = since_ms < now_ms ? since_ms : now_ms;
+        run->moved_due_ms = run->held_ms = 0;
+    }
     (void)audit_discussion_stir(&audit->rights, election, now_ms);
     audit_run_set_timer(audit, election);
 }

@@ -27,11 +27,23 @@ void audit_discussion_amended(struct audit *audit, struct audit_authorship *prop
 /* Gives the discussions of elections their time back, after a backup that ended at `from_ms`. */
 void audit_nominations_resume(struct audit *audit, uint64_t from_ms);
 
+/* Returns when the present step's `at_least`, or the wait of `enact`, is over. */
+static inline uint64_t audit_step_wait_ms(const struct audit_workflow_run *run)
+{
+    uint64_t wait_ms = run->since_ms + run->step.at_least_ms;
+    return run->held_ms > wait_ms ? run->held_ms : wait_ms;
+}
+
 /* Returns the time before which the present step cannot be done. */
 static inline uint64_t audit_step_least_ms(const struct audit_workflow_run *run)
 {
-    uint64_t least_ms = run->since_ms + run->step.at_least_ms;
-    return run->quiet_ms > least_ms ? run->quiet_ms : least_ms;
+    return run->quiet_ms > audit_step_wait_ms(run) ? run->quiet_ms : audit_step_wait_ms(run);
+}
+
+/* Returns the deadline of the present step. */
+static inline uint64_t audit_step_due_ms(const struct audit_workflow_run *run)
+{
+    return run->moved_due_ms != 0 ? run->moved_due_ms : run->since_ms + run->step.within_ms;
 }
 
 #endif

@@ -78,6 +78,10 @@ const char *audit_eligibility_object(const struct audit *audit, const struct aud
     if (group == NULL || !group->in_force || person == NULL) {
         return NULL;
     }
+    bool has_left = person->revoked || !(person->active || person->suspended || person->applies);
+    if (has_left && way == AUDIT_WAY_BALLOT && audit->links.rules >= AUDIT_RULES_FAILURES) {
+        return "the member had left";
+    }
     for (const struct audit_group *other = audit->constitution.groups.first; other != NULL;
          other = other->next) {
         bool excludes = other->in_force &&

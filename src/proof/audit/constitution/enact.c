@@ -1,4 +1,5 @@
 /* Checks that a proposal may be enacted, and runs its effects. See constitution.h. */
+#include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
@@ -7,7 +8,7 @@ bool audit_enact_is_void(const struct audit *audit, const struct audit_workflow_
 {
     return run->step.at_least_ms > 0 &&
            (run->restores != audit->constitution.restores ||
-            audit->times.now_ms > run->since_ms + run->step.at_least_ms + AUDIT_OUTAGE_MS);
+            audit->times.now_ms > audit_step_wait_ms(run) + AUDIT_OUTAGE_MS);
 }
 
 bool audit_enact_is_due(const struct audit *audit, const struct audit_authorship *proposal)
@@ -15,8 +16,7 @@ bool audit_enact_is_due(const struct audit *audit, const struct audit_authorship
     const struct audit_workflow_run *run = &proposal->run;
     return run->state == AUDIT_RUN_ACTIVE && run->step.kind == AUDIT_STEP_ENACT &&
            !audit_attached_is_qualified(proposal) &&
-           audit->times.now_ms >= run->since_ms + run->step.at_least_ms &&
-           !audit_enact_is_void(audit, run);
+           audit->times.now_ms >= audit_step_wait_ms(run) && !audit_enact_is_void(audit, run);
 }
 
 enum conclave_code audit_enact_returned(struct audit *audit,
@@ -73,8 +73,7 @@ static enum conclave_code check(struct audit *audit, const struct audit_authorsh
             "proposal \"%s\" was enacted, although an amendment had changed its track",
             proposal->id);
     }
-    if (audit->times.now_ms < run->since_ms + run->step.at_least_ms ||
-        audit_enact_is_void(audit, run)) {
+    if (audit->times.now_ms < audit_step_wait_ms(run) || audit_enact_is_void(audit, run)) {
         return audit_break(audit, AUDIT_INVARIANT_LEAST_TIME,
                            "proposal \"%s\" was enacted without a whole wait", proposal->id);
     }

@@ -53,6 +53,15 @@ const struct audit_sitting *audit_floor_find(const struct audit *audit,
     return suits(audit, sitting, proposal) ? sitting : NULL;
 }
 
+bool audit_floor_is_in_room(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    const struct audit_sitting *sitting = audit_floor_of(proposal);
+    if (sitting == NULL && proposal->attachment.main != NULL) {
+        sitting = audit_floor_of(proposal->attachment.main);
+    }
+    return suits(audit, sitting, NULL);
+}
+
 void audit_floor_leave(struct audit *audit, struct audit_authorship *proposal, const char *word)
 {
     struct audit_item *item = &proposal->run.item;
@@ -281,7 +290,7 @@ static bool is_open_to_all(const struct audit *audit, const struct audit_sitting
         }
     }
     uint64_t anybody_ms = run->step.kind == AUDIT_STEP_VOTE ? run->item.floor_ms + PATIENCE_MS
-                                                            : run->since_ms + run->step.within_ms;
+                                                            : audit_step_due_ms(run);
     return named == holders || named >= PRESIDERS_MAX ||
            (item_of(sitting) == proposal
                 ? audit->times.now_ms >= anybody_ms

@@ -18,6 +18,9 @@ struct audit_sitting *audit_floor_of(const struct audit_authorship *proposal);
 const struct audit_sitting *audit_floor_find(const struct audit *audit,
                                              const struct audit_authorship *proposal);
 
+/* Returns true if the proposal or its main proposal has the floor of a meeting that is running. */
+bool audit_floor_is_in_room(const struct audit *audit, const struct audit_authorship *proposal);
+
 /* Follow the end of a step, which its event names with `word`, and the beginning of the next. */
 void audit_floor_leave(struct audit *audit, struct audit_authorship *proposal, const char *word);
 void audit_floor_begin(const struct audit *audit, struct audit_authorship *proposal);

@@ -400,7 +400,7 @@ static bool is_tried(const struct change *change)
     return run->step.kind == AUDIT_STEP_VOTE
                ? run->poll == NULL && run->lack == AUDIT_LACK_POLL
                : run->step.kind == AUDIT_STEP_ENACT &&
-                     change->audit->times.now_ms >= run->since_ms + run->step.at_least_ms;
+                     change->audit->times.now_ms >= audit_step_wait_ms(run);
 }
 
 /* Follows the return of a proposal that failed that check. An enactment that is set aside fails
@@ -582,7 +582,7 @@ static enum conclave_code follow_late(struct change *change)
 {
     struct audit_workflow_run *run = change->run;
     if (run->state != AUDIT_RUN_ACTIVE || run->late || run->awaits_meeting ||
-        change->audit->times.now_ms <= run->since_ms + run->step.within_ms) {
+        change->audit->times.now_ms <= audit_step_due_ms(run)) {
         return wrong(change->audit, change->proposal, AUDIT_INVARIANT_LEAST_TIME,
                      "was late before its deadline");
     }

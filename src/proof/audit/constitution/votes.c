@@ -260,6 +260,16 @@ enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_ev
 
 /* --- Results --- */
 
+/* Returns whether an election votes again on its candidates, because nobody could count. */
+static bool is_uncounted_election(const struct audit *audit,
+                                  const struct audit_authorship *proposal, const char *outcome)
+{
+    return audit->links.rules >= AUDIT_RULES_FAILURES && proposal->election.group != NULL &&
+           strcmp(outcome, "not_opened") == 0 &&
+           proposal->run.begun[proposal->run.place] < audit_route_attempts(&proposal->run.step) &&
+           value_get(value_get(proposal->run.step.map, "routes"), outcome) == NULL;
+}
+
 /* Handles the result of a vote that did not pass. */
 static void settle_failed(struct audit *audit, struct audit_authorship *proposal,
                           const struct audit_poll *poll, struct audit_matter *matter)
@@ -279,6 +289,14 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
         /* Voters who stay away must not be able to prevent every amendment either. */
         run->open_ballots = run->open_ballots || (poll->hidden != NULL && poll->cast_count > 0 &&
                                                   poll->cast_count < poll->hidden->settings.least);
+        matter->in_force = false;
+    } else if (is_uncounted_election(audit, proposal, outcome)) {
+        const struct audit_slate *slate = proposal->slate;
+        if (slate != NULL && !slate->is_casting && !slate->is_decided) {
+            audit_slate_release(audit, proposal);
+        }
+        run->begun[run->place]++;
+        audit_steps_turn(audit, proposal, AUDIT_TURN_REPEAT);
         matter->in_force = false;
     } else if (audit_floor_votes_again(proposal, poll)) {
         (void)audit_floor_step_back(proposal);

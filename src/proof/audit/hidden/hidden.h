@@ -55,15 +55,16 @@ struct audit_hidden {
     struct audit_trustees trustees;
     enum audit_phase phase;
     uint32_t round;
-    uint64_t since_ms;    /* when the phase began */
-    uint64_t closed_ms;   /* when the latest round closed */
-    uint32_t voters;      /* members with an encrypted ballot in this round */
-    uint64_t weight;      /* of each voter in a secret poll */
-    uint32_t revocations; /* audit_people.revocations at the last close */
-    uint32_t voids;       /* void ballots of both rounds */
-    uint32_t illegal;     /* secret rankings that count as abstentions */
-    uint32_t liars;       /* the trustees that have sent a false share, proof or result */
-    uint32_t forgers;     /* those whose equal and false results have decided the poll */
+    uint64_t since_ms;          /* when the phase began */
+    struct audit_period period; /* of the trustees' time in this phase */
+    uint64_t closed_ms;         /* when the latest round closed */
+    uint32_t voters;            /* members with an encrypted ballot in this round */
+    uint64_t weight;            /* of each voter in a secret poll */
+    uint32_t revocations;       /* audit_people.revocations at the last close */
+    uint32_t voids;             /* void ballots of both rounds */
+    uint32_t illegal;           /* secret rankings that count as abstentions */
+    uint32_t liars;             /* the trustees that have sent a false share, proof or result */
+    uint32_t forgers;           /* those whose equal and false results have decided the poll */
     uint32_t changed[LIMIT_QUESTIONS];   /* members who changed their answer in the second round */
     struct audit_work_of_trustees *work; /* owned; NULL once the poll has ended */
     struct audit_poll *next_undecided;
@@ -124,6 +125,9 @@ void audit_hidden_free(struct paged *heap, struct audit_hidden *hidden);
 /* Check and record an accepted ballot.cast for a hidden poll, and a command of a trustee. */
 enum conclave_code audit_hidden_cast(struct audit_case *command, struct audit_poll *poll) MUST_USE;
 enum conclave_code audit_hidden_trustee(struct audit_case *command) MUST_USE;
+
+/* Returns the time after which a closing ends the poll's present phase. */
+uint64_t audit_hidden_limit_ms(const struct audit_poll *poll);
 
 /* Handles a closing of the leader, or a poll.close if `by_hand`. Either can end a phase, or the
  * poll. */

@@ -18,6 +18,7 @@ static void enter(struct audit *audit, struct audit_hidden *hidden, enum audit_p
 {
     hidden->phase = phase;
     hidden->since_ms = audit->times.now_ms;
+    hidden->period = (struct audit_period){0};
 }
 
 /* --- Opening and ending --- */
@@ -349,8 +350,7 @@ static enum conclave_code reveal(struct audit *audit, struct audit_poll *poll)
     return audit_polls_count_first(&audit->polls, poll);
 }
 
-/* Returns the time after which a closing ends the poll's present phase. */
-static uint64_t limit_of(const struct audit_poll *poll)
+uint64_t audit_hidden_limit_ms(const struct audit_poll *poll)
 {
     if (audit_poll_is_paused(poll)) {
         return poll->hidden->since_ms + poll->hidden->settings.open_within_ms;
@@ -362,14 +362,17 @@ static uint64_t limit_of(const struct audit_poll *poll)
     uint64_t whole_ms = poll->closes_ms - poll->opened_ms;
     uint64_t least_ms = whole_ms < FIRST_KEY_MIN_MS ? whole_ms : FIRST_KEY_MIN_MS;
     uint64_t limit_ms = poll->opened_ms + (whole_ms / 2 > least_ms ? whole_ms / 2 : least_ms);
-    return limit_ms > poll->held_ms ? limit_ms : poll->held_ms;
+    if (poll->held_ms > limit_ms) {
+        limit_ms = poll->held_ms;
+    }
+    return limit_ms < poll->closes_ms ? limit_ms : poll->closes_ms;
 }
 
 enum conclave_code audit_hidden_close(struct audit *audit, struct audit_poll *poll, bool by_hand,
                                       struct codec_error *error)
 {
     struct audit_hidden *hidden = poll->hidden;
-    bool is_late = audit->times.now_ms > limit_of(poll);
+    bool is_late = audit->times.now_ms > audit_hidden_limit_ms(poll);
     if (audit_set_count(hidden->work->shared) >= audit_hidden_need(hidden)) {
         /* The nodes open the ballots by timers that leave no trace, and only then are ready. */
         return audit_replay_has_ended(&audit->replay, audit->constitution.part)
@@ -424,7 +427,9 @@ enum conclave_code audit_hidden_check_timers(struct audit *audit)
     }
     for (const struct audit_poll *poll = audit->polls.first_undecided; poll != NULL;
          poll = poll->hidden->next_undecided) {
-        uint64_t limit_ms = limit_of(poll) > times->now_ms ? limit_of(poll) : times->now_ms;
+        uint64_t limit_ms = audit_hidden_limit_ms(poll) > times->now_ms
+                                ? audit_hidden_limit_ms(poll)
+                                : times->now_ms;
         if (audit->replay.next_due_ms > limit_ms + 1) {
             return audit_fault_at(audit, audit->summary.last_index,
                                   "nothing ends poll \"%s\" if its trustees stay silent", poll->id);
@@ -448,6 +453,7 @@ static enum conclave_code make_key(struct audit_case *command, struct audit_poll
     }
     if (is_ready && hidden->round > 1) {
         poll->closes_ms = audit->times.now_ms + hidden->settings.second_ms;
+        poll->period = (struct audit_period){0};
         poll->ended_by[0] = '\0';
     }
     return code;

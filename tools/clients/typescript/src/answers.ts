@@ -1464,6 +1464,17 @@ export type MeetingGetAnswer = {
   movable?: Integer;
   /** As in the constitution */
   skippable?: boolean;
+  /** Only in `meeting.get`: a past occurrence without business, which can still be moved */
+  make_up?: {
+    day: string;
+    status: 'regular' | 'cancelled' | 'moved';
+    at: Time;
+    /** `at` without a move */
+    regular: Time;
+    reason: string | null;
+    /** From its regular day */
+    movable: Integer;
+  };
 };
 
 export type MeetingListAnswer = {
@@ -1800,6 +1811,7 @@ export type DecisionGetAnswer = {
   in_force?: boolean;
   recused?: string;
   restored?: RestoredPoll;
+  outages?: Outages;
   /** While the poll was open; at most 1,000 joins and new links, and 100 others */
   roll_changes: Array<{
     member: string;
@@ -4445,6 +4457,8 @@ export type PollOpenBody = {
     /** How long the second round is open */
     for_ms: number;
   };
+  /** An [outage](SEMANTICS.md#outages) moves the deadline (version 7) */
+  time_back?: boolean;
 };
 
 /** Prove that another trustee dealt a false share */
@@ -6571,7 +6585,8 @@ export type NoticeAddedEvent = {
     | 'cap'
     | 'absence'
     | 'election'
-    | 'not_enacted';
+    | 'not_enacted'
+    | 'outage';
   /** The member who acted, or empty */
   by: string;
   /** The proposal that it is about, or empty */
@@ -6663,7 +6678,7 @@ export type OptionWithdrawnEvent = {
   by: string;
 };
 
-/** an open poll has a later deadline */
+/** an open poll has a new deadline */
 export type PollExtendedEvent = {
   type: 'poll.extended';
   /** The log entry */
@@ -7340,6 +7355,17 @@ export type Meeting = {
   movable?: Integer;
   /** As in the constitution */
   skippable?: boolean;
+  /** Only in `meeting.get`: a past occurrence without business, which can still be moved */
+  make_up?: {
+    day: string;
+    status: 'regular' | 'cancelled' | 'moved';
+    at: Time;
+    /** `at` without a move */
+    regular: Time;
+    reason: string | null;
+    /** From its regular day */
+    movable: Integer;
+  };
 };
 
 export type Attendee = {
@@ -7629,6 +7655,8 @@ export type PollOpenQuoted = {
     /** How long the second round is open */
     for_ms: Integer;
   };
+  /** An [outage](SEMANTICS.md#outages) moves the deadline (version 7) */
+  time_back?: boolean;
 };
 
 export type TextRestoreQuoted = {
@@ -7949,7 +7977,8 @@ export type Notice = {
     | 'cap'
     | 'absence'
     | 'election'
-    | 'not_enacted';
+    | 'not_enacted'
+    | 'outage';
   /** The member who acted */
   by: string | null;
   /** The power that was used by hand */
@@ -7968,6 +7997,8 @@ export type Notice = {
     lost_from: Time;
     lost_until: Time;
   };
+  /** For `outage`: its greatest possible length */
+  down_ms?: Integer;
   /** With the parameter `words` */
   words?: NoticeWords;
 };
@@ -8389,6 +8420,15 @@ export type RestoredPoll = {
   extended_to?: Time;
 };
 
+/** The poll or step has lost time to [outages](SEMANTICS.md#outages). */
+export type Outages = {
+  count: Integer;
+  /** The most time that it can have lost */
+  lost_ms: Integer;
+  /** How much later it ends because of them */
+  added_ms: Integer;
+};
+
 /** What a member says that an outcome means. It binds nobody. */
 export type Statement = {
   by: string;
@@ -8414,6 +8454,7 @@ export type DecisionWords = {
   kind: string;
   closed_early: string;
   restored?: Array<string>;
+  outages?: string;
   delegation: Array<string>;
   /** While a hidden poll takes ballots: who could learn an answer */
   secrecy?: string;
@@ -8457,6 +8498,7 @@ export type Decision = {
   in_force?: boolean;
   recused?: string;
   restored?: RestoredPoll;
+  outages?: Outages;
   /** While the poll was open; at most 1,000 joins and new links, and 100 others */
   roll_changes: Array<{
     member: string;
@@ -8531,6 +8573,7 @@ export type PollWords = {
   kind: string;
   closed_early: string;
   restored?: Array<string>;
+  outages?: string;
   delegation: Array<string>;
   /** While a hidden poll takes ballots: who could learn an answer */
   secrecy?: string;
@@ -8561,6 +8604,9 @@ export type Poll = {
   closes_at: Time;
   /** How often `closes_at` was moved */
   extended?: Integer;
+  outages?: Outages;
+  /** Its opener has asked that an outage moves the deadline */
+  time_back?: boolean;
   closed_at: Time | null;
   closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
   closed_early: ClosedEarly | null;
@@ -8624,6 +8670,9 @@ export type PollSummary = {
   closes_at: Time;
   /** How often `closes_at` was moved */
   extended?: Integer;
+  outages?: Outages;
+  /** Its opener has asked that an outage moves the deadline */
+  time_back?: boolean;
   closed_at: Time | null;
   closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
   closed_early: ClosedEarly | null;
@@ -8898,6 +8947,8 @@ export type Step = {
   floor?: string;
   /** From 2 on in a further call of an amendment, otherwise 0 */
   call?: Integer;
+  /** For a vote, see its poll */
+  outages?: Outages;
   /** When the cluster withdraws the proposal, unless somebody moves it */
   lapses?: Time;
   /** A hidden vote on this amendment failed, so the next is open */

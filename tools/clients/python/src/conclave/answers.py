@@ -476,8 +476,8 @@ TokenChangedEvent = TypedDict("TokenChangedEvent", {"type": Literal["token.chang
 NoticeAddedEvent = TypedDict("NoticeAddedEvent", {"type": Literal["notice.added"], "index": Integer,
     "time": Time, "position": NotRequired[Integer], "notice": Integer,
     "kind": Literal["constitution", "amendment", "call", "effect", "term", "restore", "act",
-    "manager", "dispute", "renewal", "cap", "absence", "election", "not_enacted"], "by": str,
-    "proposal": str, "command": str})
+    "manager", "dispute", "renewal", "cap", "absence", "election", "not_enacted", "outage"],
+    "by": str, "proposal": str, "command": str})
 AskChangedEvent = TypedDict("AskChangedEvent", {"type": Literal["ask.changed"], "index": Integer,
     "time": Time, "position": NotRequired[Integer], "ask": str, "state": Literal["waiting",
     "active", "applicant", "refused"], "by": str})
@@ -627,6 +627,9 @@ GroupListAnswer = TypedDict("GroupListAnswer", {"items": list[Group], "index": I
 Zone = TypedDict("Zone", {"name": str, "offset": Integer, "changes": list[tuple[Time, Integer]]})
 Occurrence = TypedDict("Occurrence", {"day": str, "status": Literal["regular", "cancelled",
     "moved"], "at": Time, "regular": Time, "reason": Optional[str]})
+MeetingGetAnswer_MakeUp = TypedDict("MeetingGetAnswer_MakeUp", {"day": str,
+    "status": Literal["regular", "cancelled", "moved"], "at": Time, "regular": Time,
+    "reason": Optional[str], "movable": Integer})
 MeetingGetAnswer = TypedDict("MeetingGetAnswer", {"applied": Integer, "id": str, "title": str,
     "at": Time, "for_ms": Integer, "repeat": Optional[Literal["weekly", "fortnightly", "monthly",
     "monthly-weekday", "monthly-last-weekday", "quarterly", "yearly"]], "place": Optional[str],
@@ -636,7 +639,8 @@ MeetingGetAnswer = TypedDict("MeetingGetAnswer", {"applied": Integer, "id": str,
     "zone": NotRequired[Optional[Zone]], "local": NotRequired[Time],
     "exceptions": NotRequired[list[Occurrence]], "group": NotRequired[Optional[str]],
     "origin": NotRequired[Literal["hand", "effect", "constitution"]],
-    "movable": NotRequired[Integer], "skippable": NotRequired[bool]})
+    "movable": NotRequired[Integer], "skippable": NotRequired[bool],
+    "make_up": NotRequired[MeetingGetAnswer_MakeUp]})
 Meeting = TypedDict("Meeting", {"id": str, "title": str, "at": Time, "for_ms": Integer,
     "repeat": Optional[Literal["weekly", "fortnightly", "monthly", "monthly-weekday",
     "monthly-last-weekday", "quarterly", "yearly"]], "place": Optional[str], "agenda": list[str],
@@ -645,7 +649,8 @@ Meeting = TypedDict("Meeting", {"id": str, "title": str, "at": Time, "for_ms": I
     "previous": NotRequired[Optional[Time]], "zone": NotRequired[Optional[Zone]],
     "local": NotRequired[Time], "exceptions": NotRequired[list[Occurrence]],
     "group": NotRequired[Optional[str]], "origin": NotRequired[Literal["hand", "effect",
-    "constitution"]], "movable": NotRequired[Integer], "skippable": NotRequired[bool]})
+    "constitution"]], "movable": NotRequired[Integer], "skippable": NotRequired[bool],
+    "make_up": NotRequired[MeetingGetAnswer_MakeUp]})
 MeetingListAnswer = TypedDict("MeetingListAnswer", {"items": list[Meeting], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 MeetingOccurrencesAnswer = TypedDict("MeetingOccurrencesAnswer", {"items": list[Occurrence],
@@ -752,7 +757,7 @@ PollOpenQuoted = TypedDict("PollOpenQuoted", {"id": str, "title": str, "question
     "category": NotRequired[str], "delegation": NotRequired[FileStep_Delegation],
     "description": NotRequired[str], "hidden": NotRequired[Literal["sealed", "secret"]],
     "open_within_ms": NotRequired[Integer], "least": NotRequired[Integer],
-    "second": NotRequired[PollOpenQuoted_Second]})
+    "second": NotRequired[PollOpenQuoted_Second], "time_back": NotRequired[bool]})
 TextRestoreQuoted = TypedDict("TextRestoreQuoted", {"withholding": Integer,
     "reason": NotRequired[str]})
 TextWithholdQuoted = TypedDict("TextWithholdQuoted", {"digests": Hex, "ground": Literal["secret",
@@ -847,10 +852,11 @@ Notice_Restored = TypedDict("Notice_Restored", {"lost_from": Time, "lost_until":
 NoticeWords = TypedDict("NoticeWords", {"kind": str, "text": str})
 Notice = TypedDict("Notice", {"id": str, "number": Integer, "kind": Literal["constitution",
     "amendment", "call", "effect", "term", "restore", "act", "manager", "dispute", "renewal", "cap",
-    "absence", "election", "not_enacted"], "by": Optional[str], "power": Optional[str],
+    "absence", "election", "not_enacted", "outage"], "by": Optional[str], "power": Optional[str],
     "proposal": Optional[str], "group": NotRequired[str], "effect": Optional[Act],
     "version": Optional[Integer], "reason": str, "index": Integer, "time": Time,
-    "restored": NotRequired[Notice_Restored], "words": NotRequired[NoticeWords]})
+    "restored": NotRequired[Notice_Restored], "down_ms": NotRequired[Integer],
+    "words": NotRequired[NoticeWords]})
 NoticeListAnswer = TypedDict("NoticeListAnswer", {"items": list[Notice], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Ask = TypedDict("Ask", {"id": str, "name": str, "key": Hex, "link": Integer, "time": Time,
@@ -971,6 +977,7 @@ Delegations = TypedDict("Delegations", {"steps": Integer, "quorum": bool, "carri
     "lost": Delegations_Lost, "carriers": list[Delegations_Carriers]})
 RestoredPoll = TypedDict("RestoredPoll", {"lost_from": Time, "lost_until": NotRequired[Time],
     "extended_to": NotRequired[Time]})
+Outages = TypedDict("Outages", {"count": Integer, "lost_ms": Integer, "added_ms": Integer})
 DecisionGetAnswer_RollChanges = TypedDict("DecisionGetAnswer_RollChanges", {"member": str,
     "what": Literal["suspended", "retired", "active", "weight", "classes", "roles", "revoked",
     "applicant", "historic", "joined", "reinvited", "disputed", "recovered"], "index": Integer})
@@ -978,8 +985,9 @@ Statement = TypedDict("Statement", {"by": str, "time": Time, "text": str})
 HiddenDecision = TypedDict("HiddenDecision", {"mode": Literal["sealed", "secret"], "void": Integer,
     "illegal": Integer, "first": Optional[Tally], "changed": Integer})
 DecisionWords = TypedDict("DecisionWords", {"kind": str, "closed_early": str,
-    "restored": NotRequired[list[str]], "delegation": list[str], "secrecy": NotRequired[str],
-    "hidden": NotRequired[list[str]], "outcome": str, "reason": str, "voters": list[str]})
+    "restored": NotRequired[list[str]], "outages": NotRequired[str], "delegation": list[str],
+    "secrecy": NotRequired[str], "hidden": NotRequired[list[str]], "outcome": str, "reason": str,
+    "voters": list[str]})
 DecisionGetAnswer_RollGroups = TypedDict("DecisionGetAnswer_RollGroups", {"group": str,
     "heads": Integer, "weight": Integer})
 DecisionGetAnswer = TypedDict("DecisionGetAnswer", {"applied": Integer, "poll": str,
@@ -989,10 +997,11 @@ DecisionGetAnswer = TypedDict("DecisionGetAnswer", {"applied": Integer, "poll": 
     "replaced_by": Optional[str], "upheld_by": list[str], "constitution": NotRequired[Integer],
     "straw": NotRequired[bool], "overruled": NotRequired[bool], "call": NotRequired[Integer],
     "in_force": NotRequired[bool], "recused": NotRequired[str],
-    "restored": NotRequired[RestoredPoll], "roll_changes": list[DecisionGetAnswer_RollChanges],
-    "statement": NotRequired[Statement], "hidden": NotRequired[HiddenDecision],
-    "words": NotRequired[DecisionWords], "earlier_statements": NotRequired[list[Statement]],
-    "enacted_index": NotRequired[Integer], "roll_groups": list[DecisionGetAnswer_RollGroups]})
+    "restored": NotRequired[RestoredPoll], "outages": NotRequired[Outages],
+    "roll_changes": list[DecisionGetAnswer_RollChanges], "statement": NotRequired[Statement],
+    "hidden": NotRequired[HiddenDecision], "words": NotRequired[DecisionWords],
+    "earlier_statements": NotRequired[list[Statement]], "enacted_index": NotRequired[Integer],
+    "roll_groups": list[DecisionGetAnswer_RollGroups]})
 Decision = TypedDict("Decision", {"poll": str, "question": str, "id": str, "outcome": Outcome,
     "text": str, "tally": Tally, "index": Integer, "time": Time, "reason": str,
     "closed_early": Optional[ClosedEarly], "delegation": Optional[Delegations],
@@ -1000,8 +1009,9 @@ Decision = TypedDict("Decision", {"poll": str, "question": str, "id": str, "outc
     "constitution": NotRequired[Integer], "straw": NotRequired[bool],
     "overruled": NotRequired[bool], "call": NotRequired[Integer], "in_force": NotRequired[bool],
     "recused": NotRequired[str], "restored": NotRequired[RestoredPoll],
-    "roll_changes": list[DecisionGetAnswer_RollChanges], "statement": NotRequired[Statement],
-    "hidden": NotRequired[HiddenDecision], "words": NotRequired[DecisionWords]})
+    "outages": NotRequired[Outages], "roll_changes": list[DecisionGetAnswer_RollChanges],
+    "statement": NotRequired[Statement], "hidden": NotRequired[HiddenDecision],
+    "words": NotRequired[DecisionWords]})
 DecisionListAnswer = TypedDict("DecisionListAnswer", {"items": list[Decision], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Poll_Roll = TypedDict("Poll_Roll", {"heads": Integer, "weight": Integer})
@@ -1014,13 +1024,14 @@ Hidden = TypedDict("Hidden", {"mode": Literal["sealed", "secret"], "phase": Lite
     "closed_at": Optional[Time], "second_for_ms": Optional[Integer], "revisions": Integer,
     "key": Optional[Hex], "secret_keys": list[Hex], "void": Integer})
 PollWords = TypedDict("PollWords", {"kind": str, "closed_early": str,
-    "restored": NotRequired[list[str]], "delegation": list[str], "secrecy": NotRequired[str],
-    "hidden": NotRequired[list[str]]})
+    "restored": NotRequired[list[str]], "outages": NotRequired[str], "delegation": list[str],
+    "secrecy": NotRequired[str], "hidden": NotRequired[list[str]]})
 Extension = TypedDict("Extension", {"by": str, "time": Time, "from": Time, "to": Time,
     "reason": str})
 Poll = TypedDict("Poll", {"applied": Integer, "id": str, "number": Integer, "title": str,
     "state": Literal["open", "closed", "cancelled"], "author": str, "opened_at": Time,
-    "closes_at": Time, "extended": NotRequired[Integer], "closed_at": Optional[Time],
+    "closes_at": Time, "extended": NotRequired[Integer], "outages": NotRequired[Outages],
+    "time_back": NotRequired[bool], "closed_at": Optional[Time],
     "closed_by": Optional[Literal["deadline", "settled", "chair", "cancelled"]],
     "closed_early": Optional[ClosedEarly], "index": Integer, "roll": Poll_Roll, "ballots": Integer,
     "voted": Integer, "quorum_missing": Integer, "roll_number": Integer, "electorate": list[str],
@@ -1035,7 +1046,8 @@ Poll = TypedDict("Poll", {"applied": Integer, "id": str, "number": Integer, "tit
 PollGetAnswer = Poll
 PollSummary = TypedDict("PollSummary", {"id": str, "number": Integer, "title": str,
     "state": Literal["open", "closed", "cancelled"], "author": str, "opened_at": Time,
-    "closes_at": Time, "extended": NotRequired[Integer], "closed_at": Optional[Time],
+    "closes_at": Time, "extended": NotRequired[Integer], "outages": NotRequired[Outages],
+    "time_back": NotRequired[bool], "closed_at": Optional[Time],
     "closed_by": Optional[Literal["deadline", "settled", "chair", "cancelled"]],
     "closed_early": Optional[ClosedEarly], "index": Integer, "roll": Poll_Roll, "ballots": Integer,
     "voted": Integer, "quorum_missing": Integer, "roll_number": Integer, "electorate": list[str],
@@ -1120,9 +1132,9 @@ Step = TypedDict("Step", {"version": Integer, "name": str, "kind": Literal["revi
     "ready": NotRequired[Step_Ready], "self_review": NotRequired[bool],
     "earliest": NotRequired[Time], "waits": NotRequired[bool], "waits_for": NotRequired[str],
     "meeting": NotRequired[AwaitedMeeting], "floor": NotRequired[str], "call": NotRequired[Integer],
-    "lapses": NotRequired[Time], "open_ballots": NotRequired[bool], "repeats": NotRequired[Integer],
-    "why": NotRequired[Optional[str]], "reason": NotRequired[str], "details": NotRequired[dict[str,
-    Union[str, Integer]]]})
+    "outages": NotRequired[Outages], "lapses": NotRequired[Time], "open_ballots": NotRequired[bool],
+    "repeats": NotRequired[Integer], "why": NotRequired[Optional[str]], "reason": NotRequired[str],
+    "details": NotRequired[dict[str, Union[str, Integer]]]})
 ProposalWords = TypedDict("ProposalWords", {"election": NotRequired[str],
     "conditions": NotRequired[list[str]], "why": NotRequired[str], "waits_for": str,
     "effects": list[str]})
@@ -1716,7 +1728,7 @@ PollOpenBody = TypedDict("PollOpenBody", {"id": str, "title": str, "questions": 
     "category": NotRequired[str], "delegation": NotRequired[FileStepInput_Delegation],
     "description": NotRequired[str], "hidden": NotRequired[Literal["sealed", "secret"]],
     "open_within_ms": NotRequired[int], "least": NotRequired[int],
-    "second": NotRequired[PollOpenBody_Second]})
+    "second": NotRequired[PollOpenBody_Second], "time_back": NotRequired[bool]})
 PollOpenResult = TypedDict("PollOpenResult", {"roll": Integer, "weight": Integer,
     "closes_at": Time})
 TrusteeComplainBody = TypedDict("TrusteeComplainBody", {"poll": str, "attempt": int, "seed": bytes})

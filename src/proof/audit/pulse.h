@@ -1,0 +1,16 @@
+/* Recomputes the deadlines that a pulse moves, and compares them with the state machine's. The
+ * auditor cannot know whether the hosts were really down. */
+#ifndef AUDIT_PULSE_H
+#define AUDIT_PULSE_H
+
+#include "proof/audit/core.h"
+
+/* Follows the pulse with which the entry begins, if it has one. `from_ms` is the start of the gap
+ * before the entry. */
+enum conclave_code audit_pulse_follow(struct audit *audit, const struct audit_entry *entry,
+                                      uint64_t from_ms) MUST_USE;
+
+/* Compares the deadlines at the end of an entry whose pulse may have moved any. */
+enum conclave_code audit_pulse_check(struct audit *audit) MUST_USE;
+
+#endif

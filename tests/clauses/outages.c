@@ -1,0 +1,370 @@
+/* Outages under the template `club`. The expected times follow from "Outages" in
+ * docs/reference/SEMANTICS.md. A vote of that template is open for seven days. */
+#include "clauses/elections.h"
+#include "unit/support/machine_audit.h"
+
+#define SECOND_MS UINT64_C(1000)
+#define ELECTION  "election.board.1"
+#define RECALL    TRACK("recall") ABOUT("bob")
+
+static void pulse(bool is_resumed)
+{
+    machine_add_internal_command(&stage.machine, "[7, %s, %llu]", is_resumed ? "true" : "false",
+                                 (unsigned long long)stage.machine.back_ms);
+    machine_apply_batch(&stage.machine, NULL);
+}
+
+/* The cluster writes a last entry now, and the next one after `ms`. */
+static void outage(uint64_t ms)
+{
+    stage_note("the cluster is down for %llu ms", (unsigned long long)ms);
+    pulse(false);
+    stage.machine.time_ms += ms;
+    pulse(true);
+}
+
+static void found(void)
+{
+    admit("bob cy m1..m9");
+    seat("board", "ada bob cy");
+    adopt("club");
+}
+
+static struct answer ask_poll(const char *id)
+{
+    return stage_ask("poll.get", "{'id':'%s'}", stage_poll_of(id));
+}
+
+static void expect_time_left(const char *id, uint64_t ms)
+{
+    assert_int_equal(answer_u64(ask_poll(id), "closes_at") - machine_now(&stage.machine), ms);
+}
+
+/* Three of twelve vote for a recall at once, and then this much of its time is left. */
+static void begin_recall(uint64_t left_ms)
+{
+    found();
+    propose("m1", "recall", RECALL);
+    vote("m1..m3", "yes", "recall");
+    wait_for(answer_u64(ask_poll("recall"), "closes_at") - time_in(0) - left_ms);
+}
+
+/* --- Votes --- */
+
+STORY(a_vote_gets_back_an_outage_that_covers_its_end)
+{
+    begin_recall(6 * DAY);
+    outage(8 * DAY);
+    expect_time_left("recall", 6 * DAY);
+    expect_answer("notice.list", "{}", "items.1.kind", "'outage'");
+    expect_answer("notice.list", "{}", "items.1.down_ms", "%llu", 8ULL * DAY);
+    vote("ada cy m4..m9", "no", "recall");
+    wait_for_count("recall");
+    expect_holders("board", "ada bob cy");
+    expect_answer("decision.get", "{'poll':'recall-vote','question':'recall'}", "outages",
+                  "{'count':1,'lost_ms':%llu,'added_ms':%llu}", 6ULL * DAY, 8ULL * DAY);
+}
+
+STORY(a_vote_gets_back_an_outage_that_ends_just_in_time)
+{
+    begin_recall(6 * DAY);
+    outage(6 * DAY - 2 * MINUTE);
+    expect_time_left("recall", 6 * DAY);
+}
+
+STORY(members_get_a_day_to_learn_that_the_cluster_is_back)
+{
+    begin_recall(MINUTE);
+    outage(3 * DAY);
+    expect_time_left("recall", DAY);
+}
+
+STORY(only_a_material_gap_moves_a_deadline)
+{
+    begin_recall(100 * HOUR);
+    outage(10 * HOUR - 1);
+    expect_time_left("recall", 90 * HOUR + 1);
+    assert_false(answer_has(ask_poll("recall"), "outages"));
+    wait_for(1);
+    outage(9 * HOUR);
+    expect_time_left("recall", 90 * HOUR);
+
+    wait_for(90 * HOUR - 40 * SECOND_MS);
+    outage(30 * SECOND_MS - 1);
+    expect_time_left("recall", 10 * SECOND_MS + 1);
+}
+
+STORY(a_quiet_time_is_no_outage_and_a_closed_poll_stays_closed)
+{
+    begin_recall(6 * DAY);
+    stage.machine.time_ms += 5 * DAY;
+    pulse(false);
+    expect_time_left("recall", DAY);
+    wait_for_count("recall");
+    uint64_t closes_ms = answer_u64(ask_poll("recall"), "closes_at");
+    outage(8 * DAY);
+    assert_true(answer_is(ask_poll("recall"), "state", "closed"));
+    assert_int_equal(answer_u64(ask_poll("recall"), "closes_at"), closes_ms);
+}
+
+STORY(outages_add_at_most_two_days_to_the_time_for_voting)
+{
+    begin_recall(HOUR);
+    uint64_t gained_ms = 0;
+    for (unsigned i = 0; i < 50; i++) {
+        outage(2 * DAY);
+        uint64_t left_ms = answer_u64(ask_poll("recall"), "closes_at") - time_in(0);
+        assert_true(left_ms >= HOUR);
+        gained_ms += left_ms - HOUR;
+        wait_for(left_ms - HOUR);
+    }
+    assert_int_equal(gained_ms, 2 * DAY);
+}
+
+STORY(no_outage_moves_a_vote_by_more_than_366_days)
+{
+    begin_recall(6 * DAY);
+    outage(370 * DAY);
+    expect_time_left("recall", 2 * DAY);
+    outage(3 * DAY);
+    wait_for(MOMENT);
+    assert_true(answer_is(ask_poll("recall"), "state", "closed"));
+}
+
+STORY(the_time_before_an_early_close_is_a_period_of_its_own)
+{
+    write_in("policies", "two-thirds",
+             "{'method':'yesno','pass':[2,3,'>='],'revote':'final',"
+             "'early_close':{'min_open_ms':43200000}}");
+    found();
+    propose("m1", "recall", RECALL);
+    outage(12 * HOUR); /* less than a tenth of the vote */
+    vote("ada cy m1..m9", "yes", "recall");
+    wait_for(11 * HOUR);
+    expect_time_left("recall", 7 * DAY - 23 * HOUR);
+    expect_status("recall", "voting at vote");
+    wait_for(HOUR + MOMENT);
+    expect_status("recall", "accepted");
+}
+
+STORY(a_poll_by_hand_moves_only_if_its_opener_has_asked)
+{
+    static const char poll[] = "{'id':'%s','title':'T','open_for_ms':86400000,'time_back':%s,"
+                               "'questions':[{'id':'q','title':'Q','policy':'simple'}]}";
+    act("ada", "policy.put", "{'id':'simple','policy':{'method':'yesno','pass':[1,2,'>']}}");
+    act("ada", "poll.open", poll, "fixed", "false");
+    act("ada", "poll.open", poll, "moving", "true");
+    outage(3 * DAY);
+    wait_for(MOMENT);
+    expect_answer("poll.get", "{'id':'moving'}", "state", "'open'");
+    expect_answer("poll.get", "{'id':'moving'}", "extended", "1");
+    expect_answer("decision.get", "{'poll':'fixed','question':'q'}", "outages",
+                  "{'count':1,'lost_ms':86400000,'added_ms':0}");
+}
+
+STORY(version_6_gives_no_time_back)
+{
+    stage_restart_at(6);
+    begin_recall(6 * DAY);
+    stage.machine.time_ms += 8 * DAY;
+    wait_for(MOMENT);
+    expect_holders("board", "ada cy");
+}
+
+/* --- A wrong clock --- */
+
+STORY(time_from_a_wrong_date_is_taken_away_again)
+{
+    begin_recall(6 * DAY);
+    outage(100 * DAY);
+    stage_sign_as("ada");
+    machine_set_back_as(&stage.machine, "ada", 100 * DAY);
+    pulse(false);
+    expect_time_left("recall", 6 * DAY);
+}
+
+STORY(setting_time_back_without_need_shortens_no_vote)
+{
+    begin_recall(6 * DAY);
+    outage(8 * DAY);
+    stage_sign_as("ada");
+    machine_set_back_as(&stage.machine, "ada", 5 * DAY);
+    stage.machine.time_ms += 5 * DAY; /* the leader's clock was right */
+    pulse(true);
+    expect_time_left("recall", 6 * DAY);
+}
+
+/* --- Steps and waits --- */
+
+STORY(a_discussion_gets_back_its_least_time)
+{
+    found();
+    propose("m1", "idea", CATEGORY("proposal"));
+    wait_for(DAY);
+    outage(10 * DAY);
+    wait_for(2 * DAY - MINUTE);
+    expect_status("idea", "submitted at discussion");
+    wait_for(2 * MINUTE);
+    expect_status("idea", "voting at vote");
+}
+
+STORY(a_review_is_not_late_because_of_an_outage)
+{
+    found();
+    propose("m1", "motion", CATEGORY("resolution"));
+    outage(31 * DAY);
+    wait_for(29 * DAY);
+    approve("m2", "motion");
+    expect_proposal("motion", "step.name", "'debate'");
+}
+
+STORY(a_member_can_still_object_to_a_departure_after_an_outage)
+{
+    found();
+    act("ada bob", "departure.record", "{'id':'m1','reason':'Moved away'}");
+    uint64_t until_ms = answer_u64(stage_ask("departure.list", "{}"), "items.0.until");
+    uint64_t wait_ms = until_ms - time_in(0);
+    outage(wait_ms - MINUTE);
+    wait_for(wait_ms - MINUTE);
+    act("m1", "departure.object", "{'id':'m1'}");
+    wait_for(DAY);
+    expect_member("m1", "status", "'active'");
+}
+
+/* --- Elections --- */
+
+static void begin_nominations(void)
+{
+    admit("bob cy m1..m9");
+    hide("policies.election", "secret");
+    adopt("club");
+    wait_for(MOMENT);
+    stand("ada", ELECTION);
+}
+
+STORY(nominations_go_on_after_an_outage)
+{
+    begin_nominations();
+    outage(15 * DAY);
+    wait_for(13 * DAY);
+    stand("bob", ELECTION);
+    expect_status(ELECTION, "submitted at nominations");
+}
+
+STORY(a_restore_keeps_the_time_that_nominations_got_back)
+{
+    begin_nominations();
+    wait_for(DAY);
+    outage(15 * DAY);
+    wait_for(DAY);
+    pulse(false);
+    stage_sign_as("ada");
+    machine_audit_restore(&stage.machine, "ada");
+    stage.machine.time_ms += HOUR;
+    pulse(true);
+    wait_for(11 * DAY);
+    expect_status(ELECTION, "submitted at nominations");
+    wait_for(DAY + MINUTE);
+    expect_proposal(ELECTION, "step.name", "'vote'");
+}
+
+STORY(trustees_get_back_their_time_for_the_key_and_for_the_count)
+{
+    begin_nominations();
+    stand("bob cy", ELECTION);
+    wait_for_step(ELECTION);
+    wait_for(MOMENT);
+    outage(8 * DAY);
+    wait_for(DAY);
+    vote_hidden("m1..m9", "['ada','bob']", ELECTION);
+    wait_for(answer_u64(ask_poll(ELECTION), "closes_at") - time_in(0) + MOMENT);
+    outage(8 * DAY);
+    wait_for(DAY);
+    trustees_work(TRUSTEES, ELECTION);
+    wait_for(MOMENT);
+    expect_holders("board", "ada bob");
+}
+
+STORY(an_election_that_was_not_counted_keeps_its_candidates)
+{
+    begin_nominations();
+    stand("bob cy m1", ELECTION);
+    wait_for_step(ELECTION);
+    wait_for(MOMENT);
+    const char *first = stage_poll_of(ELECTION);
+    act("cy", "member.leave", "{}");
+    wait_for(4 * DAY); /* the trustees make no key */
+    expect_answer("poll.get", TEXT("{'id':'%s'}", first), "state", "'closed'");
+    expect_status(ELECTION, "voting at vote");
+    struct answer options = answer_at(ask_poll(ELECTION), "questions.0.options");
+    assert_int_equal(answer_count(options, ""), 3);
+    vote_hidden("m2..m9", "['ada','bob','m1']", ELECTION);
+    wait_for_opening(ELECTION);
+    wait_for(MOMENT);
+    expect_holders("board", "ada bob m1");
+}
+
+STORY(silent_trustees_do_not_freeze_the_candidates_for_ever)
+{
+    begin_nominations();
+    wait_for(40 * DAY);
+    expect_status(ELECTION, "rejected");
+    expect_proposal(ELECTION, "step.reason", "'vote_not_opened'");
+}
+
+/* --- Meetings. The annual one is on 20 March 2027, from 14:00 to 18:00. --- */
+
+#define ANNUAL_MS UINT64_C(1805551200000)
+#define MAKE_UP \
+    "meeting.set-occurrence", "{'id':'annual','day':'2027-03-20','status':'moved','at':%llu}"
+
+static void prepare_accounts(void)
+{
+    wait_for(ANNUAL_MS - 30 * DAY - time_in(0));
+    found();
+    propose("bob", "accounts", CATEGORY("accounts"));
+    wait_for(30 * DAY - HOUR);
+}
+
+static void open_meeting(void)
+{
+    act("ada bob cy m1..m9", "meeting.attend", "{'id':'annual'}");
+    take_up("ada", "annual", "accounts");
+    put_to_vote("ada", "annual", "accounts");
+}
+
+STORY(an_annual_meeting_that_was_lost_is_made_up_with_full_notice)
+{
+    prepare_accounts();
+    outage(6 * HOUR);
+    expect_answer("meeting.get", "{'id':'annual'}", "make_up.day", "'2027-03-20'");
+    REFUSED("power_missing", act("m1", MAKE_UP, time_in(14 * DAY)));
+    REFUSED("move_sudden", act("ada", MAKE_UP, time_in(9 * DAY)));
+    REFUSED("move_far", act("ada", MAKE_UP, time_in(168 * DAY)));
+    act("ada", MAKE_UP, time_in(60 * DAY));
+    wait_for(60 * DAY + MINUTE);
+    open_meeting();
+    settle("accounts", "ada m1..m9", "");
+    expect_status("accounts", "accepted");
+
+    wait_for(DAY);
+    REFUSED("occurrence_over", act("ada", MAKE_UP, time_in(14 * DAY)));
+}
+
+STORY(a_meeting_from_before_the_constitution_is_not_made_up)
+{
+    wait_for(ANNUAL_MS + DAY - time_in(0));
+    found();
+    REFUSED("occurrence_over", act("ada", MAKE_UP, time_in(14 * DAY)));
+}
+
+STORY(a_vote_in_the_room_gets_at_most_its_own_length)
+{
+    prepare_accounts();
+    wait_for(HOUR + MINUTE);
+    open_meeting();
+    vote("ada bob", "yes", "accounts");
+    wait_for(4 * MINUTE);
+    outage(8 * MINUTE);
+    expect_time_left("accounts", 5 * MINUTE);
+}
