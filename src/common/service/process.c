@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "common/base/assert.h"
+#include "common/base/clock.h"
 
 /* Fields of /proc/self/stat after the process name. The name may contain any character, and ends at
  * the last ')'. */
@@ -44,17 +45,17 @@ static uint64_t stat_field(const char *text, unsigned n)
     return strtoull(text, NULL, 10);
 }
 
+uint64_t process_since_boot_ms(void)
+{
+    struct timespec time;
+    int rv = clock_gettime(CLOCK_BOOTTIME, &time);
+    ASSERT(rv == 0);
+    return (uint64_t)time.tv_sec * 1000u + (uint64_t)time.tv_nsec / 1000000u;
+}
+
 static uint64_t boot_ms(void)
 {
-    struct timespec now;
-    struct timespec since_boot;
-    if (clock_gettime(CLOCK_REALTIME, &now) != 0 ||
-        clock_gettime(CLOCK_BOOTTIME, &since_boot) != 0) {
-        return 0;
-    }
-    int64_t seconds = now.tv_sec - since_boot.tv_sec;
-    int64_t nanoseconds = now.tv_nsec - since_boot.tv_nsec;
-    return (uint64_t)(seconds * 1000 + nanoseconds / 1000000);
+    return clock_wall_ms(&clock_system) - process_since_boot_ms();
 }
 
 static void read_stat(struct process_usage *usage)

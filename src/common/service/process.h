@@ -23,6 +23,10 @@ struct process_usage {
 /* Reads the values. Those that cannot be read are 0. */
 void process_read(const char *directory, struct process_usage *usage);
 
+/* Returns the time since the machine started. Unlike monotonic time, it counts the machine's sleep.
+ */
+uint64_t process_since_boot_ms(void);
+
 /* Writes the metrics that Prometheus expects of every process: process_cpu_seconds_total and
  * others. */
 void process_write(struct exposition *exposition, const struct process_usage *usage);

@@ -24,6 +24,7 @@
 #include "node/consensus/phase.h"
 #include "node/consensus/propose/clocks.h"
 #include "node/consensus/propose/pending.h"
+#include "node/consensus/propose/pulses.h"
 #include "node/consensus/raft/cache.h"
 #include "node/consensus/raft/configuration.h"
 #include "node/consensus/raft/election.h"
@@ -123,10 +124,11 @@ struct replica {
     struct signing signing;
 
     struct clocks clocks;
+    struct pulses pulses;
 
     /* --- Batches of this node as leader (batch.c) --- */
     uint64_t stamp_ms;       /* timestamp of the last batch that this node proposed in this term */
-    uint64_t due_index;      /* log index of the last batch that closes polls or runs timers */
+    uint64_t due_index;      /* log index of the last batch that can end or move deadlines */
     uint64_t internal_index; /* log index of the last batch with an internal command */
     /* ring of the log indexes of the last batches that take long to apply (work.h) */
     uint64_t long_indexes[WORK_LONG_ENTRIES];

@@ -167,6 +167,7 @@ static void (*const work[])(struct replica *replica) = {
     clocks_run,
     forwarded_run,
     upgrade_run,
+    pulses_run,
     batch_propose,
     writer_start,
     ahead_run,

@@ -182,6 +182,8 @@ struct replica_config {
     struct log *log;       /* not owned; must have been initialised by replica_bootstrap */
     struct kv *kv;         /* not owned; empty, or a state that replica_open may trust */
     const struct clock *clock;
+    /* a monotonic time that also counts the machine's sleep; NULL: the clock's monotonic time */
+    uint64_t (*boot_ms)(void);
     const struct random *random;
     const struct replica_host *host;
     const struct replica_signer *signer; /* NULL: this node signs nothing */

@@ -23,6 +23,7 @@
 #include "common/base/version.h"
 #include "node/daemon/port_holder.h"
 #include "common/service/notify.h"
+#include "common/service/process.h"
 
 /* --- Host functions of the replica --- */
 
@@ -396,6 +397,7 @@ static enum conclave_code open_replica(struct node *node)
         .log = node->storage.log,
         .kv = node->storage.kv,
         .clock = &clock_system,
+        .boot_ms = process_since_boot_ms,
         .random = &random_system,
         .host = &node->replica_host,
         .signer = node->signing_store.signs ? &node->signing_store.signer : NULL,

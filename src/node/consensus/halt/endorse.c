@@ -140,8 +140,11 @@ static void propose(struct replica *replica, struct pending_record *record,
     char part[PART_TEXT_BYTES];
     buffer_init(&bytes, LIMIT_NOTICE_BYTES);
     warrant_write(&bytes, warrant);
+    /* If an internal command has halted the cluster, it may be a pulse, and the next would too. */
+    bool ends_outage = warrant->part.kind != PART_INTERNAL;
     /* After a failure the next round tries again. */
-    if (bytes.status == CONCLAVE_OK && batch_propose_alone(replica, record, buffer_slice(&bytes))) {
+    if (bytes.status == CONCLAVE_OK &&
+        batch_propose_alone(replica, record, buffer_slice(&bytes), ends_outage)) {
         LOG_WARN("a chair and a majority of the signers set a part of an entry aside",
                  FIELD_U64("entry", warrant->entry),
                  FIELD_TEXT("part", part_text(warrant->part, part)));

@@ -6,13 +6,14 @@
 #include "common/codec/envelope.h"
 #include "node/consensus/propose/upgrade.h"
 #include "node/consensus/raft/driver.h"
+#include "governance/cluster/pulse.h"
 #include "governance/set_aside.h"
 #include "governance/machine.h"
 #include "governance/timer_command.h"
 
-/* Space for everything in a batch besides the commands: closings, headers, the time, an internal
- * command. */
-#define BATCH_OVERHEAD_BYTES (64u + LIMIT_NOTICE_BYTES)
+/* Space for everything in a batch besides the commands: closings, headers, the time, a pulse and
+ * another internal command. */
+#define BATCH_OVERHEAD_BYTES (96u + LIMIT_NOTICE_BYTES)
 #define COMMAND_HEAD_BYTES   5u
 
 /* With so many waiting commands the leader proposes another entry although the previous one is not
@@ -73,8 +74,9 @@ static void note_work(struct replica *replica, uint64_t index, uint32_t us)
 void batch_applied(struct replica *replica)
 {
     const struct pending_record *first = replica->pending.queued.first;
-    if (first != NULL && first->work != WORK_SMALL && replica_leads(replica) &&
-        !long_capped(replica)) {
+    bool has_long = first != NULL && first->work != WORK_SMALL && !long_capped(replica);
+    bool may_need_pulse = !replica->pulses.is_present || replica->times.awaits_pulse;
+    if (replica_leads(replica) && (has_long || may_need_pulse)) {
         replica->work_pending = true;
     }
 }
@@ -216,11 +218,12 @@ static enum conclave_code find_due(struct replica *replica, struct kv_transactio
     return machine_timers_due(transaction, time_ms, timers_max, timers);
 }
 
-/* Writes the batch, with the waiting internal command. If `with_due`, it also closes polls or runs
- * timers that are due. The ids of the polls point into the state, so the batch is written before
- * the read transaction ends. Sets `timers` to the number of timers that the batch runs. */
+/* Writes the batch, with a pulse if it needs one, and with the waiting internal command. If
+ * `with_due`, it also closes polls or runs timers that are due. The ids of the polls point into the
+ * state, so the batch is written before the read transaction ends. Sets `timers` to the number of
+ * timers that the batch runs. */
 static enum conclave_code write_batch(struct replica *replica, struct batch_parts *parts,
-                                      bool with_due, uint32_t *timers)
+                                      enum pulse_need pulse, bool with_due, uint32_t *timers)
 {
     struct kv_transaction *transaction = NULL;
     struct slice closes[WORK_CLOSES_MAX];
@@ -233,15 +236,21 @@ static enum conclave_code write_batch(struct replica *replica, struct batch_part
             return rv;
         }
     }
-    struct buffer run_timers;
+    /* An entry with a pulse runs no timers, so the two share a buffer. */
+    struct buffer own;
     struct slice internal_commands[2];
-    buffer_init(&run_timers, LIMIT_NOTICE_BYTES);
+    buffer_init(&own, LIMIT_NOTICE_BYTES);
+    if (pulse != PULSE_NONE) {
+        ASSERT(!with_due);
+        pulse_write_internal_command(&own, pulse == PULSE_RESUMED, replica->times.offset_ms);
+        internal_commands[parts->internal_count++] = buffer_slice(&own);
+    }
     if (replica->internal_command.size > 0) {
         internal_commands[parts->internal_count++] = buffer_slice(&replica->internal_command);
     }
     if (*timers > 0) {
-        timer_write_internal_command(&run_timers, *timers);
-        internal_commands[parts->internal_count++] = buffer_slice(&run_timers);
+        timer_write_internal_command(&own, *timers);
+        internal_commands[parts->internal_count++] = buffer_slice(&own);
     }
     buffer_clear(&replica->batch);
     parts->closes = closes;
@@ -249,9 +258,8 @@ static enum conclave_code write_batch(struct replica *replica, struct batch_part
     batch_write_parts(&replica->batch, parts);
     parts->closes = NULL;
     parts->internal_commands = NULL;
-    enum conclave_code rv = run_timers.status == CONCLAVE_OK ? replica->batch.status
-                                                             : run_timers.status;
-    buffer_close(&run_timers);
+    enum conclave_code rv = own.status == CONCLAVE_OK ? replica->batch.status : own.status;
+    buffer_close(&own);
     if (transaction != NULL) {
         kv_abort(transaction);
     }
@@ -263,14 +271,24 @@ static bool propose_one(struct replica *replica)
 {
     uint64_t stamp_ms = batch_stamp_ms(replica);
     ASSERT(replica_leads(replica) && stamp_ms >= replica->stamp_ms);
-    bool with_due = anything_due(replica, stamp_ms);
+    enum pulse_need pulse = pulses_need(replica, stamp_ms - replica->times.offset_ms);
+    if (pulse == PULSE_LATER) {
+        return false;
+    }
+    /* Such a pulse moves deadlines, so only its result shows what is due. */
+    const bool moves_deadlines = pulse == PULSE_PLAIN || pulse == PULSE_RESUMED;
+    bool with_due = !moves_deadlines && anything_due(replica, stamp_ms);
     struct collected collected = collect(replica);
     struct batch_parts parts = {.version = BATCH_FIRST,
                                 .time_ms = stamp_ms,
                                 .commands = replica->batch_items,
                                 .command_count = collected.count};
     bool with_internal = replica->internal_command.size > 0;
-    if (parts.command_count == 0 && !with_internal && !with_due) {
+    const bool is_idle = parts.command_count == 0 && !with_internal && !with_due;
+    if (pulse == PULSE_IF_IDLE && !is_idle) {
+        pulse = PULSE_NONE;
+    }
+    if (is_idle && pulse == PULSE_NONE) {
         return false;
     }
     if (replica->state_version >= STATE_VERSION_3 ||
@@ -278,7 +296,7 @@ static bool propose_one(struct replica *replica)
         parts.version = BATCH_WITH_INTERNAL_COMMANDS;
     }
     uint32_t timers;
-    enum conclave_code rv = write_batch(replica, &parts, with_due, &timers);
+    enum conclave_code rv = write_batch(replica, &parts, pulse, with_due, &timers);
     if (rv != CONCLAVE_OK) {
         replica_fail(replica, rv, "cannot create a batch");
         return false;
@@ -288,16 +306,16 @@ static bool propose_one(struct replica *replica)
         /* Nothing was due after all: wait before the next attempt. */
         replica->due_retry_ms = replica->now_ms + replica->config.heartbeat_ms;
     }
-    if (parts.command_count == 0 && !with_internal && !has_due) {
-        return false;
-    }
-    if (!submit(replica)) {
+    if ((parts.command_count == 0 && parts.internal_count == 0 && !has_due) || !submit(replica)) {
         return false;
     }
     metric_observe(&replica->metrics.batch_commands, parts.command_count);
     replica->stamp_ms = stamp_ms;
-    if (has_due) {
+    if (has_due || moves_deadlines) {
         replica->due_index = raft_last_index(&replica->raft);
+    }
+    if (moves_deadlines) {
+        pulses_proposed(replica);
     }
     note_work(replica, raft_last_index(&replica->raft),
               collected.work_us + timers * work_timer_us(&replica->times) +
@@ -310,25 +328,39 @@ static bool propose_one(struct replica *replica)
     return true;
 }
 
-bool batch_propose_alone(struct replica *replica, struct pending_record *record,
-                         struct slice internal_command)
+/* Writes a batch with one command and one internal command, which a pulse may precede. */
+static void write_alone(struct replica *replica, uint64_t stamp_ms, struct slice command,
+                        struct slice internal_command, bool with_pulse)
 {
-    const struct slice command = slice_of(record->bytes, record->size);
+    struct buffer pulse;
+    buffer_init(&pulse, LIMIT_NOTICE_BYTES);
+    pulse_write_internal_command(&pulse, true, replica->times.offset_ms);
+    const struct slice internal_commands[] = {buffer_slice(&pulse), internal_command};
+    with_pulse = with_pulse && pulse.status == CONCLAVE_OK;
     const struct batch_parts parts = {.version = BATCH_WITH_INTERNAL_COMMANDS,
-                                      .time_ms = batch_stamp_ms(replica),
+                                      .time_ms = stamp_ms,
                                       .commands = &command,
                                       .command_count = 1,
-                                      .internal_commands = &internal_command,
-                                      .internal_count = 1};
+                                      .internal_commands = &internal_commands[with_pulse ? 0 : 1],
+                                      .internal_count = with_pulse ? 2 : 1};
+    buffer_clear(&replica->batch);
+    batch_write_parts(&replica->batch, &parts);
+    buffer_close(&pulse);
+}
+
+bool batch_propose_alone(struct replica *replica, struct pending_record *record,
+                         struct slice internal_command, bool ends_outage)
+{
+    const uint64_t stamp_ms = batch_stamp_ms(replica);
     if (replica->disk_space.full || clocks_awaited(replica)) {
         return false;
     }
-    buffer_clear(&replica->batch);
-    batch_write_parts(&replica->batch, &parts);
+    write_alone(replica, stamp_ms, slice_of(record->bytes, record->size), internal_command,
+                ends_outage && replica->state_version >= STATE_VERSION_7);
     if (replica->batch.status != CONCLAVE_OK || !submit(replica)) {
         return false;
     }
-    replica->stamp_ms = parts.time_ms;
+    replica->stamp_ms = stamp_ms;
     replica->work_pending = true; /* the next event writes the entry */
     record->proposed = true;
     record->sent_ms = 0;
@@ -391,11 +423,15 @@ uint64_t batch_deadline_ms(struct replica *replica)
         batch_capped(replica)) {
         return UINT64_MAX;
     }
+    uint64_t due_ms = pulses_due_ms(replica);
+    if (replica->next_due_ms < due_ms) {
+        due_ms = replica->next_due_ms;
+    }
     uint64_t deadline_ms = replica->now_ms;
-    if (replica->next_due_ms > batch_stamp_ms(replica) - replica->times.offset_ms) {
+    if (due_ms > batch_stamp_ms(replica) - replica->times.offset_ms) {
         /* Count from this node's clock, not from log time. If the clock is behind, log time stands
          * still until the clock has caught up. */
-        deadline_ms += replica->next_due_ms - clocks_now(replica);
+        deadline_ms += due_ms - clocks_now(replica);
     }
     return deadline_ms < replica->due_retry_ms ? replica->due_retry_ms : deadline_ms;
 }

@@ -34,17 +34,18 @@ enum conclave_code batch_internal_command(struct replica *replica, struct slice 
  * advanced. */
 void batch_committed(struct replica *replica, uint64_t first_index, uint64_t last_index);
 
-/* Schedules the next batch if a command was waiting for earlier entries to be applied. Call it
- * after each transaction of the state. */
+/* Schedules the next batch if a command or a pulse was waiting for earlier entries to be applied.
+ * Call it after each transaction of the state. */
 void batch_applied(struct replica *replica);
 
-/* Returns when the next poll is due (monotonic), or UINT64_MAX if there is none or this node must
- * not close polls now. */
+/* Returns when the next poll, timer or pulse is due (monotonic), or UINT64_MAX if there is none or
+ * this node must not close polls now. */
 uint64_t batch_deadline_ms(struct replica *replica);
 
 /* Proposes an entry with only this waiting command and this internal command, also while the node
- * is halted. Returns false if that is not possible now. */
+ * is halted. With `ends_outage`, the entry reports the time of the halt as an outage (pulses.h).
+ * Returns false if that is not possible now. */
 bool batch_propose_alone(struct replica *replica, struct pending_record *record,
-                         struct slice internal_command);
+                         struct slice internal_command, bool ends_outage);
 
 #endif
