@@ -12,6 +12,7 @@ import { readFinals, readLog, settle, unlessDamaged } from './lib/finals.mjs';
 import { HostWorld } from './lib/host_world.mjs';
 import { unprivileged } from './lib/nemeses.mjs';
 import { names, readOptions } from './lib/options.mjs';
+import { voteThroughOutages } from './lib/outages.mjs';
 import { writePicture } from './lib/picture.mjs';
 import { Replay } from './lib/replay.mjs';
 import { ask } from './lib/rpc.mjs';
@@ -22,7 +23,7 @@ import { World } from './lib/world.mjs';
 const killGapMs = [500, 2500];
 
 const options = readOptions();
-const leftOut = options.loopback && !options.kills ? (options.only ?? names).filter((name) => !unprivileged.includes(name)) : [];
+const leftOut = options.loopback && !options.kills && !options.outages ? (options.only ?? names).filter((name) => !unprivileged.includes(name)) : [];
 if (options.loopback) options.only = (options.only ?? names).filter((name) => unprivileged.includes(name));
 if (options.loopback && (options.effects || options.only.length === 0)) {
   console.error(`tests/chaos: skipped: these faults need root: ${options.effects ? 'the power cuts of --effects' : leftOut.join(' ')}`);
@@ -219,10 +220,21 @@ async function runVotes(world) {
 async function runEffects(world) {
   say(`chaos: ${options.nodes} nodes, ${options.effects} kills of the leader while effects run, seed ${options.seed}`);
   const problems = await killDuringEffects(world, { ...options, ...await openCluster(world) }, say, () => interrupted);
+  return conclude(world, problems, 'the effects of each proposal ran all or none, and once, with one notice each');
+}
+
+// Takes a majority away until after the deadline of a vote. Returns whether all was well.
+async function runOutages(world) {
+  say(`chaos: ${options.nodes} nodes, ${options.outages} outages past the deadline of a vote, seed ${options.seed}`);
+  const problems = await voteThroughOutages(world, { ...options, ...await openCluster(world) }, say, () => interrupted);
+  return conclude(world, problems, 'no outage has decided a vote');
+}
+
+async function conclude(world, problems, verdict) {
   await world.stopNodes();
   const all = [...world.sanitizerReports(), ...world.violations, ...problems];
   for (const problem of all.slice(0, 50)) say(`PROBLEM: ${problem}`);
-  say(all.length === 0 ? 'verdict: the effects of each proposal ran all or none, and once, with one notice each' : `verdict: FAILED, ${all.length} problems`);
+  say(all.length === 0 ? `verdict: ${verdict}` : `verdict: FAILED, ${all.length} problems`);
   fs.writeFileSync(path.join(out, 'report.txt'), `${lines.join('\n')}\n`);
   return all.length === 0;
 }
@@ -232,7 +244,8 @@ async function main() {
   const world = await (options.loopback ? World : HostWorld).open({ ...options, directory, programs });
   let good = false;
   try {
-    good = await (options.effects ? runEffects : runVotes)(world);
+    if (options.outages) good = await runOutages(world);
+    else good = await (options.effects ? runEffects : runVotes)(world);
   } catch (error) {
     for (const problem of world.sanitizerReports()) say(`PROBLEM: ${problem}`);
     throw error;

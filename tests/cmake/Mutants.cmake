@@ -119,6 +119,7 @@ set(MUTANTS
 
 # Bugs that show only under a constitution, so all their runs adopt one. The first word is the rule that the bug breaks (src/proof/audit/invariant.h).
 set(CONSTITUTION_MUTANTS
+    "leader_hides_outage|node/consensus/propose/pulses.c|outage: a new leader does not say that the cluster was down"
     "update_joins_without_power|governance/membership/member_power.c|cause: member.update adds to a group without its power"
     "inviter_confirms|governance/membership/join_apply.c|cause: the inviter may confirm the join"
     "registrar_admits|governance/open_link/open_link_apply.c|cause: the power `register` gives a stranger a vote"

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 
 #include "client/constitution/planner.h"
+#include "common/base/state_version.h"
+#include "governance/cluster/pulse.h"
 #include "common/auth/auth.h"
 #include "common/auth/statement.h"
 #include "common/base/state_version.h"
@@ -340,6 +342,26 @@ uint64_t cluster_next_due(void)
     return code == CONCLAVE_OK ? due_ms : NEVER;
 }
 
+static void write_pulse(bool is_resumed)
+{
+    struct buffer *pulse = new_buffer();
+    pulse_write_internal_command(pulse, is_resumed, 0);
+    const struct slice command = buffer_slice(pulse);
+    apply((struct batch_parts){.internal_commands = &command, .internal_count = 1}, 0);
+}
+
+void cluster_go_down(uint64_t length_ms)
+{
+    write_pulse(false);
+    cluster.now.time_ms += length_ms;
+    write_pulse(true);
+}
+
+bool cluster_gives_time_back(void)
+{
+    return cluster.version >= STATE_VERSION_7;
+}
+
 void cluster_advance(uint64_t time_ms)
 {
     const struct slice run_timers = slice_of_text("\x92\x05\x64"); /* [5, 100] */
@@ -513,7 +535,10 @@ void cluster_audit(void)
             machine_add_bytes(&fixture, value_bytes(command));
         }
         if (at(batch, "4.0") != NULL) {
-            machine_add_internal_command(&fixture, "[5, 100]");
+            struct slice command = value_bytes(at(batch, "4.0"));
+            buffer_init(&fixture.internal_commands[0], LIMIT_NOTICE_BYTES);
+            buffer_append(&fixture.internal_commands[0], command.data, command.size);
+            fixture.internal_count = 1;
         }
         machine_apply_batch(&fixture, text_of("[%s]", closes.text));
         cluster_release_answers();

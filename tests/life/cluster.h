@@ -42,6 +42,10 @@ uint64_t cluster_next_due(void); /* of a poll or a timer, or NEVER */
 /* Sets the clock. If anything is due then, writes one entry for it, as a leader does. */
 void cluster_advance(uint64_t time_ms);
 
+/* Lets this time pass without any entry, as if the hosts were down. */
+void cluster_go_down(uint64_t length_ms);
+bool cluster_gives_time_back(void);
+
 /* --- Commands --- */
 
 /* Send the same command from each author, in one entry. Return those whose command was accepted.

@@ -305,6 +305,15 @@ static void wait_for_burst(uint64_t end_ms)
     }
 }
 
+/* Nobody can act for up to ten days. The members do afterwards what they had meant to do. */
+static void let_hosts_fail(void)
+{
+    uint64_t length_ms = HOUR * (1 + draw(240));
+    findings_note("outage");
+    cluster_narrate("the hosts are down for %u hours", (unsigned)(length_ms / HOUR));
+    cluster_go_down(length_ms);
+}
+
 void fate_play_until(uint64_t end_ms)
 {
     do {
@@ -316,6 +325,9 @@ void fate_play_until(uint64_t end_ms)
         focus_aim = AIM_TEXT;
         for (unsigned count = 2 + draw(6); count > 0 && cluster_now() < end_ms; count--) {
             let_something_happen();
+            if (cluster_gives_time_back() && chance(4)) {
+                let_hosts_fail();
+            }
             wait_up_to(4 * DAY);
         }
     } while (cluster_now() < end_ms);

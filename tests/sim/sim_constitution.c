@@ -127,6 +127,16 @@ static void follow_opening(struct sim *sim, const msgpack_object *event)
     }
 }
 
+/* The auditor checks the new deadline. */
+static void follow_time_back(struct sim *sim, const msgpack_object *event)
+{
+    char id[SIM_NAME];
+    sim_model_name(id, unpack_get(event, "poll"));
+    struct sim_poll *poll = sim_model_poll(sim, id);
+    poll->closes_ms = unpack_u64(unpack_get(event, "closes_at"), 0);
+    poll->changed = true;
+}
+
 static void note_outcome(struct sim *sim, const struct sim_poll *poll, const msgpack_object *event)
 {
     const msgpack_object *outcome = unpack_item(unpack_item(unpack_get(event, "decisions"), 0), 1);
@@ -264,6 +274,10 @@ static void follow_adoption(struct sim *sim, const msgpack_object *event)
     constitution->version = unpack_u64(unpack_get(event, "version"), 0);
     if (constitution->version == 1) {
         sim_count(sim, SIM_constitution_adopted);
+        if (sim_random_below(&constitution->random, 4) == 0) {
+            constitution->outage.at_ms = sim->now_ms +
+                                         sim_random_below(&constitution->random, 8000);
+        }
     } else if (unpack_is(unpack_get(event, "proposal"), "")) {
         sim_count(sim, SIM_amended_by_hand);
     } else {
@@ -312,6 +326,8 @@ static void follow(struct sim *sim, const msgpack_object *event)
         sim_recovery_follow_departure(sim, event);
     } else if (unpack_is(name, "poll.opened")) {
         follow_opening(sim, event);
+    } else if (unpack_is(name, "poll.extended") && unpack_is(unpack_get(event, "by"), "")) {
+        follow_time_back(sim, event);
     } else if (unpack_is(name, "poll.closed")) {
         follow_closing(sim, event);
     } else if (unpack_is(name, "proposal.step")) {
@@ -411,6 +427,7 @@ void sim_constitution_run(struct sim *sim)
     struct sim_constitution *constitution = sim->constitution;
     sim_enactments_check_new(sim);
     leap_over_wait(sim);
+    sim_outage_run(sim);
     if (constitution->call == NULL || sim->now_ms < constitution->leap_at_ms) {
         return;
     }

@@ -15,7 +15,7 @@
 #ifndef TESTS_SIM_CONSTITUTION_H
 #define TESTS_SIM_CONSTITUTION_H
 
-#include "sim/sim_model.h"
+#include "sim/sim_outage.h"
 
 #define SIM_DAY_MS         (UINT64_C(24) * 3600u * 1000u)
 #define SIM_SECOND_CALL_MS (30u * SIM_DAY_MS)
@@ -53,6 +53,7 @@ struct sim_constitution {
     const struct sim_poll *call; /* the poll for which the clocks will leap, or NULL */
     uint64_t leap_at_ms;
     unsigned leaps;
+    struct sim_outage outage;
     bool skips_month;      /* the clocks will leap after a vote of the panel */
     uint64_t wait_step_ms; /* the longest leap that does not look like an outage */
     uint64_t wait_ends_ms; /* the end of the run's first wait of a recovery; 0: there was none */

@@ -641,6 +641,7 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
         }
     }
     sim_constitution_follow(sim, 0);
+    sim_outage_batch(sim, entry->term);
     const msgpack_object *commands = unpack_item(&batch.data, 3);
     sim_rules_batch(sim, unpack_u64(unpack_item(&batch.data, 0), 0), commands);
     for (uint32_t i = 0; i < unpack_size(commands); i++) {

@@ -25,7 +25,7 @@ static void test_constitutions(void **state)
         SIM_winner_seated,      SIM_winner_skipped,     SIM_discussion_convened,
         SIM_vote_at_meeting,    SIM_text_amended,       SIM_motion_carried,
         SIM_vote_routed,        SIM_second_vote_passed, SIM_proposal_postponed,
-        SIM_item_called};
+        SIM_item_called,        SIM_vote_got_time_back};
     const struct sim_options options = {.node_count = 3, .constitution = true};
     struct sim_report sum = sim_seeds_run(options);
     sim_seeds_expect(&sum, options, marks, sizeof marks / sizeof marks[0]);

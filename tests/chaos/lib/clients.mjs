@@ -73,7 +73,7 @@ export class Client {
   // Signs a command and sends it until it is decided. Returns its line of the history.
   async submit(op, kind, body, timeMs, more = {}) {
     const { command, nonce } = makeCommand({
-      cluster: this.people.cluster, author: this.name, key: this.key, kind, body, lifetimeMs });
+      cluster: this.people.cluster, author: this.name, key: this.key, kind, body, lifetimeMs: lifetimeMs + (this.people.aheadMs?.() ?? 0) });
     const line = { client: this.name, op, ...more, nonce, invoked: nowUs() };
     try {
       const reply = await this.persist('submit', { command }, timeMs);

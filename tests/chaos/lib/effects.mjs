@@ -144,7 +144,7 @@ class Assembly {
 }
 
 // Exports the log through a node, and lets the auditor decide all of it again.
-function verify(world, node) {
+export function verify(world, node) {
   const { host, port } = world.endpoint(node);
   const env = { CONCLAVE_ENDPOINTS: `${host}:${port}`, CONCLAVE_CA: path.join(world.directory, 'certs/ca.pem'), CONCLAVE_RECEIPTS: 'off' };
   const conclave = (...args) => spawnSync(path.join(world.programs, 'conclave'), args, { env, encoding: 'utf8' });

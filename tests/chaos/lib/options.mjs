@@ -18,7 +18,7 @@ export function readOptions() {
       options: {
         nodes: { type: 'string', default: '5' }, minutes: { type: 'string', default: '3' }, seed: { type: 'string' },
         voters: { type: 'string', default: '120' }, rate: { type: 'string', default: '100' }, only: { type: 'string' },
-        kills: { type: 'string' }, effects: { type: 'string' }, recovery: { type: 'string', default: '10' }, out: { type: 'string' }, loopback: { type: 'boolean', default: false },
+        kills: { type: 'string' }, effects: { type: 'string' }, outages: { type: 'string' }, recovery: { type: 'string', default: '10' }, out: { type: 'string' }, loopback: { type: 'boolean', default: false },
       },
     });
     const nodes = number(values, 'nodes', 3, 5);
@@ -36,6 +36,7 @@ export function readOptions() {
       recovery: number(values, 'recovery', 1, 3600),
       kills: values.kills === undefined ? 0 : number(values, 'kills', 1, 10_000),
       effects: values.effects === undefined ? 0 : number(values, 'effects', 1, 30), // returned proposals count towards max_open
+      outages: values.outages === undefined ? 0 : number(values, 'outages', 1, 1000),
     };
   } catch (error) {
     console.error(`tests/chaos/run: ${error.message}; --help says more`);
