@@ -71,18 +71,17 @@ struct answer words_chosen(struct answer tally)
                      words_seated_instead(tally)[0] != '\0' ? "election.seated" : "result.winners");
 }
 
-/* Advises a group whose election has failed only because its ballots are hidden. */
-static const char *way_out(struct answer proposal)
+bool words_election_is_uncounted(struct answer proposal)
 {
     static const char *const reasons[] = {"hidden_no_trustees", "hidden_roll_large",
                                           "secret_roll_small",  "secret_weights",
                                           "vote_not_opened",    "vote_too_few"};
     for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
         if (answer_is(proposal, "step.reason", reasons[i])) {
-            return words_say(proposal.scope, "election.way_out");
+            return true;
         }
     }
-    return "";
+    return false;
 }
 
 const char *words_election(struct answer proposal)
@@ -105,5 +104,6 @@ const char *words_election(struct answer proposal)
             ? words_say(scope, "election.rest")
             : "",
         about_members(election, "seated", "election.seated"), words_skipped(election),
-        has_empty_seats ? words_say(scope, "election.repeated") : "", way_out(proposal));
+        has_empty_seats ? words_say(scope, "election.repeated") : "",
+        words_election_is_uncounted(proposal) ? words_say(scope, "election.way_out") : "");
 }

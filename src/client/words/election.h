@@ -12,6 +12,9 @@ const char *words_next_election(struct answer group);
  * any other proposal. */
 const char *words_election(struct answer proposal);
 
+/* Returns whether an election has failed only because its ballots are hidden. */
+bool words_election_is_uncounted(struct answer proposal);
+
 /* Says who could not take a seat, and why. `election` is that field of a proposal or a tally. */
 const char *words_skipped(struct answer election);
 

@@ -4,6 +4,7 @@
 #include "client/words/effect.h"
 #include "client/words/name.h"
 #include "client/words/restore.h"
+#include "client/words/time.h"
 
 static bool begins_term(struct answer notice)
 {
@@ -78,6 +79,10 @@ static const char *event_words(struct answer notice, const char *by, const char 
     if (answer_is(notice, "kind", "restore")) {
         return scope_join(scope, ": ", words_say(scope, "notices.restore", "by", by),
                           words_lost_period(answer_at(notice, "restored")));
+    }
+    if (answer_is(notice, "kind", "outage")) {
+        return words_say(scope, "notices.outage", "length",
+                         words_duration(scope, answer_u64(notice, "down_ms")));
     }
     if (answer_is(notice, "kind", "dispute")) {
         return words_say(scope, "notices.dispute", "by", by);

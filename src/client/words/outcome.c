@@ -102,6 +102,7 @@ struct answer words_poll_outcomes(struct answer poll)
                                          scope_safe(scope, title), "outcome", outcome));
     }
     words_add(lines, words_sentence(scope, words_list_join(words_restored(poll), "; ")));
+    words_add(lines, words_sentence(scope, words_outages(poll)));
     return lines;
 }
 

@@ -38,3 +38,15 @@ struct answer words_restored(struct answer poll)
     }
     return lines;
 }
+
+const char *words_outages(struct answer poll)
+{
+    struct scope *scope = poll.scope;
+    uint64_t lost_ms = answer_u64(poll, "outages.lost_ms");
+    uint64_t added_ms = answer_u64(poll, "outages.added_ms");
+    if (lost_ms == 0) { /* also if the outage came from a wrong clock, which was corrected */
+        return "";
+    }
+    return words_say(scope, added_ms > 0 ? "outage.extended" : "outage.not_extended", "length",
+                     words_duration(scope, lost_ms), "added", words_duration(scope, added_ms));
+}

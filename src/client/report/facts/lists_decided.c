@@ -42,6 +42,7 @@ static struct answer make_arithmetic(struct answer decision)
     words_add_all(texts,
                   words_hidden_decision(decision, question_of(answer_at(decision, "tally")).names));
     words_add_all(texts, words_restored(decision));
+    words_add(texts, words_outages(decision));
     return texts;
 }
 

@@ -128,6 +128,7 @@ static void add_tally(struct answer lines, struct answer poll, struct answer tal
     }
     struct answer texts = words_arithmetic((struct words_question){tally, true, WORDS_TITLES});
     words_add_all(texts, words_restored(poll));
+    words_add(texts, words_outages(poll));
     answer_foreach (line, texts, "") {
         words_add(lines, words_sentence(scope, answer_text(line, "")));
     }

@@ -187,12 +187,12 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
   'ballot.in': (event) =>
     tx('{name} voted on {vote}.', { name: person(event.member), vote: poll(event.poll) }),
   'poll.opened': (event) => tx('The vote {vote} opened.', { vote: poll(event.poll, event.title) }),
-  'poll.extended': (event) =>
-    tx('{name} extended the vote {vote} until {time}.', {
-      name: person(event.by),
-      vote: poll(event.poll, event.title),
-      time: timeOf(event.closes_at),
-    }),
+  'poll.extended': (event) => {
+    const values = { vote: poll(event.poll, event.title), time: timeOf(event.closes_at) };
+    return event.by
+      ? tx('{name} extended the vote {vote} until {time}.', { name: person(event.by), ...values })
+      : tx('Because of an outage, the vote {vote} now closes {time}.', values);
+  },
   'option.withdrawn': (event) => <OptionWithdrawn event={event} />,
   'poll.ready': (event) =>
     event.round === '1' ? '' : tx('The second round of {vote} began.', { vote: poll(event.poll) }),

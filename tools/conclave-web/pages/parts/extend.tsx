@@ -56,7 +56,7 @@ function Offer({ poll }: { poll: Api.Poll }) {
   }).value;
   const may = poll.extend_until
     ? proposal && isManager(reader, proposal)
-    : mayEnd && Number(poll.extended ?? 0) < EXTENSIONS_MAX;
+    : mayEnd && (poll.extensions?.length ?? 0) < EXTENSIONS_MAX;
   return may ? <Form key={poll.closes_at} poll={poll} /> : null;
 }
 

@@ -15,17 +15,18 @@ const LostKey = lazy(async () => (await import('./losses.tsx')).LostKey);
 export const IfLost = (props: { from: Loading<Loss[]>; isOnHome?: boolean }) =>
   Boolean(props.from.problem ?? props.from.value?.length) && <Losses {...props} />;
 
-/** Says what a restore has done to a poll, and to the reader's part in it. */
+/** Says what a restore or an outage has done to a poll, and to the reader's part in it. */
 export const PollRestored = ({
   poll,
   words,
 }: {
   poll: string;
-  words?: { restored?: string[] };
+  words?: { restored?: string[]; outages?: string };
 }) => (
   <>
     <IfLost from={useLosses(useIdentity()?.member ?? '', poll)} />
     {words?.restored && <p class="note warn">{words.restored.join(' ')}</p>}
+    {words?.outages && <p class="note">{words.outages}</p>}
   </>
 );
 

@@ -18,7 +18,7 @@ import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Choice, Input } from '../parts/input.tsx';
 import { Heading, Loaded, Section } from '../parts/parts.tsx';
 import { AgendaInput } from './chair_meeting_agenda.tsx';
-import { ChangeOccurrence, ChangeZone, ShortNotice } from './chair_meeting_series.tsx';
+import { ChangeOccurrence, ChangeZone, MakeUp, ShortNotice } from './chair_meeting_series.tsx';
 
 const MINUTE_MS = 60_000;
 /**
@@ -345,6 +345,7 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
       </Section>
       {isSeries && (
         <>
+          <MakeUp meeting={meeting} onDone={toMeeting} />
           <ChangeOccurrence meeting={meeting} onDone={toMeeting} />
           <ChangeZone meeting={meeting} onDone={toMeeting} />
         </>
@@ -408,6 +409,7 @@ function ChangeFixed({ meeting }: { meeting: Api.Meeting }) {
           onDone={toMeeting}
         />
       </Section>
+      <MakeUp meeting={meeting} onDone={toMeeting} />
       {(skippable || movable) && repeat && (
         <ChangeOccurrence meeting={meeting} onDone={toMeeting} />
       )}

@@ -12,6 +12,7 @@ import { Choice, Input } from '../parts/input.tsx';
 import { Loaded, Section } from '../parts/parts.tsx';
 
 const OFFERED = 60;
+const DAY_MS = 86_400_000;
 /** Members can arrive this long before a meeting. A fixed one cannot be moved from then on. */
 const ARRIVAL_MS = 30 * 60_000;
 
@@ -48,6 +49,25 @@ export function ShortNotice({ at, group }: { at: string; group?: string | null }
   );
 }
 
+const leewayOf = (movable: number) =>
+  t('It can move by up to {length} from its regular day.', { length: lengthOf(movable) });
+
+/** Throws if the occurrence of `day` cannot begin at `at`. A `movable` of 0 is no limit. */
+function checkMove(move: {
+  at: string;
+  day: string;
+  zone: Api.Meeting['zone'];
+  movable: number;
+  notice: number;
+}) {
+  const { at, day, zone, movable, notice } = move;
+  if (!(Date.parse(at) > Date.now()))
+    throw new Error(t('Choose a new beginning that is not over.'));
+  const distance = Math.abs(Date.parse(dayIn(zone?.name ?? 'UTC', at)) - Date.parse(day));
+  if (movable && distance > movable) throw new Error(leewayOf(movable));
+  if (movable && Date.parse(at) < Date.now() + notice) throw new Error(tooSoon(notice));
+}
+
 function optionOf({ day, status, at, regular }: Api.Occurrence): [string, string] {
   const time = dateTime(Number(regular));
   const texts = {
@@ -80,9 +100,6 @@ function OccurrenceForm({
   const maySkip = skippable || !movable;
   const mayMove = movable ? Number(begins) > Date.now() + ARRIVAL_MS : !skippable;
   const mayRestore = maySkip || (mayMove && Number(regular) > Date.now() + notice);
-  const leeway =
-    movable &&
-    t('It can move by up to {length} from its regular day.', { length: lengthOf(Number(movable)) });
   const commandOf = (
     fields: Omit<Api.MeetingSetOccurrenceBody, 'id' | 'day'>,
   ): Command<'meeting.set-occurrence'> => ({
@@ -91,17 +108,13 @@ function OccurrenceForm({
   });
   const why = reason.trim() || undefined;
   const move = () => {
-    if (!(Date.parse(at) > Date.now()))
-      throw new Error(t('Choose a new beginning that is not over.'));
-    const distance = Math.abs(Date.parse(dayIn(zone?.name ?? 'UTC', at)) - Date.parse(day));
-    if (leeway && distance > Number(movable)) throw new Error(leeway);
-    if (leeway && Date.parse(at) < Date.now() + notice) throw new Error(tooSoon(notice));
+    checkMove({ at, day, zone, movable: Number(movable ?? 0), notice });
     return commandOf({ status: 'moved', at: Date.parse(at), reason: why });
   };
   const time = dateTime(Number(regular));
   return (
     <>
-      {leeway && <p>{leeway}</p>}
+      {movable && <p>{leewayOf(Number(movable))}</p>}
       <Choice
         label={t('Occurrence')}
         options={occurrences.map(optionOf)}
@@ -160,6 +173,41 @@ function OccurrenceForm({
         )}
       </div>
     </>
+  );
+}
+
+/** Offers a new time for a past occurrence that did no business, as after an outage. */
+export function MakeUp({ meeting, onDone }: { meeting: Api.Meeting; onDone: () => void }) {
+  const { id, group, zone, make_up: lost } = meeting;
+  const [at, setAt] = useState('');
+  const notice = useNotice(group, true);
+  if (!lost || Date.parse(lost.day) + Number(lost.movable) + DAY_MS < Date.now() + notice)
+    return null;
+  const time = dateTime(Number(lost.at));
+  const command = (): Command<'meeting.set-occurrence'> => {
+    checkMove({ at, day: lost.day, zone, movable: Number(lost.movable), notice });
+    const body = { id, day: lost.day, status: 'moved' as const, at: Date.parse(at) };
+    return { kind: 'meeting.set-occurrence', body };
+  };
+  return (
+    <Section title={t('Make up a meeting')}>
+      <p>
+        {t('The meeting of {time} did no business. You can hold it later.', { time })}{' '}
+        {leewayOf(Number(lost.movable))}
+      </p>
+      <Input
+        type="datetime-local"
+        label={t('New time for that meeting')}
+        value={at}
+        change={setAt}
+      />
+      <Act key={at} label={t('Make it up')} command={command} onDone={onDone}>
+        <p>
+          <strong>{t('Only the meeting of {time} is moved.', { time })}</strong>{' '}
+          {t('The others stay as they are.')}
+        </p>
+      </Act>
+    </Section>
   );
 }
 

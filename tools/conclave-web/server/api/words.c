@@ -132,6 +132,9 @@ static struct answer add_ending(struct answer object, bool is_final)
     if (answer_has(object, "restored")) {
         set_sentences(words, "restored", words_restored(object), "");
     }
+    if (answer_has(object, "outages")) {
+        set_sentence(words, "outages", words_outages(object));
+    }
     return words;
 }
 

@@ -320,7 +320,7 @@ static const struct command cluster_commands[] = {
      .details =
          "After an update of conclaved, the cluster keeps its state machine version until "
          "somebody runs this command. First install the new conclaved on all nodes, one after the "
-         "other. "
+         "other, and the new conclave for all trustees, auditors and deploy gates. "
          "`conclave status` shows when all nodes are ready. Refused if a node is down, or does not "
          "support the version. Afterwards the nodes cannot go back to an older conclaved.",
      .manual = "If a member already has a role named operator, version 5 needs --keep-operators.",

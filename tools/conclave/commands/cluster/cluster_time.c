@@ -88,7 +88,8 @@ static bool is_confirmed(const struct cli *cli)
         return false;
     }
     output_print(&cli->output, OUTPUT_PLAIN,
-                 "Deadlines of polls will not change. Set log time back? [y/N]: ");
+                 "Polls keep their deadlines, except for time that the wrong date has added. "
+                 "Set log time back? [y/N]: ");
     fflush(stdout);
     return fgets(line, sizeof line, stdin) != NULL && (line[0] == 'y' || line[0] == 'Y');
 }

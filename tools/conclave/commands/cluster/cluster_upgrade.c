@@ -10,6 +10,7 @@
 #include <inttypes.h>
 
 #include "common/base/state_version.h"
+#include "shell/frame/warnings.h"
 #include "client/answer/pager.h"
 #include "client/library/connection.h"
 #include "shared/session/session.h"
@@ -131,8 +132,17 @@ struct answer cluster_upgrade_submit(struct cli *cli, uint64_t *to)
     int status = prepare_upgrade(cli, &view, to);
     cluster_view_close(&view);
     cli->status = status;
-    return status == 0 ? cli_submit(cli, "cluster.upgrade", PARAMS(param_number("rules", *to)))
-                       : answer_borrow(&cli->scope, NULL);
+    if (status != 0) {
+        return answer_borrow(&cli->scope, NULL);
+    }
+    struct answer reply = cli_submit(cli, "cluster.upgrade", PARAMS(param_number("rules", *to)));
+    if (reply.json != NULL && *to >= STATE_VERSION_7) {
+        warnings_now(cli,
+                     "trustees, auditors and deploy gates replay the log, so they must be upgraded "
+                     "first: one that does not know version %" PRIu64 " stops until it is upgraded",
+                     *to);
+    }
+    return reply;
 }
 
 int cluster_run_upgrade(struct cli *cli)

@@ -71,6 +71,11 @@ static bool has_ended(struct answer meeting, struct answer exception, uint64_t n
 void meeting_exceptions_print(struct cli *cli, struct answer meeting, uint64_t now_ms)
 {
     struct answer coming = answer_own(meeting.scope, json_array());
+    if (answer_has(meeting, "make_up")) {
+        output_field(&cli->output, "make up",
+                     answer_format(meeting, "it did no business on {make_up.day}: conclave meeting "
+                                            "move {id} {make_up.day} --at TIME"));
+    }
     answer_foreach (exception, meeting, "exceptions") {
         if (!has_ended(meeting, exception, now_ms)) {
             (void)json_array_append(coming.json, exception.json);

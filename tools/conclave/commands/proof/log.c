@@ -15,6 +15,7 @@
 /* Types of internal commands. */
 #define VOTER_REPLACED 2u /* a standby replaces a voter */
 #define TIMERS         5u /* deadlines have passed */
+#define PULSE          7u /* the cluster is up, perhaps after an outage */
 
 /* Returns the id in a command's body, such as that of the poll. */
 static const char *subject(struct answer command)
@@ -83,6 +84,12 @@ static void print_internal_command(const struct output *output, struct answer in
         output_print(output, OUTPUT_BOLD, "deadlines");
         output_print(output, OUTPUT_PLAIN, " that have passed: %" PRIu64 "\n",
                      answer_u64(fields, "0"));
+        return;
+    }
+    if (answer_u64(internal_command, "type") == PULSE && answer_count(fields, "") == 2) {
+        output_print(output, OUTPUT_BOLD, "pulse");
+        output_print(output, OUTPUT_PLAIN, ": the cluster is %s\n",
+                     answer_has(fields, "0") ? "back after an outage" : "up");
         return;
     }
     if (answer_u64(internal_command, "type") == SET_ASIDE_INTERNAL_TYPE &&

@@ -201,6 +201,7 @@ static int print_decision(struct cli *cli, struct answer decision)
     int status = print_changes(cli, decision);
     output_field(output, "poll", early);
     output_field(output, "restored", words_list_join(words_restored(decision), "; "));
+    output_field(output, "outages", words_outages(decision));
     output_field(output, "reason", answer_text(decision, "reason"));
     /* `replaced_by` is set only if the later decision is about another proposal. */
     output_field(output, "superseded by",

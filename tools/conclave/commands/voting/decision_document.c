@@ -205,6 +205,10 @@ static void add_outcome(cmark_node *document, struct answer decision)
         block_line(block_add(document, CMARK_NODE_PARAGRAPH), "%s",
                    words_sentence(decision.scope, words_list_join(words_restored(decision), "; ")));
     }
+    const char *outages = words_sentence(decision.scope, words_outages(decision));
+    if (outages[0] != '\0') {
+        block_line(block_add(document, CMARK_NODE_PARAGRAPH), "%s", outages);
+    }
     const char *early = words_closed_early(decision);
     if (early[0] != '\0') {
         block_line(block_add(document, CMARK_NODE_PARAGRAPH), "The poll was %s.", early);

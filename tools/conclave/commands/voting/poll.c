@@ -176,6 +176,7 @@ static void print_poll(struct cli *cli, struct answer poll)
         output_field(output, "closes", words_note(poll.scope, end_of(poll, NULL), left));
     }
     output_field(output, "restored", words_list_join(words_restored(poll), "; "));
+    output_field(output, "outages", words_outages(poll));
     answer_foreach (extension, poll, "extensions") {
         output_field(output, "extended",
                      answer_format(extension, "from {from:time} by {by}[: {reason}]"));
@@ -347,6 +348,8 @@ static const struct args_option open_options[] = {
      .argument = "DURATION",
      .help =
          "How long a sealed or secret poll waits for its trustees after the close (default 7d)"},
+    {.name = "time-back",
+     .help = "If the cluster is down for a while, extend the poll by that time"},
     {.name = "file",
      .argument = "FILE",
      .help = "Read the poll from a YAML or JSON file, in the format of poll.open in "

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/state_version.h"
 #include "common/base/clock.h"
 #include "shell/files/map_file.h"
 #include "shared/session/own_clock.h"
@@ -155,6 +156,7 @@ static int expand_file(struct cli *cli, json_t *poll)
 {
     convert_restore_integers(poll, text_keys);
     map_file_flag(json_object_get(poll, "delegation"), "quorum");
+    map_file_flag(poll, "time_back");
     return poll_questions_expand(cli, json_object_get(poll, "questions"));
 }
 
@@ -181,6 +183,10 @@ static int read_options(struct cli *cli, json_t *poll, struct until *end)
     json_t *classes = read_classes(cli);
     if (classes != NULL) {
         (void)json_object_set_new(poll, "classes", classes);
+    }
+    if (args_given(&cli->args, "time-back")) {
+        TRY(cli_check_rules(cli, "--time-back", STATE_VERSION_7));
+        (void)json_object_set_new(poll, "time_back", json_true());
     }
     int status = read_delegation(cli, poll);
     status = status == 0 ? poll_hidden_read(cli, poll) : status;

@@ -2,6 +2,7 @@
  * "own.rejected", names its message. The first word says who may read it, and which page it has. */
 #include <string.h>
 
+#include "client/words/election.h"
 #include "client/words/attached.h"
 #include "client/words/name.h"
 #include "client/words/time.h"
@@ -59,7 +60,11 @@ static const char *say_proposal(struct draft *draft, struct answer item)
         if (!answer_is(proposal, "member", member) || !answer_is(proposal, "stage", "rejected")) {
             return NULL;
         }
-        kind = "about.not_elected";
+        struct answer election =
+            ask(draft, "proposal.get",
+                PARAMS(param_text("id", answer_text(proposal, "attachment.main")),
+                       param_flag("brief", true)));
+        kind = words_election_is_uncounted(election) ? "about.not_counted" : "about.not_elected";
     }
     const char *title = words_note(draft->scope,
                                    words_name(draft->scope, WORDS_PROPOSAL, id_of(item)),

@@ -23,6 +23,7 @@ void reading_add_kind(json_t *shown, struct answer poll)
     reading_add_words(shown, "kind",
                       scope_join(poll.scope, "; ", words_hidden_kind(poll), words_poll_kind(poll)));
     reading_add_words(shown, "restored", words_list_join(words_restored(poll), "; "));
+    reading_add_words(shown, "outages", words_outages(poll));
 }
 
 void reading_add_words(json_t *shown, const char *name, const char *text)
