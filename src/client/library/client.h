@@ -59,6 +59,7 @@ struct conclave_client {
     unsigned lost_races;                  /* since the last successful call */
     uint64_t timeout_ms;
     uint32_t last_msgid;
+    bool is_key_refused;       /* see client_key_is_refused */
     const struct clock *clock; /* the machine's clock; tests replace it */
     struct client_time time;
     uint64_t round_trip_ms; /* round-trip time of the last answered request */

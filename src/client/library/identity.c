@@ -33,6 +33,11 @@ const struct client_identity *client_stranger(const struct conclave_client *clie
                : NULL;
 }
 
+bool client_key_is_refused(const struct conclave_client *client)
+{
+    return client->is_key_refused;
+}
+
 bool client_has_distrust(const struct conclave_client *client)
 {
     bool has = client->watch.distrusted;

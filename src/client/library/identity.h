@@ -40,6 +40,10 @@ const struct client_identity *client_stranger(const struct conclave_client *clie
  * hosts have a new CA, so they fail in this way. */
 bool client_has_distrust(const struct conclave_client *client);
 
+/* Returns whether the last node that asked for a proof of identity did not know the client's key.
+ */
+bool client_key_is_refused(const struct conclave_client *client);
+
 /* Returns whether the cluster was restored from `id`, directly or over several restores. */
 bool client_identity_continues(const struct client_identity *identity, const uint8_t *id);
 

@@ -67,6 +67,8 @@ static enum conclave_code prove(struct client_route route, uint64_t deadline_ms,
     enum conclave_code rv = write_proof(route.client, route.connection, &hello, &params);
     if (rv == CONCLAVE_OK) {
         rv = call(route, "prove", buffer_slice(&params), deadline_ms, outcome);
+        route.client->is_key_refused = rv == CONCLAVE_BAD_SIGNATURE ||
+                                       rv == CONCLAVE_UNKNOWN_AUTHOR;
     } else {
         outcome->answered = false;
         client_rpc_fail(outcome, rv, conclave_code_text(rv));

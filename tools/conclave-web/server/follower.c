@@ -7,11 +7,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "client/library/identity.h"
 #include "client/view/client_source.h"
 #include "common/base/bounded_file.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
 #include "common/base/whole_file.h"
+#include "server/moved.h"
+#include "server/removal.h"
 #include "server/sites.h"
 
 #define ASK_EVERY_S 2
@@ -21,10 +24,11 @@
 
 struct follower {
     struct upstream_job job;
-    /* These three belong to the job's thread while it runs. */
+    /* These four belong to the job's thread while it runs. */
     struct scope job_scope;
     struct answer answer; /* of cluster.get */
     bool is_stale;
+    bool is_removed;
 
     const struct web_config *own;
     struct web_config config, candidate;
@@ -35,6 +39,7 @@ struct follower {
     bool has_asked_at_start;
     uint64_t paused_until_ms;
     struct settings_error trouble; /* "": the newest settings are in force */
+    struct settings_error moved;   /* of moved_site_problem */
 
     struct gateway *gateway;
     struct event *timer; /* NULL: stopped */
@@ -111,9 +116,8 @@ static void store(const struct follower *follower)
 
 /* --- Asking --- */
 
-static void ask(struct upstream_job *job, struct conclave_client *client)
+static void ask_settings(struct follower *follower, struct conclave_client *client)
 {
-    struct follower *follower = (struct follower *)job;
     struct source source = client_source(client, &follower->job_scope);
     conclave_set_timeout(client, ASK_MS);
     follower->answer = source_ask(&source, "cluster.get");
@@ -121,6 +125,20 @@ static void ask(struct upstream_job *job, struct conclave_client *client)
     if (follower->is_stale) {
         follower->answer = source_ask(&source, "cluster.get");
     }
+}
+
+static void ask(struct upstream_job *job, struct conclave_client *client)
+{
+    struct follower *follower = (struct follower *)job;
+    const struct gateway *gateway = follower->gateway;
+    ask_settings(follower, client);
+    if (answer_is(follower->answer, "reads", "public")) { /* then only this query shows the key */
+        struct source source = client_source(client, &follower->job_scope);
+        struct answer reports = source_ask(&source, "host.reports");
+        (void)reports;
+    }
+    follower->is_removed = client_key_is_refused(client) &&
+                           removal_is_proven(gateway->cluster, gateway->nodes);
 }
 
 /* Returns true if the answer is not older than what is known. Settings from `first_settings` have
@@ -168,6 +186,7 @@ static void take_answer(struct follower *follower)
         json_decref(settings);
         json_decref(follower->place);
         follower->place = pick(answer.json, place_names);
+        settings_error_set(&follower->moved, "%s", moved_site_problem(answer));
     }
     scope_clear(scope);
     follower->answer.json = NULL;
@@ -178,7 +197,7 @@ static void ask_at_start(struct follower *follower)
     struct conclave_client *client = NULL;
     follower->has_asked_at_start = true;
     if (conclave_open(&follower->own->cluster, &client) == CONCLAVE_OK) {
-        ask(&follower->job, client);
+        ask_settings(follower, client);
         take_answer(follower);
     }
     conclave_close(client);
@@ -201,7 +220,8 @@ static bool choose_newest(struct follower *follower)
 {
     struct settings_error error;
     if (json_equal(follower->newest, follower->served)) {
-        set_trouble(follower, follower->config.unserved == NULL ? "" : follower->config.unserved);
+        set_trouble(follower, follower->config.unserved == NULL ? follower->moved.text
+                                                                : follower->config.unserved);
         return false;
     }
     if (clock_monotonic_ms(&clock_system) < follower->paused_until_ms) {
@@ -231,7 +251,10 @@ static void ask_done(struct upstream_job *job)
     if (follower->timer == NULL) {
         return;
     }
-    if (choose_newest(follower)) {
+    if (follower->is_removed) {
+        follower->changed(follower->gateway);
+    } else if (choose_newest(follower)) {
+        LOG_INFO("the assembly's settings have changed: opening again");
         follower->changed(follower->gateway);
     } else {
         ask_later(follower, ASK_EVERY_S);
@@ -314,11 +337,17 @@ void follower_start(struct follower *follower, struct gateway *gateway,
         store(follower);
     }
     gateway->settings_trouble = follower->trouble.text;
+    follower->is_removed = false;
     follower->gateway = gateway;
     follower->changed = changed;
     follower->timer = evtimer_new(gateway->base, on_timer, follower);
     ASSERT(follower->timer != NULL);
     ask_later(follower, 0);
+}
+
+bool follower_is_removed(const struct follower *follower)
+{
+    return follower->is_removed;
 }
 
 void follower_stop(struct follower *follower)

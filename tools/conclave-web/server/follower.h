@@ -9,6 +9,7 @@
  * - The new settings cannot work here. The gateway keeps the former ones, reports the trouble, and
  *   tries again.
  * - The stored settings cannot work at the start. The gateway asks for newer ones before it exits.
+ * - The cluster has removed this host (removal.h). The event loop ends too, and the caller waits.
  */
 #ifndef WEB_FOLLOWER_H
 #define WEB_FOLLOWER_H
@@ -36,6 +37,10 @@ bool follower_recover(struct follower *follower, const char *reason) MUST_USE;
  * should be opened again. */
 void follower_start(struct follower *follower, struct gateway *gateway,
                     void (*changed)(struct gateway *gateway));
+
+/* Returns whether `changed` was called because the host is removed. Call it after upstream_close.
+ */
+bool follower_is_removed(const struct follower *follower);
 
 /* Ends the watch. Call it before upstream_close. */
 void follower_stop(struct follower *follower);

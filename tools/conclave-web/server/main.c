@@ -27,6 +27,7 @@
 #include "server/monitoring.h"
 #include "server/pages.h"
 #include "server/pipeline.h"
+#include "server/removal.h"
 #include "server/watchdog.h"
 #include "common/service/notify.h"
 
@@ -98,7 +99,6 @@ static void stop(evutil_socket_t signal_number, short what, void *context)
 static void reopen(struct gateway *gateway)
 {
     if (!stopping) {
-        LOG_INFO("the assembly's settings have changed: opening again");
         http_stop(gateway->http, stopped, gateway->base);
         (void)event_base_loopexit(gateway->base, &(const struct timeval){.tv_sec = REOPEN_WAIT_S});
     }
@@ -241,6 +241,9 @@ static enum conclave_code follow(const struct web_config *own, struct known_node
         code = follower_configure(follower, &config, error);
         if (code == CONCLAVE_OK) {
             code = run(config, nodes, follower, error);
+        }
+        if (code == CONCLAVE_OK && !stopping && follower_is_removed(follower)) {
+            stopping = !removal_await_end(&config->cluster, nodes);
         }
     } while (code == CONCLAVE_OK ? !stopping : follower_recover(follower, error->text));
     follower_close(follower);

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <stdio.h>
 
+#include "client/library/identity.h"
 #include "client/view/client_source.h"
 #include "client/words/catalogue.h"
 #include "client/words/name.h"
@@ -108,6 +109,12 @@ void job_fail(struct api_job *job, enum conclave_code code, const struct conclav
 {
     job->code = code;
     job->failure = *conclave_last_failure(client);
+    /* The caller would take this code for a refusal of its own key. */
+    if ((code == CONCLAVE_BAD_SIGNATURE || code == CONCLAVE_UNKNOWN_AUTHOR) &&
+        client_key_is_refused(client)) {
+        job_refuse(job, CONCLAVE_UNREACHABLE,
+                   "the cluster refuses this gateway's own key: its host may have been removed");
+    }
 }
 
 void job_refuse(struct api_job *job, enum conclave_code code, const char *message)

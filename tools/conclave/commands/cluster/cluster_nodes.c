@@ -12,7 +12,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "client/words/words.h"
 #include "common/auth/join.h"
+#include "common/auth/node_trustee.h"
+#include "common/json/convert.h"
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "client/library/connection.h"
@@ -22,6 +25,7 @@
 #include "shell/files/kept_file.h"
 #include "shared/session/node_address.h"
 #include "shell/frame/endpoint_kind.h"
+#include "shell/frame/warnings.h"
 #include "shared/session/session.h"
 
 #define OPTION_PEER                                                                           \
@@ -313,25 +317,53 @@ int cluster_run_promote(struct cli *cli)
     return change(cli, "node.update", "voter", "becomes a voter when it has caught up", false);
 }
 
-static int end_vote(struct cli *cli, const char *kind, const char *role, const char *what,
-                    const char *done)
+int cluster_run_demote(struct cli *cli)
 {
     uint64_t id;
     bool force = args_given(&cli->args, "force");
     TRY(cluster_parse_id(cli, 0, &id));
-    TRY(check_quorum(cli, id, what, &force));
-    return change(cli, kind, role, done,
-                  force && (role == NULL || args_given(&cli->args, "force")));
+    TRY(check_quorum(cli, id, "demoted", &force));
+    return change(cli, "node.update", "standby", "becomes a standby",
+                  args_given(&cli->args, "force"));
 }
 
-int cluster_run_demote(struct cli *cli)
+/* Returns the ids of the undecided polls that have the trustee of this node's host. A failure gives
+ * an empty list, because nothing may hold up the removal of a stolen host. */
+static struct answer polls_of_trustee(struct cli *cli, const char *node_id)
 {
-    return end_vote(cli, "node.update", "standby", "demoted", "becomes a standby");
+    struct answer polls = words_list(&cli->scope);
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    char trustee[LIMIT_ID_BYTES + 1] = "";
+    answer_foreach (node, cli_ask(cli, "node.list", NULL, .is_quiet = true), "items") {
+        if (answer_is(node, "id", node_id) &&
+            convert_hex_parse(answer_text(node, "trustee"), key, sizeof key)) {
+            trustee_id_of_key(key, trustee);
+        }
+    }
+    if (trustee[0] != '\0') {
+        struct pager work = pager_open(cli_source(cli), "poll", "trustee.work",
+                                       PARAMS(param_text("trustee", trustee)), .is_quiet = true);
+        pager_foreach (item, &work) {
+            words_add(polls, answer_text(item, "poll"));
+        }
+    }
+    return polls;
 }
 
 int cluster_run_remove(struct cli *cli)
 {
-    TRY(end_vote(cli, "node.remove", NULL, "removed", "will be removed"));
+    uint64_t id;
+    bool force = args_given(&cli->args, "force");
+    TRY(cluster_parse_id(cli, 0, &id));
+    TRY(check_quorum(cli, id, "removed", &force));
+    struct answer polls = polls_of_trustee(cli, scope_number(&cli->scope, id));
+    if (answer_count(polls, "") > 0) {
+        warnings_now(cli,
+                     "the trustee on the host of node %" PRIu64 " is needed to count %s. Keep that "
+                     "machine on until then: `conclave host leave` lets its trustee run on",
+                     id, words_and(polls));
+    }
+    TRY(change(cli, "node.remove", NULL, "will be removed", force));
     if (!cli->output.json && !cli->output.quiet) {
         output_words(
             &cli->output, 0,
