@@ -47,10 +47,15 @@ export class TimedClub extends Club {
     await this.internet.pointSiteAt(this.hosts);
   }
 
-  // Lets a little more than these days pass, and waits until the gateways tell pages the new time, and check tokens by it.
-  async pass(days) {
+  // Lets a little more than these days pass.
+  advance(days) {
     this.#offsetMs += Math.round(days * DAY_MS) + 60_000;
     this.clock.set(this.#offsetMs);
+  }
+
+  // Does the same, and waits until the gateways tell pages the new time, and check tokens by it.
+  async pass(days) {
+    this.advance(days);
     const reachedMs = this.now - 60_000;
     for (const host of this.hosts) {
       await until('the new time', async () => {

@@ -161,10 +161,20 @@ static bool load_lost_key(struct cli *cli, struct admission *admission)
                                                &admission->signer) == CONCLAVE_OK;
 }
 
-static int refuse(struct cli *cli, enum conclave_code code, struct answer reply)
+static int refuse(struct cli *cli, const struct host *host, enum conclave_code code,
+                  struct answer reply)
 {
     if (code == CONCLAVE_NO_MEMORY) {
         return cli_no_memory(cli);
+    }
+    if (answer_is(reply, "reason", "node_reachable") && host->node_id != 0) {
+        return cli_failure_hinted(
+            cli,
+            scope_format(&cli->scope,
+                         "if this machine is a copy of that node's, clear it with `conclave host "
+                         "leave %s --delete --force --give-up-polls`, and join with a token",
+                         host->name),
+            reply.json);
     }
     const char *hint =
         reply.json == NULL ? "a majority of the voters must run. Then repeat the command"
@@ -196,7 +206,7 @@ static int ask_to_join(struct cli *cli, struct admission *admission)
         status = make_secrets(cli, admission);
         code = status == 0 ? submit(cli, admission, &reply) : CONCLAVE_OK;
     }
-    return code == CONCLAVE_OK ? status : refuse(cli, code, reply);
+    return code == CONCLAVE_OK ? status : refuse(cli, admission->host, code, reply);
 }
 
 /* --- node.credentials --- */

@@ -2,11 +2,16 @@
  *
  * The node stays in its cluster, because no host holds the power to remove a node.
  *
+ * A hidden poll keeps the trustees that it had when it opened. So the host's trustee goes on
+ * running while such a poll needs it, and its files cannot be deleted, unless the user gives the
+ * polls up.
+ *
  * --delete may destroy the last copy of the log, unless another voter answers. A terminal's user is
  * then asked, and otherwise the backups stay, with one that has the whole log. */
 #include <inttypes.h>
 #include <unistd.h>
 
+#include "client/words/words.h"
 #include "common/base/clock.h"
 #include "shared/hosts/assembly.h"
 #include "commands/host/daemon.h"
@@ -14,14 +19,16 @@
 #include "commands/host/owners.h"
 #include "commands/host/system.h"
 #include "commands/host/units.h"
+#include "services/trustee/needed.h"
 #include "shell/frame/program.h"
 #include "shell/frame/warnings.h"
 #include "shell/terminal/prompt.h"
 
 struct leaving {
     struct host host;
-    bool may_destroy; /* the user has agreed to lose the last copy */
-    const char *kept; /* the last backup; NULL: none is kept */
+    bool may_destroy;    /* the user has agreed to lose the last copy */
+    const char *kept;    /* the last backup; NULL: none is kept */
+    struct answer polls; /* the ids of the polls for which the trustee stays */
 };
 
 /* Refuses to stop a node without which the other nodes would lose their quorum. */
@@ -37,6 +44,10 @@ static int check_quorum(struct cli *cli, const struct host *host)
                                         "first remove the node with `conclave cluster remove %s`, "
                                         "or bring other nodes up. --force stops it anyway",
                                         id);
+        if (view.voters == 2) {
+            hint = "first add a third host, and remove this one. To go on with one host, restore "
+                   "a backup there (`conclave host found --restore`). --force stops it anyway";
+        }
         status = cli_error(cli, CONCLAVE_NO_QUORUM_LEFT, hint,
                            "the cluster of %s needs node %s for its quorum", host->name, id);
     }
@@ -44,12 +55,71 @@ static int check_quorum(struct cli *cli, const struct host *host)
     return status;
 }
 
-static int take_down(struct cli *cli, const struct host *host, bool *changed)
+static int find_sole(struct cli *cli, const struct host *host, bool *is_sole)
 {
+    struct cluster_view view = {.leader = SIZE_MAX};
+    TRY(assembly_use(cli, host));
+    int status = local_node_look(cli, &view);
+    *is_sole = view.leader != SIZE_MAX && view.voters == 1 &&
+               !local_node_is_spare(&view, scope_number(&cli->scope, host->node_id));
+    cluster_view_close(&view);
+    return status;
+}
+
+/* Sets leaving->polls, or refuses --delete. */
+static int guard_trustee(struct cli *cli, struct leaving *leaving)
+{
+    const struct host *host = &leaving->host;
+    bool is_sole = false;
+    TRY(trustee_needed_by(cli, host->places.trustee, &leaving->polls));
+    if (answer_count(leaving->polls, "") == 0) {
+        return 0;
+    }
+    if (args_given(&cli->args, "delete")) {
+        return cli_error(
+            cli, CONCLAVE_WRONG_STAGE,
+            "leave without --delete, and repeat this when these polls have ended. "
+            "With --give-up-polls, their ballots may never be counted",
+            "nothing was stopped or deleted: this host's trustee is needed to count %s",
+            words_and(leaving->polls));
+    }
+    /* Without its only node there is no cluster to serve, and a machine that moves must be still.
+     */
+    TRY(find_sole(cli, host, &is_sole));
+    if (is_sole) {
+        leaving->polls = words_list(&cli->scope);
+    }
+    return 0;
+}
+
+static void tell_of_trustee(struct cli *cli, const struct leaving *leaving)
+{
+    const char *unit = units_of(cli, leaving->host.name).trustee;
+    const char *polls = words_and(leaving->polls);
+    if (units_is_active(cli, unit)) {
+        warnings_now(cli,
+                     "this host's trustee goes on running, because it is needed to count %s. Keep "
+                     "the machine on until then, and repeat this command",
+                     polls);
+    } else {
+        warnings_now(cli,
+                     "this host's trustee is needed to count %s, but is not running. Unless it has "
+                     "moved to another machine, run `systemctl enable --now %s`",
+                     polls, unit);
+    }
+}
+
+static int take_down(struct cli *cli, const struct leaving *leaving, bool *changed)
+{
+    const struct host *host = &leaving->host;
     struct units units = units_of(cli, host->name);
     const char *const all[] = {units.timer, units.backup,  units.web,
                                units.mail,  units.trustee, units.node};
     for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+        if (all[i] == units.trustee && answer_count(leaving->polls, "") > 0) {
+            tell_of_trustee(cli, leaving);
+            continue;
+        }
         bool is_enabled = units_is_enabled(cli, all[i]);
         *changed = *changed || is_enabled || units_is_active(cli, all[i]);
         if (is_enabled) {
@@ -172,20 +242,23 @@ static int delete_files(struct cli *cli, const struct host *host, bool keeps_bac
     return 0;
 }
 
-static void print(struct cli *cli, const struct host *host, bool has_deleted, const char *kept)
+static void print(struct cli *cli, const struct leaving *leaving, bool has_deleted)
 {
     const struct output *output = &cli->output;
-    output_print(output, OUTPUT_PLAIN, "the services of %s are stopped and disabled\n", host->name);
-    if (kept != NULL) {
+    const struct host *host = &leaving->host;
+    output_print(output, OUTPUT_PLAIN, "the %sservices of %s are stopped and disabled\n",
+                 answer_count(leaving->polls, "") > 0 ? "other " : "", host->name);
+    if (leaving->kept != NULL) {
         output_print(output, OUTPUT_PLAIN, "its keys and log on this machine are deleted\n");
     } else if (has_deleted) {
         output_print(output, OUTPUT_PLAIN,
                      "its keys, log, backups and mail addresses on this machine are deleted\n");
     } else {
-        output_print(output, OUTPUT_PLAIN,
-                     "its log stays in %s: `conclave host join --name %s` starts the services "
-                     "again, and --delete deletes all files\n",
-                     host->places.data, host->name);
+        output_print(
+            output, OUTPUT_PLAIN,
+            "its log stays in %s: unless the node was removed, `conclave host join --name %s` "
+            "starts the services again. --delete deletes all files\n",
+            host->places.data, host->name);
     }
     output_print(output, OUTPUT_PLAIN,
                  "If the cluster goes on and still lists this node, a holder of the power nodes "
@@ -195,7 +268,7 @@ static void print(struct cli *cli, const struct host *host, bool has_deleted, co
 
 int host_run_leave(struct cli *cli)
 {
-    struct leaving leaving = {.kept = NULL};
+    struct leaving leaving = {.polls = words_list(&cli->scope)};
     struct host *host = &leaving.host;
     bool deletes = args_given(&cli->args, "delete");
     bool changed = deletes;
@@ -204,8 +277,11 @@ int host_run_leave(struct cli *cli)
     if (!args_given(&cli->args, "force") && units_is_active(cli, units_of(cli, host->name).node)) {
         TRY(check_quorum(cli, host));
     }
+    if (!args_given(&cli->args, "give-up-polls")) {
+        TRY(guard_trustee(cli, &leaving));
+    }
     TRY(deletes ? guard_last_copy(cli, &leaving) : 0);
-    TRY(take_down(cli, host, &changed));
+    TRY(take_down(cli, &leaving, &changed));
     if (deletes && !leaving.may_destroy && leaving.kept == NULL) {
         TRY(recover_last_copy(cli, &leaving));
     }
@@ -218,11 +294,12 @@ int host_run_leave(struct cli *cli)
     TRY(deletes ? delete_files(cli, host, leaving.kept != NULL) : 0);
     if (cli->output.json) {
         output_json(&cli->output, "host_left",
-                    json_pack("{s:b, s:s, s:s, s:b, s:s?}", "changed", changed, "name", host->name,
-                              "node", scope_number(&cli->scope, host->node_id), "deleted", deletes,
-                              "kept", leaving.kept));
+                    json_pack("{s:b, s:s, s:s, s:b, s:s?, s:O}", "changed", changed, "name",
+                              host->name, "node", scope_number(&cli->scope, host->node_id),
+                              "deleted", deletes, "kept", leaving.kept, "trustee_stays_for",
+                              leaving.polls.json));
     } else if (!cli->output.quiet) {
-        print(cli, host, deletes, leaving.kept);
+        print(cli, &leaving, deletes);
     }
     return 0;
 }

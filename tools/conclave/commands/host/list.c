@@ -25,7 +25,9 @@ static const char *find_health(struct cli *cli, const struct host *host, bool ha
     const char *health = "unknown";
     if (assembly_use(cli, host) == 0 && local_node_look(cli, &view) == 0) {
         *troubles = trouble_list_worded(trouble_health(&cli->scope, &view));
-        bool has_trouble = has_backup_failed || answer_count(*troubles, "") > 0;
+        /* A copy of a machine reaches the node of the original. */
+        bool has_trouble = has_backup_failed || answer_count(*troubles, "") > 0 ||
+                           !units_is_active(cli, units_of(cli, host->name).node);
         health = has_trouble && strcmp(view.health, "healthy") == 0 ? "degraded" : view.health;
     }
     cluster_view_close(&view);
@@ -89,6 +91,11 @@ static void print_table(const struct output *output, struct answer list)
         if (answer_count(assembly, "stopped") > 0 && !answer_is(assembly, "health", "left")) {
             output_print(output, OUTPUT_NOTICE, "%s\n",
                          answer_format(assembly, "not running: {stopped:list}"));
+        }
+        if (answer_is(assembly, "health", "left")) {
+            output_print(output, OUTPUT_DIM, "%s\n",
+                         answer_format(assembly, "{name}: unless its node was removed, `conclave "
+                                                 "host join --name {name}` starts it again"));
         }
         answer_foreach (trouble, assembly, "troubles") {
             health_print(output, trouble);

@@ -128,7 +128,7 @@ static int lock_directory(struct cli *cli, struct home *home)
                            home->directory);
 }
 
-int home_open(struct cli *cli, const char *directory, struct home *home)
+static int open_secret(struct cli *cli, const char *directory, struct home *home)
 {
     ASSERT(cli != NULL && directory != NULL && home != NULL);
     struct key_file file = {.locked = false};
@@ -148,7 +148,13 @@ int home_open(struct cli *cli, const char *directory, struct home *home)
                                  file.key.secret_key, crypto_sign_SEEDBYTES);
     }
     key_file_wipe(&file);
-    return status == 0 ? lock_directory(cli, home) : status;
+    return status;
+}
+
+int home_open(struct cli *cli, const char *directory, struct home *home)
+{
+    TRY(open_secret(cli, directory, home));
+    return lock_directory(cli, home);
 }
 
 void home_close(struct home *home)
@@ -172,11 +178,6 @@ static const char *read_text(struct cli *cli, const struct home *home, const cha
 static void read_endpoints(struct cli *cli, struct home *home)
 {
     static const char blanks[] = " \t\r\n,";
-    if (target_names_endpoints(cli)) {
-        memcpy(home->endpoints, cli->endpoints, sizeof home->endpoints);
-        home->endpoint_count = cli->endpoint_count;
-        return;
-    }
     const char *text = read_text(cli, home, "endpoints");
     for (text += strspn(text, blanks); *text != '\0' && home->endpoint_count < LIMIT_ENDPOINTS;
          text += strspn(text, blanks)) {
@@ -204,23 +205,44 @@ static int make_polls_directory(struct cli *cli, const struct home *home)
     return status;
 }
 
+static bool read_cluster(struct cli *cli, struct home *home)
+{
+    const char *text = read_text(cli, home, "cluster");
+    text = scope_copy(&cli->scope, slice_of(text, strcspn(text, "\r\n")));
+    return convert_hex_parse(text, home->cluster, sizeof home->cluster);
+}
+
+int home_look(struct cli *cli, const char *directory, struct home *home)
+{
+    const char *ca = path_of(cli, directory, "ca.pem");
+    TRY(open_secret(cli, directory, home));
+    home->ca = access(ca, F_OK) == 0 ? ca : NULL;
+    if (read_cluster(cli, home)) {
+        read_endpoints(cli, home);
+    }
+    return 0;
+}
+
 int home_read_target(struct cli *cli, struct home *home)
 {
-    const char *cluster = read_text(cli, home, "cluster");
     const char *ca = path_of(cli, home->directory, "ca.pem");
-    read_endpoints(cli, home);
+    bool has_cluster = read_cluster(cli, home);
+    if (target_names_endpoints(cli)) {
+        memcpy(home->endpoints, cli->endpoints, sizeof home->endpoints);
+        home->endpoint_count = cli->endpoint_count;
+    } else {
+        read_endpoints(cli, home);
+    }
     bool is_default = cli->uses_host || (cli->context != NULL && !target_names_context(cli));
     const char *given_ca = is_default ? NULL : cli->ca;
     home->ca = given_ca == NULL && access(ca, F_OK) == 0 ? ca : given_ca;
     home->certificate = cli->certificate;
     home->certificate_key = cli->certificate_key;
     home->timeout_ms = cli->timeout_ms;
-    cluster = scope_copy(&cli->scope, slice_of(cluster, strcspn(cluster, "\r\n")));
     if (cli->scope.failed) {
         return cli_no_memory(cli);
     }
-    if (!convert_hex_parse(cluster, home->cluster, sizeof home->cluster) ||
-        home->endpoint_count == 0) {
+    if (!has_cluster || home->endpoint_count == 0) {
         return cli_error(cli, CONCLAVE_CONFIG,
                          scope_format(&cli->scope,
                                       "run `conclave trustee point %s --endpoint HOST:PORT,...`",

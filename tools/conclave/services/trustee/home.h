@@ -74,6 +74,10 @@ void home_close(struct home *home);
 /* Reads the cluster, the endpoints and the CA. Options and variables replace the last two. */
 int home_read_target(struct cli *cli, struct home *home) MUST_USE;
 
+/* Reads the secret and the stored target of a trustee that may be running. It takes no lock, so
+ * the caller must write nothing. Call home_close in any case. */
+int home_look(struct cli *cli, const char *directory, struct home *home) MUST_USE;
+
 /* Opens a client of one node, which proves the trustee's identity if the node asks. */
 enum conclave_code home_open_client(const struct home *home, const char *endpoint,
                                     struct conclave_client **client,

@@ -96,8 +96,9 @@ static const char *hint_for(const struct cli *cli, struct scope *scope, enum con
     case CONCLAVE_UNKNOWN_NODE:
         return "`conclave cluster status` shows all nodes";
     case CONCLAVE_LAST_VOTER:
-        return "first add a voter (`conclave cluster add`), or replace the node (`conclave cluster "
-               "replace`)";
+        return "first add a voter (`conclave cluster token` or `add`), or replace the node. To go "
+               "from two hosts to one, restore a backup there. To move the only host, see \"Move "
+               "one server\" in docs/operating/NODES.md";
     case CONCLAVE_HALTED:
         return "`conclave status` shows how to end the halt. With --stale you can read "
                "the state before it";
