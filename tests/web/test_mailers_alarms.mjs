@@ -126,3 +126,36 @@ test('a trouble that comes and goes is mailed three times a day', async (t) => {
   await hosts.until('and so is its end', () => count(/This is over: node 2 /) === 1);
   assert.equal(ends(), 2);
 });
+
+test("the operator's address gets the alarms, and nothing else", async (t) => {
+  const assembly = await Assembly.found(t, '--alarm-after', '1');
+  const { hosts, relay } = assembly;
+  const operator = 'root@example.org';
+  const setAddress = (address) =>
+    hosts.json(['host', 'mail', '--dir', hosts.of(2), ...relay.options, '--mail', address]);
+  const isStored = (address) =>
+    assembly.copies(
+      [1, 2],
+      '#operator',
+      `the address is ${address}`,
+      (box) => box.alarms_to === address,
+    );
+  for (const n of [1, 2]) assembly.startMailer(n);
+  await assembly.setUpMail(2);
+  await setAddress(operator);
+  await isStored(operator);
+
+  await assembly.openPoll('tea');
+  await hosts.stop(3, ['node']);
+  const { text } = await relay.next(operator, /^Trouble at hive: /);
+  assert.match(text, /conclave host mail --mail/);
+  hosts.start(3, ['node']);
+  await relay.next(operator, /^Resolved at hive: /);
+  const others = relay
+    .all(operator)
+    .filter(({ subject }) => !/^(Trouble|Resolved)|test/i.test(subject));
+  assert.deepEqual(others, []);
+
+  await setAddress('none');
+  await isStored(undefined);
+});

@@ -75,7 +75,7 @@
          .help = "The time zone of mails to members who have none"},                         \
     {                                                                                        \
         .name = "mail", .argument = "ADDRESS",                                               \
-        .help = "Your own address, for the test mail (default: --from) and for alarms"       \
+        .help = "Your address, for the test mail (default: --from) and all alerts; or none"  \
     }
 
 #define ALSO_OPTION(help_)                                                      \
@@ -148,6 +148,8 @@ static const struct args_option upgrade_options[] = {
 static const struct args_option leave_options[] = {
     {.name = "delete", .help = "Also delete the keys, the log and the backups on this machine"},
     {.name = "force", .help = "Stop the node even if the cluster loses its quorum"},
+    {.name = "give-up-polls",
+     .help = "Stop or delete the trustee even if an undecided poll needs it"},
     ARGS_END};
 
 static const struct command host_commands[] = {
@@ -262,11 +264,12 @@ static const struct command host_commands[] = {
      .run = host_run_upgrade},
     {.verb = "leave",
      .summary = "Stop and disable an assembly's services on this machine",
-     .usage = "NAME [--delete] [--force]",
+     .usage = "NAME [--delete] [--force] [--give-up-polls]",
      .details = "Keeps all files unless --delete is given. The node stays in its cluster until "
                 "`conclave cluster remove` removes it, which is best done first. If no other node "
                 "answers, --delete asks at a terminal. In a script it then keeps the backups, "
-                "makes a last one, and says where that is.",
+                "makes a last one, and says where that is. While a sealed or secret poll needs "
+                "this host's trustee, the trustee goes on running, and --delete is refused.",
      .examples = "sudo conclave host leave hive\n",
      .options = leave_options,
      .words_min = 1,

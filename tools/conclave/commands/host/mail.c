@@ -73,6 +73,10 @@ int host_mail_read(struct cli *cli, struct answer cluster, struct host_mail *mai
             return cli_no_memory(cli);
         }
     }
+    if (mail->address != NULL && strcmp(mail->address, "none") == 0) {
+        mail->address = NULL;
+        mail->ends_alarms = true;
+    }
     if (mail->address != NULL && !mime_is_address(mail->address)) {
         return cli_usage(cli, "--mail %s: not a mail address", mail->address);
     }
@@ -178,6 +182,11 @@ static int store(struct cli *cli, void *context)
                        json_pack("{s:s, s:s*, s:s*, s:I}", "relay", mail->relay.url, "login",
                                  mail->relay.login, "ca", mail->relay.ca, "given",
                                  (json_int_t)given_ms)));
+    }
+    if (mail->address != NULL || mail->ends_alarms) {
+        storage->host->changed = true;
+        TRY(write_file(cli, storage->host, "operator.json",
+                       json_pack("{s:s}", "address", mail->ends_alarms ? "" : mail->address)));
     }
     return storage->member == NULL || mail->address == NULL
                ? 0
@@ -302,6 +311,7 @@ static void print(struct cli *cli, const struct host *host, const struct host_ma
                      mail->relay.url == NULL ? "off"
                                              : scope_format(&cli->scope, "from %s, through %s",
                                                             mail->relay.from, mail->relay.url));
+        output_field(output, "alerts to", mail->address == NULL ? "" : mail->address);
         output_field(output, "changed", host->changed ? "yes" : "nothing");
     }
 }

@@ -14,6 +14,7 @@ struct host_mail {
     struct answer settings; /* the fields of cluster.describe that differ from the assembly's */
     struct relay_settings relay;
     const char *address; /* --mail; NULL: not given */
+    bool ends_alarms;    /* --mail none */
 };
 
 /* Returns whether the command has any of the mail options. */

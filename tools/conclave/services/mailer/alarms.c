@@ -39,13 +39,35 @@ static void add_news(struct answer news, const char *list, struct answer trouble
     }
 }
 
+static const char *address_of(struct scope *scope, const struct mailbox *box)
+{
+    return box == NULL ? "" : answer_text(mailbox_fields(scope, box), "address");
+}
+
+/* The operator gets no second copy of the mails to a holder. */
+static bool gets_alarms(const struct mailer *mailer, struct scope *scope, const struct mailbox *box)
+{
+    struct answer holders = answer_at(answer_borrow(scope, mailer->assembly), "holders");
+    const char *operator_address = answer_text(mailbox_fields(scope, box), "alarms_to");
+    if (operator_address[0] == '\0') {
+        return answer_field(holders, box->recipient.member).json != NULL &&
+               address_of(scope, box)[0] != '\0';
+    }
+    answer_foreach_field (id, holds, holders, "") {
+        if (mime_same_address(scope, operator_address,
+                              address_of(scope, mailbox_find(mailer, id)))) {
+            return false;
+        }
+    }
+    return true;
+}
+
 struct answer alarms_news(const struct mailer *mailer, struct scope *scope,
                           const struct mailbox *box)
 {
     struct answer news = answer_own(scope, json_object());
     struct answer fields = mailbox_fields(scope, box);
-    struct answer holders = answer_at(answer_borrow(scope, mailer->assembly), "holders");
-    if (answer_field(holders, box->recipient.member).json == NULL) {
+    if (!gets_alarms(mailer, scope, box)) {
         return news;
     }
     answer_foreach_field (key, trouble, answer_borrow(scope, mailer->alarms->begun), "") {
@@ -104,12 +126,23 @@ static void add_letter(struct mailer *mailer, struct scope *scope, struct mailbo
             return;
         }
     }
-    if (answer_has(fields, "address") && answer_count(news, "") > 0) {
+    if (answer_count(news, "") > 0) {
         bool is_flood = allowance_used(answer_at(fields, "counts"), "alarms", now_ms) >=
                         MAILS_PER_DAY;
         (void)letter_add(mailer, scope, box, "alarm",
                          answer_format(news, "alarm {begun.0.key} {ended.0.key}"),
                          now_ms + (is_flood ? HOUR_MS : mailer->alarms->patience_ms / 10));
+    }
+}
+
+static void update_mailbox(struct mailer *mailer, struct scope *scope, const char *name)
+{
+    struct mailbox *box = mailbox_find(mailer, name);
+    if (box != NULL) {
+        recall(mailer->alarms, mailbox_fields(scope, box));
+    }
+    if (box != NULL && mailer->role == MAILER_ACTIVE) {
+        add_letter(mailer, scope, box);
     }
 }
 
@@ -133,14 +166,9 @@ void alarms_follow(struct mailer *mailer, struct answer health)
         }
     }
     answer_foreach_field (id, holds, holders, "") {
-        struct mailbox *box = mailbox_find(mailer, id);
-        if (box != NULL) {
-            recall(alarms, mailbox_fields(scope, box));
-        }
-        if (box != NULL && mailer->role == MAILER_ACTIVE) {
-            add_letter(mailer, scope, box);
-        }
+        update_mailbox(mailer, scope, id);
     }
+    update_mailbox(mailer, scope, MAILBOX_OPERATOR);
 }
 
 int alarms_open(struct mailer *mailer)

@@ -1,4 +1,5 @@
-/* Mails the troubles of client/trouble/trouble.h to the holders of the power `nodes`.
+/* Mails the troubles of client/trouble/trouble.h to the holders of the power `nodes`, and to the
+ * operator's address.
  *
  * Every mailer follows the troubles by itself. A mailbox has the field "alarm KEY" for each trouble
  * that the member knows of, and those are copied like all fields. A letter of the kind "alarm"

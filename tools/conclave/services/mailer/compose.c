@@ -495,7 +495,12 @@ static void write_alarm(struct draft *draft, const struct mailbox *box)
     answer_foreach (trouble, news, "ended") {
         say(draft, words_say(scope, "mail.alarm.over", "title", trouble_title(trouble)), NULL);
     }
-    say(draft, words_say(scope, "mail.alarm.why"), "/cluster");
+    if (answer_has(draft->fields, "alarms_to")) {
+        draft->mail->to = answer_text(draft->fields, "alarms_to");
+        say(draft, words_say(scope, "mail.alarm.why_operator"), NULL);
+    } else {
+        say(draft, words_say(scope, "mail.alarm.why"), "/cluster");
+    }
 }
 
 /* --- The whole mail --- */

@@ -33,6 +33,11 @@ const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES] = {
 
 /* --- The list --- */
 
+bool mailbox_name_is_valid(const char *name)
+{
+    return envelope_id_valid(slice_of_text(name)) || strcmp(name, MAILBOX_OPERATOR) == 0;
+}
+
 /* Returns the index of the first mailbox whose member is not before `member`. */
 static size_t place_of(const struct mailer *mailer, const char *member)
 {
@@ -86,7 +91,7 @@ static struct mailbox *find_or_add(struct mailer *mailer, const char *member)
     if (box != NULL) {
         return box;
     }
-    ASSERT(envelope_id_valid(slice_of_text(member)));
+    ASSERT(mailbox_name_is_valid(member));
     struct mailbox **list =
         memory_resize(mailer->mailboxes, (mailer->count + 1) * sizeof(struct mailbox *));
     mailer->mailboxes = list == NULL ? mailer->mailboxes : list;
@@ -340,7 +345,7 @@ static bool read_box(const char *name, void *context)
     struct answer fields = answer_borrow(&scope, NULL);
     const char *member = scope_copy(&scope, slice_of(name, strlen(name) - strlen(".json")));
     mailer->status = state_read(mailer->cli, mailer->state, MAILBOX_FOLDER, member, &fields);
-    if (mailer->status == 0 && (!envelope_id_valid(slice_of_text(member)) || !is_valid(fields))) {
+    if (mailer->status == 0 && (!mailbox_name_is_valid(member) || !is_valid(fields))) {
         mailer->status = cli_error(mailer->cli, CONCLAVE_CONFIG, "restore the file, or delete it",
                                    "%s/" MAILBOX_FOLDER "/%s is damaged", mailer->state->directory,
                                    name);

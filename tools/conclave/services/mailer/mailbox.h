@@ -21,13 +21,17 @@
  *     stamps            see stamps.h
  *     told              see struct plan_told; the service's own file is not copied
  *     alarm KEY         see alarms.h
- *     left              the member has left, and all other fields were deleted */
+ *     left              the member has left, and all other fields were deleted
+ *
+ * The mailbox MAILBOX_OPERATOR belongs to no member, and gets only alarms. Its address is in the
+ * field `alarms_to`, so nothing that looks for `address` writes to it. */
 #ifndef MAILER_MAILBOX_H
 #define MAILER_MAILBOX_H
 
 #include "services/mailer/mailer.h"
 
 #define MAILBOX_FOLDER     "mailbox"
+#define MAILBOX_OPERATOR   "#operator"
 #define MAILBOX_FORMER_MAX 8u
 
 struct mailbox {
@@ -47,6 +51,9 @@ struct mailbox_choice {
 
 #define MAILBOX_CHOICES 9u
 extern const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES];
+
+/* Returns whether a mailbox can have this name. */
+bool mailbox_name_is_valid(const char *name);
 
 /* After a failure, these functions have reported it and set mailer->status. */
 

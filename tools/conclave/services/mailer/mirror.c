@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "common/codec/envelope.h"
 #include "services/mailer/allowance.h"
 #include "services/mailer/setup.h"
 #include "services/mailer/mailbox.h"
@@ -45,7 +44,7 @@ bool mirror_import(struct mailer *mailer, const char *name, struct answer record
     if (strcmp(name, MIRROR_LIMITS) == 0) {
         return allowance_merge(mailer, record);
     }
-    return envelope_id_valid(slice_of_text(name)) && mailbox_merge(mailer, name, record);
+    return mailbox_name_is_valid(name) && mailbox_merge(mailer, name, record);
 }
 
 struct answer mirror_place(struct mailer *mailer, struct scope *scope)

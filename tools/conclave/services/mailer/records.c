@@ -126,7 +126,7 @@ static bool is_file(const char *name)
 static int store_record(struct cli *cli, const struct state *state, const char *name,
                         struct answer record)
 {
-    bool is_mailbox = envelope_id_valid(slice_of_text(name));
+    bool is_mailbox = mailbox_name_is_valid(name);
     if (strcmp(name, RECORDS_PLACE) == 0) {
         return state_write(cli, state, "", "place", json_incref(record.json));
     }

@@ -184,6 +184,26 @@ static void take_first(struct mailer *mailer, struct answer first)
     }
 }
 
+/* Sets the operator's address, or deletes it for "". A new address knows of no trouble yet. */
+static void take_operator(struct mailer *mailer, struct answer given)
+{
+    const char *address = answer_text(given, "address");
+    struct mailbox *box = mailbox_find(mailer, MAILBOX_OPERATOR);
+    if (box != NULL && !answer_is(mailbox_fields(given.scope, box), "alarms_to", address)) {
+        mailbox_delete(mailer, box);
+        mailbox_save(mailer, box);
+    }
+    box = mime_is_address(address) ? mailbox_open(mailer, MAILBOX_OPERATOR) : NULL;
+    if (box != NULL) {
+        mailer_set(mailbox_fields(given.scope, box), "alarms_to", json_string(address));
+        mailbox_changed(mailer, box);
+        mailbox_save(mailer, box);
+    }
+    if (mailer->status == 0) {
+        mailer->status = state_delete(mailer->cli, mailer->state, "", "operator");
+    }
+}
+
 void setup_read_files(struct mailer *mailer)
 {
     struct scope scope = {.parent = &mailer->cli->scope};
@@ -193,6 +213,10 @@ void setup_read_files(struct mailer *mailer)
     /* A mailer that is behind cannot know whether the member has an address. */
     if (first.json != NULL && mailer->role >= MAILER_STANDBY) {
         take_first(mailer, first);
+    }
+    struct answer given = read_file(mailer, &scope, "operator");
+    if (given.json != NULL && mailer->follows && mailer->role >= MAILER_STANDBY) {
+        take_operator(mailer, given);
     }
     scope_clear(&scope);
 }
