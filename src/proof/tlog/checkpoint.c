@@ -179,3 +179,13 @@ enum conclave_code checkpoint_verify(struct checkpoint_verdict *verdict, const s
     verdict->final = verdict->issuer != 0 && verdict->cosigner_count >= checkpoint_majority(nodes);
     return CONCLAVE_OK;
 }
+
+uint64_t checkpoint_find_earlier(const struct checkpoint_verdict *verdict, uint64_t time_ms)
+{
+    for (unsigned i = 0; time_ms > CHECKPOINT_AHEAD_MS && i < verdict->cosigner_count; i++) {
+        if (verdict->cosigned_s[i] < (time_ms - CHECKPOINT_AHEAD_MS) / 1000) {
+            return verdict->cosigners[i];
+        }
+    }
+    return 0;
+}

@@ -86,4 +86,10 @@ enum conclave_code checkpoint_verify(struct checkpoint_verdict *verdict, const s
                                      const struct checkpoint_nodes *nodes,
                                      struct codec_error *error) MUST_USE;
 
+/* How far the time of a leaf may be ahead of a clock that is right. */
+#define CHECKPOINT_AHEAD_MS UINT64_C(300000)
+
+/* Returns a node that has cosigned more than CHECKPOINT_AHEAD_MS before `time_ms`, or 0. */
+uint64_t checkpoint_find_earlier(const struct checkpoint_verdict *verdict, uint64_t time_ms);
+
 #endif

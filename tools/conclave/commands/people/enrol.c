@@ -66,7 +66,8 @@ struct answer enrol_whose(struct cli *cli, const struct auth_key *key)
         return missing;
     }
     uint64_t clock_ms = answer_u64(hello, "clock");
-    uint64_t not_after_ms = (clock_ms != 0 ? clock_ms : answer_u64(hello, "time")) + WHOSE_MS;
+    uint64_t log_ms = answer_u64(hello, "time"); /* which may be ahead of the clock */
+    uint64_t not_after_ms = (clock_ms > log_ms ? clock_ms : log_ms) + WHOSE_MS;
     statement_whose(statement, cluster, not_after_ms, key->public_key);
     auth_sign(key, buffer_slice(statement), signature);
     return cli_ask(cli, "key.whose",

@@ -180,10 +180,20 @@ static const char *lone_signer_warning(const struct proven_state *state)
                                          "receipt of theirs with --anchor";
 }
 
+/* Returns whether the decision's time has not come yet. A leader can stamp an entry ahead, and so
+ * close a poll early. Two clocks must say so, because either may be slow: this machine's, and that
+ * of a node which has cosigned the checkpoint. At least one cosigner is honest. */
+static bool is_early(const struct check *check)
+{
+    uint64_t since_ms = check->force.since_ms;
+    return since_ms > clock_wall_ms(&clock_system) + CHECKPOINT_AHEAD_MS &&
+           checkpoint_find_earlier(&check->state.checkpoint.verdict, since_ms) != 0;
+}
+
 static int find_verdict(struct check *check)
 {
     TRY(judge(check));
-    while (check->force.state == FORCE_OPEN && time_left_ms(check) > 0) {
+    while ((check->force.state == FORCE_OPEN || is_early(check)) && time_left_ms(check) > 0) {
         proven_state_rest(&check->state);
         await_change(check);
         TRY(judge(check));
@@ -191,6 +201,13 @@ static int find_verdict(struct check *check)
     if (check->force.state == FORCE_IN_FORCE && args_given(&check->cli->args, "fresh")) {
         TRY(proven_state_challenge(&check->state));
         TRY(judge(check));
+    }
+    if (is_early(check)) {
+        return cli_error(check->cli, CONCLAVE_NOT_PROVEN,
+                         "`conclave status` shows whether log time is ahead. If the vote was cut "
+                         "short, repeal the decision before that time",
+                         "%s came into force at %s by the log, which is still in the future",
+                         check->wish.id, scope_time(&check->round, check->force.since_ms));
     }
     const char *warning = lone_signer_warning(&check->state);
     if (warning != NULL &&

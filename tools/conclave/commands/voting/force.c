@@ -282,6 +282,30 @@ static void find_proposal(struct finder *finder)
     }
 }
 
+/* Returns the log time of the vote, or of the enactment if that came later. */
+static uint64_t find_since(struct finder *finder)
+{
+    const struct force *force = finder->force;
+    uint64_t since_ms = 0;
+    if (force->decision[0] != '\0') {
+        since_ms = answer_u64(ask_decision(finder, force->decision), "time");
+    }
+    if (force->proposal[0] == '\0') {
+        return since_ms;
+    }
+    const struct param *params = PARAMS(param_text("id", force->proposal));
+    uint64_t enacted_ms = answer_u64(ask(finder, "proposal.get", params), "standing.enacted");
+    struct pager steps =
+        pager_open(finder->source, "id", "proposal.steps", params, .is_quiet = true);
+    pager_foreach (step, &steps) {
+        if (answer_is(step, "kind", "enact") && answer_is(step, "end", "done")) {
+            enacted_ms = answer_u64(step, "until");
+        }
+    }
+    finder->code = finder->code == CONCLAVE_OK ? steps.code : finder->code;
+    return enacted_ms > since_ms ? enacted_ms : since_ms;
+}
+
 enum conclave_code force_find(struct source *source, const struct force_wish *wish,
                               struct force *force)
 {
@@ -301,6 +325,9 @@ enum conclave_code force_find(struct source *source, const struct force_wish *wi
         find_decision(&finder);
     } else {
         find_proposal(&finder);
+    }
+    if (force->state == FORCE_IN_FORCE) {
+        force->since_ms = find_since(&finder);
     }
     return source->scope->failed ? CONCLAVE_NO_MEMORY : finder.code;
 }

@@ -26,6 +26,7 @@ struct force {
     const char *reason; /* completes a sentence that begins with the id: "is in force" */
     const char *decision, *outcome, *proposal, *track;
     struct answer winners; /* the ids of the options that won, or missing */
+    uint64_t since_ms;     /* the log time at which it came into force, if it is in force */
 };
 
 /* Sets `in_force` for an answer of decision.get. Returns the error of a query, or OK. */

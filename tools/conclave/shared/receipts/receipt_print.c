@@ -10,6 +10,7 @@
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 #include "shared/ballots/answer_line.h"
+#include "shell/frame/warnings.h"
 
 /* --- The command --- */
 
@@ -316,6 +317,13 @@ void receipt_print(struct cli *cli, const struct audit_receipt *proven,
                    const struct receipt_shown *shown)
 {
     ASSERT(cli != NULL && proven != NULL && shown != NULL);
+    uint64_t node = checkpoint_find_earlier(&proven->verdict, proven->leaf.time_ms);
+    if (node != 0) {
+        warnings_now(cli,
+                     "this entry has the time %s, but node %" PRIu64 " cosigned it more than five "
+                     "minutes before that: log time was ahead, or that node's clock was slow",
+                     scope_time(&cli->scope, proven->leaf.time_ms), node);
+    }
     if (cli->output.json) {
         print_json(&cli->output, proven, shown);
         return;
