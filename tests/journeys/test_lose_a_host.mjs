@@ -13,6 +13,7 @@ const LOST = ONLY ? [Number(ONLY)] : byTier([1], [1, 2, 3]);
 
 async function setUp(_, club) {
   await club.found();
+  await club.alice.run('key', 'code');
   await club.mail.next(club.alice.address, /test/i);
   assert.equal(club.internet.issued, 1);
   assert.equal((await club.internet.request(club.hosts[1], `${SITE}/api/v1/members`)).status, 401);

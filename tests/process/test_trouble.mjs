@@ -298,3 +298,16 @@ test('trustees that belong to no host, where reads are public', async (t) => {
   );
   assert.equal((await fetch(new URL('api/v1/troubles', cluster.webUrl()))).status, 401);
 });
+
+test("a node's certificate that ends soon is renewed", async (t) => {
+  const cluster = await Cluster.start(t, 3, { tls: true });
+  const renew = async (...more) => {
+    await cluster.json(['certs', 'renew', '--dir', `${cluster.data}/certs`, ...more]);
+    for (const node of [1, 2, 3]) process.kill(cluster.pid(node), 'SIGHUP');
+  };
+  const check = () => cluster.conclave(['status', '--check']);
+  await renew('--days', '3');
+  await until('the advice', async () => /`conclave certs renew`/.test((await check()).out));
+  await renew();
+  await until('the end of the trouble', async () => (await check()).status === 0);
+});

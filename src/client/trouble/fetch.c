@@ -4,6 +4,7 @@
 #include "client/view/cluster_json.h"
 
 #define FOLLOW_UP_MS 500u /* for a further request to a node that has just answered */
+#define FOUNDING_MS  (UINT64_C(24) * 3600 * 1000)
 
 /* Asks the informant, or else each node in turn. The answer is missing if none gives it. */
 static struct answer ask_list(struct scope *scope, const struct cluster_view *view,
@@ -33,6 +34,41 @@ static json_t *ask_trustees(struct scope *scope, const struct cluster_view *view
     return trustees;
 }
 
+/* As for the to-do item `restorer`, a person's device key does not count, because it may be in a
+ * browser, which needs the cluster's pages. */
+static bool can_restore(struct answer member)
+{
+    answer_foreach (key, member, "keys") {
+        if (answer_is(key, "purpose", "code")) {
+            return true;
+        }
+    }
+    return !answer_is(member, "kind", "person");
+}
+
+/* Returns whether nobody could restore a backup without the cluster, or NULL if that is unknown. A
+ * cluster without a site is a trial or is used with key files, and founders get a day for this. */
+static json_t *ask_lacks_code(struct scope *scope, const struct cluster_view *view)
+{
+    struct answer cluster = ask_list(scope, view, "cluster.get");
+    if (cluster.json == NULL) {
+        return NULL;
+    }
+    bool is_new = !answer_has(cluster, "constitution") &&
+                  answer_u64(cluster_view_leader_status(view), "clock") <
+                      answer_u64(cluster, "created") + FOUNDING_MS;
+    if (!answer_has(cluster, "site") || is_new) {
+        return json_false();
+    }
+    struct answer restorers = ask_list(scope, view, "cluster.restorers");
+    answer_foreach (member, restorers, "items") {
+        if (can_restore(member)) {
+            return json_false();
+        }
+    }
+    return restorers.json == NULL || answer_has(restorers, "more") ? NULL : json_true();
+}
+
 /* Adds the reasons of failures to a node's status, which lacks them because anybody may read it. */
 static void add_details(struct scope *scope, const struct cluster_node *node)
 {
@@ -57,6 +93,7 @@ struct answer trouble_health(struct scope *scope, struct cluster_view *view)
     if (answer_has(health, "trustees")) { /* otherwise this request would fail too */
         struct answer tokens = ask_list(scope, view, "node.tokens");
         (void)json_object_set(health.json, "tokens", answer_at(tokens, "items").json);
+        (void)json_object_set_new(health.json, "lacks_code", ask_lacks_code(scope, view));
     }
     return health;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "client/trouble/report.h"
+#include "common/base/state_version.h"
 
 #define PEER_SILENT_MS    2500u  /* nodes send a keepalive every second */
 #define TRUSTEE_SILENT_MS 20000u /* an idle trustee asks a node every three seconds */
@@ -256,6 +257,37 @@ static void check_tokens(struct search *search)
     }
 }
 
+/* --- The cluster as a whole --- */
+
+/* Any node's word is enough, because a leader that has set log time ahead would not say so. */
+static void check_time(struct search *search)
+{
+    struct builder nodes = builder_begin(search->health.scope);
+    uint64_t most_ms = 0;
+    answer_foreach (node, search->health, "nodes") {
+        uint64_t ahead_ms = cluster_view_status_ahead(answer_at(node, "status"));
+        if (ahead_ms > 0) {
+            builder_add_item(&nodes, ", ", answer_text(node, "node"));
+            most_ms = ahead_ms > most_ms ? ahead_ms : most_ms;
+        }
+    }
+    if (most_ms > 0) {
+        json_t *trouble = add(search, "time", "time_ahead", answer_borrow(nodes.scope, NULL));
+        set_text(trouble, "nodes", nodes.text);
+        set_text(trouble, "ahead_ms", scope_number(nodes.scope, most_ms));
+    }
+}
+
+static void check_code(struct search *search)
+{
+    struct answer lacks_code = answer_at(search->health, "lacks_code");
+    if (lacks_code.json == NULL) {
+        mark_unknown(search, "code");
+    } else if (json_is_true(lacks_code.json)) {
+        (void)add(search, "code", "no_code", answer_borrow(lacks_code.scope, NULL));
+    }
+}
+
 /* --- The list --- */
 
 static struct search search_all(struct answer health, const json_t *alarms)
@@ -274,6 +306,7 @@ static struct search search_all(struct answer health, const json_t *alarms)
     if (!answer_has(health, "cluster")) {
         return search; /* `nodes` lists only the endpoints */
     }
+    check_time(&search);
     answer_foreach (node, health, "nodes") {
         check_node(&search, node);
     }
@@ -288,12 +321,19 @@ static struct search search_all(struct answer health, const json_t *alarms)
         }
     }
     check_tokens(&search);
+    check_code(&search);
     return search;
 }
 
 struct answer trouble_list(struct answer health)
 {
     return search_all(health, NULL).found;
+}
+
+bool trouble_fails_check(struct answer health, struct answer trouble)
+{
+    return answer_u64(health, "rules.in_force") >= STATE_VERSION_7 ||
+           (!answer_is(trouble, "kind", "time_ahead") && !answer_is(trouble, "kind", "no_code"));
 }
 
 bool trouble_concerns(struct answer member)
@@ -360,7 +400,10 @@ struct answer trouble_follow(json_t *alarms, struct answer health, uint64_t now_
                                       json_pack("{s:s, s:s}", "since", now, "looked", now));
         }
         struct answer alarm = answer_borrow(scope, json_object_get(alarms, key));
-        if (!answer_has(alarm, "told") && elapsed_ms(alarm, "since", now_ms) >= patience_ms) {
+        /* No reboot explains log time that is ahead, and polls have closed by it already. */
+        bool has_lasted = elapsed_ms(alarm, "since", now_ms) >= patience_ms ||
+                          answer_is(trouble, "kind", "time_ahead");
+        if (!answer_has(alarm, "told") && has_lasted) {
             set_text(alarm.json, "told", now);
             (void)json_object_set(alarm.json, "trouble", trouble.json);
             (void)json_array_append(answer_at(news, "begun").json, trouble.json);

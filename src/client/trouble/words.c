@@ -24,7 +24,9 @@ static const char *say(struct answer trouble, const char *id)
                                   words_label(answer_text(trouble, "operator")), "megabytes",
                                   words_number(trouble, "megabytes"), "date",
                                   words_date(scope, answer_u64(trouble, "time")), "compose",
-                                  RENEW_IN_COMPOSE, "helm", RENEW_IN_HELM, "end", end);
+                                  RENEW_IN_COMPOSE, "helm", RENEW_IN_HELM, "end", end, "nodes",
+                                  scope_safe(scope, answer_text(trouble, "nodes")), "length",
+                                  words_duration(scope, answer_u64(trouble, "ahead_ms")));
 }
 
 const char *trouble_title(struct answer trouble)

@@ -484,12 +484,16 @@ bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *l
     return answer_has(peer, "lag");
 }
 
-uint64_t cluster_view_log_ahead(const struct cluster_view *view)
+uint64_t cluster_view_status_ahead(struct answer status)
 {
-    struct answer status = cluster_view_leader_status(view);
     uint64_t log_ms = answer_u64(status, "time"), clock_ms = answer_u64(status, "clock");
     bool ahead = answer_has(status, "clock_offset_ms") && log_ms > clock_ms + LOG_AHEAD_MS;
     return ahead ? log_ms - clock_ms : 0;
+}
+
+uint64_t cluster_view_log_ahead(const struct cluster_view *view)
+{
+    return cluster_view_status_ahead(cluster_view_leader_status(view));
 }
 
 bool cluster_view_certificate(const struct cluster_view *view, uint64_t *left_ms, const char **node)

@@ -152,6 +152,9 @@ struct answer cluster_view_leaving(const struct cluster_view *view, size_t *plac
  * difference is normal. */
 uint64_t cluster_view_log_ahead(const struct cluster_view *view);
 
+/* Likewise by the status of any node. */
+uint64_t cluster_view_status_ahead(struct answer status);
+
 /* Finds the certificate that expires first, and sets `node` to its node, or "" for the CA. Returns
  * false if connections are not encrypted. */
 bool cluster_view_certificate(const struct cluster_view *view, uint64_t *left_ms, const char **node)

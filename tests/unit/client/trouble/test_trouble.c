@@ -301,6 +301,33 @@ static void a_lasting_token_without_power_is_a_trouble(void **state)
     assert_string_equal(follow(alarms, health, &now_ms, 10), "-token/0123456789ab");
 }
 
+static void log_time_that_is_ahead_of_any_clock_is_told_at_once(void **state)
+{
+    (void)state;
+    struct answer health = three_hosts();
+    uint64_t now_ms = NOW_MS;
+    set(health, "nodes.2.status", "clock_offset_ms", "'0'");
+    set(health, "nodes.2.status", "time", "'1800000060000'");
+    assert_string_equal(kinds(health), "");
+    set(health, "nodes.2.status", "time", "'1800000060001'");
+    assert_string_equal(list(trouble_list(health), "{kind} {nodes}"), "time_ahead 3");
+    assert_string_equal(follow(parse("{}"), health, &now_ms, 1), "+time");
+}
+
+static void a_missing_code_fails_the_check_only_from_version_7_on(void **state)
+{
+    (void)state;
+    struct answer health = three_hosts();
+    set(health, "", "lacks_code", "true");
+    assert_string_equal(kinds(health), "no_code");
+    struct answer trouble = answer_item(trouble_list(health), 0);
+    set(health, "", "rules", "{'in_force': '6'}");
+    assert_false(trouble_fails_check(health, trouble));
+    assert_true(trouble_fails_check(health, answer_item(trouble_list(with_failed_backup()), 0)));
+    set(health, "", "rules", "{'in_force': '7'}");
+    assert_true(trouble_fails_check(health, trouble));
+}
+
 static int clear(void **state)
 {
     (void)state;
@@ -320,6 +347,8 @@ int main(void)
         cmocka_unit_test_teardown(removing_a_node_ends_its_troubles, clear),
         cmocka_unit_test_teardown(a_disk_at_the_threshold_does_not_flap, clear),
         cmocka_unit_test_teardown(a_lasting_token_without_power_is_a_trouble, clear),
+        cmocka_unit_test_teardown(log_time_that_is_ahead_of_any_clock_is_told_at_once, clear),
+        cmocka_unit_test_teardown(a_missing_code_fails_the_check_only_from_version_7_on, clear),
         cmocka_unit_test_teardown(only_holders_of_nodes_are_concerned, clear),
         cmocka_unit_test_teardown(a_sentence_names_the_host_and_escapes_its_words, clear),
         cmocka_unit_test_teardown(a_detail_is_short_text_without_addresses, clear),

@@ -30,11 +30,6 @@ void cluster_view_print(const struct output *output, struct scope *scope,
  * the time. */
 uint64_t cluster_view_log_time(const struct cluster_view *view);
 
-/* Prints a line if log time is ahead of the nodes' clocks, because it once followed a wrong
- * clock. */
-void cluster_view_print_time(const struct output *output, struct scope *scope,
-                             const struct cluster_view *view);
-
 /* Prints a line with the certificate that expires first, if connections are encrypted. */
 void cluster_view_print_security(const struct output *output, struct scope *scope,
                                  const struct cluster_view *view);

@@ -181,19 +181,6 @@ uint64_t cluster_view_log_time(const struct cluster_view *view)
     return client_time_now(&view->time, &clock_system) + cluster_view_log_ahead(view);
 }
 
-void cluster_view_print_time(const struct output *output, struct scope *scope,
-                             const struct cluster_view *view)
-{
-    uint64_t ahead_ms = cluster_view_log_ahead(view);
-    if (ahead_ms > 0) {
-        output_print(output, OUTPUT_NOTICE,
-                     "log time, by which polls close, is %s ahead of the nodes' clocks: a chair, "
-                     "or a holder of the power nodes, "
-                     "can set it back with conclave cluster time\n",
-                     phrase_duration(scope, ahead_ms));
-    }
-}
-
 /* Returns true if all nodes that have answered make their own certificates. */
 static bool all_renew(const struct cluster_view *view)
 {

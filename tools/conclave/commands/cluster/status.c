@@ -115,8 +115,10 @@ static int check(struct cli *cli, struct answer health)
     if (answer_is(troubles, "0.kind", "quorum") || answer_is(troubles, "0.kind", "halt")) {
         return conclave_code_exit_status(CONCLAVE_NO_LEADER);
     }
-    if (answer_count(troubles, "") > 0) {
-        return STATUS_TROUBLE;
+    answer_foreach (trouble, troubles, "") {
+        if (trouble_fails_check(health, trouble)) {
+            return STATUS_TROUBLE;
+        }
     }
     answer_foreach (node, health, "nodes") {
         if (!answer_has(node, "status")) {
@@ -163,7 +165,6 @@ static int show_status(struct cli *cli, struct cluster_view *view)
         print_ballot_checks(&cli->output, view);
         print_library(cli, view, "lib25519");
         print_library(cli, view, "libsodium");
-        cluster_view_print_time(&cli->output, &cli->scope, view);
         cluster_view_print_security(&cli->output, &cli->scope, view);
         print_troubles(&cli->output, troubles);
         own_clock_say(cli, client_time_offset(&view->time, &clock_system), false);
