@@ -416,6 +416,8 @@ static int finish(struct recover *recover)
     field("", "for nodes with new and empty data directories:");
     field("", "  conclave restore %s --key OPERATOR.key --out DIR --node N=PEER,CLIENT ...",
           recover->out);
+    field("", "or, on a new host:");
+    field("", "  sudo conclave host found --name NAME --restore %s", recover->out);
     field("", "The old nodes must never run again; keep %s as it is.", recover->longest->path);
     return RECOVER_DONE;
 }

@@ -138,7 +138,10 @@ static int check_signer(struct cli *cli, struct audit *audit, const struct resto
                                     backup_access_names(&restoring->access, false));
     if (args_given(&cli->args, "code") && !find_owner(cli, restoring->access.restorers)) {
         return cli_error(
-            cli, CONCLAVE_NOT_CHAIR, hint,
+            cli, CONCLAVE_NOT_CHAIR,
+            scope_join(&cli->scope, ". ", hint,
+                       "If the code was valid earlier, name the last part from that time instead "
+                       "of the directory"),
             "this code cannot restore the backup, which ends at %s: its owner may not "
             "restore, or it had been replaced, or it is so new that it needs a newer backup",
             scope_time(&cli->scope, restoring->summary.time_ms));

@@ -424,6 +424,11 @@ static void print_invitation(struct cli *cli, struct answer notes)
                  answer_format(notes, "Send {officer} this link, which signs in once, until "
                                       "{invitation_expires:time}:"));
     output_print(output, OUTPUT_PLAIN, "  %s\n", answer_text(notes, "invitation"));
+    if (args_given(&cli->args, "acme")) {
+        output_print(output, OUTPUT_PLAIN,
+                     "Open it after the last host has joined. Until then the certificate may be "
+                     "missing.\n");
+    }
 }
 
 static void print_founded(struct cli *cli, const struct host *host, struct answer notes)
