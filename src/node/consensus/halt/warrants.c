@@ -5,8 +5,8 @@
 #include "common/codec/envelope.h"
 #include "governance/set_aside.h"
 
-/* Largest size of an entry that contains a warrant. Such an entry has one command and one internal
- * command. */
+/* Largest size of an entry that contains a warrant. Such an entry has one command, and the warrant
+ * as its last internal command. A pulse may come before that. */
 #define CARRIER_BYTES (2u * LIMIT_NOTICE_BYTES)
 
 void warrants_close(struct warrants *warrants)
@@ -50,8 +50,9 @@ enum conclave_code warrants_find(void *context, uint64_t index, const struct log
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_OK; /* applying it reports the error */
     }
-    if (batch.internal_count == 1 &&
-        codec_get_bytes(&batch.internal_commands[0], &bytes) == CONCLAVE_OK) {
+    if ((batch.internal_count == 1 || batch.internal_count == 2) &&
+        codec_get_bytes(&batch.internal_commands[batch.internal_count - 1], &bytes) ==
+            CONCLAVE_OK) {
         rv = add(context, index, bytes);
     }
     batch_close(&batch);

@@ -113,6 +113,19 @@ static void every_part_with_every_fault(void **state)
     }
 }
 
+/* From version 7 on, a pulse comes before the warrant. */
+static void every_part_under_version_7(void **state)
+{
+    (void)state;
+    void (*const parts[])(enum seeded_effect) = {in_a_command, in_a_closing, in_a_timer,
+                                                 in_an_internal_command, in_the_entry};
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        begin(3, 7);
+        parts[i](SEEDED_ERROR);
+        end();
+    }
+}
+
 static void under_the_first_versions_and_alone(void **state)
 {
     (void)state;
@@ -534,6 +547,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_part_with_every_fault),
+        cmocka_unit_test(every_part_under_version_7),
         cmocka_unit_test(under_the_first_versions_and_alone),
         cmocka_unit_test(a_failed_save_belongs_to_the_ballot),
         cmocka_unit_test(a_poll_that_cannot_be_saved_waits),

@@ -152,10 +152,11 @@ static void play_round(struct world *world)
 
 static void run_seed(uint64_t seed)
 {
+    static const unsigned versions[] = {4, 5, 7};
     struct world *world =
         world_open(&(struct world_config){.seed = seed,
                                           .node_count = seed % 2 == 0 ? 3 : 5,
-                                          .rules = seed % 3 == 0 ? 4 : 5,
+                                          .rules = versions[seed % 3],
                                           .amends = true,
                                           .catchup = {.behind_entries = seed % 5 == 0 ? 4 : 0}});
     run = (struct run){.world = world};
