@@ -310,9 +310,16 @@ void clocks_asked(struct replica *replica, uint64_t node_id, uint64_t ask)
 void clocks_answered(struct replica *replica, uint64_t node_id, uint64_t asked_us, uint64_t time_ms)
 {
     bool asked_since = asked_us / 1000 >= replica->clocks.led_ms; /* see clocks_reset */
-    if (asked_since && clocks_note_answer(&replica->clocks, node_id, asked_us, time_ms,
-                                          clock_monotonic_us(replica->config.clock))) {
-        sort_others(replica);
+    if (!asked_since || !clocks_note_answer(&replica->clocks, node_id, asked_us, time_ms,
+                                            clock_monotonic_us(replica->config.clock))) {
+        return;
+    }
+    sort_others(replica);
+    /* When all clocks jump together, this one seems off until the next answers. Several such jumps
+     * must not add up to a transfer, because the next leader would take them for an outage. */
+    const struct clocks_view view = clocks_view(replica);
+    if (!is_off(view.own_ms, view.time_ms)) {
+        replica->clocks.off_ms = 0;
     }
 }
 
