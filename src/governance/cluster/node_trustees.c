@@ -67,10 +67,10 @@ static enum conclave_code find_least(struct machine_context *context, uint32_t n
     const uint32_t version = context->head.state_version;
     bool is_small = (named > 0 ? named : present) < LIMIT_TRUSTEES_LEAST;
     *least = is_small && version >= STATE_VERSION_6 ? 1 : LIMIT_TRUSTEES_LEAST;
-    /* New polls must not name a host that has left. But while three hosts are present, no single
-     * trustee may be able to read them. */
+    /* New polls must not name a host that has left. But while two hosts are present, a list does
+     * not shrink to one trustee, who could read them alone. */
     if (named > 0 && version >= STATE_VERSION_7) {
-        *least = is_small && present < LIMIT_TRUSTEES_LEAST ? 1 : 2;
+        *least = named == 1 || present < 2 ? 1 : 2;
     }
     return CONCLAVE_OK;
 }

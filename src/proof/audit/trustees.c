@@ -129,7 +129,7 @@ void audit_trustees_follow(struct audit *audit)
                         (before > 0 || present < LIMIT_TRUSTEES_LEAST);
     uint32_t least = few_do ? 1 : LIMIT_TRUSTEES_LEAST;
     if (audit->links.rules >= AUDIT_RULES_FAILURES && before > 0) {
-        least = few_do && present < LIMIT_TRUSTEES_LEAST ? 1 : 2;
+        least = before > 1 && present > 1 ? 2 : 1;
     }
     if (people->trustees_follow_nodes && named.count >= least) {
         people->trustees = named;

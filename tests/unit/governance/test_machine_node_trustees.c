@@ -147,6 +147,21 @@ static void one_or_two_nodes_have_as_many_trustees(void **state)
     assert_int_equal(audited.auditor->people.trustees.count, 1);
 }
 
+static void two_replacements_in_a_row_leave_no_single_trustee(void **state)
+{
+    (void)state;
+    EXPECT("ok", "chair", "cluster.set", "{'trustees':['nodes']}");
+    announce("node", "t1");
+    join_two();
+    EXPECT("ok", "chair", "node.remove", "{'id':2,'force':true}");
+    assert_string_equal(node_step_join(&audited, "token", "c", "c", ""), "ok");
+    EXPECT("ok", "chair", "node.remove", "{'id':3,'force':true}");
+    expect_named("1-");
+    assert_int_equal(audited.auditor->people.trustees.count, 2);
+    announce("c", "tc");
+    expect_named("14");
+}
+
 static void version_6_keeps_the_trustee_of_a_removed_host(void **state)
 {
     (void)state;
@@ -317,6 +332,7 @@ int main(void)
         KEYS_TEST(a_node_gets_no_second_seat_and_few_trustees),
         KEYS_TEST(named_trustees_end_the_following),
         KEYS_TEST(one_or_two_nodes_have_as_many_trustees),
+        KEYS_TEST(two_replacements_in_a_row_leave_no_single_trustee),
         cmocka_unit_test(version_6_keeps_the_trustee_of_a_removed_host),
         KEYS_TEST(a_replacement_does_not_make_three_nodes_a_small_cluster),
         cmocka_unit_test(the_upgrade_to_version_6_names_the_only_trustee),
