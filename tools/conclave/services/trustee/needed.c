@@ -19,15 +19,16 @@ static bool add_poll(const char *poll, void *context)
     return true;
 }
 
-/* Adds the polls that one node names. Returns false if it gives no answer. */
-static bool ask_node(const struct home *home, const char *endpoint, struct answer *polls)
+/* Adds the polls that one node names. Returns its id, or 0 if it gives no answer. */
+static uint64_t ask_node(const struct home *home, const char *endpoint, struct answer *polls)
 {
     struct conclave_client *client;
     if (home_open_client(home, endpoint, &client, NULL) != CONCLAVE_OK) {
-        return false;
+        return 0;
     }
     conclave_set_timeout(client, ASK_MS);
     struct source source = client_source(client, polls->scope);
+    uint64_t node = answer_u64(source_ask(&source, "hello"), "node");
     struct pager work =
         pager_open(&source, "poll", "trustee.work", PARAMS(param_text("trustee", home->id)));
     pager_foreach (item, &work) {
@@ -35,22 +36,26 @@ static bool ask_node(const struct home *home, const char *endpoint, struct answe
     }
     conclave_close(client);
     /* A trustee that is not in service has no polls, and may not even ask. */
-    return work.code == CONCLAVE_OK || work.code == CONCLAVE_NOT_ACTIVE;
+    return work.code == CONCLAVE_OK || work.code == CONCLAVE_NOT_ACTIVE ? node : 0;
 }
 
-/* Asks all nodes. Returns false unless two have answered, or the only one, because no single node
- * may make the operator erase a share. */
+/* Asks at all addresses. Returns false unless two nodes have answered, or every address, because no
+ * single node of several may make the operator erase a share. A node can have two addresses. */
 static bool ask_nodes(const struct home *home, struct answer *polls)
 {
     struct trust trust;
     size_t answers = 0;
+    uint64_t first = 0;
+    bool has_second = false;
     trust_open(&trust, home);
     for (size_t i = 0; i < trust.endpoint_count; i++) {
-        if (ask_node(home, trust.endpoints[i], polls)) {
-            answers++;
+        uint64_t node = ask_node(home, trust.endpoints[i], polls);
+        if (node != 0) {
+            first = answers++ == 0 ? node : first;
+            has_second = has_second || node != first;
         }
     }
-    bool is_enough = answers >= 2 || (answers == 1 && trust.endpoint_count == 1);
+    bool is_enough = has_second || (answers > 0 && answers == trust.endpoint_count);
     trust_close(&trust);
     return is_enough;
 }
