@@ -35,13 +35,16 @@ static bool answers(struct conclave_client *client, const char *method)
            conclave_ask(client, 0, method, NULL, 0, ASK_MS, &answer) == CONCLAVE_OK;
 }
 
-/* The list of nodes may come from a dishonest one. So the host's own node, which is the first
- * endpoint, overrules all others if it accepts the key, and has a leader. */
+/* The list of nodes may come from a dishonest one. So each node in the gateway's own configuration
+ * overrules all others if it accepts the key, and has a leader. */
 static bool is_vouched_for(const struct conclave_options *options)
 {
-    struct conclave_client *client = open_node(options, options->endpoints[0]);
-    bool is_vouched = answers(client, NEEDS_KEY) && answers(client, "cluster.get");
-    conclave_close(client);
+    bool is_vouched = false;
+    for (size_t i = 0; !is_vouched && i < options->endpoint_count; i++) {
+        struct conclave_client *client = open_node(options, options->endpoints[i]);
+        is_vouched = answers(client, NEEDS_KEY) && answers(client, "cluster.get");
+        conclave_close(client);
+    }
     return is_vouched;
 }
 
@@ -78,7 +81,7 @@ bool removal_await_end(const struct conclave_options *options, struct known_node
     ASSERT(sigemptyset(&stops) == 0 && sigaddset(&stops, SIGTERM) == 0 &&
            sigaddset(&stops, SIGINT) == 0 && pthread_sigmask(SIG_BLOCK, &stops, &former) == 0);
     while (!is_accepted) {
-        notify_alive(2 * (ASK_EVERY_S + (LIMIT_NODES + 2) * ASK_MS / 1000));
+        notify_alive(2 * (ASK_EVERY_S + (LIMIT_NODES + 2 * LIMIT_ENDPOINTS) * ASK_MS / 1000));
         if (sigtimedwait(&stops, NULL, &(const struct timespec){.tv_sec = ASK_EVERY_S}) > 0) {
             break;
         }
