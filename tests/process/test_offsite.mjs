@@ -7,7 +7,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { binaryDirectory, Cluster, run, until } from './support/cluster.mjs';
 import { Node } from './support/node.mjs';
-import { S3_SECRET, startS3 } from './support/s3.mjs';
+import { S3_SECRET, startS3, startWithoutVersions } from './support/s3.mjs';
 
 const REMOTE = 'store:backups/hive';
 
@@ -76,6 +76,13 @@ test('off-site copies', async (t) => {
     await copy('three', 'narrow:narrow/hive');
     await save('three');
     assert.equal(await copy('three', 'narrow:narrow/hive'), await chosen('narrow:narrow/hive'));
+  });
+
+  await t.test('a store that refuses requests for versions is enough', async () => {
+    await startWithoutVersions(t, portBase + 9, portBase + 7);
+    const config = s3.config.replace('[store]', '[r2]').replace(portBase + 7, portBase + 9);
+    fs.appendFileSync(file('rclone.conf'), config);
+    assert.equal(await copy('three', 'r2:backups/r2'), await chosen('r2:backups/r2'));
   });
 
   await t.test('a rehearsal takes the newest chain, or the named one', async () => {

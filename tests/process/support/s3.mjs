@@ -3,17 +3,16 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
+import http from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { until } from './cluster.mjs';
 
-const INSTALLER = fileURLToPath(new URL('../../../tools/dev/conda-tools', import.meta.url));
+const INSTALLER = fileURLToPath(new URL('s3-tools', import.meta.url));
 export const S3_SECRET = 'secret-of-the-store';
 
 // Starts the server. `config` of the result is an rclone.conf with the remote `store`.
 export async function startS3({ host = '127.0.0.1', port, directory }) {
-  const tools = execFileSync(INSTALLER, ['s3', 'minio-server', 'minio-client'], {
-    encoding: 'utf8',
-  }).trim();
+  const tools = execFileSync(INSTALLER, { encoding: 'utf8' }).trim();
   const endpoint = `http://${host}:${port}`;
   const env = {
     HOME: directory,
@@ -67,4 +66,20 @@ secret_access_key = ${S3_SECRET}
   process.once('exit', () => child.kill('SIGKILL'));
   await s3.start();
   return s3;
+}
+
+// Serves the store at `storePort` as Cloudflare R2 does: it names a version after each upload, but refuses a request for that version.
+export async function startWithoutVersions(t, port, storePort) {
+  const server = http.createServer((request, response) => {
+    const { url, method, headers } = request;
+    if (url.includes('versionId=')) return response.writeHead(501).end();
+    const options = { host: '127.0.0.1', port: storePort, path: url, method, headers };
+    const forwarded = http.request(options, (answer) => {
+      response.writeHead(answer.statusCode, { ...answer.headers, 'x-amz-version-id': '1' });
+      answer.pipe(response);
+    });
+    return request.pipe(forwarded.on('error', (error) => response.destroy(error)));
+  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  t.after(() => server.close());
 }
