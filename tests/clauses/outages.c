@@ -351,6 +351,23 @@ STORY(an_annual_meeting_that_was_lost_is_made_up_with_full_notice)
     REFUSED("occurrence_over", act("ada", MAKE_UP, time_in(14 * DAY)));
 }
 
+STORY(an_annual_meeting_that_was_cut_off_leaves_its_business_to_the_next_meeting)
+{
+    prepare_accounts();
+    wait_for(HOUR + MINUTE);
+    act("ada bob cy m1..m9", "meeting.attend", "{'id':'annual'}");
+    take_up("ada", "annual", "accounts");
+    outage(6 * HOUR);
+    act("ada", "meeting.call", "{'id':'again','title':'Again','at':%llu,'for_ms':7200000}",
+        time_in(14 * DAY));
+    wait_for(14 * DAY + MINUTE);
+    act("ada bob cy m1..m9", "meeting.attend", "{'id':'again'}");
+    wait_for(MINUTE);
+    put_to_vote("ada", "again", "accounts");
+    settle("accounts", "ada m1..m9", "");
+    expect_status("accounts", "accepted");
+}
+
 STORY(a_meeting_from_before_the_constitution_is_not_made_up)
 {
     wait_for(ANNUAL_MS + DAY - time_in(0));
