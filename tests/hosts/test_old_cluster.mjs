@@ -51,7 +51,7 @@ async function upgradeHosts(t, { hive, voters }) {
   for (const [i, host] of hive.hosts.entries()) {
     await host.install();
     await host.ssh('sudo conclave host upgrade');
-    expected[i] = '6';
+    expected[i] = '7';
     await hive.hasVoters([1, 2, 3]);
     assert.deepEqual(await rulesOf(hive), expected);
     await voters.goOn();
@@ -60,7 +60,7 @@ async function upgradeHosts(t, { hive, voters }) {
 
 async function raiseVersion(t, { hive }) {
   await hive.run(['cluster', 'upgrade']);
-  assert.equal((await hive.json(['status'])).rules.in_force, '6');
+  assert.equal((await hive.json(['status'])).rules.in_force, '7');
 }
 
 async function moveToCaKey(t, { hive, voters }) {

@@ -75,7 +75,7 @@ async function found(t) {
   return { hosts, token, text, named, open, decide, counts, verify };
 }
 
-test('one host has sealed and secret polls, and three keep three trustees', async (t) => {
+test('one host has sealed and secret polls, and three have three trustees', async (t) => {
   const { hosts, token, text, named, open, decide, counts, verify } = await found(t);
   if (release) {
     await t.test('a host of the release gets its trustee by the upgrade', async () => {
@@ -152,7 +152,7 @@ test('one host has sealed and secret polls, and three keep three trustees', asyn
     );
   });
 
-  await t.test('hosts that join bring their trustees, and a removal leaves three', async () => {
+  await t.test('hosts that join bring their trustees, and a removed one takes it along', async () => {
     await open('early', '--secret', ...YES_NO);
     await hosts.join(2, token);
     hosts.start(2, PARTS);
@@ -167,7 +167,7 @@ test('one host has sealed and secret polls, and three keep three trustees', asyn
     await counts('early');
     await hosts.json(['cluster', 'remove', '3', '--force']);
     await hosts.stop(3);
-    assert.equal(await named(), 3);
+    assert.equal(await named(), 2);
   });
 
   await t.test('the auditor accepts all of it', verify);

@@ -19,7 +19,7 @@ const restMs = byTier(150, 0); // between two ballots of a voter. Without a rest
 const oldGiven = process.env.CONCLAVE_OLD_BIN_DIR;
 const nodes = [1, 2, 3];
 const oldVersion = Number(process.env.CONCLAVE_OLD_VERSION ?? 2);
-const latest = 6; // the latest state machine version of the new programs
+const latest = 7; // the latest state machine version of the new programs
 const raises = oldVersion < latest; // otherwise only the programs change
 const passing = new Set(['no_leader', 'not_leader', 'unknown_outcome', 'busy', 'rate_limited', 'shutting_down']);
 

@@ -27,7 +27,7 @@ tracks:
   amend: {may: [rules], steps: [{name: vote, kind: vote, policy: majority, open_for: 7d}]}
 `;
 
-test('an election outlasts the upgrade to version 6', async (t) => {
+test('an election outlasts the upgrade from version 5', async (t) => {
   const programs = process.env.CONCLAVE_OLD_BIN_DIR;
   const cluster = await Cluster.start(t, 3, { programs });
   const keys = {};
@@ -72,7 +72,7 @@ test('an election outlasts the upgrade to version 6', async (t) => {
     'the upgrade is accepted',
     async () => (await cluster.conclave(['cluster', 'upgrade'])).status === 0,
   );
-  assert.equal(Number((await cluster.json(['cluster', 'show'])).rules), 6);
+  assert.equal(Number((await cluster.json(['cluster', 'show'])).rules), 7);
 
   await as('chair', 'group', 'add', 'board', 'cy'); // under version 5, this would cost ben the seat
   await vote('chair'); // three of four, so each ballot was needed

@@ -180,7 +180,7 @@ test('the mailer', async (t) => {
 
   await t.test('a later deadline and the result go to the roll', async () => {
     await team.submit('ada', 'poll.extend', { id: 'roof', closes_at: Date.now() + 4 * DAY_MS });
-    assert.match((await relay.next('eva@example.org', /^A vote has changed/)).text, /There is more time/);
+    assert.match((await relay.next('eva@example.org', /^A vote has changed/)).text, /has a new deadline/);
     for (const member of ['eva', 'mira']) await vote(member, 'roof', 'yes');
     await team.submit('ada', 'poll.close', { id: 'roof' });
     const mail = await relay.next('bob@example.org', /^Result: Ein Dach/);

@@ -114,6 +114,7 @@ static void test_a_write_waits_for_room(void **state)
     (void)state;
     struct world *world = open_world(1);
     unsigned leader = start(world);
+    assert_int_equal(admitted(world, leader, "before"), CONCLAVE_OK);
     uint64_t token = admit(world, leader, "under-way"); /* its write is in progress */
     fill(world, leader, true, false);
     world_run(world, 2000);
