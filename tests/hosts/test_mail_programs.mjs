@@ -117,7 +117,7 @@ auth xoauth2\nuser ${SENDER}\npasswordeval echo ${token}\n`,
       printf '[Service]\\nEnvironment=CONCLAVE_SENDMAIL=/usr/bin/msmtp\\n' \\
         >/etc/systemd/system/conclave-mail@.service.d/msmtp.conf
       systemctl daemon-reload
-      echo | msmtp --from ${SENDER} root@example.org`);
+      printf 'Subject: Hello\\n\\nHello\\n' | msmtp --from ${SENDER} root@example.org`);
     const command = "conclave host mail --mail '100%$ure@example.org'";
     const refused = await host.attempt(`${command} 2>&1`);
     assert.notEqual(refused.status, 0);

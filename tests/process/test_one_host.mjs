@@ -152,23 +152,29 @@ test('one host has sealed and secret polls, and three have three trustees', asyn
     );
   });
 
-  await t.test('hosts that join bring their trustees, and a removed one takes it along', async () => {
-    await open('early', '--secret', ...YES_NO);
-    await hosts.join(2, token);
-    hosts.start(2, PARTS);
-    await hosts.until('two trustees are named', async () => (await named()) === 2);
-    await open('two', '--secret', ...YES_NO);
-    assert.match(await text(['poll', 'show', 'two']), /2 of the 2 trustees together could read it/);
-    await counts('two');
-    await hosts.join(3, token);
-    hosts.start(3, PARTS);
-    await hosts.voters([1, 2, 3]);
-    await hosts.until('three trustees are named', async () => (await named()) === 3);
-    await counts('early');
-    await hosts.json(['cluster', 'remove', '3', '--force']);
-    await hosts.stop(3);
-    assert.equal(await named(), 2);
-  });
+  await t.test(
+    'hosts that join bring their trustees, and a removed one takes it along',
+    async () => {
+      await open('early', '--secret', ...YES_NO);
+      await hosts.join(2, token);
+      hosts.start(2, PARTS);
+      await hosts.until('two trustees are named', async () => (await named()) === 2);
+      await open('two', '--secret', ...YES_NO);
+      assert.match(
+        await text(['poll', 'show', 'two']),
+        /2 of the 2 trustees together could read it/,
+      );
+      await counts('two');
+      await hosts.join(3, token);
+      hosts.start(3, PARTS);
+      await hosts.voters([1, 2, 3]);
+      await hosts.until('three trustees are named', async () => (await named()) === 3);
+      await counts('early');
+      await hosts.json(['cluster', 'remove', '3', '--force']);
+      await hosts.stop(3);
+      assert.equal(await named(), 2);
+    },
+  );
 
   await t.test('the auditor accepts all of it', verify);
 });
