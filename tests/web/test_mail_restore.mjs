@@ -7,6 +7,7 @@ import { readPrivate, seedOfCode, signAgain } from './support/private_part.mjs';
 
 // Enough mailboxes for two pages of the mailer's answer.
 const FILLERS = 150;
+const OPERATOR = 'ops@example.org';
 
 test('mail survives the loss of the host', async (t) => {
   const assembly = await Assembly.foundHosts(t, [1]);
@@ -51,6 +52,7 @@ test('mail survives the loss of the host', async (t) => {
   }
   assembly.startMailer(1);
   await assembly.setUpMail(1);
+  await hosts.json(['host', 'mail', '--dir', hosts.of(1), ...relay.options, '--mail', OPERATOR]);
   await assembly.roles({ 1: 'is active' });
   for (const id of ['ada', 'eva']) await assembly.admit(id);
   const adasCode = await newCode('ada');
@@ -81,9 +83,10 @@ test('mail survives the loss of the host', async (t) => {
     const records = decrypt(seedOfCode(code));
     assert.equal(records.ada.address, 'ada@example.org');
     assert.equal(records.eva.choices.votes, 'off');
+    assert.equal(records['#operator'].alarms_to, OPERATOR);
     assert.equal(records['#relay'].login, LOGIN);
     assert.equal(records['#offsite'].remote, 'store:hive');
-    assert.equal(Object.keys(records).length, FILLERS + 6);
+    assert.equal(Object.keys(records).length, FILLERS + 7);
     assert.ok(assembly.has(1, link) && !JSON.stringify(records).includes(link));
     assert.ok(!JSON.stringify(records).includes(tokenIn(assembly.state(1))));
     assert.deepEqual(decrypt(seedOf(hosts.file('alice.key'))), records);
@@ -247,6 +250,8 @@ test('mail survives the loss of the host', async (t) => {
         ['hive was restored from a backup', out],
       );
       assert.match(tokenIn(state), /^[\w-]{22}$/);
+      const operator = JSON.parse(fs.readFileSync(`${state}/mailbox/#operator.json`));
+      assert.equal(operator.alarms_to, OPERATOR);
       assert.deepEqual(relay.all('ida@example.org', /restored/), []);
       if (out === 'first') {
         await hosts.json(['poll', 'close', 'tea'], { environment });

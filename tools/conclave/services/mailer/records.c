@@ -23,8 +23,8 @@ static const char *const files[] = {MIRROR_LOGIN, MIRROR_OFFSITE, MIRROR_LIMITS}
 
 static struct answer keep_settings(struct answer mailbox)
 {
-    static const char *const names[] = {"address",  "refused", "former",  "inviter",
-                                        "language", "zone",    "choices", "left"};
+    static const char *const names[] = {"address", "refused", "former", "inviter",  "language",
+                                        "zone",    "choices", "left",   "alarms_to"};
     struct answer kept = answer_own(mailbox.scope, json_object());
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         struct answer value = answer_field(mailbox, names[i]);
@@ -99,7 +99,7 @@ void records_answer(void *context, uint64_t caller, struct slice request, struct
 
 void records_merge(const char *name, struct answer own, struct answer other)
 {
-    if (name[0] != '#') {
+    if (mailbox_name_is_valid(name)) {
         (void)stamps_merge(own, other);
         return;
     }
