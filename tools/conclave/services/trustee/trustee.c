@@ -234,8 +234,8 @@ static int run_list(struct cli *cli)
     }
     if (answer_has(list, "follows_nodes")) {
         output_words(&cli->output, 0,
-                     "The trustees of the nodes are named automatically, but never fewer than "
-                     "three in place of three or more. One or two need state machine version 6.");
+                     "The trustees of the nodes are named automatically. Going from three to two "
+                     "needs state machine version 7.");
     }
     if (main_operator[0] != '\0') {
         output_styled_words(
