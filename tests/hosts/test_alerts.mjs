@@ -40,6 +40,9 @@ const OWN_CLOCK = `/etc/systemd/system/${NODE}.service.d`;
 const ownCertificate = (days) =>
   `openssl req -x509 -newkey rsa:2048 -nodes -days ${days} -subj /CN=${SITE_NAME} -addext subjectAltName=DNS:${SITE_NAME} -out site.pem -keyout site.key
   conclave host join --name hive --certificate site.pem --certificate-key site.key`;
+const OWN_TRUSTEE = `printf '%s\\n' [Service] EnvironmentFile=/etc/clock.env 'ExecStart=conclave trustee run /root/own' \\
+  [Install] WantedBy=multi-user.target >/etc/systemd/system/own.service
+  systemctl enable --now own`;
 const onAll = (script) => (club) => Promise.all(club.hosts.map((host) => host.run(script)));
 
 const ALERTS = [
@@ -47,12 +50,7 @@ const ALERTS = [
     kind: 'trustee',
     raise: `conclave trustee new trustee-own /root/own
       conclave trustee name trustee-own $(conclave trustee list | grep -oE '^trustee-[0-9a-f]{8}')`,
-    cure: [
-      [
-        'to start it',
-        'systemd-run -p EnvironmentFile=/etc/clock.env conclave trustee run /root/own',
-      ],
-    ],
+    cure: [['to start it', OWN_TRUSTEE]],
   },
   {
     kind: 'no_code',
@@ -161,6 +159,17 @@ const ALERTS = [
     ],
   },
   {
+    kind: 'time_ahead',
+    async raise(club) {
+      await club.pass(1 / 24);
+      await club.alice.run('member', 'describe', '--hours', '5');
+      club.advance(-62 / 24 / 60); // each of the two steps adds a minute
+      const allSaySo = async () => (await troublesAt(club.hosts[0]))?.[0]?.nodes === '1, 2, 3';
+      await until('all nodes know the right time', allSaySo);
+    },
+    cure: [{ command: 'conclave cluster time', answer: '--yes' }],
+  },
+  {
     kind: 'certificate_expires',
     raise: ownCertificate(3),
     cure: [['install a new one', ownCertificate(90)]],
@@ -181,18 +190,6 @@ const ALERTS = [
       journal('web'),
       "systemctl reload 'conclave-web*'",
     ],
-  },
-  // This comes last, because `host join` compares the shifted clock with the times of files.
-  {
-    kind: 'time_ahead',
-    async raise(club) {
-      await club.pass(1 / 24);
-      await club.alice.run('member', 'describe', '--hours', '5');
-      club.advance(-1 / 24);
-      const allSaySo = async () => (await troublesAt(club.hosts[0]))?.[0]?.nodes === '1, 2, 3';
-      await until('all nodes know the right time', allSaySo);
-    },
-    cure: [{ command: 'conclave cluster time', answer: '--yes' }],
   },
 ];
 
