@@ -302,7 +302,9 @@ test('trustees that belong to no host, where reads are public', async (t) => {
 test("a node's certificate that ends soon is renewed", async (t) => {
   const cluster = await Cluster.start(t, 3, { tls: true });
   const renew = async (...more) => {
-    await cluster.json(['certs', 'renew', '--dir', `${cluster.data}/certs`, ...more]);
+    const certificates = `${cluster.data}/certs`;
+    const renewed = await cluster.conclave(['certs', 'renew', '--dir', certificates, ...more]);
+    assert.equal(renewed.status, 0, renewed.error);
     for (const node of [1, 2, 3]) process.kill(cluster.pid(node), 'SIGHUP');
   };
   const check = () => cluster.conclave(['status', '--check']);
