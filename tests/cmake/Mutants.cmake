@@ -319,11 +319,11 @@ endforeach()
 # name | file | text | what the bug is | further options, if any
 # A first seed only saves time: if a change of the generator moves the fault, the search goes on from there.
 set(GENERATOR_MUTANTS
-    "endless_meeting_stored|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read|--seed=7"
-    "audit_accepts_max_weight|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight|--seed=20"
-    "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=21"
+    "endless_meeting_stored|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read|--seed=9"
+    "audit_accepts_max_weight|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight|--seed=21"
+    "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=75"
     "audit_ends_endless_meeting|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over|--seed=45"
-    "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category|--seed=9"
+    "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category|--seed=26"
     "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on|--seed=2"
     "amendment_needs_voters|governance/workflow/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=105"
     "absent_vote_forgotten|governance/workflow/workflow.c|is on no to-do list|an amendment that lacked voters is on no to-do list|--bound"
