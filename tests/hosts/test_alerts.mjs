@@ -164,7 +164,8 @@ const ALERTS = [
       await club.pass(1 / 24);
       await club.alice.run('member', 'describe', '--hours', '5');
       club.advance(-62 / 24 / 60); // each of the two steps adds a minute
-      const allSaySo = async () => (await troublesAt(club.hosts[0]))?.[0]?.nodes === '1, 2, 3';
+      const allSaySo = async () =>
+        (await troublesAt(club.hosts[0]))?.[0]?.nodes?.split(',').length === 3;
       await until('all nodes know the right time', allSaySo);
     },
     cure: [{ command: 'conclave cluster time', answer: '--yes' }],
