@@ -19,7 +19,19 @@ export const threadsOf = (pid) => fs.readdirSync(`/proc/${pid}/task`).map(Number
 export const threadMs = (pid, thread = pid) =>
   Number(fs.readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
 
-export const processorMs = (pid) => sum(threadsOf(pid).map((thread) => threadMs(pid, thread)));
+// A thread can end after it was listed, as that of a node's flush does.
+function threadMsUnlessEnded(pid, thread) {
+  try {
+    return threadMs(pid, thread);
+  } catch (error) {
+    if (thread !== pid && ['ENOENT', 'ESRCH'].includes(error.code)) return 0;
+    throw error;
+  }
+}
+
+// Returns the processor time of the running threads of a process.
+export const processorMs = (pid) =>
+  sum(threadsOf(pid).map((thread) => threadMsUnlessEnded(pid, thread)));
 
 // Returns a figure of memory, such as VmRSS, from a file in the process's directory.
 export function memoryMb(pid, field, file = 'status') {

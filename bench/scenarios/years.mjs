@@ -25,12 +25,13 @@
 //   nodes          the commands of operators, and the start of a second node
 //   rehearsal      the rehearsal of a restore
 import { printHead, printRow } from '../lib/figures.mjs';
+import { processorMs } from '../lib/machine.mjs';
 import { scoped, temporaryDirectory } from '../lib/scope.mjs';
 import { commands } from './years/commands.mjs';
 import { fill, isFilled, revive } from './years/fill.mjs';
 import { pages, services, tools } from './years/fronts.mjs';
 import { DAY_MS } from './years/hive.mjs';
-import { Meter, processorMs } from './years/meter.mjs';
+import { Meter } from './years/meter.mjs';
 import { rare } from './years/rare.mjs';
 import { nodes, rehearsal, tokens, trustees } from './years/servers.mjs';
 import { printReasons, requireAllCommands } from './years/untimed.mjs';

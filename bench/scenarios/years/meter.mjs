@@ -1,15 +1,9 @@
 // Measures what an action costs a hive's programs.
 import fs from 'node:fs';
 import { medians, repeat, sum } from '../../lib/figures.mjs';
+import { processorMs, threadMs } from '../../lib/machine.mjs';
 import { common } from '../../lib/options.mjs';
 import { built, installed, succeed } from '../../lib/programs.mjs';
-
-const threadMs = (pid, thread) =>
-  parseInt(fs.readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10) / 1e6;
-
-// Returns the processor time of the running threads of a process.
-export const processorMs = (pid) =>
-  sum(fs.readdirSync(`/proc/${pid}/task`).map((thread) => threadMs(pid, thread)));
 
 export class Meter {
   rows = new Map();

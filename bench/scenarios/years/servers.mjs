@@ -1,10 +1,10 @@
 // The parts of `bench/run years` that start further servers, which replay the whole log.
 import fs from 'node:fs';
 import { until } from '../../lib/cluster.mjs';
+import { processorMs } from '../../lib/machine.mjs';
 import { flags } from '../../lib/programs.mjs';
 import { HOUR_MS, START_MS } from './hive.mjs';
 import { Life } from './life.mjs';
-import { processorMs } from './meter.mjs';
 
 const TRUSTEES = ['trustee-1', 'trustee-2', 'trustee-3'];
 
