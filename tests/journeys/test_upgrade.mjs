@@ -30,6 +30,7 @@ async function upgrade(_, club) {
   await club.isServedByAll();
   await club.alice.run('todo');
   delete club.alice.program;
+  await club.alice.run('key', 'code'); // the changelog asks for one
 }
 
 async function addMail(_, club) {
