@@ -259,7 +259,7 @@ static void check_tokens(struct search *search)
 
 /* --- The cluster as a whole --- */
 
-/* Any node's word is enough, because a leader that has set log time ahead would not say so. */
+/* One node's report raises the alert, because a leader that has set log time ahead may lie. */
 static void check_time(struct search *search)
 {
     struct builder nodes = builder_begin(search->health.scope);

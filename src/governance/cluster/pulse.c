@@ -53,7 +53,8 @@ static void scan_polls(struct scan *scan)
     scan_begin(scan, &prefix);
 }
 
-/* Takes all open polls, because no index has the times from which they can close early. */
+/* Lists every open poll. Even one with a distant deadline may have a minimum duration that the gap
+ * reaches, and the index is ordered only by deadline. */
 static enum conclave_code find_polls(struct kv_transaction *transaction, struct buffer *list)
 {
     struct scan scan;
@@ -87,7 +88,8 @@ enum conclave_code pulse_next_least(struct kv_transaction *transaction, uint64_t
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Takes all timers too, because a review without reviewers has none for its least time. */
+/* Lists every step and public wait that has a timer. Distant timers count too, because a review
+ * without reviewers has a timer only for its deadline, and not for its minimum duration. */
 static enum conclave_code find_timers(struct kv_transaction *transaction, struct buffer *list)
 {
     struct scan scan;

@@ -9,7 +9,7 @@
 #include "governance/workflow/floor.h"
 #include "governance/workflow/workflow.h"
 
-/* Applies the gap to a period of members. */
+/* Moves a deadline that members must meet, and notes whether they must be told of that. */
 static enum conclave_code follow(struct time_back *time_back, const struct period *period,
                                  uint64_t *end_ms, bool *is_hit)
 {

@@ -204,7 +204,8 @@ static enum conclave_code write_lapse(struct kv_transaction *transaction, struct
     return CONCLAVE_OK;
 }
 
-/* Writes what outages have done to the step's least time, or else to its deadline. */
+/* Writes the field `outages`: for the step's minimum duration if that has lost time, and otherwise
+ * for its deadline. */
 static enum conclave_code write_outages(struct kv_transaction *transaction, struct buffer *buffer,
                                         const struct workflow_run *run,
                                         const struct track_step *step)

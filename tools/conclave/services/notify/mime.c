@@ -167,7 +167,7 @@ static void add_quoted_printable(struct writing *writing, const char *line, size
     }
 }
 
-/* Adds the last header, which names the encoding, and the body. */
+/* Adds the header Content-Transfer-Encoding, and then the body. */
 static void add_body(struct writing *writing, const char *body)
 {
     bool is_encoded = !is_plain(body);
