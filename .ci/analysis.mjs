@@ -92,7 +92,7 @@ function stateOf(entries, dependencies, common) {
   for (const { command } of entries ?? []) {
     const files = dependencies.get(objectOf(command));
     if (!files || !files.every(existsSync)) return null;
-    parts.push(command.replaceAll(top, ''), ...files.map((file) => `${relative(top, file)} ${hashOf(file)}`));
+    parts.push(command.replaceAll(top, ''), ...files.map((file) => `${file.replace(`${top}/`, '')} ${hashOf(file)}`));
   }
   return entries ? sha256(parts.join('\n')) : null;
 }
