@@ -340,7 +340,8 @@ bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *oth
            SAME(veto_of_roll) && SAME(veto_score) && same_share(one->reject, other->reject) &&
            same_share(one->revise, other->revise) && SAME(experts) &&
            strcmp(one->domain, other->domain) == 0 && SAME(approvals) && SAME(objections) &&
-           SAME(final) && SAME(early) && SAME(min_open_ms) && SAME(mode) &&
+           SAME(final) && SAME(early) && SAME(min_open_ms) && SAME(mode) && SAME(most) &&
+           SAME(skips_unranked) && SAME(none) && SAME(listed) &&
            value_equal(one->conditions, other->conditions) &&
            value_equal(one->close_when, other->close_when);
 #undef SAME
