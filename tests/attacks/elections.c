@@ -169,12 +169,12 @@ ATTACK(pause_together_so_that_nobody_can_amend)
     expect_status("a", "accepted");
 }
 
-/* The election starts again under the new rules, unless its vote has opened. */
+/* The election starts again on the amended track, unless its vote has opened. */
 ATTACK(amend_the_rules_in_the_middle_of_an_election)
 {
     found_council();
     wait_for(320 * DAY);
-    propose("m1", "a", AMENDMENT, amended("policies.election", "quorum", "[1,10,'heads']"));
+    propose("m1", "a", AMENDMENT, amended("tracks.election", "title", "'Council election'"));
     wait_for(10 * DAY);
     stand("m1", FIRST);
     decide("a", "m1..m10", "");

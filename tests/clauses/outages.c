@@ -1,6 +1,7 @@
 /* Outages under the template `club`. The expected times follow from "Outages" in
  * docs/reference/SEMANTICS.md. A vote of that template is open for seven days. */
 #include "clauses/elections.h"
+#include "support/constitution.h"
 #include "unit/support/machine_audit.h"
 
 #define SECOND_MS UINT64_C(1000)
@@ -312,6 +313,118 @@ STORY(silent_trustees_do_not_freeze_the_candidates_for_ever)
     expect_proposal(ELECTION, "step.reason", "'vote_not_opened'");
 }
 
+/* Adopts an amendment on the eighth day of an election's nominations, in which m1 and m2 stand. */
+static void amend_during_nominations(const char *file)
+{
+    propose("m1", "change", AMENDMENT, file);
+    wait_for(14 * DAY - MINUTE);
+    resign("bob cy", "board");
+    wait_for(2 * MINUTE);
+    stand("m1 m2", ELECTION);
+    decide("change", "m1..m9", "");
+    wait_for(MOMENT);
+    expect_status("change", "accepted");
+}
+
+STORY(nominations_outlast_an_amendment_of_the_quorum)
+{
+    found();
+    amend_during_nominations(amended("policies.election", "quorum", "[1,10,'heads']"));
+    expect_status(ELECTION, "submitted at nominations");
+    wait_for_step(ELECTION);
+    wait_for(MOMENT);
+    vote("m3 m4", "['m1','m2']", ELECTION); /* two of twelve meet only the new quorum */
+    wait_for_count(ELECTION);
+    wait_for(MOMENT);
+    expect_holders("board", "ada m1 m2");
+}
+
+STORY(a_runoff_follows_the_policy_that_was_amended_during_nominations)
+{
+    found();
+    amend_during_nominations(amended("policies.election", "quorum", "[1,10,'heads']"));
+    stand("m3", ELECTION);
+    wait_for_step(ELECTION);
+    wait_for(MOMENT);
+    vote("m4 m5", "['m1','m2','m3']", ELECTION);
+    wait_for_count(ELECTION);
+    wait_for(MOMENT);
+    vote("m4 m5", "['m2','m3']", ELECTION);
+    wait_for_count(ELECTION);
+    wait_for(MOMENT);
+    expect_holders("board", "ada m2 m3");
+}
+
+STORY(an_election_begins_again_if_its_seats_and_its_policy_are_amended)
+{
+    found();
+    struct answer file = answer_at(stage_ask("constitution.get", "{}"), "file");
+    json_object_set_new(answer_at(file, "groups.board").json, "seats", json_integer(5));
+    json_object_del(answer_at(file, "policies.election").json, "quorum");
+    amend_during_nominations(constitution_body(&stage.machine, json_incref(file.json)));
+    expect_status(ELECTION, "withdrawn");
+    expect_election("election.board.2", "seats", "4");
+}
+
+STORY(an_election_begins_again_if_its_track_names_another_policy)
+{
+    found();
+    struct answer file = answer_at(stage_ask("constitution.get", "{}"), "file");
+    json_object_set_new(answer_at(file, "tracks.election.steps.1").json, "policy",
+                        json_string("second-vote"));
+    json_object_del(answer_at(file, "policies").json, "election");
+    amend_during_nominations(constitution_body(&stage.machine, json_incref(file.json)));
+    expect_status(ELECTION, "withdrawn");
+}
+
+STORY(an_uncounted_election_is_repeated_under_the_amended_policy)
+{
+    begin_nominations();
+    stand("bob cy", ELECTION);
+    struct answer file = answer_at(stage_ask("constitution.get", "{}"), "file");
+    json_object_del(answer_at(file, "policies.election").json, "hidden");
+    propose("m1", "change", AMENDMENT, constitution_body(&stage.machine, json_incref(file.json)));
+    wait_for(14 * DAY + MINUTE);
+    vote("m1..m9", "yes", "change");
+    vote_hidden("m1..m9", "['ada','bob']", ELECTION);
+    const char *first = stage_poll_of(ELECTION);
+    while (strcmp(stage_poll_of(ELECTION), first) == 0) { /* the trustees never count */
+        expect_status(ELECTION, "voting at vote");
+        wait_for(DAY);
+    }
+    vote("m1..m9", "['ada','bob']", ELECTION);
+    wait_for_count(ELECTION);
+    wait_for(MOMENT);
+    expect_holders("board", "ada bob");
+}
+
+STORY(an_election_from_version_6_keeps_its_nominations_after_the_upgrade)
+{
+    stage_restart_at(6);
+    found();
+    propose("m1", "change", AMENDMENT, amended("policies.election", "quorum", "[1,10,'heads']"));
+    wait_for(14 * DAY - MINUTE);
+    resign("bob cy", "board");
+    wait_for(2 * MINUTE);
+    stand("m1", ELECTION);
+    act("ada", "cluster.upgrade", "{'rules':7}");
+    decide("change", "m1..m9", "");
+    wait_for_step(ELECTION);
+    wait_for(MOMENT);
+    vote("m3 m4", "['m1']", ELECTION);
+    wait_for_count(ELECTION);
+    wait_for(MOMENT);
+    expect_holders("board", "ada m1");
+}
+
+STORY(version_6_withdraws_an_election_whose_quorum_is_amended)
+{
+    stage_restart_at(6);
+    found();
+    amend_during_nominations(amended("policies.election", "quorum", "[1,10,'heads']"));
+    expect_status(ELECTION, "withdrawn");
+}
+
 /* --- Meetings. The annual one is on 20 March 2027, from 14:00 to 18:00. --- */
 
 #define ANNUAL_MS UINT64_C(1805551200000)
@@ -362,6 +475,27 @@ STORY(an_annual_meeting_that_was_cut_off_leaves_its_business_to_the_next_meeting
         time_in(14 * DAY));
     wait_for(14 * DAY + MINUTE);
     act("ada bob cy m1..m9", "meeting.attend", "{'id':'again'}");
+    wait_for(MINUTE);
+    put_to_vote("ada", "again", "accounts");
+    settle("accounts", "ada m1..m9", "");
+    expect_status("accounts", "accepted");
+}
+
+STORY(accounts_that_a_cut_off_meeting_did_not_reach_need_not_wait_for_a_year)
+{
+    prepare_accounts();
+    propose("cy", "other", CATEGORY("accounts"));
+    wait_for(HOUR + MINUTE);
+    act("ada bob cy m1..m9", "meeting.attend", "{'id':'annual'}");
+    take_up("ada", "annual", "other");
+    outage(6 * HOUR);
+    act("ada", "meeting.call", "{'id':'again','title':'Again','at':%llu,'for_ms':7200000}",
+        time_in(14 * DAY));
+    wait_for(14 * DAY + MINUTE);
+    act("ada bob cy m1..m9", "meeting.attend", "{'id':'again'}");
+    wait_for(MINUTE);
+    put_to_vote("ada", "again", "other");
+    settle("other", "ada m1..m9", "");
     wait_for(MINUTE);
     put_to_vote("ada", "again", "accounts");
     settle("accounts", "ada m1..m9", "");

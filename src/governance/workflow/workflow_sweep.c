@@ -253,7 +253,7 @@ static enum conclave_code follow(struct workflow *workflow, bool *moved)
 {
     const struct proposal *proposal = &workflow->proposal;
     struct kv_transaction *transaction = workflow->context->transaction;
-    const struct workflow_run *run = &workflow->run;
+    struct workflow_run *run = &workflow->run;
     struct track_version version;
     uint32_t policy_version = 0;
     enum conclave_code code = track_load(transaction, run->track, 0, NULL, &version);
@@ -267,6 +267,11 @@ static enum conclave_code follow(struct workflow *workflow, bool *moved)
         return code; /* the proposal is placed again when it is revised or resumed */
     }
     TRY(placement_policy_version(transaction, &version.track, proposal->category, &policy_version));
+    bool adopts_policies = false;
+    TRY(election_can_adopt_policies(workflow, &adopts_policies));
+    if (adopts_policies) {
+        run->policy_version = policy_version;
+    }
     *moved = run->constitution == 0 || run->version != version.version ||
              run->policy_version != policy_version;
     if (!*moved) {

@@ -134,6 +134,33 @@ static enum conclave_code begin_if_due(struct machine_context *context, const st
     return election_plan_update(context, group, &seats);
 }
 
+/* --- Amendments --- */
+
+enum conclave_code election_can_adopt_policies(const struct workflow *workflow, bool *can_adopt)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct slate slate;
+    struct election election;
+    struct group group;
+    *can_adopt = false;
+    if (!workflow_run_is_election(&workflow->run) ||
+        workflow->context->head.state_version < STATE_VERSION_7) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = slate_load(transaction, workflow->run.number, &slate);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    TRY(election_load(transaction, workflow->run.number, &election));
+    code = group_load_numbered(transaction, election.group_number, &group);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    /* The adoption has checked the policies only for the group's present number of seats. */
+    *can_adopt = group.seats == election.stake.seats;
+    return CONCLAVE_OK;
+}
+
 /* --- Ending an election --- */
 
 /* Returns the step that would follow if the vote on the tie passed. */

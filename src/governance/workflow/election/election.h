@@ -21,6 +21,11 @@ enum conclave_code election_check_id(struct machine_context *context, struct sli
 enum conclave_code election_check_candidate(struct machine_context *context, uint32_t proposal,
                                             const struct member *member) MUST_USE;
 
+/* Sets `can_adopt` to whether the workflow is an election that can go on under amended policies,
+ * and so keep its nominations. Once it has a slate, its counts rest on the former policies. */
+enum conclave_code election_can_adopt_policies(const struct workflow *workflow, bool *can_adopt)
+    MUST_USE;
+
 /* Call this before a proposal loses its slate. If it is an election with clear winners beside an
  * unresolved tie, they go on as if their vote had passed, and `goes_on` is set. */
 enum conclave_code election_keep_winners(struct workflow *workflow, bool *goes_on) MUST_USE;

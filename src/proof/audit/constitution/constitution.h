@@ -290,8 +290,7 @@ enum conclave_code audit_place_check_replaces(struct audit *audit,
 
 /* Returns true if an amendment has changed the steps, the policy or the recusal of the proposal's
  * track, or has taken the proposal's category from it. */
-bool audit_place_is_outdated(const struct audit_constitution *constitution,
-                             const struct audit_authorship *proposal);
+bool audit_place_is_outdated(const struct audit *audit, const struct audit_authorship *proposal);
 
 /* Returns true if the track is the amending one, and all members submit and review in place of its
  * voters. */

@@ -263,7 +263,7 @@ enum conclave_code audit_convening_follow(struct audit *audit, struct audit_auth
     }
     /* An amendment restarts only proposals that are still to be decided. */
     if (!run->voted && audit_is_undecided(&audit->rights, proposal) &&
-        audit_place_is_outdated(&audit->constitution, proposal)) {
+        audit_place_is_outdated(audit, proposal)) {
         return audit_break(
             audit, AUDIT_INVARIANT_STEPS,
             "proposal \"%s\" went on, although an amendment had changed its track or policy",

@@ -67,7 +67,7 @@ static enum conclave_code check(struct audit *audit, const struct audit_authorsh
                            (unsigned long long)event->number, proposal->id);
     }
     bool has_won = proposal->election.group != NULL && audit->links.rules >= AUDIT_RULES_LIFE;
-    if (!run->voted && !has_won && audit_place_is_outdated(&audit->constitution, proposal)) {
+    if (!run->voted && !has_won && audit_place_is_outdated(audit, proposal)) {
         return audit_break(
             audit, AUDIT_INVARIANT_STEPS,
             "proposal \"%s\" was enacted, although an amendment had changed its track",

@@ -2,6 +2,7 @@
  * constitution.h. */
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/copy.h"
+#include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
 #include "proof/audit/replaced.h"
@@ -75,9 +76,42 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
            same_names(audit_file_by(one), audit_file_by(other));
 }
 
-bool audit_place_is_outdated(const struct audit_constitution *constitution,
-                             const struct audit_authorship *proposal)
+static bool has_seats_of(const struct audit_file *file, const struct audit_election *election)
 {
+    const msgpack_object *group = value_get(value_get(file->map, "groups"), election->group->name);
+    return value_u64(value_get(group, "seats"), 0) == election->stake.seat_limit;
+}
+
+/* Returns the file whose policies bind the proposal. From version 7 on, an election without a slate
+ * adopts those of each file in which its group still has the same number of seats. */
+static const struct audit_file *file_of_policies(const struct audit *audit,
+                                                 const struct audit_authorship *proposal)
+{
+    if (proposal->election.group == NULL || audit->links.rules < AUDIT_RULES_FAILURES) {
+        return proposal->run.file;
+    }
+    const struct audit_file *file = proposal->slate != NULL ? proposal->slate->file
+                                                            : audit->constitution.file;
+    while (file->version > proposal->run.file->version &&
+           !has_seats_of(file, &proposal->election)) {
+        file = file->earlier;
+    }
+    return file;
+}
+
+static bool same_policy(const struct audit *audit, const struct audit_authorship *proposal,
+                        const struct audit_step *before, const struct audit_step *after)
+{
+    const struct audit_rule *own =
+        audit_votes_rule(file_of_policies(audit, proposal), proposal, before->map);
+    const struct audit_rule *current =
+        audit_votes_rule(audit->constitution.file, proposal, after->map);
+    return own != NULL && audit_rule_equal(own, current); /* NULL: the policy was renamed */
+}
+
+bool audit_place_is_outdated(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    const struct audit_constitution *constitution = &audit->constitution;
     const struct audit_workflow_run *run = &proposal->run;
     struct audit_track_steps before;
     struct audit_track_steps after;
@@ -94,8 +128,7 @@ bool audit_place_is_outdated(const struct audit_constitution *constitution,
     for (uint32_t i = 0; same && i < before.count; i++) {
         same = same_step(&before.all[i], &after.all[i]) && audit_routes_equal(&before, &after, i) &&
                (before.all[i].kind != AUDIT_STEP_VOTE ||
-                audit_rule_equal(audit_votes_rule(run->file, proposal, before.all[i].map),
-                                 audit_votes_rule(constitution->file, proposal, after.all[i].map)));
+                same_policy(audit, proposal, &before.all[i], &after.all[i]));
     }
     return !same;
 }
@@ -387,8 +420,7 @@ enum conclave_code audit_place_revision(struct audit_case *command,
     bool starts =
         !audit_same_category(category_of(proposal),
                              slice_of(proposal->former_category, proposal->former_category_size)) ||
-        strcmp(id, proposal->run.track) != 0 ||
-        audit_place_is_outdated(&audit->constitution, proposal) ||
+        strcmp(id, proposal->run.track) != 0 || audit_place_is_outdated(audit, proposal) ||
         (member != NULL && !value_is(member, proposal->member) &&
          value_true(value_get(track, "recuse")));
     if (written == NULL && !audit_file_fixes_effects(audit_steps_track(proposal))) {
@@ -422,7 +454,6 @@ enum conclave_code audit_place_amendment(struct audit *audit, struct audit_autho
     proposal->revision++;
     memcpy(proposal->text_sha256, amendment->text_sha256, sizeof proposal->text_sha256);
     TRY(take_effects(audit, proposal, track, &carried));
-    TRY(audit_steps_amended(audit, proposal,
-                            audit_place_is_outdated(&audit->constitution, proposal)));
+    TRY(audit_steps_amended(audit, proposal, audit_place_is_outdated(audit, proposal)));
     return audit_place_announce(audit, proposal, track);
 }

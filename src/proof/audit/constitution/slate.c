@@ -101,7 +101,7 @@ static bool fits(const struct audit *audit, const struct audit_authorship *optio
                                  AUDIT_WAY_BALLOT) != NULL) {
         return false;
     }
-    return is_taken && !audit_place_is_outdated(&audit->constitution, option) &&
+    return is_taken && !audit_place_is_outdated(audit, option) &&
            audit_place_find_irreplaceable(audit, option, option->run.track) == NULL;
 }
 
@@ -132,6 +132,7 @@ static struct audit_slate slate_of(const struct audit *audit, struct audit_autho
         slate.options[place] = next;
     }
     uint32_t seats = audit_slate_seats(proposal);
+    slate.file = audit->constitution.file;
     slate.moment = audit->people.declarations;
     slate.passed = slate.running = slate.count;
     slate.seats = seats < slate.count ? seats : slate.count;

@@ -10,14 +10,16 @@
 
 struct audit;
 struct audit_case;
+struct audit_file;
 
 /* A slate is the list of a proposal's options, from its first vote on. The options are in the order
  * of the latest count. */
 struct audit_slate {
     struct audit_authorship *options[LIMIT_OPTIONS];
     uint32_t count;
-    uint64_t moment;             /* audit_people.declarations when the slate was made */
-    uint32_t passed;             /* how many options, from the first, have not failed in a vote */
+    const struct audit_file *file; /* in force when the slate was made */
+    uint64_t moment;               /* audit_people.declarations when the slate was made */
+    uint32_t passed;               /* how many options, from the first, have not failed in a vote */
     uint32_t won;                /* how many of those have a seat, and are not on the next ballot */
     uint32_t running;            /* how many options after the winners are on the next ballot */
     uint32_t seats;              /* of the next ballot */

@@ -555,7 +555,7 @@ static enum conclave_code follow_step(struct change *change)
     bool keeps_step = strcmp(change->event->name, change->run->step.name) == 0 &&
                       (change->run->place > 0 || waits_again(change));
     bool may_restart = is_exposed_now && change->run->state != AUDIT_RUN_POSTPONED &&
-                       (!keeps_step || audit_place_is_outdated(constitution, change->proposal));
+                       (!keeps_step || audit_place_is_outdated(change->audit, change->proposal));
     if ((is_revised || may_restart) && ends_as(change, "restarted")) {
         return start(change);
     }
@@ -572,7 +572,7 @@ static enum conclave_code follow_step(struct change *change)
         return stop(change, AUDIT_RUN_OVER);
     }
     if (is_exposed_now && !is_revised && change->event->name[0] != '\0' &&
-        audit_place_is_outdated(constitution, change->proposal)) {
+        audit_place_is_outdated(change->audit, change->proposal)) {
         return unfounded(change, "went on, although an amendment had changed its track or policy");
     }
     return change->turn != AUDIT_TURN_NONE ? take_turn(change) : end_by_itself(change);
@@ -663,7 +663,7 @@ enum conclave_code audit_steps_relieve(struct audit *audit, struct audit_authors
     }
     /* The proposal must start again instead, which can also happen in a later entry. */
     if (is_exposed(&(struct change){.audit = audit, .proposal = proposal, .run = &proposal->run}) &&
-        audit_place_is_outdated(&audit->constitution, proposal)) {
+        audit_place_is_outdated(audit, proposal)) {
         return CONCLAVE_OK;
     }
     TRY(audit_run_find_obstacle(audit, proposal, &obstacle));

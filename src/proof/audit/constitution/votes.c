@@ -155,7 +155,7 @@ static const char *object_to_poll(const struct audit *audit,
         run->poll != NULL || run->lack != AUDIT_LACK_POLL || value_count(questions) != 1) {
         return "the proposal had not come to its vote";
     }
-    if (audit_place_is_outdated(&audit->constitution, proposal)) {
+    if (audit_place_is_outdated(audit, proposal)) {
         return "an amendment had changed the proposal's track or policy";
     }
     if (!slice_equal(value_bytes(value_get(value_item(questions, 0), "policy")),

@@ -271,10 +271,9 @@ static void a_proposal_must_start_again_under_other_voters(void **state)
         audited_adopt(cases[i].after);
         const struct audit_authorship *proposal =
             audit_authorship_find(&auditor->rights, slice_of_text("p"));
-        assert_int_equal(audit_place_is_outdated(&auditor->constitution, proposal),
-                         cases[i].outdated);
+        assert_int_equal(audit_place_is_outdated(auditor, proposal), cases[i].outdated);
         tracks_pass(&audited, 1);
-        assert_false(audit_place_is_outdated(&auditor->constitution, proposal));
+        assert_false(audit_place_is_outdated(auditor, proposal));
         audited_expect_totals(0, 0, 2);
         assert_int_equal(audited_tear_down(state) + audited_set_up(state), 0);
     }

@@ -148,6 +148,51 @@ static void an_election_repeats_its_silence_after_an_amendment_and_an_outage(voi
     machine_audit_finish(&audited);
 }
 
+/* Adopts a file with this tie rule and these seats. Returns whether the auditor would then dispute
+ * a further step of the election. */
+static bool is_outdated_by(const char *changes, const char *tie, int seats)
+{
+    json_t *file = audited_file_with(changes);
+    json_t *policy = json_object_get(json_object_get(file, "policies"), "pick");
+    json_t *group = json_object_get(json_object_get(file, "groups"), "jury");
+    assert_int_equal(json_object_set_new(policy, "tie", json_string(tie)), 0);
+    assert_int_equal(json_object_set_new(group, "seats", json_integer(seats)), 0);
+    constitution_put(&audited, "chair", file);
+    const struct audit_authorship *election =
+        audit_authorship_find(&auditor->rights, slice_of_text("election.jury.1"));
+    bool is_outdated = audit_place_is_outdated(auditor, election);
+    tracks_run_until(&audited, audited.time_ms + HOUR);
+    return is_outdated;
+}
+
+static void an_election_adopts_a_policy_only_with_its_own_seats(void **state)
+{
+    static const char changes[] = ELECTION("'approvals':1,'within':86400000");
+    (void)state;
+    const char *id = begin_and_amend(changes);
+    assert_false(is_outdated_by(changes, "listed", 1));
+    assert_false(is_outdated_by(changes, "listed", 2));
+    tracks_expect_steps(&audited, id, "check");
+    assert_true(is_outdated_by(changes, "said", 2));
+    tracks_expect_steps(&audited, id, "check withdrawn");
+    machine_audit_finish(&audited);
+}
+
+static void an_election_with_a_slate_adopts_no_policy(void **state)
+{
+    static const char changes[] = ELECTION("'approvals':1,'within':86400000");
+    (void)state;
+    const char *id = begin_and_amend(changes);
+    machine_ok(&audited, "ann", "proposal.review", "{'id':'%s','verdict':'approve'}", id);
+    machine_ok(&audited, "ann", "proposal.submit",
+               "{'id':'n','title':'T','body':'B','main':'%s','track':'nominate','member':'ann'}",
+               id);
+    assert_false(is_outdated_by(changes, "listed", 1));
+    tracks_run_until(&audited, audited.time_ms + DAY);
+    assert_true(is_outdated_by(changes, "said", 1));
+    machine_audit_finish(&audited);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -156,6 +201,8 @@ int main(void)
         AUDITED_TEST(a_hidden_vote_is_missed_unless_it_closed_late),
         AUDITED_TEST(an_election_is_returned_after_an_amendment),
         AUDITED_TEST(an_election_repeats_its_silence_after_an_amendment_and_an_outage),
+        AUDITED_TEST(an_election_adopts_a_policy_only_with_its_own_seats),
+        AUDITED_TEST(an_election_with_a_slate_adopts_no_policy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
