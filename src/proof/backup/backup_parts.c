@@ -158,6 +158,24 @@ enum conclave_code backup_parts_check(const struct backup_parts *parts, unsigned
     return code == CONCLAVE_BAD_REQUEST ? CONCLAVE_NOT_PROVEN : code;
 }
 
+enum conclave_code backup_parts_last_index(const struct backup_parts *parts, unsigned number,
+                                           uint64_t *index, struct codec_error *error)
+{
+    ASSERT(parts != NULL && number > 0 && number <= parts->count);
+    char path[PATH_MAX];
+    struct edges edges;
+    enum conclave_code code = CONCLAVE_OK;
+    backup_parts_path(parts, number, path);
+    if (read_edges(path, &edges)) {
+        *index = convert_u64(edges.head, "to");
+    } else {
+        codec_error_set(error, "part " BACKUP_PART_NAME ": %s", number, strerror(errno));
+        code = CONCLAVE_IO;
+    }
+    close_edges(&edges);
+    return code;
+}
+
 /* Returns the reason why `next` does not continue `parts`, or NULL if it does. */
 static const char *find_mismatch(const struct backup_parts *parts, const struct edges *next)
 {

@@ -49,6 +49,10 @@ void backup_parts_close(struct backup_parts *parts);
 /* Writes the path of a part. The first one has the number 1. */
 void backup_parts_path(const struct backup_parts *parts, unsigned number, char path[PATH_MAX]);
 
+/* Reads the index of the last log entry that the parts up to this one have. */
+enum conclave_code backup_parts_last_index(const struct backup_parts *parts, unsigned number,
+                                           uint64_t *index, struct codec_error *error) MUST_USE;
+
 /* Finds the part with this checksum in a directory. Returns false if there is none. */
 bool backup_parts_find(const char *directory, const uint8_t sha256[BACKUP_SHA256_BYTES],
                        char path[PATH_MAX]) MUST_USE;

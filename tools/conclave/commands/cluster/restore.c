@@ -20,6 +20,7 @@
 #include "common/base/decimal.h"
 #include "common/base/plural.h"
 #include "commands/cluster/backup.h"
+#include "commands/cluster/code_reach.h"
 #include "commands/cluster/private_part.h"
 #include "commands/people/enrol.h"
 #include "services/mailer/records.h"
@@ -37,6 +38,7 @@ struct restoring {
     bool disputed, is_rehearsal;
     struct audit_summary summary;
     struct backup_access access;
+    struct code_reach reach;
     struct answer records;
 };
 
@@ -118,17 +120,20 @@ static int read_head(struct cli *cli, struct restoring *restoring)
 }
 
 /* Sets cli->author to the restorer who has the recovery code. */
-static bool find_owner(struct cli *cli, struct answer restorers)
+static int find_owner(struct cli *cli, const struct restoring *restoring, const char *hint)
 {
-    answer_foreach (member, restorers, "") {
-        answer_foreach (key, member, "keys") {
-            if (key_answer_is(key, cli->key.public_key)) {
-                (void)snprintf(cli->author, sizeof cli->author, "%s", answer_text(member, "id"));
-                return true;
-            }
-        }
+    struct scope *scope = &cli->scope;
+    const char *owner = backup_access_owner(restoring->access.restorers, cli->key.public_key);
+    if (owner == NULL) {
+        return cli_error(
+            cli, CONCLAVE_NOT_CHAIR,
+            scope_join(scope, ". ", hint, code_reach_advice(scope, &restoring->reach)),
+            "this code cannot restore the backup, which ends at %s: its owner may not "
+            "restore, or it had been replaced, or it is so new that it needs a newer backup",
+            scope_time(scope, restoring->summary.time_ms));
     }
-    return false;
+    (void)snprintf(cli->author, sizeof cli->author, "%s", owner);
+    return 0;
 }
 
 static int check_signer(struct cli *cli, struct audit *audit, const struct restoring *restoring)
@@ -136,15 +141,8 @@ static int check_signer(struct cli *cli, struct audit *audit, const struct resto
     const char *hint = scope_format(&cli->scope,
                                     "this backup can be restored by %s: use --code, or --key FILE",
                                     backup_access_names(&restoring->access, false));
-    if (args_given(&cli->args, "code") && !find_owner(cli, restoring->access.restorers)) {
-        return cli_error(
-            cli, CONCLAVE_NOT_CHAIR,
-            scope_join(&cli->scope, ". ", hint,
-                       "If the code was valid earlier, name the last part from that time instead "
-                       "of the directory"),
-            "this code cannot restore the backup, which ends at %s: its owner may not "
-            "restore, or it had been replaced, or it is so new that it needs a newer backup",
-            scope_time(&cli->scope, restoring->summary.time_ms));
+    if (args_given(&cli->args, "code")) {
+        TRY(find_owner(cli, restoring, hint));
     }
     enum conclave_code code = audit_chair(audit, slice_of_text(cli->author), cli->key.public_key);
     switch (code) {
@@ -384,6 +382,12 @@ int restore_load_signer(struct cli *cli)
     return 0;
 }
 
+static int follow_replay(struct cli *cli, struct audit *audit, uint64_t index, void *context)
+{
+    struct restoring *restoring = context;
+    return code_reach_follow(cli, &restoring->reach, audit, index);
+}
+
 /* Verifies the backup and signs the command. Also writes the files, if there is a directory for
  * them. */
 static int restore(struct cli *cli, struct restoring *restoring, const char *path)
@@ -408,8 +412,17 @@ static int restore(struct cli *cli, struct restoring *restoring, const char *pat
                                      .first_receipt = cli->args.word_count, /* no receipts */
                                      .access = &restoring->access,
                                      .proven = make_cluster,
+                                     .replayed = follow_replay,
                                      .context = restoring};
-    return verify_export(cli, &wish);
+    int status = 0;
+    if (args_given(&cli->args, "code")) {
+        status = code_reach_open(cli, &restoring->reach, restoring->backup);
+    }
+    if (status == 0) {
+        status = verify_export(cli, &wish);
+    }
+    code_reach_close(&restoring->reach);
+    return status;
 }
 
 int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records)

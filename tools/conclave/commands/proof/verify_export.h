@@ -35,6 +35,9 @@ struct verify_wish {
      * second opinion, or NULL. Returns the exit status. May be NULL. */
     int (*proven)(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,
                   void *context);
+    /* Called after each entry that the auditor accepts, before its signatures are known to be
+     * valid. Returns 0 or the exit status. May be NULL. */
+    int (*replayed)(struct cli *cli, struct audit *audit, uint64_t index, void *context);
     void *context;
     uint64_t *taken_ms; /* if the proof holds, gets the time at which a backup was saved; or NULL */
     struct audit_summary *summary; /* likewise, gets the result of the replay */

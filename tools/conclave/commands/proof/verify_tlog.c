@@ -112,7 +112,12 @@ static int replay_entry(struct verify *verify, const struct audit_entry *entry)
     if (audit_state_version(verify->audit) < STATE_VERSION_5) {
         verify->last_index_before_5 = entry->index;
     }
-    return verify_conclude(verify, code);
+    TRY(verify_conclude(verify, code));
+    const struct verify_wish *wish = verify->wish;
+    if (wish->replayed != NULL) {
+        return wish->replayed(verify->cli, verify->audit, entry->index, wish->context);
+    }
+    return 0;
 }
 
 static int compare_entry(struct verify *verify, const json_t *json, const struct audit_entry *entry)
