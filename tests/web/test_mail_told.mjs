@@ -550,6 +550,31 @@ test('a new election changes the notice of the one meeting that votes on it', as
   await until('it has become news', () => !waiting().if_changed);
 });
 
+for (const [more, subject] of [
+  [{ attempts: 1 }, /could not be counted, so please stand again/],
+  [{ routes: { not_opened: 'reject' } }, /has filled no seat, so you can stand again/],
+]) {
+  test(`nobody loses an uncounted election with ${Object.keys(more)}`, async (t) => {
+    const world = await begin(t, ['bob', 'eva']);
+    const { cluster, clock, team, relay, next } = world;
+    const silent = ['trustee-1', 'trustee-2', 'trustee-3'];
+    for (const id of silent)
+      await cluster.json(['trustee', 'new', id, path.join(cluster.data, id)]);
+    await cluster.json(['trustee', 'name', ...silent]);
+    const secret = structuredClone(file);
+    secret.policies.most.hidden = 'secret';
+    Object.assign(secret.tracks.election.steps[1], more);
+    await team.submit('chair', 'constitution.apply', { file: secret });
+    await nominate(world);
+    await setTime(cluster, clock, 11 * DAY_MS);
+    await until('the vote', async () => (await electionIn(cluster)).poll);
+    await setTime(cluster, clock, 13 * DAY_MS);
+    await relay.restartMailer();
+    await next('bob', subject);
+    assert.deepEqual(relay.all('bob@example.org', /not successful/), []);
+  });
+}
+
 test('whoever is concerned is told', async (t) => {
   const world = await begin(t, ['bob', 'eva', 'kim', 'noa']);
   const { cluster, site, team, relay } = world;

@@ -38,6 +38,19 @@ static const char *say_news(struct draft *draft, const char *kind, const char *t
     return words_capital(scope, text);
 }
 
+/* Returns the kind of news for a candidate whose nomination was rejected. Nobody has lost an
+ * election that ended without winners, whichever route it took. */
+static const char *news_of_candidacy(struct answer election)
+{
+    if (words_election_is_uncounted(election)) {
+        return "about.not_counted";
+    }
+    if (answer_is(election, "stage", "rejected") || answer_is(election, "stage", "withdrawn")) {
+        return "about.nobody_elected";
+    }
+    return "about.not_elected";
+}
+
 static const char *say_proposal(struct draft *draft, struct answer item)
 {
     const char *member = answer_text(draft->member, "id");
@@ -64,7 +77,7 @@ static const char *say_proposal(struct draft *draft, struct answer item)
             ask(draft, "proposal.get",
                 PARAMS(param_text("id", answer_text(proposal, "attachment.main")),
                        param_flag("brief", true)));
-        kind = words_election_is_uncounted(election) ? "about.not_counted" : "about.not_elected";
+        kind = news_of_candidacy(election);
     }
     const char *title = words_note(draft->scope,
                                    words_name(draft->scope, WORDS_PROPOSAL, id_of(item)),
