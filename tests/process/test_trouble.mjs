@@ -313,3 +313,22 @@ test("a node's certificate that ends soon is renewed", async (t) => {
   await renew();
   await until('the end of the trouble', async () => (await check()).status === 0);
 });
+
+test('a certificate authority that ends soon is replaced', async (t) => {
+  const cluster = await Cluster.start(t, 3, { tls: true });
+  const check = () => cluster.conclave(['status', '--check']);
+  const certs = async (...words) => {
+    const done = await cluster.conclave(['certs', ...words, '--dir', `${cluster.data}/certs`]);
+    assert.equal(done.status, 0, done.error);
+    for (const node of [1, 2, 3]) process.kill(cluster.pid(node), 'SIGHUP');
+  };
+  const replace = async (...more) => {
+    await certs('rotate', ...more);
+    await certs('renew');
+    await certs('retire');
+  };
+  await replace('--days', '3');
+  await until('the advice', async () => /`conclave certs rotate`/.test((await check()).out));
+  await replace();
+  await until('the end of the trouble', async () => (await check()).status === 0);
+});

@@ -144,7 +144,9 @@ static void check_tls(struct search *search, struct answer node)
     uint64_t ca_ms = answer_u64(node, "status.tls.ca_ends");
     uint64_t ends_ms = own_ms < ca_ms ? own_ms : ca_ms;
     if (is_soon(node, ends_ms)) {
-        set_text(add(search, "tls", "tls", node), "time", scope_number(node.scope, ends_ms));
+        json_t *trouble = add(search, "tls", "tls", node);
+        set_text(trouble, "time", scope_number(node.scope, ends_ms));
+        set_text(trouble, "certificate", is_soon(node, ca_ms) ? "ca" : "node");
     }
 }
 

@@ -39,10 +39,12 @@ const char *trouble_words(struct answer trouble)
 {
     struct scope *scope = trouble.scope;
     const char *detail = scope_safe(scope, answer_text(trouble, "detail"));
-    return words_sentences(
-        scope, trouble_title(trouble),
-        detail[0] == '\0' ? "" : words_say(scope, "trouble.detail", "detail", detail),
-        say(trouble, words_id(scope, "trouble.do.", answer_text(trouble, "kind"))));
+    const char *cure = answer_is(trouble, "certificate", "ca") ? "tls_ca"
+                                                               : answer_text(trouble, "kind");
+    return words_sentences(scope, trouble_title(trouble),
+                           detail[0] == '\0' ? ""
+                                             : words_say(scope, "trouble.detail", "detail", detail),
+                           say(trouble, words_id(scope, "trouble.do.", cure)));
 }
 
 struct answer trouble_list_worded(struct answer health)

@@ -151,8 +151,12 @@ static void add_certificate(struct answer list, const struct cluster_view *view)
         const char *text = scope_format(list.scope, "The certificate of %s%s expires in %s.",
                                         node[0] == '\0' ? "the CA" : "node ", node,
                                         phrase_duration(list.scope, left_ms));
-        add(list, "warning", node[0] == '\0' ? NULL : node, text,
-            "conclave certs renew --dir certs", "where the CA's key is");
+        const char *where = "where the CA's key is";
+        if (node[0] == '\0') {
+            add(list, "warning", NULL, text, "conclave certs rotate --dir certs", where);
+        } else {
+            add(list, "warning", node, text, "conclave certs renew --dir certs", where);
+        }
     }
 }
 

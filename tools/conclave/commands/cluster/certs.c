@@ -200,7 +200,9 @@ static int run_renew(struct cli *cli)
 #define AFTER_ROTATE                                                                             \
     "Copy ca.pem to every node and client, and reload the nodes (SIGHUP). Then run `conclave "   \
     "certs renew`, copy the certificates and reload the nodes again. Last, run `conclave certs " \
-    "retire`."
+    "retire`.\n"                                                                                 \
+    "Hosts of `conclave host` issue their own certificates, so copy ca.key to them instead of "  \
+    "running `certs renew`. After each reload there, run `conclave host join --name NAME`."
 
 static int run_rotate(struct cli *cli)
 {
