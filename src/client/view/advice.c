@@ -170,7 +170,8 @@ static void add_version(struct answer list, const struct cluster_view *view)
                                         ", and version %" PRIu64 " is in force.",
                                         rules.most, rules.in_force);
         add(list, "note", NULL, text, "conclave cluster upgrade",
-            "as a chair, or with the power nodes, after a backup");
+            "as a chair, or with the power nodes, after a backup and after upgrading trustees, "
+            "auditors and deploy gates");
     }
 }
 

@@ -37,7 +37,8 @@ void cluster_rules_print(const struct output *output, const struct cluster_view 
     if (rules.least == rules.most && rules.all_up) {
         output_print(output, OUTPUT_NOTICE,
                      "; all nodes support version %" PRIu64
-                     ": upgrade with conclave cluster upgrade\n",
+                     ": upgrade with conclave cluster upgrade\n"
+                     "first upgrade all trustees, auditors and deploy gates\n",
                      rules.most);
         return;
     }

@@ -183,8 +183,9 @@ static int check_version(struct upgrade *upgrade, const char *unit)
         tell(cli, unit,
              scope_format(&cli->scope, "state machine version %" PRIu64 " %s", rules.most,
                           rules.all_up && rules.least == rules.most
-                              ? "is ready. Back up, and raise it with a key that has the power "
-                                "nodes: conclave host upgrade --raise --key FILE"
+                              ? "is ready. First upgrade other machines' trustees, auditors and "
+                                "deploy gates. Then back up, and raise it with a key that has the "
+                                "power nodes: conclave host upgrade --raise --key FILE"
                               : "waits for the other hosts"));
     }
     (void)json_array_append_new(upgrade->versions,
