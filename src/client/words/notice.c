@@ -129,6 +129,22 @@ const char *words_notice_act(struct answer notice, const char *effect)
     return scope_join(scope, " ", by, effect);
 }
 
+/* Returns the notice's effect, without the keys of a node that has joined. Members have nothing to
+ * compare those with. */
+static struct answer shown_effect(struct answer notice)
+{
+    struct answer effect = answer_at(notice, "effect");
+    if (answer_field(effect, "node.join").json == NULL) {
+        return effect;
+    }
+    effect = answer_own(notice.scope, json_deep_copy(effect.json));
+    json_t *body = answer_field(effect, "node.join").json;
+    (void)json_object_del(body, "by");
+    (void)json_object_del(body, "key");
+    (void)json_object_del(body, "token");
+    return effect;
+}
+
 const char *words_notice_for_agent(struct answer notice, struct answer texts)
 {
     const char *by = words_name(notice.scope, WORDS_MEMBER, answer_text(notice, "by"));
@@ -137,10 +153,9 @@ const char *words_notice_for_agent(struct answer notice, struct answer texts)
     const char *reason = answer_text(notice, "reason");
     const char *text = event_words(notice, by, proposal);
     if (text == NULL) {
-        text = words_notice_act(notice,
-                                answer_has(notice, "effect")
-                                    ? words_effect_for_agent(answer_at(notice, "effect"), texts)
-                                    : words_notice_kind(notice));
+        text = words_notice_act(notice, answer_has(notice, "effect")
+                                            ? words_effect_for_agent(shown_effect(notice), texts)
+                                            : words_notice_kind(notice));
         struct answer body = effect_body(notice);
         if (answer_is(body, "reason", reason) || answer_is(body, "why", reason)) {
             return text;

@@ -139,6 +139,11 @@ static void notices_say_who_and_why(void **state)
                            "'effect': {'group.add': {'group': 'g', 'members': ['cy'], 'reason': "
                            "'New'}}}")),
         "ada, by hand with the power group:g, adds cy to the group g (reason: “New”)");
+    assert_string_equal(
+        words_notice(parse("{'kind': 'act', 'by': 'ada', 'power': 'nodes', 'effect': {'node.join': "
+                           "{'by': 'a1', 'key': 'a2', 'proof': 'a3', 'token': 'a4', "
+                           "'peer': 'two', 'role': 'voter'}}}")),
+        "ada, by hand with the power nodes, lets the node at two join with a token (role: voter)");
     assert_string_equal(words_notice(parse("{'kind': 'term', 'effect': {'group.remove': {'group': "
                                            "'council', 'members': ['cy']}}}")),
                         "the term of cy in the group council has ended");
