@@ -451,6 +451,12 @@ static void print_founded(struct cli *cli, const struct host *host, struct answe
         output_print(output, OUTPUT_PLAIN, "\n");
         print_invitation(cli, notes);
     }
+    if (!answer_has(notes, "lost_from") && host->layout->start != NULL) {
+        output_print(output, OUTPUT_PLAIN,
+                     "\nThe nightly backups stay on the hosts. To survive their loss, describe a "
+                     "store with\n`sudo rclone config`, and run `sudo conclave host backup "
+                     "--copy-to REMOTE:PATH`.\n");
+    }
     if (args_given(&cli->args, "also")) {
         return; /* the command uses the token itself */
     }
