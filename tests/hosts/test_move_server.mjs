@@ -56,6 +56,8 @@ async function count() {
 }
 
 async function clearOld() {
+  for (const verb of ['list', 'upgrade'])
+    assert.match(await old.run(`conclave host ${verb}`), /has moved, `conclave host join --name/);
   const { status, error } = await old.attempt('conclave host leave hive --delete');
   assert.notEqual(status, 0);
   assert.match(error, /needed to count board/);

@@ -62,6 +62,9 @@ async function replaceHost(club, number, name) {
   assert.match(removed.error, /trustee.* is needed to count election\.board\.1-vote/);
   await until('the old gateway is silent', async () => !/:443 /.test(await old.run('ss -ltnH')));
   await until('three voters', async () => (await voters(club)) === 3);
+  await until('the old host knows', async () =>
+    /removed[^]*`conclave host leave hive`/.test(await old.run('conclave host list')),
+  );
 
   const refused = await old.attempt('conclave host leave hive --delete');
   assert.match(refused.error, /nothing was stopped or deleted.*election\.board\.1-vote/);

@@ -88,7 +88,9 @@ enum conclave_code copy_check_start(const char *log, struct settings_error *erro
         "%.*s is a copy of the data directory of a node that ran, or that was killed: what the "
         "node acknowledged after the copy was made would be lost. Say when it was made: `conclaved "
         "copied running %.*s` if the node went on after it (it then fetches everything from the "
-        "others), `conclaved copied stopped %.*s` if it had ended for good",
+        "others), `conclaved copied stopped %.*s` if it had ended for good. On one of several "
+        "hosts that `conclave host` runs, move this directory away instead and start the node, "
+        "which joins anew",
         directory_size, log, directory_size, log, directory_size, log);
     return CONCLAVE_CONFIG;
 }

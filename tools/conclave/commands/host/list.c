@@ -29,6 +29,10 @@ static const char *find_health(struct cli *cli, const struct host *host, bool ha
         bool has_trouble = has_backup_failed || answer_count(*troubles, "") > 0 ||
                            !units_is_active(cli, units_of(cli, host->name).node);
         health = has_trouble && strcmp(view.health, "healthy") == 0 ? "degraded" : view.health;
+        if (host->finished &&
+            local_node_is_removed(&view, scope_number(&cli->scope, host->node_id))) {
+            health = "removed";
+        }
     }
     cluster_view_close(&view);
     return health;
@@ -93,9 +97,17 @@ static void print_table(const struct output *output, struct answer list)
                          answer_format(assembly, "not running: {stopped:list}"));
         }
         if (answer_is(assembly, "health", "left")) {
-            output_print(output, OUTPUT_DIM, "%s\n",
-                         answer_format(assembly, "{name}: unless its node was removed, `conclave "
-                                                 "host join --name {name}` starts it again"));
+            output_print(
+                output, OUTPUT_DIM, "%s\n",
+                answer_format(assembly,
+                              "{name}: unless its node was removed or has moved, `conclave "
+                              "host join --name {name}` starts it again"));
+        }
+        if (answer_is(assembly, "health", "removed")) {
+            output_print(output, OUTPUT_NOTICE, "%s\n",
+                         answer_format(assembly,
+                                       "{name}: the cluster no longer lists this node. "
+                                       "`conclave host leave {name}` stops its services"));
         }
         answer_foreach (trouble, assembly, "troubles") {
             health_print(output, trouble);

@@ -105,6 +105,11 @@ int local_node_look(struct cli *cli, struct cluster_view *view)
     return 0;
 }
 
+bool local_node_is_removed(const struct cluster_view *view, const char *id)
+{
+    return view->named && view->leader != SIZE_MAX && find_place(view, id) == SIZE_MAX;
+}
+
 bool local_node_has_copies(const struct cluster_view *view, const char *id)
 {
     for (size_t i = 0; i < view->node_count; i++) {

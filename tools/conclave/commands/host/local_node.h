@@ -29,6 +29,9 @@ local_node_condition local_node_why_needed;
 /* Returns true if the node does not vote, or if the other voters that are ready are a majority. */
 bool local_node_is_spare(const struct cluster_view *view, const char *id);
 
+/* Returns true if the cluster has a leader, and no longer lists the node. */
+bool local_node_is_removed(const struct cluster_view *view, const char *id);
+
 /* Returns true if another voter answers, and has the log. */
 bool local_node_has_copies(const struct cluster_view *view, const char *id);
 

@@ -195,6 +195,25 @@ static int check_version(struct upgrade *upgrade, const char *unit)
     return status;
 }
 
+/* Names the assemblies whose node does not run, as after `apt purge`. Returns their number. */
+static size_t tell_of_stopped(struct cli *cli)
+{
+    struct directory names = assembly_names(cli);
+    size_t count = 0;
+    for (size_t i = 0; i < names.count; i++) {
+        const char *name = names.names[i];
+        if (!units_is_active(cli, units_of(cli, name).node)) {
+            tell(cli, name,
+                 scope_format(&cli->scope,
+                              "its node does not run. Unless it was removed or has moved, "
+                              "`conclave host join --name %s` starts it again",
+                              name));
+            count++;
+        }
+    }
+    return count;
+}
+
 /* Calls `step` for all running units that match the patterns. Returns the first failure. */
 static int for_each_unit(struct upgrade *upgrade, const char *const *patterns,
                          int (*step)(struct upgrade *upgrade, const char *unit))
@@ -232,7 +251,8 @@ int host_run_upgrade(struct cli *cli)
     TRY(for_each_unit(&upgrade, nodes, upgrade_node));
     TRY(for_each_unit(&upgrade, assemblies, renew_files));
     bool has_restarted = json_array_size(upgrade.restarted) > 0;
-    if (!has_restarted) {
+    size_t stopped = tell_of_stopped(cli);
+    if (!has_restarted && stopped == 0) {
         tell(cli, "this machine", "all services run the installed programs");
     }
     TRY(remote_upgrade(cli));
