@@ -156,7 +156,8 @@ enum conclave_code election_can_adopt_policies(const struct workflow *workflow, 
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    /* The adoption has checked the policies only for the group's present number of seats. */
+    /* The adoption has checked the policies only for the group's present number of seats. An
+     * election from before version 6 has not recorded its own, and so never adopts any. */
     *can_adopt = group.seats == election.stake.seats;
     return CONCLAVE_OK;
 }

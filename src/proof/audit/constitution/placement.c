@@ -76,14 +76,17 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
            same_names(audit_file_by(one), audit_file_by(other));
 }
 
-static bool has_seats_of(const struct audit_file *file, const struct audit_election *election)
+/* Returns true if the file has the election's track, and the seats with which it began. */
+static bool suits_election(const struct audit_file *file, const struct audit_authorship *proposal)
 {
+    const struct audit_election *election = &proposal->election;
     const msgpack_object *group = value_get(value_get(file->map, "groups"), election->group->name);
-    return value_u64(value_get(group, "seats"), 0) == election->stake.seat_limit;
+    return audit_file_track(file, slice_of_text(proposal->run.track)) != NULL &&
+           value_u64(value_get(group, "seats"), 0) == election->stake.seat_limit;
 }
 
 /* Returns the file whose policies bind the proposal. From version 7 on, an election without a slate
- * adopts those of each file in which its group still has the same number of seats. */
+ * adopts those of each file that suits it. */
 static const struct audit_file *file_of_policies(const struct audit *audit,
                                                  const struct audit_authorship *proposal)
 {
@@ -92,8 +95,7 @@ static const struct audit_file *file_of_policies(const struct audit *audit,
     }
     const struct audit_file *file = proposal->slate != NULL ? proposal->slate->file
                                                             : audit->constitution.file;
-    while (file->version > proposal->run.file->version &&
-           !has_seats_of(file, &proposal->election)) {
+    while (file->version > proposal->run.file->version && !suits_election(file, proposal)) {
         file = file->earlier;
     }
     return file;

@@ -178,6 +178,17 @@ static void an_election_adopts_a_policy_only_with_its_own_seats(void **state)
     machine_audit_finish(&audited);
 }
 
+static void an_election_outlasts_a_file_that_was_undone_at_once(void **state)
+{
+    static const char changes[] = ELECTION("'approvals':1,'within':86400000");
+    (void)state;
+    const char *id = begin_and_amend(changes);
+    audited_adopt("'groups':{'jury':{'seats':1,'term':31536000000}}");
+    assert_false(is_outdated_by(changes, "said", 2));
+    tracks_expect_steps(&audited, id, "check");
+    machine_audit_finish(&audited);
+}
+
 static void an_election_with_a_slate_adopts_no_policy(void **state)
 {
     static const char changes[] = ELECTION("'approvals':1,'within':86400000");
@@ -202,6 +213,7 @@ int main(void)
         AUDITED_TEST(an_election_is_returned_after_an_amendment),
         AUDITED_TEST(an_election_repeats_its_silence_after_an_amendment_and_an_outage),
         AUDITED_TEST(an_election_adopts_a_policy_only_with_its_own_seats),
+        AUDITED_TEST(an_election_outlasts_a_file_that_was_undone_at_once),
         AUDITED_TEST(an_election_with_a_slate_adopts_no_policy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
