@@ -261,8 +261,8 @@ static void print(struct cli *cli, const struct leaving *leaving, bool has_delet
             host->places.data, host->name);
     }
     output_print(output, OUTPUT_PLAIN,
-                 "If the cluster goes on and still lists this node, a holder of the power nodes "
-                 "removes it:\n  conclave cluster remove %" PRIu64 "\n",
+                 "Unless the node runs on another machine or was removed already, a holder of the "
+                 "power nodes removes it:\n  conclave cluster remove %" PRIu64 "\n",
                  host->node_id);
 }
 
