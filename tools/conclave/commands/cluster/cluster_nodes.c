@@ -23,6 +23,7 @@
 #include "commands/cluster/cluster_upgrade.h"
 #include "commands/cluster/cluster_view.h"
 #include "shell/files/kept_file.h"
+#include "shared/hosts/settings.h"
 #include "shared/session/node_address.h"
 #include "shell/frame/endpoint_kind.h"
 #include "shell/frame/warnings.h"
@@ -350,6 +351,33 @@ static struct answer polls_of_trustee(struct cli *cli, const char *node_id)
     return polls;
 }
 
+/* Warns if members reach the pages by this node's own address, as after a founding without --site.
+ */
+static void warn_of_site(struct cli *cli, const char *node_id)
+{
+    const char *site = answer_text(cli_ask(cli, "cluster.get", NULL, .is_quiet = true), "site");
+    if (site[0] == '\0') {
+        return;
+    }
+    const char *prefix = scope_format(&cli->scope, "%s:", host_site_split(cli, site).name);
+    size_t nodes_there = 0;
+    bool is_there = false;
+    answer_foreach (node, cli_ask(cli, "node.list", NULL, .is_quiet = true), "items") {
+        if (!answer_is(node, "role", "removed") &&
+            strncmp(answer_text(node, "client"), prefix, strlen(prefix)) == 0) {
+            nodes_there++;
+            is_there = is_there || answer_is(node, "id", node_id);
+        }
+    }
+    if (is_there && nodes_there == 1) {
+        warnings_now(cli,
+                     "the site %s is this host's own address, so members lose the pages there, and "
+                     "their votes get no time back. Give that address to another host, or run "
+                     "`conclave cluster describe --site URL`",
+                     scope_safe(&cli->scope, site));
+    }
+}
+
 int cluster_run_remove(struct cli *cli)
 {
     uint64_t id;
@@ -363,6 +391,7 @@ int cluster_run_remove(struct cli *cli)
                      "machine on until then: `conclave host leave` lets its trustee run on",
                      id, words_and(polls));
     }
+    warn_of_site(cli, scope_number(&cli->scope, id));
     TRY(change(cli, "node.remove", NULL, "will be removed", force));
     if (!cli->output.json && !cli->output.quiet) {
         output_words(
