@@ -14,7 +14,7 @@ set(LONG_TESTS
     "web/test_(association|chair|changes|club|constitution|hidden_votes|ids|languages|lost_access|mail_pages|meetings|names|nodes|options)"
     "web/test_(moving|overview|page_bytes|pages|people|plain_words|proxies|rules|rules_kept|sitting|veto|webkit|withheld)"
     "web/test_mailers.*"
-    "hosts/test_(acme|alerts|ansible|archive.*|arm64.*|assemblies|last_copy|mail_programs|move_server|offsite|old_cluster|queues)"
+    "hosts/test_(acme|alerts|ansible|archive.*|arm64.*|assemblies|host_advice|last_copy|mail_programs|move_server|offsite|old_cluster|queues)"
     "hosts/test_(systems_.*|terraform|upgrade_settings)"
     "journeys/test_(lose_a_host_.|move_hosts|quarter|restore_release|upgrade)"
     "containers/test_.*" agents/test_real_clients chaos/test_ends clients/test_lost_host
