@@ -76,6 +76,7 @@
  * 7  outages:
  *    - members' deadlines get back the time of an outage (governance/cluster/pulse.h)
  *    - an election that was not counted votes again on its candidates
+ *    - an election keeps its nominations if an amendment changes only its policy
  *    - a meeting without business can be made up (governance/meeting/make_up.h)
  *    - the trustees of the nodes follow from three nodes to two
  *
