@@ -14,6 +14,7 @@
 #include "governance/member/member_key.h"
 #include "governance/notice/notice.h"
 #include "governance/state/events.h"
+#include "governance/state/head.h"
 #include "governance/workflow/workflow.h"
 
 /* Refuses a cluster.restore that was made for another cluster or another end of the log than this
@@ -80,6 +81,25 @@ enum conclave_code restore_find_code(struct kv_transaction *transaction, struct 
     *is_code = code == CONCLAVE_OK && key.member == member && key.purpose == PURPOSE_CODE &&
                key.ended == MEMBER_KEY_IN_FORCE;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code restore_code_may_sign(struct kv_transaction *transaction,
+                                         const uint8_t *public_key, bool *may)
+{
+    struct access_key key;
+    *may = false;
+    enum conclave_code code = access_key_load(transaction, public_key, &key);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    if (key.purpose != PURPOSE_CODE || key.ended != MEMBER_KEY_IN_FORCE) {
+        return CONCLAVE_OK;
+    }
+    struct machine_head head;
+    struct member owner;
+    TRY(head_load(transaction, &head));
+    TRY(member_load(transaction, key.member, &owner));
+    return restore_may_sign(transaction, &head, &owner, may);
 }
 
 /* Checks that the author may restore, and signed with a key in force. genesis_decode has verified

@@ -16,6 +16,10 @@ enum conclave_code restore_may_sign(struct kv_transaction *transaction,
 enum conclave_code restore_find_code(struct kv_transaction *transaction, struct slice id,
                                      const uint8_t *public_key, bool *is_code) MUST_USE;
 
+/* Sets `may` to whether the key is that of a recovery code in force, whose owner may restore. */
+enum conclave_code restore_code_may_sign(struct kv_transaction *transaction,
+                                         const uint8_t *public_key, bool *may) MUST_USE;
+
 /* Applies cluster.restore. `bytes` is the whole command, [envelope, signature].
  *
  * The cluster gets a new id and new nodes. Members, policies, proposals, polls, ballots, decisions

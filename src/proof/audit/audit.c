@@ -169,6 +169,13 @@ enum conclave_code audit_chair(struct audit *audit, struct slice id,
     return is_code || audit_people_has_key(person, key) ? CONCLAVE_OK : CONCLAVE_KEY_REVOKED;
 }
 
+enum conclave_code audit_code_may_restore(const struct audit *audit,
+                                          const uint8_t key[AUTH_PUBLIC_KEY_BYTES], bool *may)
+{
+    ASSERT(audit != NULL && key != NULL && may != NULL);
+    return audit_replay_code_may_restore(&audit->replay, key, may);
+}
+
 /* --- Commands --- */
 
 enum conclave_code audit_fault_of(const struct audit_case *command, const char *text)

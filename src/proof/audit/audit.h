@@ -191,6 +191,12 @@ enum conclave_code audit_covered(struct audit *audit, struct slice note,
 enum conclave_code audit_chair(struct audit *audit, struct slice id,
                                const uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
 
+/* Sets `may` to whether the recovery code with this key could sign a restore after the entries
+ * that were replayed so far. This is only advice, because it asks the state machine alone. */
+enum conclave_code audit_code_may_restore(const struct audit *audit,
+                                          const uint8_t key[AUTH_PUBLIC_KEY_BYTES], bool *may)
+    MUST_USE;
+
 /* Checks that every decided question was published exactly once. */
 enum conclave_code audit_finish(struct audit *audit) MUST_USE;
 

@@ -368,6 +368,16 @@ enum conclave_code audit_replay_may_restore(const struct audit_replay *replay, s
     return code;
 }
 
+enum conclave_code audit_replay_code_may_restore(const struct audit_replay *replay,
+                                                 const uint8_t *key, bool *may)
+{
+    struct kv_transaction *transaction;
+    TRY(kv_begin(replay->kv, false, &transaction));
+    enum conclave_code code = restore_code_may_sign(transaction, key, may);
+    kv_abort(transaction);
+    return code;
+}
+
 enum conclave_code audit_replay_count(const struct audit_replay *replay, uint64_t *decided)
 {
     struct kv_transaction *transaction;

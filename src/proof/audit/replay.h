@@ -129,6 +129,10 @@ bool audit_replay_has_ended(const struct audit_replay *replay, struct part part)
 enum conclave_code audit_replay_has_code(const struct audit_replay *replay, struct slice id,
                                          const uint8_t *key, bool *has) MUST_USE;
 
+/* Asks the state machine whether the recovery code with this key may sign a restore. */
+enum conclave_code audit_replay_code_may_restore(const struct audit_replay *replay,
+                                                 const uint8_t *key, bool *may) MUST_USE;
+
 /* Asks the state machine whether the member `id` may sign a restore after the last entry. */
 enum conclave_code audit_replay_may_restore(const struct audit_replay *replay, struct slice id,
                                             bool *may) MUST_USE;

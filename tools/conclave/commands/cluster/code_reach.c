@@ -1,8 +1,6 @@
 /* See code_reach.h. */
 #include "commands/cluster/code_reach.h"
 
-#include "commands/proof/backup_access.h"
-
 static bool has_next_part(const struct code_reach *reach)
 {
     return reach->next_part < reach->parts.count; /* the restore itself checks the final part */
@@ -42,20 +40,17 @@ void code_reach_close(struct code_reach *reach)
 /* Notes the part that has just ended, if the code could restore it. */
 static int try_part(struct cli *cli, struct code_reach *reach, struct audit *audit)
 {
-    struct scope scope = {.parent = &cli->scope};
-    struct answer restorers = backup_access_replayed_restorers(&scope, audit);
-    bool has_failed = restorers.json == NULL;
-    if (backup_access_owner(restorers, cli->key.public_key) != NULL) {
+    bool may_restore;
+    enum conclave_code code = audit_code_may_restore(audit, cli->key.public_key, &may_restore);
+    if (code != CONCLAVE_OK) {
+        return cli_error(cli, code, "", "cannot read who may restore the part " BACKUP_PART_NAME,
+                         reach->next_part);
+    }
+    if (may_restore) {
         struct audit_summary summary;
         audit_summary(audit, &summary);
         reach->last_part = reach->next_part;
         reach->last_time_ms = summary.time_ms;
-    }
-    scope_clear(&scope);
-    if (has_failed) {
-        return cli_error(cli, CONCLAVE_INTERNAL, "",
-                         "cannot read who may restore the part " BACKUP_PART_NAME,
-                         reach->next_part);
     }
     return 0;
 }

@@ -119,11 +119,24 @@ static int read_head(struct cli *cli, struct restoring *restoring)
     return cli->scope.failed ? cli_no_memory(cli) : init_check_name(cli, restoring->init.name);
 }
 
+/* Returns the id of the restorer who has this key, or NULL. */
+static const char *owner_of(struct answer restorers, const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
+{
+    answer_foreach (member, restorers, "") {
+        answer_foreach (item, member, "keys") {
+            if (key_answer_is(item, key)) {
+                return answer_text(member, "id");
+            }
+        }
+    }
+    return NULL;
+}
+
 /* Sets cli->author to the restorer who has the recovery code. */
 static int find_owner(struct cli *cli, const struct restoring *restoring, const char *hint)
 {
     struct scope *scope = &cli->scope;
-    const char *owner = backup_access_owner(restoring->access.restorers, cli->key.public_key);
+    const char *owner = owner_of(restoring->access.restorers, cli->key.public_key);
     if (owner == NULL) {
         return cli_error(
             cli, CONCLAVE_NOT_CHAIR,

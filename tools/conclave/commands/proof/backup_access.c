@@ -6,7 +6,6 @@
 #include "common/base/state_version.h"
 #include "common/json/convert.h"
 #include "proof/backup/backup_parts.h"
-#include "shared/keys/key.h"
 #include "shell/files/kept_file.h"
 #include "shell/frame/warnings.h"
 
@@ -37,28 +36,6 @@ struct answer backup_access_restorers(struct source *source)
         }
     }
     return pager.code == CONCLAVE_OK ? all : answer_borrow(all.scope, NULL);
-}
-
-struct answer backup_access_replayed_restorers(struct scope *scope, struct audit *audit)
-{
-    struct replayed replayed = {audit, scope_buffer(scope, LIMIT_FRAME_BYTES)};
-    struct source source = {.context = &replayed, .send = send_query, .scope = scope};
-    if (replayed.answer == NULL) {
-        return answer_borrow(scope, NULL);
-    }
-    return backup_access_restorers(&source);
-}
-
-const char *backup_access_owner(struct answer restorers, const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
-{
-    answer_foreach (member, restorers, "") {
-        answer_foreach (item, member, "keys") {
-            if (key_answer_is(item, key)) {
-                return answer_text(member, "id");
-            }
-        }
-    }
-    return NULL;
 }
 
 bool backup_access_has_mail(struct answer cluster)

@@ -29,12 +29,6 @@ struct backup_access {
 /* Reads all items of cluster.restorers. The result is missing after a failure. */
 struct answer backup_access_restorers(struct source *source) MUST_USE;
 
-/* Like backup_access_restorers, for the state that the auditor has replayed so far. */
-struct answer backup_access_replayed_restorers(struct scope *scope, struct audit *audit) MUST_USE;
-
-/* Returns the id of the restorer who has this key, or NULL. */
-const char *backup_access_owner(struct answer restorers, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
-
 /* Returns whether the assembly sends mail, so that its backups need a private part. `cluster` is
  * the answer of cluster.get. CONCLAVE_HAS_MAIL stands for a relay that only the mailers know. */
 bool backup_access_has_mail(struct answer cluster);
