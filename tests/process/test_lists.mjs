@@ -37,6 +37,15 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
     assert.match((await admitFile(file)).out, /^admitted 0 members; 2 of the list were members already\n/);
   });
 
+  await t.test('a column that comes too late to be read is refused, not left out', async () => {
+    const others = Array.from({ length: 256 }, (_, i) => `remark ${i}`);
+    const file = write('wide.csv', `id,key,${others},weight\nwide,${randomKey()},${others},5\n`);
+    const refused = await admitFile(file);
+    assert.equal(refused.status, 2);
+    assert.match(refused.error, /wide\.csv:1: only the first 256 columns are read/);
+    assert.equal(await countMembers(), 3);
+  });
+
   await t.test('a killed command: the same command admits the remaining members', async () => {
     const rows = Array.from({ length: 3000 }, (_, i) => `m${i},${randomKey()}`);
     const file = write('many.csv', `id,key\n${rows.join('\n')}\n`);

@@ -19,6 +19,16 @@ static bool names_row(const struct list *list, unsigned field)
     return field == 0 || (field != LIST_NO_FIELD && list->fields[field].names_row);
 }
 
+static bool is_too_wide(const struct list *list, const struct csv_row *row)
+{
+    for (size_t i = LIST_COLUMNS_MAX; i < row->count; i++) {
+        if (i == CSV_COLUMNS_MAX || list_field_named(list, csv_field(row, i)) != LIST_NO_FIELD) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Takes the row as the header if it has more known names than any so far. A synonym of the id, such
  * as "user", may be a value, so it counts only beside another known name, or alone in its row. */
 static bool look_for_names(const struct csv_row *row, void *context)
@@ -41,6 +51,7 @@ static bool look_for_names(const struct csv_row *row, void *context)
         table->separator = search->separator;
         table->header_line = row->line;
         table->column_count = count;
+        table->fault = is_too_wide(table->list, row) ? LIST_TOO_WIDE : LIST_VALID;
         for (size_t i = 0; i < count; i++) {
             table->columns[i] =
                 (struct list_column){.title = scope_copy(table->scope, csv_field(row, i)),

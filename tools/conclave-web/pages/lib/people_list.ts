@@ -44,6 +44,7 @@ export const faultOf = ({ fault = 'unreadable', line = 0 }: Reading) =>
       quote: t('Line {line} has a stray quotation mark. Remove it.', { line }),
       unreadable: t('We cannot read this file. Save it as CSV, or paste its cells.'),
       'too-long': t('This list is too long. Invite it in parts.'),
+      'too-wide': t('This list has too many columns. Delete those that you do not need.'),
     }[fault],
   );
 

@@ -14,6 +14,11 @@ void list_report_fault(const struct list_table *table, struct problems *problems
     } else if (table->fault == LIST_TOO_LONG) {
         problems_add(problems, table->fault_line,
                      "the list has more entries than the limit of %zu: divide it", table->rows_max);
+    } else if (table->fault == LIST_TOO_WIDE) {
+        problems_add(problems, table->header_line,
+                     "only the first %u columns are read, and this list needs a later one: delete "
+                     "the columns that you do not need",
+                     LIST_COLUMNS_MAX);
     }
 }
 

@@ -4,6 +4,8 @@
  * tiny entries. The check reads the file piece by piece, counts, and stops at the first limit that
  * is passed. It sees an outline of the text, in which each unit of UTF-16 is one byte.
  * Mistakes of syntax and encoding are left to list_read, which explains them. */
+#include <strings.h>
+
 #include "shell/files/list.h"
 #include "client/list/saved_text.h"
 #include "shell/files/input_file.h"
@@ -86,7 +88,15 @@ struct table {
     uint32_t line;
     uint8_t last; /* the previous byte */
     bool quoted, filled;
+    bool has_cards; /* of vCard, whose entries have many lines */
 };
+
+static bool begins_card(struct slice text)
+{
+    static const char begin[] = "BEGIN:VCARD";
+    return text.size >= strlen(begin) &&
+           strncasecmp((const char *)text.data, begin, strlen(begin)) == 0;
+}
 
 /* Counts the rows of a table and their bytes. A line end within quotes does not end a row. Rows
  * with nothing but separators do not count, because spreadsheets may write a million of them. */
@@ -99,7 +109,7 @@ static void count_csv(struct table *table, struct slice piece, struct bounds *bo
         size += size == 0;
         table->line += byte == '\r' || (byte == '\n' && table->last != '\r');
         table->last = byte;
-        table->quoted = table->quoted != (byte == '"');
+        table->quoted = !table->has_cards && table->quoted != (byte == '"');
         table->row_bytes += size;
         if (ends_line && !table->quoted) {
             table->row_bytes = 0;
@@ -109,7 +119,9 @@ static void count_csv(struct table *table, struct slice piece, struct bounds *bo
             bounds->fault = BOUNDS_TOO_LONG;
         } else if (!table->filled && byte > '"' && byte != ',' && byte != ';' && byte != '|') {
             table->filled = true;
-            if (++table->rows > LIST_ENTRIES_MAX + TITLE_ROWS_MAX) {
+            bool is_entry = !table->has_cards ||
+                            begins_card(slice_of(piece.data + i, piece.size - i));
+            if (is_entry && ++table->rows > LIST_ENTRIES_MAX + TITLE_ROWS_MAX) {
                 bounds->fault = BOUNDS_TOO_MANY_ITEMS;
             }
         }
@@ -119,7 +131,7 @@ static void count_csv(struct table *table, struct slice piece, struct bounds *bo
 static void check_csv_or_json(struct outline *outline, bool is_csv)
 {
     char text[BOUNDS_PROBLEM_BYTES];
-    struct table table = {.line = 1};
+    struct table table = {.line = 1, .has_cards = begins_card(list_trim(unread(outline)))};
     struct bounds bounds;
     bounds_init(&bounds, &list_limits);
     for (; bounds.fault == BOUNDS_KEPT && fill(outline); outline->at = outline->size) {
