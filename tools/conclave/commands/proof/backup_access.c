@@ -78,6 +78,7 @@ static enum private_state read_private(struct backup_access *access,
             scope_format(scope, "cannot be read: %s", kept_file_why(scope, code, file));
         return PRIVATE_DAMAGED;
     }
+    access->is_read = true;
     if (!read_signed(buffer_slice(file), nodes, part) ||
         !answer_is(answer_borrow(scope, parts->head), "cluster",
                    scope_hex(scope, slice_of(part->cluster_id, sizeof part->cluster_id)))) {
@@ -224,7 +225,10 @@ void backup_access_print(struct cli *cli, const struct backup_access *access, js
                                         : "";
         output_print(&cli->output, OUTPUT_PLAIN,
                      "  can be restored by %s\n  private part (mail addresses and logins): %s%s\n",
-                     backup_access_names(access, false), states[access->state], details);
+                     backup_access_names(access, false),
+                     access->state == PRIVATE_DAMAGED && !access->is_read ? access->damage
+                                                                          : states[access->state],
+                     details);
     }
     warn(cli, access);
 }

@@ -22,6 +22,7 @@ struct backup_access {
     bool has_mail;
     enum private_state state;
     const char *path;           /* of the private part; NULL: the backup is one file */
+    bool is_read;               /* false if the file is too large, or cannot be opened */
     const char *damage;         /* with PRIVATE_DAMAGED: what is wrong with that file */
     struct backup_private part; /* from PRIVATE_OUTDATED on */
 };
