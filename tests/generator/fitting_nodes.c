@@ -81,11 +81,15 @@ static bool append_proof(const struct draft *draft, struct buffer *bytes)
 /* Appends a site, or another setting of the hosts. There are few sites, so that some come back. */
 static bool append_setting(struct draft *draft, const char *name, struct buffer *text)
 {
-    static const char *const values[][2] = {
-        {"acme", "it@example.org"},           {"acme_server", "https://acme.example.org/directory"},
-        {"proxies", "10.0.0.0/8,::1"},        {"mail_relay", "smtps://smtp.example.org:465"},
-        {"mail_from", "vote@bücher.example"}, {"mail_reply_to", "board@example.org"},
-        {"mail_zone", "Europe/Berlin"}};
+    static const char *const values[][2] = {{"acme", "it@example.org"},
+                                            {"acme_server", "https://acme.example.org/directory"},
+                                            {"proxies", "10.0.0.0/8,::1"},
+                                            {"mail_relay", "smtps://smtp.example.org:465"},
+                                            {"mail_from", "vote@bücher.example"},
+                                            {"mail_reply_to", "board@example.org"},
+                                            {"mail_zone", "Europe/Berlin"},
+                                            {"mail_texts", "yes"},
+                                            {"mail_defaults", "all"}};
     const bool removes = chance(&draft->random, 30);
     if (same(name, "forget_site") || (same(name, "site") && !removes)) {
         fitting_append(text, "https://vote%u.example.org",

@@ -23,7 +23,11 @@
     F(mail_from, TEXT, OPTIONAL, 0, LIMIT_HOSTING_BYTES, "The sender of mails") \
     F(mail_reply_to, TEXT, OPTIONAL, 0, LIMIT_HOSTING_BYTES, "Where answers to mails go") \
     F(mail_zone, TEXT, OPTIONAL, 0, LIMIT_ZONE_NAME_BYTES, \
-      "The time zone of mails to members who have none")
+      "The time zone of mails to members who have none") \
+    F(mail_texts, TEXT, OPTIONAL, 0, LIMIT_HOSTING_BYTES, \
+      "yes or no: mails carry the texts of proposals. Unless set, only if `reads` is public") \
+    F(mail_defaults, TEXT, OPTIONAL, 0, LIMIT_HOSTING_BYTES, \
+      "few or all: the mails of members who have not chosen. Unless set, all")
 
 #define CLUSTER_SET(F) \
     F(reads, WORD, OPTIONAL, 0, 0, "public or members") \
@@ -71,7 +75,8 @@
           "`former_sites`. A fifth is refused (`limit_reached`) unless `forget_site` removes " \
           "one, which may be the site that this command replaces. A change of the site or of " \
           "these fields gives all members the notice `act`, also without a constitution, " \
-          "except for the first values that a sole member sets.", \
+          "except for the first values that a sole member sets. The last two fields need " \
+          "version 7, under which a new cluster begins with `mail_defaults` few.", \
       .example = "{'name': 'Riverside Garden Club'}") \
     C(cluster_set, CLUSTER_SET, "cluster.set", STATE_VERSION_2, CHAIRS, \
       .summary = "Change the settings of the cluster", \

@@ -214,3 +214,13 @@ bool hosting_is_zone(struct slice text)
     } while (take(&text, "/"));
     return text.size == 0;
 }
+
+bool hosting_is_yes_or_no(struct slice text)
+{
+    return slice_is_text(text, "yes") || slice_is_text(text, "no");
+}
+
+bool hosting_is_few_or_all(struct slice text)
+{
+    return slice_is_text(text, "few") || slice_is_text(text, "all");
+}

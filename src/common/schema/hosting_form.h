@@ -28,4 +28,8 @@ bool hosting_is_networks(struct slice text);
 /* The form of a name in the IANA database of time zones, such as America/Port-au-Prince. */
 bool hosting_is_zone(struct slice text);
 
+/* The values of `mail_texts` and `mail_defaults`. */
+bool hosting_is_yes_or_no(struct slice text);
+bool hosting_is_few_or_all(struct slice text);
+
 #endif

@@ -7,6 +7,7 @@
 #include <sodium.h>
 
 #include "common/base/state_version.h"
+#include "governance/cluster/hosting.h"
 #include "governance/cluster/node_trustees.h"
 #include "governance/decision/in_force.h"
 #include "governance/decision/poll_recent.h"
@@ -206,7 +207,8 @@ static enum conclave_code found_cluster(struct machine_context *context, struct 
     command->author = chair.number;
     context->head.checks_ballots = body->rules >= STATE_VERSION_5;
     TRY(code);
-    return enter_version(context, chair.id, (uint32_t)body->rules);
+    TRY(enter_version(context, chair.id, (uint32_t)body->rules));
+    return hosting_found(context);
 }
 
 enum conclave_code cluster_apply_genesis(struct machine_context *context, struct command *command)

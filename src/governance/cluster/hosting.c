@@ -1,13 +1,16 @@
 /* See hosting.h. */
 #include "governance/cluster/hosting.h"
 
+#include "common/base/state_version.h"
+#include "common/schema/cluster.h"
 #include "common/schema/hosting_form.h"
 #include "governance/cluster/site.h"
 #include "governance/state/labels.h"
 #include "governance/state/query.h"
 #include "governance/trustee/trustee.h"
 
-#define HOSTING_VERSION 1u
+#define HOSTING_VERSION      1u
+#define HOSTING_VERSION_MAIL 2u /* also has MAIL_TEXTS and MAIL_DEFAULTS; only if one is set */
 
 _Static_assert(LIMIT_FORMER_SITES < LABELS_MAX,
                "room for one more site, until the limit is checked");
@@ -21,6 +24,8 @@ enum setting_id {
     MAIL_FROM,
     MAIL_REPLY_TO,
     MAIL_ZONE,
+    MAIL_TEXTS,
+    MAIL_DEFAULTS,
     SETTINGS
 };
 
@@ -39,6 +44,9 @@ static const struct setting {
     [MAIL_FROM] = {FIELD_OF_BODY(mail_from), hosting_is_mail, REFUSAL_MAIL_FORM},
     [MAIL_REPLY_TO] = {FIELD_OF_BODY(mail_reply_to), hosting_is_mail, REFUSAL_MAIL_FORM},
     [MAIL_ZONE] = {FIELD_OF_BODY(mail_zone), hosting_is_zone, REFUSAL_MAIL_ZONE_FORM},
+    [MAIL_TEXTS] = {FIELD_OF_BODY(mail_texts), hosting_is_yes_or_no, REFUSAL_MAIL_TEXTS_FORM},
+    [MAIL_DEFAULTS] = {FIELD_OF_BODY(mail_defaults), hosting_is_few_or_all,
+                       REFUSAL_MAIL_DEFAULTS_FORM},
 };
 
 /* The slices point into the store or into a command. A value that is not set is empty. */
@@ -47,6 +55,11 @@ struct hosting {
     struct slice values[SETTINGS];
     struct labels former_sites; /* the newest first */
 };
+
+static size_t settings_in(uint8_t version)
+{
+    return version == HOSTING_VERSION ? MAIL_TEXTS : SETTINGS;
+}
 
 static enum conclave_code load(struct kv_transaction *transaction, struct hosting *hosting)
 {
@@ -61,12 +74,12 @@ static enum conclave_code load(struct kv_transaction *transaction, struct hostin
     }
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
-    for (size_t i = 0; i < SETTINGS; i++) {
+    for (size_t i = 0; i < settings_in(version); i++) {
         hosting->values[i] = decode_slice(&decoder);
     }
     labels_decode(&decoder, &hosting->former_sites);
-    return decoder_done(&decoder) && version == HOSTING_VERSION &&
-                   hosting->former_sites.count <= LIMIT_FORMER_SITES
+    bool is_known = version == HOSTING_VERSION || version == HOSTING_VERSION_MAIL;
+    return decoder_done(&decoder) && is_known && hosting->former_sites.count <= LIMIT_FORMER_SITES
                ? CONCLAVE_OK
                : CONCLAVE_CORRUPT;
 }
@@ -74,13 +87,25 @@ static enum conclave_code load(struct kv_transaction *transaction, struct hostin
 static enum conclave_code save(struct machine_context *context, const struct hosting *hosting)
 {
     struct key key;
-    struct buffer *record = record_begin(context, HOSTING_VERSION);
-    for (size_t i = 0; i < SETTINGS; i++) {
+    uint8_t version = HOSTING_VERSION;
+    if (hosting->values[MAIL_TEXTS].size > 0 || hosting->values[MAIL_DEFAULTS].size > 0) {
+        version = HOSTING_VERSION_MAIL;
+    }
+    struct buffer *record = record_begin(context, version);
+    for (size_t i = 0; i < settings_in(version); i++) {
         encode_slice(record, hosting->values[i]);
     }
     labels_encode(record, &hosting->former_sites);
     key_begin(&key, KEY_HOSTING);
     return store_put(context->transaction, &key, record);
+}
+
+enum conclave_code hosting_found(struct machine_context *context)
+{
+    if (context->head.state_version < STATE_VERSION_7) {
+        return CONCLAVE_OK;
+    }
+    return save(context, &(struct hosting){.values[MAIL_DEFAULTS] = slice_of_text("few")});
 }
 
 /* What a command does to the settings, in rising order. */

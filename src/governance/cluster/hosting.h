@@ -4,8 +4,13 @@
 #ifndef GOVERNANCE_HOSTING_H
 #define GOVERNANCE_HOSTING_H
 
-#include "common/schema/cluster.h"
 #include "governance/state/context.h"
+
+struct cluster_describe_body;
+
+/* Stores the settings with which a new cluster begins. An upgrade must not call this, because an
+ * existing group keeps its defaults. */
+enum conclave_code hosting_found(struct machine_context *context) MUST_USE;
 
 /* Checks the site and the settings in `body`, and stores the settings. Call it before the site is
  * saved, because the site that `body` replaces becomes a former one. Sets `needs_notice` if members

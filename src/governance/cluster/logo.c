@@ -107,14 +107,25 @@ static enum conclave_code add_notice(struct machine_context *context,
     return code;
 }
 
+static enum conclave_code decode(struct machine_context *context, const struct command *command,
+                                 struct cluster_describe_body *body)
+{
+    if (context->head.state_version < STATE_VERSION_6) {
+        return body_decode_until(context, command, "forget_site", body);
+    }
+    if (context->head.state_version < STATE_VERSION_7) {
+        return body_decode_until(context, command, "mail_texts", body);
+    }
+    return body_decode(context, command, body);
+}
+
 enum conclave_code cluster_apply_describe(struct machine_context *context,
                                           const struct command *command)
 {
     struct cluster_describe_body body = {0};
     const bool has_hosting = context->head.state_version >= STATE_VERSION_6;
     bool needs_notice = false;
-    TRY(has_hosting ? body_decode(context, command, &body)
-                    : body_decode_until(context, command, "forget_site", &body));
+    TRY(decode(context, command, &body));
     if (command->envelope->body->via.map.size == 0) {
         return refuse(context, REFUSAL_DESCRIBE_NOTHING);
     }

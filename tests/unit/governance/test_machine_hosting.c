@@ -213,6 +213,37 @@ static void version_5_has_only_the_site(void **state)
     machine_close(&audited);
 }
 
+static void a_new_group_gets_few_mails(void **state)
+{
+    (void)state;
+    SHOWS("mail_defaults", "'few'");
+    expect_unset("mail_texts");
+    try_values("mail_texts", "mail_texts_form", VALUES("no", "yes", "Yes", "true", "few"), 2);
+    try_values("mail_defaults", "mail_defaults_form", VALUES("few", "all", "none", "yes"), 2);
+    SHOWS("mail_texts", "'yes'");
+    SHOWS("mail_defaults", "'all'");
+    DESCRIBE("ok", "{'mail_texts':'','mail_defaults':'','mail_zone':'UTC'}");
+    expect_unset("mail_defaults");
+    SHOWS("mail_zone", "'UTC'");
+}
+
+static void an_upgraded_group_keeps_its_mails(void **state)
+{
+    (void)state;
+    machine_audit_open(&audited, NULL, 6);
+    DESCRIBE("field_unknown", "{'mail_texts':'yes'}");
+    DESCRIBE("field_unknown", "{'mail_defaults':'few'}");
+    DESCRIBE("ok", "{'mail_zone':'UTC'}");
+    EXPECT("ok", "chair", "cluster.upgrade", "{'rules':7}");
+    expect_unset("mail_defaults");
+    expect_unset("mail_texts");
+    DESCRIBE("ok", "{'mail_defaults':'few'}");
+    SHOWS("mail_defaults", "'few'");
+    SHOWS("mail_zone", "'UTC'");
+    machine_audit_finish(&audited);
+    machine_close(&audited);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -224,6 +255,8 @@ int main(void)
         KEYS_TEST(settings_are_never_withheld),
         cmocka_unit_test(the_founding_leaves_no_notice),
         cmocka_unit_test(version_5_has_only_the_site),
+        KEYS_TEST(a_new_group_gets_few_mails),
+        cmocka_unit_test(an_upgraded_group_keeps_its_mails),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

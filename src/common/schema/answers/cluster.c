@@ -27,7 +27,9 @@ const struct shape shapes_of_cluster[] = {
         MAY("mail_relay", TEXT, "An SMTP relay, or `sendmail`"),
         MAY("mail_from", TEXT, "The sender of mails"),
         MAY("mail_reply_to", TEXT, "Where answers to mails go"),
-        MAY("mail_zone", TEXT, "The time zone of mails to members who have none")),
+        MAY("mail_zone", TEXT, "The time zone of mails to members who have none"),
+        MAY("mail_texts", WORD("yes or no"), "Whether mails carry the texts of proposals"),
+        MAY("mail_defaults", WORD("few or all"), "The mails of members who have not chosen")),
 
     ANSWER("cluster.get",
         STATE_INDEX,

@@ -31,6 +31,12 @@ const struct args_option cluster_describe_options[] = {
     {.name = "mail-zone",
      .argument = "ZONE",
      .help = "The time zone of mails to members who have none"},
+    {.name = "mail-texts",
+     .argument = "yes|no",
+     .help = "Whether mails to joined members carry the texts of proposals"},
+    {.name = "mail-defaults",
+     .argument = "few|all",
+     .help = "Which mails a member gets who has not chosen"},
     ARGS_END};
 
 static const struct setting {
@@ -47,6 +53,8 @@ static const struct setting {
     {"mail-from", "mail_from", "mail sender", STATE_VERSION_6, false},
     {"mail-reply-to", "mail_reply_to", "mail reply-to", STATE_VERSION_6, false},
     {"mail-zone", "mail_zone", "mail zone", STATE_VERSION_6, false},
+    {"mail-texts", "mail_texts", "mail texts", STATE_VERSION_7, false},
+    {"mail-defaults", "mail_defaults", "mail defaults", STATE_VERSION_7, false},
 };
 
 #define SETTINGS (sizeof settings / sizeof *settings)

@@ -387,6 +387,9 @@ static int found(struct cli *cli, struct founding *founding, bool is_begun)
     TRY(founding->backup == NULL ? host_parts_check(cli, host) : host_parts_check_early(cli, host));
     if (host_mail_is_given(cli)) {
         TRY(host_mail_read(cli, answer_borrow(&cli->scope, NULL), &founding->mail));
+        if (founding->backup == NULL) {
+            TRY(host_mail_ask_texts(cli, &founding->mail));
+        }
         TRY(host_mail_read_secrets(cli, &founding->mail));
         TRY(host_mail_test(cli, host, &founding->mail));
     }

@@ -73,6 +73,9 @@
         {.name = "zone",                                                                     \
          .argument = "ZONE",                                                                 \
          .help = "The time zone of mails to members who have none"},                         \
+        {.name = "mail-texts",                                                               \
+         .argument = "yes|no",                                                               \
+         .help = "Whether mails carry the texts of proposals (default: ask)"},               \
     {                                                                                        \
         .name = "mail", .argument = "ADDRESS",                                               \
         .help = "Your address, for the test mail (default: --from) and all alerts; or none"  \

@@ -21,6 +21,7 @@
 #include "common/schema/hosting_form.h"
 #include "shared/keys/passphrase.h"
 #include "shared/session/session.h"
+#include "shell/terminal/prompt.h"
 
 static const struct setting {
     const char *option, *field;
@@ -32,6 +33,7 @@ static const struct setting {
     {"from", "mail_from", hosting_is_mail, "a mail address"},
     {"reply-to", "mail_reply_to", hosting_is_mail, "a mail address"},
     {"zone", "mail_zone", hosting_is_zone, "a time zone such as Europe/Berlin"},
+    {"mail-texts", "mail_texts", hosting_is_yes_or_no, "yes or no"},
 };
 
 #define SETTINGS (sizeof settings / sizeof *settings)
@@ -40,8 +42,9 @@ static const struct setting {
 
 bool host_mail_is_given(const struct cli *cli)
 {
-    static const char *const options[] = {"relay", "from",        "reply-to",   "zone",
-                                          "mail",  "relay-login", "relay-user", "relay-ca"};
+    static const char *const options[] = {"relay",      "from",     "reply-to",
+                                          "zone",       "mail",     "relay-login",
+                                          "relay-user", "relay-ca", "mail-texts"};
     bool is_given = false;
     for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
         is_given = is_given || args_given(&cli->args, options[i]);
@@ -121,6 +124,22 @@ int host_mail_read_secrets(struct cli *cli, struct host_mail *mail)
     return is_valid ? 0
                     : cli_usage(cli, "the relay's login must be one line USER:PASSWORD in UTF-8, "
                                      "and its CA must be PEM");
+}
+
+int host_mail_ask_texts(struct cli *cli, struct host_mail *mail)
+{
+    if (args_given(&cli->args, "mail-texts") || cli->output.json || !isatty(STDIN_FILENO)) {
+        return 0;
+    }
+    output_words(&cli->output, 0,
+                 "Mails can carry the texts of proposals and comments, so that members need not "
+                 "open the pages to read them. The mail providers can then read them too.");
+    bool agrees = prompt_agrees(&cli->output, "Put these texts into mails? [y/N]: ");
+    if (json_object_set_new(mail->settings.json, "mail_texts",
+                            json_string(agrees ? "yes" : "no")) != 0) {
+        return cli_no_memory(cli);
+    }
+    return 0;
 }
 
 /* --- The test mail --- */
@@ -274,6 +293,10 @@ static int turn_on(struct cli *cli, struct host *host, struct answer cluster,
     struct storage storage = {.host = host, .mail = mail};
     const char *member = NULL;
     TRY(host_mail_read(cli, cluster, mail));
+    if (!answer_has(cluster, "mail_relay") && !answer_has(cluster, "mail_texts") &&
+        answer_u64(cluster, "rules") >= STATE_VERSION_7) {
+        TRY(host_mail_ask_texts(cli, mail));
+    }
     bool has_new_settings = answer_count(mail->settings, "") > 0;
     TRY(has_new_settings ? prepare_change(cli, cluster) : 0);
     if (has_new_settings || args_given(&cli->args, "key")) {

@@ -27,6 +27,10 @@ int host_mail_read(struct cli *cli, struct answer cluster, struct host_mail *mai
 /* Replaces the login and the CA by those of the options. May ask at the terminal. */
 int host_mail_read_secrets(struct cli *cli, struct host_mail *mail) MUST_USE;
 
+/* Asks at the terminal whether mails carry texts, unless --mail-texts is given. Without a terminal
+ * the setting stays unset, so the mails of a private group carry none. */
+int host_mail_ask_texts(struct cli *cli, struct host_mail *mail) MUST_USE;
+
 /* Sends the test mail (mail_trial.h), and says so. */
 int host_mail_test(struct cli *cli, const struct host *host, const struct host_mail *mail) MUST_USE;
 
