@@ -4,6 +4,7 @@
 #include "clauses/elections.h"
 #include "client/words/effect.h"
 #include "client/words/election.h"
+#include "client/words/account.h"
 #include "client/words/outcome.h"
 
 #define FIRST  "election.board.1"
@@ -113,9 +114,9 @@ STORY(winners_are_too_few_so_an_appointee_stays)
 /* Expects the line of a result in mail and chat. */
 static void expect_announced(const char *poll, const char *expected)
 {
-    assert_string_equal(
-        answer_text(words_poll_outcomes(stage_ask("poll.get", "{'id':'%s'}", poll)), "0"),
-        expected);
+    struct answer ended = stage_ask("poll.get", "{'id':'%s'}", poll);
+    struct account account = account_of(ended, answer_at(ended, "questions.0"), WORDS_TITLES);
+    assert_string_equal(words_capital(ended.scope, account_outcome(&account)), expected);
 }
 
 STORY(winners_of_a_seat_that_is_gone_are_not_announced)

@@ -106,12 +106,13 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
         "## Attendance\n\n4 of 5 attended.\n\n- ann\n- bob (until 19:00)\n- cy\n- dee (from "
         "18:03)\n",
         "## Agenda\n\n1. Welcome\n",
-        "### Keep bees\n\nMoved by cy, seconded by dee.\n\n> We keep two hives.\n",
-        "- **18:00** The debate began.\n", "- **18:02** Amendment “Three hives”: passed.\n",
+        "### Keep bees (as amended)\n\nMoved by cy, seconded by dee.\n",
+        "Its final wording:\n\n> We keep three hives.\n", "- **18:00** The debate began.\n",
+        "- **18:02** Amendment “Three hives”: passed.\n", "> We keep two hives.\n",
         "> We keep three hives.\n", "Yes 2, no 1, abstentions 0.",
-        "- **18:27** Vote on the motion as amended: passed.\n", "> We keep three hives.\n",
-        "Yes 3, no 0, abstentions 1.", "**Adopted, and in force since 18:32.**\n",
-        "### Paint the gate\n", "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n",
+        "- **18:27** Vote on the motion as amended: passed.\n", "Yes 3, no 0, abstentions 1.",
+        "**Adopted, and in force since 18:32.**\n", "### Paint the gate\n",
+        "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n",
         "## Notes\n\n- **18:03** bob\n\n  > Thanks to ann.\n");
     EXPECT("### Paint the gate\n", "Amendment “Red”: not put to a vote.", "Moved by ann.");
 
@@ -183,7 +184,8 @@ static void texts_of_members_stay_texts(void **state)
     move("bees", "'title':'<b>*Bees*</b>','body':'# Adopted\\n\\n[pay](http://x.example)<script>'");
     sittings_run_until(FIRST);
     write_minutes(0, meeting_minutes_write_markdown);
-    EXPECT("### \\<b\\>\\*Bees\\*\\</b\\>\n", "> \\# Adopted\n", "> \\[pay\\]", "\\<script\\>");
+    EXPECT("### \\<b\\>\\*Bees\\*\\</b\\>\n", "> **Adopted**\n", "> pay (http&#58;//x.example)",
+           "\\<script\\>");
     write_minutes(0, meeting_minutes_write_html);
     EXPECT("&lt;b&gt;*Bees*&lt;/b&gt;", "&lt;script&gt;", "</html>\n");
     assert_null(strstr(text, "<script"));

@@ -101,9 +101,10 @@ static void a_week_of_decisions(void **state)
     admit_members();
     decide_two_proposals();
     json_t *report = make_week();
-    machine_expect_at(report, "decided.0.arithmetic",
-                      "['4 of 4 voted (100 %%), quorum of 2 met', "
-                      "'3 of 4 in favour, 3 needed']");
+    machine_expect_at(
+        report, "decided.0.arithmetic",
+        "['yes 3, no 1, abstentions 0', '4 of 4 voted (100 %%), quorum of 2 met', "
+        "'3 of 4 in favour, 3 needed', 'closed early by chair, 13 d 14 h before its end']");
     machine_expect_at(report, "decided.0.voted", "4");
     machine_expect_at(report, "decided.0.of", "4");
     machine_expect_at(report, "superseded.0.id", "'one/q'");

@@ -10,6 +10,7 @@ const struct shape shapes_of_tallies[] = {
         F("poll", ID, ""),
         F("state", WORD("open, closed or cancelled"), ""),
         F("closed_early", NULLABLE(NAMED("closed_early")), ""),
+        ALL_OF("matter"),
         F("questions", LIST(NAMED("tally")), ""),
         WORDS("poll_words")),
     SHAPE("tally", "The tally of one question. Only one with options has them and a result.",

@@ -205,6 +205,8 @@ const struct shape shapes_of_teamwork[] = {
         MAY("state", TEXT, "For `meeting`: expected or attended. For `task`: doing, unless it is "
             "late. For `stuck`: author, or for a manager repeatable or orphaned"),
         MAY("later", LIST(TIME), "For `meeting`: further occurrences whose notice is due"),
+        MAY("straw", FLAG, "For a poll: it decides nothing"),
+        ALL_OF("matter"),
         MAY("lost_from", TIME, "For `restored`"), MAY("lost_until", TIME, ""), WORDS("todo_words")),
 
     END_OF_SHAPES

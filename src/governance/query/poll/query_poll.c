@@ -11,6 +11,8 @@
 #include "governance/query/poll/query_contest.h"
 #include "governance/query/poll/query_hidden.h"
 #include "governance/query/poll/query_note.h"
+#include "governance/query/poll/query_represented.h"
+#include "governance/query/proposal/query_matter.h"
 #include "governance/query/query_member.h"
 #include "governance/run/slate.h"
 #include "governance/state/head.h"
@@ -109,6 +111,7 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     }
     pair_string_or_nil(buffer, "category", poll->category);
     query_write_binding(buffer, poll);
+    TRY(query_write_poll_matter(query, buffer, poll));
     codec_write_text(buffer, "asked");
     if (poll->has_asked) {
         codec_write_bytes(buffer, slice_of(poll->asked, sizeof poll->asked));
@@ -512,9 +515,10 @@ static enum conclave_code add_one_voter(const struct query *query, const struct 
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = write_voter(query, &page->item, poll, &voter);
-    (void)(code == CONCLAVE_OK && page_claim_item(page));
-    return code;
+    TRY(write_voter(query, &page->item, poll, &voter));
+    TRY(query_write_represented(query, &page->item, poll, member));
+    (void)page_claim_item(page);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_poll_roll(const struct query *query)

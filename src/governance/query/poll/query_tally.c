@@ -9,6 +9,7 @@
 #include "governance/query/poll/query_contest.h"
 #include "governance/query/poll/query_note.h"
 #include "governance/query/poll/query_poll.h"
+#include "governance/query/proposal/query_matter.h"
 #include "governance/query/proposal/query_run.h"
 #include "governance/query/proposal/query_standing.h"
 #include "governance/workflow/attached/option.h"
@@ -318,6 +319,7 @@ static enum conclave_code write_tallies(const struct query *query,
     pair_string(query->answer, "poll", poll->id);
     pair_text(query->answer, "state", poll_state_name(poll->state));
     query_write_early(query->answer, poll);
+    TRY(query_write_poll_matter(query, query->answer, poll));
     codec_write_text(query->answer, "questions");
     codec_write_array(query->answer, count);
     for (uint32_t i = first; i < first + count; i++) {

@@ -6,6 +6,7 @@
 #include "governance/proposal/standing.h"
 #include "governance/proposal/unvoted.h"
 #include "governance/query/proposal/query_attached.h"
+#include "governance/query/proposal/query_matter.h"
 #include "governance/query/proposal/query_run.h"
 #include "governance/query/proposal/query_standing.h"
 #include "governance/query/proposal/underway.h"
@@ -50,6 +51,7 @@ static enum conclave_code write_pairs(const struct query *query, struct reviewer
     codec_write_text(buffer, "effects");
     effects_write(buffer, effects);
     pair_string_or_nil(buffer, "member", revision.member);
+    TRY(query_write_matter(query, buffer, proposal, proposal->revision));
     TRY(query_write_standing(query, buffer, proposal));
     TRY(election_write(query->transaction, proposal->number, buffer));
     TRY(attached_write(query, proposal, buffer));

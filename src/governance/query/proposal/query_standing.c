@@ -42,6 +42,8 @@ enum conclave_code query_write_standing(const struct query *query, struct buffer
     if (!standing_has_decision(&standing)) {
         pair_u64(buffer, "enacted", standing.enacted_ms);
         pair_u64(buffer, "enacted_index", standing.enacted_index);
+    } else if (standing.enacted_index != 0) {
+        pair_u64(buffer, "since", standing.enacted_ms);
     }
     codec_map_end(map);
     return CONCLAVE_OK;

@@ -14,6 +14,7 @@
 #include "common/schema/todo.h"
 #include "governance/member/member.h"
 #include "governance/query/query_member.h"
+#include "governance/query/proposal/query_matter.h"
 #include "governance/query/todo/todo.h"
 #include "governance/state/head.h"
 #include "governance/state/outage.h"
@@ -217,6 +218,11 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
         for (uint32_t i = 0; i < item->later_count; i++) {
             codec_write_u64(&list->items, item->later_ms[i]);
         }
+    }
+    if (item->poll != NULL && poll_is_straw(item->poll)) {
+        pair_bool(&list->items, "straw", true);
+    } else if (item->poll != NULL) {
+        TRY(query_write_poll_matter(todo->query, &list->items, item->poll));
     }
     if (item->outage != NULL) {
         TRY(outage_write(todo->query, item->outage, &list->items));

@@ -33,6 +33,7 @@
 
 struct member;
 struct outage;
+struct poll;
 struct todo_list;
 
 /* The member whose list is made. */
@@ -57,6 +58,7 @@ struct todo_waiting {
     uint32_t from;               /* number of the member who caused it; 0: the cluster or a chair */
     uint64_t since_ms;           /* when the item became pending */
     uint64_t due_ms;             /* its deadline; 0: none */
+    const struct poll *poll;     /* only for items about a poll */
     const struct outage *outage; /* only for `restored` */
     const uint64_t *later_ms;    /* only for `meeting`: the beginnings of further occurrences */
     uint32_t later_count;

@@ -100,6 +100,7 @@ static enum conclave_code add_if_short(const struct todo *todo, const struct pol
                                                  .id = poll->id,
                                                  .title = poll->title,
                                                  .detail = detail,
+                                                 .poll = poll,
                                                  .since_ms = warn_from_ms(poll),
                                                  .due_ms = poll->closes_at_ms});
 }
@@ -132,10 +133,15 @@ static enum conclave_code add_poll(const struct todo *todo, struct open_polls *p
         return CONCLAVE_OK;
     }
     TRY(open_polls_waits(polls, &waits));
+    /* The head says neither whether the poll binds, nor which proposal it is about. */
+    if (waits && (todo->has_constitution || poll->author.size == 0)) {
+        TRY(poll_load(todo->query->transaction, poll->number, polls->poll));
+    }
     if (waits) {
         TRY(todo_add(todo, &(struct todo_waiting){.kind = revises ? "reconsider" : "vote",
                                                   .id = poll->id,
                                                   .title = poll->title,
+                                                  .poll = poll,
                                                   .since_ms = revises ? poll->hidden.ready_at_ms
                                                                       : poll->opened_at_ms,
                                                   .due_ms = poll->closes_at_ms}));

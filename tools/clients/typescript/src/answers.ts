@@ -1159,6 +1159,10 @@ export type ClusterGetAnswer = {
   mail_reply_to?: string;
   /** The time zone of mails to members who have none */
   mail_zone?: string;
+  /** Whether mails carry the texts of proposals */
+  mail_texts?: 'yes' | 'no';
+  /** The mails of members who have not chosen */
+  mail_defaults?: 'few' | 'all';
   cluster: Hex;
   created: Time;
   chair: string;
@@ -1905,6 +1909,10 @@ export type TallyAnswer = {
   poll: string;
   state: 'open' | 'closed' | 'cancelled';
   closed_early: ClosedEarly | null;
+  /** An amendment has written the text, and has left the title */
+  amended?: boolean;
+  /** The applicant, or the member whom its fixed effects concern */
+  about?: string;
   questions: Array<Tally>;
   /** With the parameter `words` */
   words?: PollWords;
@@ -2012,6 +2020,10 @@ export type ProposalGetAnswer = {
   index: Integer;
   time: Time;
   revised: Time;
+  /** An amendment has written the text, and has left the title */
+  amended?: boolean;
+  /** The applicant, or the member whom its fixed effects concern */
+  about?: string;
   /** The latest one */
   poll: string | null;
   /** The commands that run when it is enacted */
@@ -2328,7 +2340,11 @@ export type ReportDecision = {
   tie?: string;
   /** If the question has options */
   winners?: Array<string>;
-  /** Likewise; empty unless the method is stv */
+  /** Likewise, their titles */
+  chosen?: Array<string>;
+  /** The outcome in words, if it has passed but has not taken effect */
+  verdict?: string;
+  /** With options; empty unless the method is stv */
   stages?: Array<string>;
   /** Who could vote, unless it is imported */
   roll_groups?: Array<{
@@ -2899,8 +2915,15 @@ export type MinutesEntry = {
   time: number;
   clock: string;
   text: string;
-  /** The lines of a member's text */
+  /** The lines of a member's text. For a change, only the new passage */
   quote: Array<string>;
+  /** For a change */
+  quote_label?: string;
+  /** For a change: the lines of the old passage */
+  struck?: Array<string>;
+  struck_label?: string;
+  /** For a vote on a proposal that is no motion: its text, in Markdown */
+  wording?: string;
   /** Effects, movers and figures */
   lines: Array<string>;
 };
@@ -2910,8 +2933,12 @@ export type MinutesMotion = {
   title: string;
   /** Who moved and seconded it */
   movers: string;
-  /** The lines of its text */
+  /** The first lines of `wording` */
   quote: Array<string>;
+  /** Its whole text at the end of this occurrence, in Markdown */
+  wording: string;
+  /** Says that the text is not the one that was moved, or is empty */
+  wording_label: string;
   /** Its effects */
   lines: Array<string>;
   /** Its debate, amendments and votes */
@@ -3331,6 +3358,10 @@ export type ClusterDescribeBody = {
   mail_reply_to?: string;
   /** The time zone of mails to members who have none */
   mail_zone?: string;
+  /** yes or no: mails carry the texts of proposals. Unless set, only if `reads` is public */
+  mail_texts?: string;
+  /** few or all: the mails of members who have not chosen. Unless set, all */
+  mail_defaults?: string;
 };
 
 /** Change the settings of the cluster */
@@ -7718,6 +7749,10 @@ export type ClusterDescribeQuoted = {
   mail_reply_to?: string;
   /** The time zone of mails to members who have none */
   mail_zone?: string;
+  /** yes or no: mails carry the texts of proposals. Unless set, only if `reads` is public */
+  mail_texts?: string;
+  /** few or all: the mails of members who have not chosen. Unless set, all */
+  mail_defaults?: string;
 };
 
 export type ClusterUpgradeQuoted = {
@@ -8280,6 +8315,16 @@ export type TallyWords = {
   veto_warning: string;
   outcome: string;
   reason: string;
+  /** What must stand beside its title, such as `As amended` */
+  notes?: string;
+  /** Once it has ended: the result in a few words */
+  summary?: string;
+  /** The names of the options that won */
+  chosen?: Array<string>;
+  /** When it came into force. Lists may lack it */
+  since?: Time;
+  /** For the options whose titles do not tell them apart */
+  names?: Record<string, string>;
   explanation: Array<string>;
   stages: Array<string>;
   /** What each option has achieved, such as `won` */
@@ -8638,6 +8683,10 @@ export type Poll = {
   overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
+  /** An amendment has written the text, and has left the title */
+  amended?: boolean;
+  /** The applicant, or the member whom its fixed effects concern */
+  about?: string;
   asked: Hex | null;
   restored?: RestoredPoll;
   /** Only for a sealed or secret poll */
@@ -8704,6 +8753,10 @@ export type PollSummary = {
   overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
+  /** An amendment has written the text, and has left the title */
+  amended?: boolean;
+  /** The applicant, or the member whom its fixed effects concern */
+  about?: string;
   asked: Hex | null;
   restored?: RestoredPoll;
   /** Only for a sealed or secret poll */
@@ -8724,6 +8777,10 @@ export type Voter = {
   voted: boolean;
   /** The refusal that made a hidden ballot void; with `voted` a revision */
   void?: string;
+  /** With `member`, in an open poll: up to 100 who have delegated to the voter, and have not voted */
+  represents?: Array<string>;
+  /** There may be others */
+  represents_more?: boolean;
   carried_by: string | null;
   not_carried: 'no_ballot' | 'not_on_roll' | 'circle' | 'too_far' | 'revoked' | null;
 };
@@ -8789,6 +8846,8 @@ export type Standing = {
   enacted?: Time;
   /** The log entry that enacted it, likewise */
   enacted_index?: Integer;
+  /** When it was enacted after its vote, under a constitution */
+  since?: Time;
   /** A proposal */
   superseded_by: string | null;
   /** The latest failed attempt against it: a proposal or `poll/question` */
@@ -9002,6 +9061,10 @@ export type Proposal = {
   index: Integer;
   time: Time;
   revised: Time;
+  /** An amendment has written the text, and has left the title */
+  amended?: boolean;
+  /** The applicant, or the member whom its fixed effects concern */
+  about?: string;
   /** The latest one */
   poll: string | null;
   /** The commands that run when it is enacted */
@@ -9203,6 +9266,12 @@ export type TodoItem = {
   state?: string;
   /** For `meeting`: further occurrences whose notice is due */
   later?: Array<Time>;
+  /** For a poll: it decides nothing */
+  straw?: boolean;
+  /** An amendment has written the text, and has left the title */
+  amended?: boolean;
+  /** The applicant, or the member whom its fixed effects concern */
+  about?: string;
   /** For `restored` */
   lost_from?: Time;
   lost_until?: Time;
@@ -9492,6 +9561,10 @@ export type Hosting = {
   mail_reply_to?: string;
   /** The time zone of mails to members who have none */
   mail_zone?: string;
+  /** Whether mails carry the texts of proposals */
+  mail_texts?: 'yes' | 'no';
+  /** The mails of members who have not chosen */
+  mail_defaults?: 'few' | 'all';
 };
 
 export type Restorer = {
@@ -9600,6 +9673,14 @@ export type Binding = {
   overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
+};
+
+/** What the title of a proposal or of its vote does not say. Show it too. */
+export type Matter = {
+  /** An amendment has written the text, and has left the title */
+  amended?: boolean;
+  /** The applicant, or the member whom its fixed effects concern */
+  about?: string;
 };
 
 export type FoundTexts = {
@@ -9771,7 +9852,7 @@ export type PeopleRow = {
 export type PeopleReading = {
   /** The file in UTF-8 */
   text?: string;
-  fault?: 'quote' | 'unreadable' | 'too-long';
+  fault?: 'quote' | 'unreadable' | 'too-long' | 'too-wide';
   /** Of the fault */
   line?: number;
   readings?: Array<{

@@ -126,14 +126,16 @@ ClusterGetAnswer = TypedDict("ClusterGetAnswer", {"index": Integer, "name": str,
     "logo": NotRequired[Hex], "site": NotRequired[str], "former_sites": NotRequired[list[str]],
     "acme": NotRequired[str], "acme_server": NotRequired[str], "proxies": NotRequired[str],
     "mail_relay": NotRequired[str], "mail_from": NotRequired[str],
-    "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str], "cluster": Hex,
-    "created": Time, "chair": str, "reads": Literal["public", "members"], "auto_replace_s": Integer,
-    "ballot_checks": Literal["every_node", "receiver"], "confirm_joins": bool,
-    "confirm_joins_off_by": NotRequired[str], "way_back": NotRequired[WayBack],
-    "constitution": Optional[ClusterGetAnswer_Constitution], "words": NotRequired[ClusterWords],
-    "archive_before": Integer, "nodes": list[tuple[Integer, str, str, Optional[Hex]]],
-    "digest": Hex, "time": Time, "rules": Integer, "notices": ClusterGetAnswer_Notices,
-    "counts": ClusterCounts, "restored": Optional[ClusterGetAnswer_Restored]})
+    "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str],
+    "mail_texts": NotRequired[Literal["yes", "no"]], "mail_defaults": NotRequired[Literal["few",
+    "all"]], "cluster": Hex, "created": Time, "chair": str, "reads": Literal["public", "members"],
+    "auto_replace_s": Integer, "ballot_checks": Literal["every_node", "receiver"],
+    "confirm_joins": bool, "confirm_joins_off_by": NotRequired[str],
+    "way_back": NotRequired[WayBack], "constitution": Optional[ClusterGetAnswer_Constitution],
+    "words": NotRequired[ClusterWords], "archive_before": Integer, "nodes": list[tuple[Integer, str,
+    str, Optional[Hex]]], "digest": Hex, "time": Time, "rules": Integer,
+    "notices": ClusterGetAnswer_Notices, "counts": ClusterCounts,
+    "restored": Optional[ClusterGetAnswer_Restored]})
 CommentCountAnswer = TypedDict("CommentCountAnswer", {"index": Integer, "comments": Integer,
     "hidden": Integer, "questions": Integer, "concerns": Integer})
 CommentGetAnswer_Resolved = TypedDict("CommentGetAnswer_Resolved", {"by": str, "time": Time})
@@ -771,7 +773,8 @@ ClusterDescribeQuoted = TypedDict("ClusterDescribeQuoted", {"name": NotRequired[
     "logo": NotRequired[Hex], "site": NotRequired[str], "forget_site": NotRequired[str],
     "acme": NotRequired[str], "acme_server": NotRequired[str], "proxies": NotRequired[str],
     "mail_relay": NotRequired[str], "mail_from": NotRequired[str],
-    "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str]})
+    "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str],
+    "mail_texts": NotRequired[str], "mail_defaults": NotRequired[str]})
 ClusterUpgradeQuoted = TypedDict("ClusterUpgradeQuoted", {"rules": Integer})
 PollExtendQuoted = TypedDict("PollExtendQuoted", {"id": str, "closes_at": Time,
     "reason": NotRequired[str]})
@@ -950,9 +953,11 @@ Count = TypedDict("Count", {"winners": list[str], "sure": list[str], "leading": 
     "valid": NotRequired[Integer], "quota": NotRequired[Integer],
     "stages": NotRequired[list[Stage]]})
 TallyWords = TypedDict("TallyWords", {"rule": list[str], "veto_warning": str, "outcome": str,
-    "reason": str, "explanation": list[str], "stages": list[str], "marks": dict[str, str],
-    "needed": str, "conditions": NotRequired[list[str]], "vetoes": str, "experts": str,
-    "effects": list[str], "option_effects": NotRequired[dict[str, list[str]]]})
+    "reason": str, "notes": NotRequired[str], "summary": NotRequired[str],
+    "chosen": NotRequired[list[str]], "since": NotRequired[Time], "names": NotRequired[dict[str,
+    str]], "explanation": list[str], "stages": list[str], "marks": dict[str, str], "needed": str,
+    "conditions": NotRequired[list[str]], "vetoes": str, "experts": str, "effects": list[str],
+    "option_effects": NotRequired[dict[str, list[str]]]})
 Tally = TypedDict("Tally", {"question": str, "title": str, "proposal": Optional[str],
     "proposal_revision": Integer, "policy": str, "policy_version": Integer, "method": Method,
     "rule": PolicyMap, "ballots": Integer, "answers": Integer, "yes": Votes, "no": Votes,
@@ -1037,12 +1042,12 @@ Poll = TypedDict("Poll", {"applied": Integer, "id": str, "number": Integer, "tit
     "voted": Integer, "quorum_missing": Integer, "roll_number": Integer, "electorate": list[str],
     "imported": Optional[PollOpenQuoted_Imported], "category": Optional[str],
     "constitution": NotRequired[Integer], "straw": NotRequired[bool],
-    "overruled": NotRequired[bool], "call": NotRequired[Integer], "asked": Optional[Hex],
-    "restored": NotRequired[RestoredPoll], "hidden": NotRequired[Hidden],
-    "words": NotRequired[PollWords], "delegation": Optional[Delegations],
-    "recused": NotRequired[str], "casting": NotRequired[bool], "description": NotRequired[str],
-    "extend_until": NotRequired[Time], "extensions": NotRequired[list[Extension]],
-    "questions": list[Tally]})
+    "overruled": NotRequired[bool], "call": NotRequired[Integer], "amended": NotRequired[bool],
+    "about": NotRequired[str], "asked": Optional[Hex], "restored": NotRequired[RestoredPoll],
+    "hidden": NotRequired[Hidden], "words": NotRequired[PollWords],
+    "delegation": Optional[Delegations], "recused": NotRequired[str], "casting": NotRequired[bool],
+    "description": NotRequired[str], "extend_until": NotRequired[Time],
+    "extensions": NotRequired[list[Extension]], "questions": list[Tally]})
 PollGetAnswer = Poll
 PollSummary = TypedDict("PollSummary", {"id": str, "number": Integer, "title": str,
     "state": Literal["open", "closed", "cancelled"], "author": str, "opened_at": Time,
@@ -1053,13 +1058,14 @@ PollSummary = TypedDict("PollSummary", {"id": str, "number": Integer, "title": s
     "voted": Integer, "quorum_missing": Integer, "roll_number": Integer, "electorate": list[str],
     "imported": Optional[PollOpenQuoted_Imported], "category": Optional[str],
     "constitution": NotRequired[Integer], "straw": NotRequired[bool],
-    "overruled": NotRequired[bool], "call": NotRequired[Integer], "asked": Optional[Hex],
-    "restored": NotRequired[RestoredPoll], "hidden": NotRequired[Hidden],
-    "words": NotRequired[PollWords]})
+    "overruled": NotRequired[bool], "call": NotRequired[Integer], "amended": NotRequired[bool],
+    "about": NotRequired[str], "asked": Optional[Hex], "restored": NotRequired[RestoredPoll],
+    "hidden": NotRequired[Hidden], "words": NotRequired[PollWords]})
 PollListAnswer = TypedDict("PollListAnswer", {"items": list[PollSummary], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Voter = TypedDict("Voter", {"member": str, "weight": Integer, "classes": list[str], "elector": bool,
     "domains": list[str], "vetoes": NotRequired[list[str]], "voted": bool, "void": NotRequired[str],
+    "represents": NotRequired[list[str]], "represents_more": NotRequired[bool],
     "carried_by": Optional[str], "not_carried": Optional[Literal["no_ballot", "not_on_roll",
     "circle", "too_far", "revoked"]]})
 PollRollAnswer = TypedDict("PollRollAnswer", {"items": list[Voter], "index": Integer, "more": bool,
@@ -1068,8 +1074,8 @@ WaitingPoll = TypedDict("WaitingPoll", {"id": str, "title": str, "closes_at": Ti
 PollWaitingAnswer = TypedDict("PollWaitingAnswer", {"items": list[WaitingPoll], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 TallyAnswer = TypedDict("TallyAnswer", {"index": Integer, "poll": str, "state": Literal["open",
-    "closed", "cancelled"], "closed_early": Optional[ClosedEarly], "questions": list[Tally],
-    "words": NotRequired[PollWords]})
+    "closed", "cancelled"], "closed_early": Optional[ClosedEarly], "amended": NotRequired[bool],
+    "about": NotRequired[str], "questions": list[Tally], "words": NotRequired[PollWords]})
 HiddenBallot = TypedDict("HiddenBallot", {"member": str, "index": Integer, "position": Integer,
     "hidden": Hex})
 PollBoxAnswer = TypedDict("PollBoxAnswer", {"items": list[HiddenBallot], "index": Integer,
@@ -1099,7 +1105,7 @@ TrusteeWork = TypedDict("TrusteeWork", {"poll": str, "mode": Literal["sealed", "
 TrusteeWorkAnswer = TypedDict("TrusteeWorkAnswer", {"items": list[TrusteeWork], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Standing = TypedDict("Standing", {"state": Literal["in_force", "superseded"], "decision": str,
-    "enacted": NotRequired[Time], "enacted_index": NotRequired[Integer],
+    "enacted": NotRequired[Time], "enacted_index": NotRequired[Integer], "since": NotRequired[Time],
     "superseded_by": Optional[str], "upheld_by": Optional[str], "upheld": Integer})
 Attachment = TypedDict("Attachment", {"main": str, "kind": Literal["amendment", "motion", "option",
     "nomination", "candidacy"], "to": Optional[str], "revision": Integer, "keeps_effects": bool,
@@ -1144,8 +1150,9 @@ ProposalGetAnswer = TypedDict("ProposalGetAnswer", {"applied": Integer, "id": st
     "number": Integer, "title": str, "category": str, "author": str, "co_owner": NotRequired[str],
     "offered_to": NotRequired[str], "stage": Literal["submitted", "voting", "accepted", "rejected",
     "revision", "withdrawn"], "revision": Integer, "sha256": Hex, "index": Integer, "time": Time,
-    "revised": Time, "poll": Optional[str], "effects": list[Effect], "member": Optional[str],
-    "replaces": list[str], "standing": Optional[Standing], "election": Optional[Election],
+    "revised": Time, "amended": NotRequired[bool], "about": NotRequired[str], "poll": Optional[str],
+    "effects": list[Effect], "member": Optional[str], "replaces": list[str],
+    "standing": Optional[Standing], "election": Optional[Election],
     "attachment": Optional[Attachment], "debate": Optional[Debate], "track": str,
     "step": Optional[Step], "constitution": Optional[Integer], "words": NotRequired[ProposalWords],
     "body": Optional[str], "history": list[Revision]})
@@ -1153,7 +1160,8 @@ Proposal = TypedDict("Proposal", {"id": str, "number": Integer, "title": str, "c
     "author": str, "co_owner": NotRequired[str], "offered_to": NotRequired[str],
     "stage": Literal["submitted", "voting", "accepted", "rejected", "revision", "withdrawn"],
     "revision": Integer, "sha256": Hex, "index": Integer, "time": Time, "revised": Time,
-    "poll": Optional[str], "effects": list[Effect], "member": Optional[str], "replaces": list[str],
+    "amended": NotRequired[bool], "about": NotRequired[str], "poll": Optional[str],
+    "effects": list[Effect], "member": Optional[str], "replaces": list[str],
     "standing": Optional[Standing], "election": Optional[Election],
     "attachment": Optional[Attachment], "debate": Optional[Debate], "track": str,
     "step": Optional[Step], "constitution": Optional[Integer], "words": NotRequired[ProposalWords]})
@@ -1208,6 +1216,7 @@ TodoItem = TypedDict("TodoItem", {"kind": Literal["vote", "quorum", "question", 
     "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed", "restored", "restorer",
     "offered", "ready", "departure", "depart"], "id": str, "on": str, "title": str, "detail": str,
     "since": Time, "due": Time, "state": NotRequired[str], "later": NotRequired[list[Time]],
+    "straw": NotRequired[bool], "amended": NotRequired[bool], "about": NotRequired[str],
     "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
     "words": NotRequired[TodoWords]})
 TodoAnswer = TypedDict("TodoAnswer", {"items": list[TodoItem], "index": Integer, "more": bool,
@@ -1283,7 +1292,8 @@ ReportDecision_RollGroups = TypedDict("ReportDecision_RollGroups", {"group": str
 ReportDecision = TypedDict("ReportDecision", {"id": str, "title": str, "proposal": str,
     "outcome": Outcome, "arithmetic": list[str], "opened": int, "closed": int, "voted": int,
     "of": int, "replaces": list[str], "imported": bool, "tie": NotRequired[str],
-    "winners": NotRequired[list[str]], "stages": NotRequired[list[str]],
+    "winners": NotRequired[list[str]], "chosen": NotRequired[list[str]],
+    "verdict": NotRequired[str], "stages": NotRequired[list[str]],
     "roll_groups": NotRequired[list[ReportDecision_RollGroups]], "voters": NotRequired[list[str]],
     "constitution": NotRequired[int], "straw": NotRequired[bool], "call": NotRequired[int],
     "in_force": NotRequired[bool], "force": NotRequired[str], "effects": NotRequired[list[str]]})
@@ -1405,10 +1415,11 @@ Insight = TypedDict("Insight", {"poll": str, "title": str, "state": Literal["ope
     "rounds": NotRequired[Optional[list[Insight_Rounds]]], "forecast": Optional[Insight_Forecast]})
 Minutes_Written = TypedDict("Minutes_Written", {"revision": int, "text": str, "signature": str})
 MinutesEntry = TypedDict("MinutesEntry", {"time": int, "clock": str, "text": str,
-    "quote": list[str], "lines": list[str]})
+    "quote": list[str], "quote_label": NotRequired[str], "struck": NotRequired[list[str]],
+    "struck_label": NotRequired[str], "wording": NotRequired[str], "lines": list[str]})
 MinutesMotion = TypedDict("MinutesMotion", {"proposal": str, "title": str, "movers": str,
-    "quote": list[str], "lines": list[str], "entries": list[MinutesEntry], "result": str,
-    "tone": Literal["good", "bad", "warn", "plain"]})
+    "quote": list[str], "wording": str, "wording_label": str, "lines": list[str],
+    "entries": list[MinutesEntry], "result": str, "tone": Literal["good", "bad", "warn", "plain"]})
 MinutesSection = TypedDict("MinutesSection", {"id": Literal["attendance", "agenda", "motions",
     "votes", "polls", "carried", "notes", "tasks"], "heading": str, "text": str,
     "names": NotRequired[list[str]], "topics": NotRequired[list[str]],
@@ -1464,7 +1475,8 @@ ClusterDescribeBody = TypedDict("ClusterDescribeBody", {"name": NotRequired[str]
     "logo": NotRequired[bytes], "site": NotRequired[str], "forget_site": NotRequired[str],
     "acme": NotRequired[str], "acme_server": NotRequired[str], "proxies": NotRequired[str],
     "mail_relay": NotRequired[str], "mail_from": NotRequired[str],
-    "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str]})
+    "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str],
+    "mail_texts": NotRequired[str], "mail_defaults": NotRequired[str]})
 EmptyResult = TypedDict("EmptyResult", {})
 ClusterSetBody = TypedDict("ClusterSetBody", {"reads": NotRequired[Literal["public", "members"]],
     "auto_replace_s": NotRequired[int], "ballot_checks": NotRequired[Literal["every_node",
