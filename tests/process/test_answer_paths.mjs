@@ -118,7 +118,7 @@ function check(sources, exists) {
   const readers = positionsOf(sources, /^struct answer \w+$/, /^const char \* path$/).set('answer_foreach', 2).set('answer_foreach_field', 3);
   const writers = positionsOf(sources, /^(struct answer \w+|json_t \* \w+|)$/, /^const char \* (key|name)$/);
   for (const name of writers.keys()) if (!/(^|_)(set|put|add|compose|param)(_|$)/.test(name)) writers.delete(name);
-  writers.set('json_object_set', 1).set('json_object_set_new', 1);
+  writers.set('json_object_set', 1).set('json_object_set_new', 1).set('answer_field_object', 1);
   const written = sources.map((source) => ({ program: programOf(source), keys: keysWrittenIn(source, writers) }));
   const result = { unknown: [], count: 0 };
   for (const source of sources.filter(({ file }) => !EXEMPT.test(file))) {

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "client/words/account.h"
 #include "client/words/page.h"
 #include "client/words/words.h"
 
@@ -23,7 +24,9 @@ static void begin(struct event *event, const struct event_view *view, struct ans
 /* Sets the summary to a message with the item's title. */
 static void summarize(struct event *event, const char *id, struct answer item)
 {
-    const char *text = words_say(item.scope, id, "title", answer_text(item, "title"));
+    const char *text =
+        words_say(item.scope, id, "title",
+                  words_note(item.scope, answer_text(item, "title"), account_notes_of(item)));
     event->summary = event->cancelled ? words_say(item.scope, "calendar.cancelled", "text", text)
                                       : text;
 }

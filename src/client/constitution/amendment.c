@@ -3,23 +3,25 @@
 
 #include "client/answer/pager.h"
 #include "client/constitution/planner.h"
-#include "client/words/words.h"
+#include "client/words/effect.h"
+#include "client/words/name.h"
 #include "common/codec/merge.h"
 #include "common/codec/reader.h"
 #include "common/json/convert.h"
 
-/* Returns the version of the constitution that has this hash. */
-static struct answer ask_version(struct source *source, const char *hash)
+/* Returns the version of the constitution that has this hash, or else the one in force. */
+static struct answer ask_version(struct source *source, struct scope *scope, const char *hash)
 {
-    struct pager versions = pager_open(source, "id", "constitution.list");
+    struct pager versions = pager_open(source, "id", "constitution.list", .scope = scope);
     pager_foreach (version, &versions) {
         if (answer_is(version, "sha256", hash)) {
             return source_ask(source, "constitution.get",
-                              PARAMS(param_number("version", answer_u64(version, "version"))));
+                              PARAMS(param_number("version", answer_u64(version, "version"))),
+                              .scope = scope);
         }
     }
-    return versions.code == CONCLAVE_OK ? source_ask(source, "constitution.get")
-                                        : answer_borrow(source->scope, NULL);
+    return versions.code == CONCLAVE_OK ? source_ask(source, "constitution.get", .scope = scope)
+                                        : answer_borrow(scope, NULL);
 }
 
 /* Returns the file that the cluster would make of an amendment of `base`. It is missing if the file
@@ -76,7 +78,7 @@ struct answer planner_amendment(struct source *source, struct answer body, bool 
         return in_force;
     }
     if (!answer_is(in_force, "sha256", answer_text(body, "replaces"))) {
-        struct answer old = ask_version(source, answer_text(body, "replaces"));
+        struct answer old = ask_version(source, source->scope, answer_text(body, "replaces"));
         if (old.json == NULL) {
             return old;
         }
@@ -128,4 +130,28 @@ struct answer planner_lines(struct source *source, struct answer body, bool is_w
                   words_say(lines.scope, "plan.line.danger", "text", answer_text(danger, "")));
     }
     return lines;
+}
+
+struct answer planner_changes(struct source *source, struct answer effects)
+{
+    struct scope *scope = effects.scope;
+    struct answer body = words_amendment(effects);
+    struct answer file = answer_at(body, "file");
+    struct answer lines = words_list(scope);
+    if (file.json == NULL || answer_is(body, "replaces", "")) {
+        return lines;
+    }
+    struct answer old = ask_version(source, scope, answer_text(body, "replaces"));
+    if (!answer_is(old, "sha256", answer_text(body, "replaces"))) {
+        return old.json == NULL ? old : lines;
+    }
+    struct answer before = answer_at(old, "file");
+    struct answer rules = words_have_names() ? planner_rewordings(before, file) : words_list(scope);
+    answer_foreach (rule, rules, "") {
+        words_add(lines, words_say(scope, "plan.line.before", "place", answer_text(rule, "place"),
+                                   "text", answer_text(rule, "old")));
+        words_add(lines, words_say(scope, "plan.line.after", "place", answer_text(rule, "place"),
+                                   "text", answer_text(rule, "new")));
+    }
+    return answer_count(lines, "") > 0 ? lines : planner_differences(before, file);
 }

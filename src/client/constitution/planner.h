@@ -59,6 +59,10 @@ struct answer planner_amendment(struct source *source, struct answer body, bool 
 /* Likewise as a list of sentences for a ballot, or with the analysis if `is_whole`. */
 struct answer planner_lines(struct source *source, struct answer body, bool is_whole) MUST_USE;
 
+/* Returns a list with what these effects change in the version of the constitution that they amend.
+ * It stays the same after the vote. It is empty for other effects, and missing after a failure. */
+struct answer planner_changes(struct source *source, struct answer effects) MUST_USE;
+
 /* Judges the file in force. Returns {dangers, warnings, times}, each a list of texts. The answer is
  * missing after a failure. */
 struct answer planner_judge(struct source *source, struct answer file) MUST_USE;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/answer/phrase.h"
+#include "client/words/name.h"
 #include "client/words/words.h"
 
 bool result_has_options(struct answer tally)
@@ -30,7 +31,65 @@ const char *result_title(struct answer tally, const char *id)
                                                      : answer_text(tally, "none");
 }
 
+/* Compares without regard to spaces, and to the case of ASCII letters. */
+static bool is_same_title(const char *one, const char *other)
+{
+    for (;; one++, other++) {
+        one += strspn(one, " ");
+        other += strspn(other, " ");
+        if (slice_lower_case((uint8_t)*one) != slice_lower_case((uint8_t)*other)) {
+            return false;
+        }
+        if (*one == '\0') {
+            return true;
+        }
+    }
+}
+
+/* Two members of one name are told apart as elsewhere. Other options get their ids. */
+static const char *tell_apart(struct answer tally, const char *id, const char *title)
+{
+    answer_foreach (option, tally, "options") {
+        if (words_have_names() && answer_is(option, "id", id) && answer_has(option, "member")) {
+            const char *name =
+                words_name(tally.scope, WORDS_SUBJECT, answer_text(option, "member"));
+            if (strlen(name) > strlen(title) && strncmp(name, title, strlen(title)) == 0) {
+                return name;
+            }
+        }
+    }
+    return words_note(tally.scope, title, id);
+}
+
+const char *result_name(struct answer tally, const char *id)
+{
+    const char *title = result_title(tally, id);
+    if (title[0] == '\0') {
+        return id; /* a member whom an election has seated instead */
+    }
+    answer_foreach (other, tally, "options") {
+        if (!answer_is(other, "id", id) && is_same_title(title, answer_text(other, "title"))) {
+            return tell_apart(tally, id, title);
+        }
+    }
+    return title;
+}
+
 /* --- Figures --- */
+
+struct result_votes result_answered(struct answer tally, const char *answer)
+{
+    struct answer own = answer_field(tally, answer);
+    struct answer carried = answer_field(answer_at(tally, "carried"), answer);
+    return (struct result_votes){.heads = answer_u64(own, "0") + answer_u64(carried, "0"),
+                                 .weight = answer_u64(own, "1") + answer_u64(carried, "1"),
+                                 .carried = answer_u64(carried, "0")};
+}
+
+bool result_is_weighted(struct answer tally)
+{
+    return answer_u64(tally, "roll.heads") != answer_u64(tally, "roll.weight");
+}
 
 static uint64_t figure_of(struct answer figures, const char *id)
 {

@@ -25,6 +25,21 @@ bool result_is(struct answer tally, const char *method);
 /* Returns the title of an option, or of `none`. */
 const char *result_title(struct answer tally, const char *id);
 
+/* Like result_title, but tells the option from another one with the same title. */
+const char *result_name(struct answer tally, const char *id);
+
+/* The votes for one answer, including those that delegates cast. */
+struct result_votes {
+    uint64_t heads, weight;
+    uint64_t carried; /* the heads for whom a delegate voted */
+};
+
+/* `answer` is "yes", "no", "abstain" or "scored". */
+struct result_votes result_answered(struct answer tally, const char *answer);
+
+/* Returns whether the voters differ in weight. */
+bool result_is_weighted(struct answer tally);
+
 /* Sorts all options by the result, the best one first. Leaves out `none`. */
 void result_order(struct answer tally, struct result_ids *ids);
 

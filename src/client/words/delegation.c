@@ -33,13 +33,13 @@ static const char *carriers(struct answer delegation)
     return text.text;
 }
 
-static const char *carried(struct answer delegation)
+static const char *carried(struct answer delegation, bool names_carriers)
 {
     struct scope *scope = delegation.scope;
     struct answer heads = answer_at(delegation, "carried.0");
     const char *text = with_weight(words_count(scope, "delegation.carried", answer_u64(heads, "")),
                                    heads, answer_at(delegation, "carried.1"));
-    return answer_count(delegation, "carriers") == 0
+    return answer_count(delegation, "carriers") == 0 || !names_carriers
                ? text
                : words_say(scope, "delegation.carriers", "text", text, "carriers",
                            carriers(delegation));
@@ -70,6 +70,25 @@ static const char *not_carried(struct answer lost)
                                   words_list_join(texts, words_comma()));
 }
 
+static const char *quorum_note(struct answer delegation)
+{
+    return answer_u64(delegation, "carried.0") > 0 && !answer_has(delegation, "quorum")
+               ? words_say(delegation.scope, "delegation.no_quorum")
+               : "";
+}
+
+struct answer words_proxies(struct answer delegation, bool names_carriers)
+{
+    struct answer list = words_list(delegation.scope);
+    if (answer_u64(delegation, "carried.0") > 0) {
+        words_add(list, words_say(list.scope, "delegation.included", "text",
+                                  carried(delegation, names_carriers)));
+    }
+    words_add(list, quorum_note(delegation));
+    words_add(list, not_carried(answer_at(delegation, "lost")));
+    return list;
+}
+
 struct answer words_delegation(struct answer delegation, bool is_final)
 {
     struct answer list = words_list(delegation.scope);
@@ -80,10 +99,8 @@ struct answer words_delegation(struct answer delegation, bool is_final)
         words_add(list, words_say(list.scope, "delegation.open"));
         return list;
     }
-    words_add(list, carried(delegation));
-    if (answer_u64(delegation, "carried.0") > 0 && !answer_has(delegation, "quorum")) {
-        words_add(list, words_say(list.scope, "delegation.no_quorum"));
-    }
+    words_add(list, carried(delegation, true));
+    words_add(list, quorum_note(delegation));
     words_add(list, not_carried(answer_at(delegation, "lost")));
     return list;
 }

@@ -9,6 +9,9 @@
  * delegations do not count in the poll. `is_final` means that the poll has ended. */
 struct answer words_delegation(struct answer delegation, bool is_final);
 
+/* Like words_delegation for a closed poll, but the list is empty unless somebody had a delegate. */
+struct answer words_proxies(struct answer delegation, bool names_carriers);
+
 /* Says why a delegation did not count: "the delegate did not vote" for `no_ballot`. Returns an
  * unknown reason as it is. */
 const char *words_not_carried(struct scope *scope, const char *reason);

@@ -1,13 +1,15 @@
 /* See figures.h. */
 #include "client/words/figures.h"
 
+#include <conclave/limits.h>
+
 #include "client/answer/phrase.h"
 #include "client/words/condition.h"
 #include "client/words/count.h"
 #include "client/words/hidden.h"
 #include "client/words/result.h"
 
-#define FIGURES_SHOWN 10u
+#define FIGURES_SHOWN LIMIT_OPTIONS /* only a recount can have more */
 
 /* Calls result_least with the values at the paths `share` and `of` of a tally. */
 static uint64_t least(struct answer tally, const char *share, const char *of)
@@ -25,11 +27,33 @@ const char *words_voted_share(struct scope *scope, uint64_t voted, uint64_t roll
     return words_note(scope, words_voted(scope, voted, roll), phrase_share(scope, voted, roll));
 }
 
+/* Returns how many members were represented, unless they did not count towards the quorum. */
+static uint64_t count_represented(struct answer tally)
+{
+    static const char *const answers[] = {"yes", "no", "abstain", "scored"};
+    struct result_votes all = {0};
+    for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++) {
+        struct result_votes votes = result_answered(tally, answers[i]);
+        all.heads += votes.heads;
+        all.weight += votes.weight;
+        all.carried += votes.carried;
+    }
+    uint64_t present = answer_is(tally, "rule.quorum.2", "weight") ? all.weight : all.heads;
+    bool do_count = !answer_has(tally, "rule.quorum") ||
+                    answer_u64(tally, "verdict.quorum.0") == present;
+    return do_count ? all.carried : 0;
+}
+
 const char *words_turnout(struct answer tally)
 {
     struct scope *scope = tally.scope;
     const char *text =
         words_voted_share(scope, result_voted(tally), answer_u64(tally, "roll.heads"));
+    uint64_t represented = count_represented(tally);
+    if (represented > 0) {
+        text = words_say(scope, "figures.represented", "text", text, "number",
+                         words_figure(scope, represented));
+    }
     if (!answer_has(tally, "rule.quorum")) {
         return text;
     }
@@ -47,9 +71,9 @@ const char *words_turnout(struct answer tally)
 const char *words_support(struct answer tally)
 {
     struct scope *scope = tally.scope;
-    uint64_t abstained = answer_u64(tally, "abstain.0");
+    uint64_t abstained = result_answered(tally, "abstain").heads;
     uint64_t needed = least(tally, "rule.pass", "verdict.support.1");
-    bool is_weighted = answer_u64(tally, "roll.heads") != answer_u64(tally, "roll.weight");
+    bool is_weighted = result_is_weighted(tally);
     const char *id = result_is(tally, "score")
                          ? (is_weighted ? "figures.points_weight" : "figures.points")
                          : (is_weighted ? "figures.yes_weight" : "figures.yes");
@@ -104,7 +128,8 @@ const char *words_experts(struct answer tally)
 
 /* --- Options --- */
 
-static const char *sums(struct words_question question)
+/* Returns "apple 5, banana 4". */
+static const char *votes_by_option(struct words_question question)
 {
     struct answer tally = question.tally;
     struct scope *scope = tally.scope;
@@ -121,6 +146,14 @@ static const char *sums(struct words_question question)
         items =
             words_count(scope, "figures.more_options", ids.count - FIGURES_SHOWN, "items", items);
     }
+    return items;
+}
+
+static const char *sums(struct words_question question)
+{
+    struct answer tally = question.tally;
+    struct scope *scope = tally.scope;
+    const char *items = votes_by_option(question);
     if (!answer_has(tally, "rule.pass")) {
         return items;
     }
@@ -149,11 +182,21 @@ static const char *places(struct words_question question, struct answer order)
     return words_say(scope, "figures.places", "items", items);
 }
 
+const char *words_quota(struct answer tally)
+{
+    uint64_t valid = answer_u64(tally, "result.valid");
+    if (valid == 0) {
+        return "";
+    }
+    return words_count(tally.scope, "figures.quota", answer_u64(tally, "seats"), "quota",
+                       words_number(tally, "result.quota"), "votes",
+                       words_count(tally.scope, "figures.votes", valid));
+}
+
 const char *words_figures(struct words_question question)
 {
     struct answer tally = question.tally;
     struct answer order = answer_at(tally, "result.order");
-    uint64_t valid = answer_u64(tally, "result.valid");
     if (words_uncounted(tally)[0] != '\0') {
         return "";
     }
@@ -163,10 +206,11 @@ const char *words_figures(struct words_question question)
     if (!result_is(tally, "stv")) {
         return answer_u64(tally, "result.of") > 0 ? sums(question) : "";
     }
-    return valid == 0 ? ""
-                      : words_count(tally.scope, "figures.quota", answer_u64(tally, "seats"),
-                                    "quota", words_number(tally, "result.quota"), "votes",
-                                    words_count(tally.scope, "figures.votes", valid));
+    if (answer_u64(tally, "result.valid") == 0) {
+        return "";
+    }
+    return scope_join(tally.scope, "; ", words_quota(tally),
+                      words_say(tally.scope, "figures.first", "items", votes_by_option(question)));
 }
 
 struct answer words_arithmetic(struct words_question question)

@@ -23,6 +23,9 @@ const char *words_experts(struct answer tally);
  * voted, or if a ranking has only one place. */
 const char *words_figures(struct words_question question);
 
+/* Returns the quota of a single transferable vote, or "" if no vote was valid. */
+const char *words_quota(struct answer tally);
+
 /* Returns a list with the whole calculation: the turnout first, then each condition of the rule,
  * and for a question with options its result and its figures. */
 struct answer words_arithmetic(struct words_question question);

@@ -90,6 +90,11 @@ bool words_have_names(void)
     return current != NULL;
 }
 
+struct source *words_source(void)
+{
+    return current == NULL ? NULL : current->source;
+}
+
 /* Returns true if a search has shown that only one member has this name. */
 static bool is_unique(struct scope *scope, const char *name)
 {

@@ -28,6 +28,9 @@ void words_learn_titles(struct answer file);
 /* Returns whether words_use_names is in force. */
 bool words_have_names(void);
 
+/* Returns the source of words_use_names, or NULL if that is not in force. */
+struct source *words_source(void);
+
 /* Returns a member's name, or the title of another object. Returns the id (words_label) if it has
  * none, or if words_use_names is not in force. */
 const char *words_name(struct scope *scope, enum words_object object, const char *id);

@@ -7,7 +7,6 @@
 #include "client/words/figures.h"
 #include "client/words/hidden.h"
 #include "client/words/name.h"
-#include "client/words/restore.h"
 #include "client/words/result.h"
 #include "client/words/step.h"
 #include "client/words/time.h"
@@ -20,7 +19,7 @@ const char *words_outcome(struct scope *scope, const char *outcome)
 const char *words_verdict(struct answer tally, const char *outcome)
 {
     if (answer_is(tally, "policy", "yes-or-no") && strcmp(outcome, "failed") == 0 &&
-        answer_u64(tally, "yes.1") == answer_u64(tally, "no.1")) {
+        result_answered(tally, "yes").weight == result_answered(tally, "no").weight) {
         outcome = "tied";
     }
     const char *id = answer_has(tally, "unenacted.waits") ? "outcome.waits" : "outcome.void";
@@ -79,31 +78,6 @@ const char *words_reason(struct words_question question)
         return words_vetoes(tally);
     }
     return answer_is(outcome, "", "experts_missing") ? words_experts(tally) : words_support(tally);
-}
-
-struct answer words_poll_outcomes(struct answer poll)
-{
-    struct scope *scope = poll.scope;
-    struct answer lines = words_list(scope);
-    answer_foreach (tally, poll, "questions") {
-        const char *outcome =
-            words_note(scope, words_verdict(tally, answer_text(tally, "verdict.outcome")),
-                       scope_safe(scope, words_step_why(answer_at(tally, "unenacted"))));
-        if (answer_is(tally, "verdict.outcome", "not_opened")) {
-            outcome = words_note(scope, outcome, words_uncounted(tally));
-        } else if (result_has_options(tally) && !answer_is(poll, "state", "cancelled")) {
-            const struct words_question question = {tally, true, WORDS_TITLES};
-            outcome = scope_safe(scope, words_winners(question));
-        }
-        const char *title = answer_text(tally, "title");
-        words_add(lines, answer_is(poll, "title", title)
-                             ? words_capital(scope, outcome)
-                             : words_say(scope, "mail.result.line", "question",
-                                         scope_safe(scope, title), "outcome", outcome));
-    }
-    words_add(lines, words_sentence(scope, words_list_join(words_restored(poll), "; ")));
-    words_add(lines, words_sentence(scope, words_outages(poll)));
-    return lines;
 }
 
 const char *words_closed_early(struct answer object)

@@ -25,10 +25,6 @@ const char *words_vote_ended(const char *title, const char *outcome, struct answ
  * or the winners among its options. */
 const char *words_reason(struct words_question question);
 
-/* Returns a list with a line for each question of a poll that has ended: "Pizza?: passed", and one
- * about a restore. The texts of members in it have passed through scope_safe. */
-struct answer words_poll_outcomes(struct answer poll);
-
 /* Returns "closed early by alice, 3 h before its end" for a poll, a decision or the answer of the
  * query `tally`. Returns "" if no chair ended the poll, or if the cluster has not recorded who. */
 const char *words_closed_early(struct answer object);

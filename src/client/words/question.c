@@ -21,7 +21,7 @@ const char *words_option(struct words_question question, const char *id)
         return is_none ? "`" RESULT_NONE "`" : words_label(id);
     }
     return question.names == WORDS_TITLES || is_none
-               ? words_title(question, result_title(question.tally, id))
+               ? words_title(question, result_name(question.tally, id))
                : id;
 }
 

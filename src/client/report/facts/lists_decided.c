@@ -3,46 +3,45 @@
 
 #include "client/report/facts/lists.h"
 #include "client/report/compose.h"
+#include "client/words/account.h"
 #include "client/words/count.h"
-#include "client/words/delegation.h"
 #include "client/words/effect.h"
 #include "client/words/election.h"
-#include "client/words/figures.h"
-#include "client/words/hidden.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
-#include "client/words/restore.h"
 #include "client/words/result.h"
+
+/* The facts have the latest revision of each proposal, which is the adopted one. */
+static struct account account_in(const struct facts *facts, struct answer decision)
+{
+    /* Readers of the pages never see the ids of options, so their report has only titles. */
+    struct account account =
+        account_of_decision(decision, words_have_names() ? WORDS_TITLES : WORDS_IDS_AND_TITLES);
+    struct answer proposal =
+        facts_proposal(facts, answer_text(decision, "tally.proposal"), decision.scope);
+    if (answer_is(proposal, "revision", answer_text(decision, "tally.proposal_revision"))) {
+        account.proposal = proposal;
+    }
+    return account;
+}
 
 const char *lists_title(const struct facts *facts, struct answer decision)
 {
+    struct account account = account_in(facts, decision);
     struct answer proposal =
         facts_proposal(facts, answer_text(decision, "tally.proposal"), decision.scope);
-    return proposal.json != NULL ? answer_text(proposal, "title")
-                                 : answer_text(decision, "tally.title");
+    const char *title = proposal.json != NULL ? answer_text(proposal, "title")
+                                              : answer_text(decision, "tally.title");
+    /* Each form of the report marks straw polls by itself. */
+    return answer_has(decision, "straw")
+               ? title
+               : words_note(decision.scope, title, account_notes(&account));
 }
 
-/* Readers of the pages never see the ids of options, so their report has only titles. */
-static struct words_question question_of(struct answer tally)
+static struct answer make_arithmetic(const struct account *account)
 {
-    struct words_question question = words_question(tally, true);
-    if (words_have_names()) {
-        question.names = WORDS_TITLES;
-    }
-    return question;
-}
-
-/* Returns the arithmetic of a decision, with the votes that delegates carried, and how its ballots
- * were hidden. */
-static struct answer make_arithmetic(struct answer decision)
-{
-    struct answer texts = words_arithmetic(question_of(answer_at(decision, "tally")));
-    words_add_all(texts, words_delegation(answer_at(decision, "delegation"), true));
-    words_add(texts, words_hidden_kind(decision));
-    words_add_all(texts,
-                  words_hidden_decision(decision, question_of(answer_at(decision, "tally")).names));
-    words_add_all(texts, words_restored(decision));
-    words_add(texts, words_outages(decision));
+    struct answer texts = account_figures(account);
+    words_add_all(texts, account_remarks(account));
     return texts;
 }
 
@@ -53,12 +52,13 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
     struct answer poll = facts_poll(facts, answer_text(decision, "poll"), scope);
     struct answer replaces = answer_at(tally, "replaces"); /* earlier releases do not send it */
     const char *tie = words_tie_note(tally);
+    const struct account account = account_in(facts, decision);
     struct answer item = compose_object(
         scope, PARAMS(compose_text_at("id", decision, "id"),
                       param_text("title", lists_title(facts, decision)),
                       compose_text_at("proposal", tally, "proposal"),
                       compose_text_at("outcome", decision, "outcome"),
-                      compose_value("arithmetic", make_arithmetic(decision)),
+                      compose_value("arithmetic", make_arithmetic(&account)),
                       compose_number_at("opened", poll, "opened_at"),
                       compose_number_at("closed", decision, "time"),
                       param_number("voted", result_voted(tally)),
@@ -67,9 +67,13 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
                                     answer_has(replaces, "") ? replaces : compose_array(scope)),
                       param_flag("imported", facts_is_imported(poll)),
                       param_if(tie[0] != '\0', param_text("tie", tie))));
+    if (answer_has(tally, "unenacted")) {
+        compose_set(item, PARAMS(param_text("verdict", account_outcome(&account))));
+    }
     if (result_has_options(tally)) {
         compose_set(item, PARAMS(compose_value("winners", words_chosen(tally)),
-                                 compose_value("stages", words_stages(question_of(tally)))));
+                                 compose_value("chosen", account_chosen(&account)),
+                                 compose_value("stages", words_stages(account.question))));
     }
     if (answer_has(decision, "constitution")) {
         compose_set(item,

@@ -2,6 +2,7 @@
 
 #include "client/report/facts/lists.h"
 #include "client/report/compose.h"
+#include "client/words/account.h"
 #include "client/words/hidden.h"
 #include "client/words/step.h"
 
@@ -15,21 +16,27 @@ static struct answer describe_hidden(struct answer poll)
                                              compose_text_at("progress", progress, "0")));
 }
 
+/* Each form of the report marks straw polls by itself. */
+static const char *title_of(struct answer poll)
+{
+    return words_note(poll.scope, answer_text(poll, "title"),
+                      answer_has(poll, "straw") ? "" : account_notes_of(poll));
+}
+
 struct answer lists_polls(const struct facts *facts)
 {
     struct answer list = compose_array(facts->scope);
     shelf_foreach (poll, &facts->polls) {
         if (answer_is(poll, "state", "open") && !facts_is_imported(poll)) {
-            compose_add(list,
-                        PARAMS(compose_text_at("id", poll, "id"),
-                               compose_text_at("title", poll, "title"),
-                               compose_number_at("closes", poll, "closes_at"),
-                               compose_number_at("voted", poll, "voted"),
-                               compose_number_at("of", poll, "roll.heads"),
-                               compose_number_at("quorum_missing", poll, "quorum_missing"),
-                               param_if(answer_has(poll, "hidden"),
-                                        compose_value("hidden", describe_hidden(poll))),
-                               param_if(answer_has(poll, "straw"), param_flag("straw", true))));
+            compose_add(
+                list, PARAMS(compose_text_at("id", poll, "id"), param_text("title", title_of(poll)),
+                             compose_number_at("closes", poll, "closes_at"),
+                             compose_number_at("voted", poll, "voted"),
+                             compose_number_at("of", poll, "roll.heads"),
+                             compose_number_at("quorum_missing", poll, "quorum_missing"),
+                             param_if(answer_has(poll, "hidden"),
+                                      compose_value("hidden", describe_hidden(poll))),
+                             param_if(answer_has(poll, "straw"), param_flag("straw", true))));
         }
     }
     compose_sort(list, "closes", "id");

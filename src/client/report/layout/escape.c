@@ -1,13 +1,23 @@
 /* See escape.h. */
 #include "client/report/layout/escape.h"
 
+#include <cmark-gfm-core-extensions.h>
 #include <ctype.h>
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "client/answer/builder.h"
+#include "client/report/layout/pasted.h"
 #include "common/base/memory.h"
 #include "common/codec/text.h"
+
+/* Written Markdown repeats the marks of all enclosing blocks on each line, and the parser fills up
+ * the short rows of a table. Without these limits, a small text could take gigabytes. */
+#define DEPTH_MAX      24u
+#define CELLS_MAX      100000u
+#define LINE_MARKS_MAX 100u /* more than DEPTH_MAX, because "* * *" is only a rule */
 
 /* Returns a new text node of libcmark, or NULL if there is no memory. Escapes control characters,
  * and removes spaces at both ends. */
@@ -36,7 +46,7 @@ void escape_html(struct buffer *out, const char *text)
         out->status = CONCLAVE_NO_MEMORY;
         return;
     }
-    char *html = cmark_render_html(node, CMARK_OPT_DEFAULT);
+    char *html = cmark_render_html(node, CMARK_OPT_DEFAULT, NULL);
     buffer_append(out, html, strlen(html));
     free(html);
     cmark_node_free(node);
@@ -89,9 +99,16 @@ static const char *github_escape(const char *start, const char *at)
 static void insert_before(cmark_node *node, cmark_node_type type, const char *bytes)
 {
     cmark_node *inserted = cmark_node_new(type);
-    (void)(type == CMARK_NODE_TEXT ? cmark_node_set_literal(inserted, bytes)
-                                   : cmark_node_set_on_enter(inserted, bytes));
+    (void)cmark_node_set_literal(inserted, bytes);
     (void)cmark_node_insert_before(node, inserted);
+}
+
+static bool is_in_table(cmark_node *node)
+{
+    while (node != NULL && cmark_node_get_syntax_extension(node) == NULL) {
+        node = cmark_node_parent(node);
+    }
+    return node != NULL;
 }
 
 /* Splits a text node at the characters that need an escape for GitHub. Returns false if there is no
@@ -107,10 +124,10 @@ static bool split_text(cmark_node *node)
     const char *piece = pieces;
     for (size_t i = 0; text[i] != '\0'; i++) {
         const char *escaped = github_escape(text, text + i);
-        if (escaped != NULL) {
+        if (escaped != NULL && !(text[i] == '|' && is_in_table(node))) { /* a table escapes that */
             pieces[i] = '\0';
             insert_before(node, CMARK_NODE_TEXT, piece);
-            insert_before(node, CMARK_NODE_CUSTOM_INLINE, escaped);
+            insert_before(node, CMARK_NODE_HTML_INLINE, escaped);
             piece = pieces + i + 1;
         }
     }
@@ -200,8 +217,8 @@ static void spell_out_fence(cmark_node *block)
     }
 }
 
-/* Returns whether the node is the line end before a row of a table. The table becomes text, in
- * which each row needs a line of its own. */
+/* Returns whether the node is the line end before a row of a table that could not be read.
+ * Each row still needs a line of its own. */
 static bool precedes_row(cmark_node *node)
 {
     const char *next = cmark_node_get_literal(cmark_node_next(node));
@@ -233,17 +250,206 @@ void escape_make_visible(cmark_node *block)
     cmark_iter_free(iter);
 }
 
-void escape_quoted(struct buffer *out, const char *markdown, bool as_html)
+/* Returns the number of cells in a line of `size` bytes, if it is the row of a table. */
+static size_t count_cells(const char *line, size_t size)
 {
-    cmark_node *document = cmark_parse_document(markdown, strlen(markdown), CMARK_OPT_DEFAULT);
-    cmark_node *quote = cmark_node_new(CMARK_NODE_BLOCK_QUOTE);
-    while (cmark_node_first_child(document) != NULL) {
-        (void)cmark_node_append_child(quote, cmark_node_first_child(document));
+    size_t begin = strspn(line, " \t>");
+    size_t cells = 1;
+    while (size > begin && (line[size - 1] == ' ' || line[size - 1] == '\t')) {
+        size--;
     }
-    (void)cmark_node_append_child(document, quote);
-    escape_make_visible(document);
+    for (size_t i = begin + 1; i + 1 < size; i++) {
+        if (line[i] == '|' && line[i - 1] != '\\') {
+            cells++;
+        }
+    }
+    return cells;
+}
+
+/* Returns whether the text's tables can be read. They must be small, and no row may be wider than
+ * the rule below its header, because the parser would drop its last cells. */
+static bool has_readable_tables(const char *markdown)
+{
+    size_t lines = 0;
+    size_t widest = 0;
+    size_t columns = 0; /* of the table that this line may belong to; 0: none */
+    for (const char *line = markdown; *line != '\0'; lines++) {
+        size_t size = strcspn(line, "\r\n");
+        size_t cells = count_cells(line, size);
+        bool is_rule = strspn(line, " \t>|:-") >= size && strcspn(line, "|:") < size &&
+                       strcspn(line, "-") < size;
+        if (strspn(line, " \t") >= size) {
+            columns = 0;
+        } else if (columns == 0 && is_rule) {
+            columns = cells;
+        } else if (columns != 0 && cells > columns) {
+            return false;
+        }
+        widest = cells > widest ? cells : widest;
+        line += size + (line[size] == '\r');
+        line += *line == '\n';
+    }
+    return widest * lines <= CELLS_MAX;
+}
+
+/* Returns whether a line opens too many quotes and lists. The parser would need seconds for it. */
+static bool opens_too_many_blocks(const char *markdown)
+{
+    for (const char *line = markdown; *line != '\0'; line += strspn(line, "\r\n")) {
+        size_t prefix_size = strspn(line, " \t>-+*.)0123456789");
+        size_t marks = 0;
+        for (size_t i = 0; i < prefix_size; i++) {
+            marks += line[i] == '>' ||
+                     (strchr("-+*.)", line[i]) != NULL && isblank((unsigned char)line[i + 1]));
+        }
+        if (marks > LINE_MARKS_MAX) {
+            return true;
+        }
+        line += strcspn(line, "\r\n");
+    }
+    return false;
+}
+
+static bool is_too_deep(cmark_node *document)
+{
+    size_t depth = 0;
+    for (cmark_node *node = document; node != NULL && depth <= DEPTH_MAX;) {
+        if (cmark_node_first_child(node) != NULL) {
+            node = cmark_node_first_child(node);
+            depth++;
+            continue;
+        }
+        for (; node != NULL && cmark_node_next(node) == NULL; depth -= depth > 0) {
+            node = cmark_node_parent(node);
+        }
+        node = cmark_node_next(node);
+    }
+    return depth > DEPTH_MAX;
+}
+
+static cmark_node *parse(const char *markdown, bool with_tables)
+{
+    static pthread_once_t registration = PTHREAD_ONCE_INIT;
+    (void)pthread_once(&registration, cmark_gfm_core_extensions_ensure_registered);
+    cmark_parser *parser = cmark_parser_new(CMARK_OPT_DEFAULT);
+    if (with_tables) {
+        (void)cmark_parser_attach_syntax_extension(parser, cmark_find_syntax_extension("table"));
+    }
+    cmark_parser_feed(parser, markdown, strlen(markdown));
+    cmark_node *document = cmark_parser_finish(parser);
+    cmark_parser_free(parser);
+    return document;
+}
+
+/* The parser hides the definition of a link, "[name]: address", and copies it for each use. This
+ * byte after the bracket makes it ordinary text, and is taken out again after parsing. */
+#define NO_DEFINITION '\x01'
+
+static const char *without_definitions(struct scope *scope, const char *markdown)
+{
+    struct builder text = builder_begin(scope);
+    for (const char *end; (end = strstr(markdown, "]:")) != NULL; markdown = end + 1) {
+        builder_add_slice(&text, slice_of(markdown, (size_t)(end - markdown)));
+        builder_format(&text, "]%c", NO_DEFINITION);
+    }
+    builder_add(&text, markdown);
+    return text.text;
+}
+
+static void remove_marks(struct scope *scope, cmark_node *document)
+{
+    cmark_iter *iter = cmark_iter_new(document);
+    while (cmark_iter_next(iter) != CMARK_EVENT_DONE) {
+        cmark_node *node = cmark_iter_get_node(iter);
+        const char *literal = cmark_node_get_literal(node);
+        if (literal == NULL || strchr(literal, NO_DEFINITION) == NULL) {
+            continue;
+        }
+        struct builder text = builder_begin(scope);
+        for (; *literal != '\0'; literal++) {
+            if (literal[0] != NO_DEFINITION || literal[1] != ':') {
+                builder_add_slice(&text, slice_of(literal, 1));
+            }
+        }
+        (void)cmark_node_set_literal(node, text.text);
+    }
+    cmark_iter_free(iter);
+}
+
+static cmark_node *as_code(const char *markdown)
+{
+    cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
+    cmark_node *block = cmark_node_new(CMARK_NODE_CODE_BLOCK);
+    (void)cmark_node_set_literal(block, markdown);
+    (void)cmark_node_append_child(document, block);
+    return document;
+}
+
+cmark_node *escape_parse(const char *markdown)
+{
+    struct scope scope = {0};
+    if (opens_too_many_blocks(markdown)) {
+        return as_code(markdown);
+    }
+    const char *source = without_definitions(&scope, pasted_to_tables(&scope, markdown));
+    cmark_node *document = parse(source, has_readable_tables(source));
+    remove_marks(&scope, document);
+    if (scope.failed || is_too_deep(document)) {
+        cmark_node_free(document);
+        document = as_code(markdown);
+    }
+    scope_clear(&scope);
+    return document;
+}
+
+static void move_children(cmark_node *to, cmark_node *from)
+{
+    while (cmark_node_first_child(from) != NULL) {
+        (void)cmark_node_append_child(to, cmark_node_first_child(from));
+    }
+}
+
+/* Makes bold lines of the headings, so that a quote adds nothing to the outline around it. */
+static void flatten_headings(cmark_node *quote)
+{
+    cmark_iter *iter = cmark_iter_new(quote);
+    for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
+        cmark_node *node = cmark_iter_get_node(iter);
+        if (event != CMARK_EVENT_EXIT || cmark_node_get_type(node) != CMARK_NODE_HEADING) {
+            continue;
+        }
+        if (cmark_node_first_child(node) != NULL) {
+            cmark_node *line = cmark_node_new(CMARK_NODE_PARAGRAPH);
+            cmark_node *bold = cmark_node_new(CMARK_NODE_STRONG);
+            move_children(bold, node);
+            (void)cmark_node_append_child(line, bold);
+            (void)cmark_node_insert_before(node, line);
+        }
+        cmark_node_free(node);
+    }
+    cmark_iter_free(iter);
+}
+
+void escape_add_quote(cmark_node *parent, const char *markdown, enum escape_headings headings)
+{
+    cmark_node *document = escape_parse(markdown);
+    cmark_node *quote = cmark_node_new(CMARK_NODE_BLOCK_QUOTE);
+    move_children(quote, document);
+    cmark_node_free(document);
+    if (headings == ESCAPE_BOLD_LINES) {
+        flatten_headings(quote);
+    }
+    escape_make_visible(quote);
+    (void)cmark_node_append_child(parent, quote);
+}
+
+void escape_quoted(struct buffer *out, const char *markdown, enum escape_headings headings,
+                   bool as_html)
+{
+    cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
+    escape_add_quote(document, markdown, headings);
     if (as_html) {
-        char *html = cmark_render_html(document, CMARK_OPT_HARDBREAKS);
+        char *html = cmark_render_html(document, CMARK_OPT_HARDBREAKS, NULL);
         buffer_append(out, html, strlen(html));
         free(html);
     } else {

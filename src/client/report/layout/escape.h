@@ -1,8 +1,8 @@
-/* Escapes texts of members for HTML and Markdown, with libcmark. */
+/* Escapes texts of members for HTML and Markdown, with libcmark-gfm. */
 #ifndef REPORT_ESCAPE_H
 #define REPORT_ESCAPE_H
 
-#include <cmark.h>
+#include <cmark-gfm.h>
 
 #include "common/base/buffer.h"
 
@@ -21,7 +21,19 @@ void escape_document(struct buffer *out, cmark_node *document);
  * images, the words after a code fence, and invisible characters. */
 void escape_make_visible(cmark_node *block);
 
-/* Appends a member's Markdown as a block quote, so that it cannot imitate the text around it. */
-void escape_quoted(struct buffer *out, const char *markdown, bool as_html);
+/* Parses a member's Markdown with its tables, also those that were pasted from a spreadsheet. A
+ * text that is nested too deeply becomes one block of code. The caller frees the document. */
+cmark_node *escape_parse(const char *markdown) MUST_USE;
+
+/* What becomes of the headings in a quote. Only a secretary's may join the outline. */
+enum escape_headings {
+    ESCAPE_BOLD_LINES,
+    ESCAPE_HEADINGS
+};
+
+/* Append a member's Markdown as a block quote, so that it cannot imitate the text around it. */
+void escape_add_quote(cmark_node *parent, const char *markdown, enum escape_headings headings);
+void escape_quoted(struct buffer *out, const char *markdown, enum escape_headings headings,
+                   bool as_html);
 
 #endif

@@ -110,13 +110,14 @@ static void write_decision(struct layout *layout, struct answer decision)
     const struct layout_item item = {
         .title = answer_text(decision, "title"),
         .id = answer_text(decision, "id"),
-        .status = words_note(layout->scope, words_outcome(decision.scope, outcome),
+        .status = words_note(layout->scope,
+                             answer_has(decision, "verdict")
+                                 ? answer_text(decision, "verdict")
+                                 : words_outcome(decision.scope, outcome),
                              is_straw ? words_say(layout->scope, "report.straw") : ""),
         .tone = is_straw ? LAYOUT_PLAIN : tone_of(outcome),
         .details = {sums.text, describe_fitting(decision, "stages"), describe_voters(decision),
-                    describe_effects(decision),
-                    scope_join(layout->scope, "; ", facts, force,
-                               is_straw ? "" : words_poll_kind(decision))}};
+                    describe_effects(decision), scope_join(layout->scope, "; ", facts, force)}};
     layout->form->item(layout, &item);
 }
 

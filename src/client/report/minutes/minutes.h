@@ -6,6 +6,7 @@
  *
  * minutes.c           the heading, the written text, and all sections but the motions
  * minutes_motion.c    each motion with its amendments, votes and result, and each straw poll
+ * passages.c          what an amendment changes
  * minutes_write.c     Markdown and HTML
  */
 #ifndef REPORT_MINUTES_H

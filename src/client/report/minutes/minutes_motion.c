@@ -7,13 +7,15 @@
 
 #include "client/answer/fields.h"
 #include "client/answer/pager.h"
+#include "client/constitution/planner.h"
 #include "client/report/compose.h"
 #include "client/report/minutes/minutes_parts.h"
+#include "client/report/minutes/passages.h"
+#include "client/words/account.h"
 #include "client/words/effect.h"
-#include "client/words/figures.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
-#include "client/words/restore.h"
+#include "client/words/result.h"
 
 #define REVIEWS_MAX  1000u
 #define STEPS_MAX    5000u
@@ -25,9 +27,9 @@
 struct motion {
     struct minute_taker *taker;
     struct answer proposal; /* the revision that first came before the meeting */
+    struct answer latest;   /* its last wording in the sitting, or the rival text that has won */
     struct answer entries;
     struct answer voted; /* the ids of the attached proposals that came to a vote */
-    uint64_t revision;   /* the latest revision that the minutes have quoted */
     uint64_t step;       /* the number of the last step that began in the sitting, or 0 */
     uint64_t first_ms;   /* when the motion first came up */
     uint64_t end_ms;     /* a step that ends after this time does not belong to the sitting */
@@ -79,7 +81,7 @@ static const char *movers_of(struct minute_taker *taker, struct answer proposal,
 
 /* Returns the effects of a proposal as sentences. Omits the first effect of an amendment or
  * option, which only attaches it. */
-static struct answer effects_of(struct answer proposal)
+static struct answer effects_of(struct minute_taker *taker, struct answer proposal)
 {
     struct answer lines = words_list(proposal.scope);
     bool skips_first = answer_has(proposal, "attachment") && !answer_has(proposal, "attachment.to");
@@ -90,47 +92,52 @@ static struct answer effects_of(struct answer proposal)
                                                                "effect", words_effect(effect))));
         }
     }
+    struct answer changes = planner_changes(taker->source, answer_at(proposal, "effects"));
+    taker->has_failed = taker->has_failed || changes.json == NULL;
+    words_add_all(lines, changes);
     return lines;
 }
 
-/* Appends an entry, and returns its list of details. `quoted` is a proposal, or is missing. */
-static struct answer add_entry(struct motion *motion, uint64_t time_ms, const char *text,
-                               struct answer quoted, const char *movers)
+static struct answer last_of(struct answer entries)
+{
+    return answer_item(entries, answer_count(entries, "") - 1);
+}
+
+/* Appends an entry, and returns its list of details. */
+static struct answer add_entry(struct motion *motion, uint64_t time_ms, const char *text)
+{
+    return minute_taker_entry(motion->taker, motion->entries, time_ms,
+                              words_sentence(motion->taker->scope, text), "");
+}
+
+/* Lets the last entry show only the passage that `after` changes, so that a preamble stands once.
+ */
+static void quote_change(struct motion *motion, struct answer before, struct answer after)
 {
     struct scope *scope = motion->taker->scope;
-    struct answer lines = minute_taker_entry(motion->taker, motion->entries, time_ms,
-                                             words_sentence(scope, text),
-                                             answer_text(quoted, "body"));
-    words_add(lines, words_sentence(scope, movers));
-    words_add_all(lines, effects_of(quoted));
-    return lines;
+    struct passages passages =
+        passages_that_differ(scope, answer_text(before, "body"), answer_text(after, "body"));
+    compose_set(last_of(motion->entries),
+                PARAMS(compose_value("struck", minute_taker_quote(scope, passages.before)),
+                       param_text("struck_label", words_say(scope, "minutes.struck")),
+                       compose_value("quote", minute_taker_quote(scope, passages.after)),
+                       param_text("quote_label", words_say(scope, "minutes.inserted"))));
 }
 
 /* --- Votes --- */
 
-/* Adds the figures and the conditions of a vote. Omits them while they can still change. */
+/* Adds the figures of a vote, and what was unusual. Omits them while they can still change. */
 static void add_tally(struct answer lines, struct answer poll, struct answer tally)
 {
-    struct scope *scope = lines.scope;
+    const struct account account = account_of(poll, tally, WORDS_TITLES);
     if (!answer_is(poll, "state", "closed")) {
         return;
     }
-    if (answer_is(tally, "method", "yesno") && !answer_has(tally, "uncounted")) {
-        words_add(lines, words_sentence(scope, words_say(scope, "minutes.count", "yes",
-                                                         words_number(tally, "yes.0"), "no",
-                                                         words_number(tally, "no.0"), "abstain",
-                                                         words_number(tally, "abstain.0"))));
-    }
-    if (answer_u64(poll, "delegation.carried.0") > 0) {
-        words_add(lines,
-                  words_sentence(scope, words_say(scope, "minutes.proxies", "heads",
-                                                  words_number(poll, "delegation.carried.0"))));
-    }
-    struct answer texts = words_arithmetic((struct words_question){tally, true, WORDS_TITLES});
-    words_add_all(texts, words_restored(poll));
-    words_add(texts, words_outages(poll));
+    struct answer texts = account_figures(&account);
+    words_add_all(texts, words_stages(account.question));
+    words_add_all(texts, account_remarks(&account));
     answer_foreach (line, texts, "") {
-        words_add(lines, words_sentence(scope, answer_text(line, "")));
+        words_add(lines, words_sentence(lines.scope, answer_text(line, "")));
     }
 }
 
@@ -180,24 +187,43 @@ static bool is_theirs(const struct minute_taker *taker, struct answer poll)
                : answer_count(poll, "electorate") == 0;
 }
 
+/* Adds an entry with the result of a question that came before no meeting. */
+static void add_other_result(struct minute_taker *taker, struct answer entries, struct answer poll,
+                             struct answer tally)
+{
+    struct scope *scope = taker->scope;
+    struct account account = account_of(poll, tally, WORDS_TITLES);
+    if (!answer_is(tally, "proposal", "")) {
+        account.proposal = ask_proposal(taker, answer_text(tally, "proposal"),
+                                        answer_u64(tally, "proposal_revision"));
+    }
+    const char *text = words_say(scope, "mail.result.line", "question", account_title(&account),
+                                 "outcome",
+                                 words_verdict(tally, answer_text(tally, "verdict.outcome")));
+    struct answer lines =
+        minute_taker_entry(taker, entries, answer_u64(poll, "opened_at"), text, "");
+    compose_set(last_of(entries), PARAMS(compose_text_at("wording", account.proposal, "body")));
+    words_add_all(lines, effects_of(taker, account.proposal));
+    add_tally(lines, poll, tally);
+}
+
 static void add_other_vote(struct minute_taker *taker, struct answer entries, struct answer listed)
 {
     struct scope *scope = taker->scope;
-    struct answer lines = minute_taker_entry(taker, entries, answer_u64(listed, "opened_at"),
-                                             words_of_title(scope, answer_text(listed, "title")),
-                                             "");
     if (answer_is(listed, "state", "open") ||
         answer_u64(listed, "closed_at") > answer_u64(taker->sitting, "until")) {
         bool is_over = answer_is(taker->sitting, "state", "over");
-        words_add(lines, words_sentence(scope, words_say(scope, is_over ? "minutes.undecided"
-                                                                        : "minutes.vote_open")));
+        const char *title = words_note(scope, words_of_title(scope, answer_text(listed, "title")),
+                                       account_notes_of(listed));
+        words_add(minute_taker_entry(taker, entries, answer_u64(listed, "opened_at"), title, ""),
+                  words_sentence(scope, words_say(scope, is_over ? "minutes.undecided"
+                                                                 : "minutes.vote_open")));
         return;
     }
     struct answer poll =
         ask_poll(taker, compose_object(scope, PARAMS(compose_text_at("poll", listed, "id"))));
-    words_add_all(lines, words_poll_outcomes(poll));
-    if (answer_count(poll, "questions") == 1) {
-        add_figures(lines, poll);
+    answer_foreach (tally, poll, "questions") {
+        add_other_result(taker, entries, poll, tally);
     }
 }
 
@@ -267,8 +293,20 @@ static struct answer add_attached(struct motion *motion, struct answer attached,
     const char *text = words_say(scope, "minutes.attached", "kind",
                                  words_lookup(scope, "minutes.attached_kind.", kind, kind), "title",
                                  answer_text(attached, "title"), "verdict", verdict);
-    return add_entry(motion, time_ms, text, attached,
-                     movers_of(motion->taker, attached, seconded_ms));
+    struct answer lines = add_entry(motion, time_ms, text);
+    if (strcmp(kind, "amendment") == 0) {
+        quote_change(motion,
+                     ask_proposal(motion->taker, answer_text(attached, "attachment.main"),
+                                  answer_u64(attached, "attachment.revision")),
+                     attached);
+    } else {
+        compose_set(last_of(motion->entries),
+                    PARAMS(compose_value(
+                        "quote", minute_taker_quote(scope, answer_text(attached, "body")))));
+    }
+    words_add(lines, words_sentence(scope, movers_of(motion->taker, attached, seconded_ms)));
+    words_add_all(lines, effects_of(motion->taker, attached));
+    return lines;
 }
 
 static void add_attached_vote(struct motion *motion, struct answer item, struct answer attached)
@@ -279,22 +317,50 @@ static void add_attached_vote(struct motion *motion, struct answer item, struct 
     words_add(motion->voted, answer_text(attached, "id"));
 }
 
-/* Adds a step of the motion itself. Quotes the text again if it has changed. */
+/* Adds a step of the motion itself. `proposal` is its revision then. */
 static void add_own_step(struct motion *motion, struct answer item, struct answer proposal)
 {
     struct scope *scope = motion->taker->scope;
-    bool is_vote = !answer_is(item, "poll", "");
-    bool is_changed = answer_u64(item, "revision") != motion->revision;
-    motion->revision = answer_u64(item, "revision");
+    struct answer before = motion->latest;
+    bool is_changed = answer_u64(proposal, "revision") != answer_u64(before, "revision");
+    bool is_amended = answer_has(proposal, "amended");
+    motion->latest = proposal;
     motion->step = answer_u64(item, "step");
     struct answer poll = follow_poll(motion, item);
-    const char *text =
-        !is_vote ? words_say(scope, is_changed ? "minutes.debate_revised" : "minutes.debate")
-                 : words_say(scope, is_changed ? "minutes.vote_amended" : "minutes.vote", "verdict",
-                             verdict_of(poll));
-    add_figures(add_entry(motion, answer_u64(item, "time"), text,
-                          is_changed ? proposal : answer_borrow(scope, NULL), ""),
-                poll);
+    const char *text = words_say(scope, is_changed ? "minutes.debate_revised" : "minutes.debate");
+    if (!answer_is(item, "poll", "")) {
+        text = words_say(scope, is_changed || is_amended ? "minutes.vote_amended" : "minutes.vote",
+                         "verdict", verdict_of(poll));
+    }
+    add_figures(add_entry(motion, answer_u64(item, "time"), text), poll);
+    if (is_changed && !is_amended) { /* an amendment has an entry of its own */
+        quote_change(motion, before, proposal);
+    }
+    struct answer tally = answer_at(poll, "questions.0");
+    if (answer_has(tally, "chosen")) {
+        motion->latest = ask_proposal(motion->taker, answer_text(tally, "proposal"),
+                                      answer_u64(tally, "proposal_revision"));
+    }
+}
+
+/* Takes the text that an amendment has written in the sitting, if no step of the motion followed.
+ */
+static void take_last_amendment(struct motion *motion)
+{
+    uint64_t revision = 0;
+    answer_foreach (each, motion->proposal, "history") {
+        if (answer_u64(each, "time") <= motion->end_ms) {
+            revision = answer_u64(each, "revision");
+        }
+    }
+    if (!answer_has(motion->latest, "attachment") &&
+        revision > answer_u64(motion->latest, "revision")) {
+        struct answer later =
+            ask_proposal(motion->taker, answer_text(motion->proposal, "id"), revision);
+        if (answer_has(later, "amended")) {
+            motion->latest = later;
+        }
+    }
 }
 
 /* Adds the other proposals that were attached during the sitting. If the vote on one needed no
@@ -389,13 +455,12 @@ static struct answer motion_of(struct minute_taker *taker, const char *id, struc
                             .proposal = answer_at(first, "shown"),
                             .entries = compose_array(scope),
                             .voted = words_list(scope),
-                            .revision = answer_u64(first, "revision"),
                             .first_ms = answer_u64(first, "time"),
                             .end_ms = answer_u64(taker->sitting, "until")};
     if (!answer_is(first, "proposal", id)) {
-        motion.revision = answer_u64(first, "shown.attachment.revision");
-        motion.proposal = ask_proposal(taker, id, motion.revision);
+        motion.proposal = ask_proposal(taker, id, answer_u64(first, "shown.attachment.revision"));
     }
+    motion.latest = motion.proposal;
     answer_foreach (item, items, "") {
         if (answer_is(item, "proposal", id)) {
             add_own_step(&motion, item, answer_at(item, "shown"));
@@ -404,17 +469,25 @@ static struct answer motion_of(struct minute_taker *taker, const char *id, struc
         }
     }
     add_other_attached(&motion);
+    take_last_amendment(&motion);
     compose_sort(motion.entries, "time", "");
     const char *tone;
     const char *result = words_sentence(scope, result_of(&motion, &tone));
     const char *movers = words_sentence(scope, movers_of(taker, motion.proposal, motion.first_ms));
+    bool is_rival = !answer_is(motion.latest, "id", id);
+    const char *title = words_note(scope, answer_text(motion.proposal, "title"),
+                                   is_rival ? words_say(scope, "minutes.rival_won", "title",
+                                                        answer_text(motion.latest, "title"))
+                                            : account_notes_of(motion.latest));
+    bool is_as_moved = answer_is(motion.latest, "sha256", answer_text(motion.proposal, "sha256"));
+    const char *label = is_as_moved ? "" : words_say(scope, "minutes.final_wording");
     return compose_object(
         scope,
         PARAMS(
-            param_text("proposal", id), compose_text_at("title", motion.proposal, "title"),
-            param_text("movers", movers),
-            compose_value("quote", minute_taker_quote(scope, answer_text(motion.proposal, "body"))),
-            compose_value("lines", effects_of(motion.proposal)),
+            param_text("proposal", id), param_text("title", title), param_text("movers", movers),
+            compose_value("quote", minute_taker_quote(scope, answer_text(motion.latest, "body"))),
+            param_text("wording_label", label), compose_text_at("wording", motion.latest, "body"),
+            compose_value("lines", effects_of(taker, motion.latest)),
             compose_value("entries", motion.entries), param_text("result", result),
             param_text("tone", tone)));
 }

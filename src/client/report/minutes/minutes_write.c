@@ -20,8 +20,8 @@ struct list_markup {
 struct format {
     void (*escape)(struct buffer *out, const char *text);
     struct markup kind, title, written, record, section, heading, paragraph, foot;
-    struct markup motion, motion_title, entries, entry, clock, entry_text, result;
-    struct list_markup facts, names, topics, quote, lines, entry_quote, entry_lines;
+    struct markup motion, motion_title, entries, entry, clock, entry_text, label, result;
+    struct list_markup facts, names, topics, lines, entry_quote, entry_lines;
 };
 
 static const struct format markdown = {
@@ -37,11 +37,11 @@ static const struct format markdown = {
     .entry = {"\n- ", ""},
     .clock = {"**", "** "},
     .entry_text = {"", "\n"},
+    .label = {"\n  ", "\n"},
     .result = {"\n**", "**\n"},
     .facts = {{"\n", ""}, {"- ", "\n"}},
     .names = {{"\n", ""}, {"- ", "\n"}},
     .topics = {{"\n", ""}, {". ", "\n"}, true},
-    .quote = {{"", ""}, {"\n> ", "\n"}},
     .lines = {{"", ""}, {"\n", "\n"}},
     .entry_quote = {{"", ""}, {"\n  > ", "\n"}},
     .entry_lines = {{"\n", ""}, {"  - ", "\n"}},
@@ -63,11 +63,11 @@ static const struct format html = {
     .entry = {"<li>", "</li>\n"},
     .clock = {"<span class=\"clock\">", "</span>"},
     .entry_text = {"<p class=\"what\">", "</p>"},
+    .label = {"<p class=\"detail\">", "</p>"},
     .result = {"<p class=\"result\">", "</p>\n"},
     .facts = {{"<ul class=\"facts\">\n", "</ul>\n"}, {"<li><bdi>", "</bdi></li>\n"}},
     .names = {{"<ul class=\"names\">\n", "</ul>\n"}, {"<li><bdi>", "</bdi></li>\n"}},
     .topics = {{"<ol>\n", "</ol>\n"}, {"<li><bdi>", "</bdi></li>\n"}},
-    .quote = {{"<blockquote>", "</blockquote>\n"}, {"<p dir=\"auto\">", "</p>"}},
     .lines = {{"", ""}, {"<p>", "</p>\n"}},
     .entry_quote = {{"<blockquote>", "</blockquote>"}, {"<p dir=\"auto\">", "</p>"}},
     .entry_lines = {{"", ""}, {"<p class=\"detail\">", "</p>"}},
@@ -87,8 +87,12 @@ static const char style[] =
     ".names{columns:13rem}.names li{break-inside:avoid}\n"
     "blockquote{margin:.375rem 0;padding-inline-start:.75rem;"
     "border-inline-start:2px solid #8290a2}\n"
-    ".entries li{display:grid;grid-template-columns:3.5rem minmax(0,1fr);margin:.5rem 0}\n"
-    ".entries li>:not(.clock){grid-column:2}.clock{font-variant-numeric:tabular-nums}\n"
+    "table{border-collapse:collapse;margin:.5rem 0;font-size:.9375em;"
+    "font-variant-numeric:tabular-nums}tr{break-inside:avoid}\n"
+    "th,td{padding:.125rem .5rem;border-bottom:1px solid #8290a2;vertical-align:top}"
+    "th:not([align]){text-align:start}\n"
+    ".entries>li{display:grid;grid-template-columns:3.5rem minmax(0,1fr);margin:.5rem 0}\n"
+    ".entries>li>:not(.clock){grid-column:2}.clock{font-variant-numeric:tabular-nums}\n"
     ".detail,.foot{font-size:.875rem}.detail{margin:0}.result{font-weight:700}\n"
     ".foot{margin-top:2rem;padding-top:.5rem;border-top:1px solid #8290a2}\n"
     "@page{margin:20mm;@bottom-center{content:counter(page) \" / \" counter(pages);"
@@ -134,6 +138,40 @@ static void put_list(const struct writer *writer, const struct list_markup *mark
     put(writer, markup->around.after);
 }
 
+/* Writes the whole text of a proposal. In Markdown, `indent` keeps it inside an item of a list. */
+static void put_wording(const struct writer *writer, struct answer from, const char *indent)
+{
+    const char *text = answer_text(from, "wording");
+    struct buffer quoted;
+    if (text[0] == '\0') {
+        return;
+    }
+    buffer_init(&quoted, writer->out->limit);
+    escape_quoted(&quoted, text, ESCAPE_BOLD_LINES, writer->format == &html);
+    put(writer, writer->format->written.before);
+    for (size_t at = 0, size; at < quoted.size; at += size) {
+        const uint8_t *end = memchr(quoted.data + at, '\n', quoted.size - at);
+        size = end == NULL ? quoted.size - at : (size_t)(end - quoted.data) + 1 - at;
+        put(writer, writer->format == &html ? "" : indent);
+        buffer_append(writer->out, quoted.data + at, size);
+    }
+    put(writer, writer->format->written.after);
+    if (quoted.status != CONCLAVE_OK) {
+        writer->out->status = quoted.status;
+    }
+    buffer_close(&quoted);
+}
+
+/* Writes the lines at `path` of an entry, below their label if they have one. */
+static void put_quote(const struct writer *writer, struct answer entry, const char *path,
+                      const char *label)
+{
+    if (answer_count(entry, path) > 0) {
+        put_field(writer, writer->format->label, entry, label);
+        put_list(writer, &writer->format->entry_quote, entry, path);
+    }
+}
+
 static void put_entries(const struct writer *writer, struct answer from)
 {
     const struct format *format = writer->format;
@@ -145,7 +183,9 @@ static void put_entries(const struct writer *writer, struct answer from)
         put(writer, format->entry.before);
         put_field(writer, format->clock, entry, "clock");
         put_field(writer, format->entry_text, entry, "text");
-        put_list(writer, &format->entry_quote, entry, "quote");
+        put_quote(writer, entry, "struck", "struck_label");
+        put_quote(writer, entry, "quote", "quote_label");
+        put_wording(writer, entry, "  ");
         put_list(writer, &format->entry_lines, entry, "lines");
         put(writer, format->entry.after);
     }
@@ -158,7 +198,8 @@ static void put_motion(const struct writer *writer, struct answer motion)
     put(writer, format->motion.before);
     put_field(writer, format->motion_title, motion, "title");
     put_field(writer, format->paragraph, motion, "movers");
-    put_list(writer, &format->quote, motion, "quote");
+    put_field(writer, format->paragraph, motion, "wording_label");
+    put_wording(writer, motion, "");
     put_list(writer, &format->lines, motion, "lines");
     put_entries(writer, motion);
     put_field(writer, format->result, motion, "result");
@@ -173,7 +214,8 @@ static void put_minutes(const struct writer *writer, struct answer minutes)
     put_list(writer, &format->facts, minutes, "facts");
     if (answer_has(minutes, "written")) {
         put(writer, format->written.before);
-        escape_quoted(writer->out, answer_text(minutes, "written.text"), format == &html);
+        escape_quoted(writer->out, answer_text(minutes, "written.text"), ESCAPE_HEADINGS,
+                      format == &html);
         put(writer, format->written.after);
         put_field(writer, format->paragraph, minutes, "written.signature");
         put_field(writer, format->record, minutes, "record");

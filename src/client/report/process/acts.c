@@ -6,6 +6,7 @@
 #include "client/answer/phrase.h"
 #include "client/report/compose.h"
 #include "client/words/count.h"
+#include "client/words/count.h"
 #include "client/words/effect.h"
 #include "client/words/figures.h"
 #include "client/words/formula.h"
@@ -175,8 +176,9 @@ static const char *describe_standing(struct answer decision)
     return !answer_is(tally, "method", "yesno") || answer_has(decision, "hidden")
                ? outcome
                : words_say(decision.scope, is_cancelled ? "process.votes" : "process.standing",
-                           "outcome", outcome, "yes", words_number(tally, "yes.0"), "no",
-                           words_number(tally, "no.0"));
+                           "outcome", outcome, "yes",
+                           words_figure(tally.scope, result_answered(tally, "yes").weight), "no",
+                           words_figure(tally.scope, result_answered(tally, "no").weight));
 }
 
 static void describe_ending(struct draft *draft)

@@ -6,6 +6,7 @@
 #include "client/report/facts/lists.h"
 #include "client/words/count.h"
 #include "client/words/figures.h"
+#include "client/words/name.h"
 #include "client/words/outcome.h"
 #include "client/answer/long_list.h"
 
@@ -47,8 +48,13 @@ static const char *describe_votes(const struct facts *facts, struct answer repor
                                                                     : "report.summary.no_decision");
     }
     if (counts->decisions == 1) {
-        const char *end = words_vote_ended(title_of(first), answer_text(first, "outcome"),
-                                           answer_at(first, "winners"));
+        const char *end =
+            words_vote_ended(title_of(first), answer_text(first, "outcome"),
+                             answer_at(first, words_have_names() ? "chosen" : "winners"));
+        if (answer_has(first, "verdict")) {
+            end = words_say(scope, "decided.because", "outcome", title_of(first), "reason",
+                            answer_text(first, "verdict"));
+        }
         return words_say(scope, "report.summary.one_vote", "text",
                          words_note(scope, end, answer_text(first, "tie")));
     }

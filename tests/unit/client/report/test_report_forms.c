@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include <cmark.h>
+#include <cmark-gfm.h>
 #include <ctype.h>
 #include <locale.h>
 
@@ -225,13 +225,18 @@ static void terminals_get_no_control_characters(void **state)
     }
 }
 
+/* Numbers the types of blocks from 0, and the inline types from 32. */
+#define NODE_KINDS 64u
+#define KIND(type_) \
+    (((type_)&31u) + (((type_)&CMARK_NODE_TYPE_MASK) == CMARK_NODE_TYPE_INLINE ? 32u : 0u))
+
 /* Counts the nodes of each type in the document that libcmark parses. */
-static void count_nodes(const char *markdown, unsigned counts[CMARK_NODE_LAST_INLINE + 1])
+static void count_nodes(const char *markdown, unsigned counts[NODE_KINDS])
 {
     cmark_node *document = cmark_parse_document(markdown, strlen(markdown), CMARK_OPT_DEFAULT);
     cmark_iter *iter = cmark_iter_new(document);
     for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
-        counts[cmark_node_get_type(cmark_iter_get_node(iter))] += event == CMARK_EVENT_ENTER;
+        counts[KIND(cmark_node_get_type(cmark_iter_get_node(iter)))] += event == CMARK_EVENT_ENTER;
     }
     cmark_iter_free(iter);
     cmark_node_free(document);
@@ -241,17 +246,17 @@ static void count_nodes(const char *markdown, unsigned counts[CMARK_NODE_LAST_IN
 static void markdown_has_the_same_structure_with_any_text(void **state)
 {
     (void)state;
-    unsigned expected[CMARK_NODE_LAST_INLINE + 1] = {0};
+    unsigned expected[NODE_KINDS] = {0};
     struct buffer buffer;
     count_nodes(written(full_report("Tea"), report_write_markdown, &buffer), expected);
     buffer_close(&buffer);
-    assert_int_equal(expected[CMARK_NODE_HEADING], 12); /* the title and eleven sections */
+    assert_int_equal(expected[KIND(CMARK_NODE_HEADING)], 12); /* the title and eleven sections */
     for (size_t i = 0; i < COUNT(nasty); i++) {
-        unsigned counts[CMARK_NODE_LAST_INLINE + 1] = {0};
+        unsigned counts[NODE_KINDS] = {0};
         const char *text = written(full_report(nasty[i]), report_write_markdown, &buffer);
         count_nodes(text, counts);
         /* The parser may split a text into several nodes. */
-        expected[CMARK_NODE_TEXT] = counts[CMARK_NODE_TEXT];
+        expected[KIND(CMARK_NODE_TEXT)] = counts[KIND(CMARK_NODE_TEXT)];
         assert_memory_equal(counts, expected, sizeof counts);
         assert_null(strstr(text, "://"));
         buffer_close(&buffer);

@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include "client/words/account.h"
 #include "client/words/figures.h"
 #include "client/words/outcome.h"
 #include "client/words/step.h"
@@ -195,8 +196,19 @@ static const char *remark(const struct agenda *agenda, enum section_number secti
     case UNVOTED:
         return scope_time(item.scope, answer_u64(item, "standing.enacted"));
     default:
-        return words_outcome(item.scope, answer_text(item, "outcome"));
+        return words_verdict(answer_at(item, "tally"), answer_text(item, "outcome"));
     }
+}
+
+static const char *title_of(const struct agenda *agenda, enum section_number section,
+                            struct answer item)
+{
+    if (section != DECISIONS) {
+        return words_note(item.scope, answer_text(item, "title"), account_notes_of(item));
+    }
+    struct account account = account_of_decision(item, WORDS_IDS_AND_TITLES);
+    (void)account_read(&account, cli_source(agenda->cli), ACCOUNT_TITLE);
+    return account_title(&account);
 }
 
 static void print_item(const struct agenda *agenda, enum section_number section, struct answer item)
@@ -205,8 +217,7 @@ static void print_item(const struct agenda *agenda, enum section_number section,
     output_print(output, OUTPUT_PLAIN, "  ");
     output_safe(output, OUTPUT_ACCENT, answer_text(item, sections[section].label));
     output_print(output, OUTPUT_PLAIN, "  ");
-    output_safe(output, OUTPUT_PLAIN,
-                answer_text(item, section == DECISIONS ? "tally.title" : "title"));
+    output_safe(output, OUTPUT_PLAIN, title_of(agenda, section, item));
     output_print(output, OUTPUT_PLAIN, ": ");
     output_safe(output, OUTPUT_PLAIN, remark(agenda, section, item));
     output_print(output, OUTPUT_PLAIN, "\n");

@@ -69,7 +69,7 @@ static const char *step_cell(struct answer proposal, void *cli)
 
 static const struct listing_column columns[] = {
     {"ID", OUTPUT_LEFT, "{id}"},
-    {"TITLE", OUTPUT_SHRINK, "{title}"},
+    {"TITLE", OUTPUT_SHRINK, .text = listing_title},
     {"CATEGORY", OUTPUT_WRAP | OUTPUT_SPARE, "{category}"},
     {"AUTHOR", OUTPUT_LEFT, "{author}[, {co_owner}]"},
     {"REV", OUTPUT_RIGHT | OUTPUT_SPARE, "{revision}"},

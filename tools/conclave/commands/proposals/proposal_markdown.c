@@ -1,5 +1,5 @@
 /* Reads a proposal's id, title and category from a Markdown file, with libcmark. */
-#include <cmark.h>
+#include <cmark-gfm.h>
 #include <string.h>
 
 #include "commands/proposals/proposal_list.h"

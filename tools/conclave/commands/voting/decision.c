@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/words/account.h"
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "client/words/restore.h"
@@ -23,11 +24,19 @@ static const char *outcome_of(struct answer decision, void *context)
     return standing_of_decision(decision);
 }
 
+static const char *title_of(struct answer decision, void *cli)
+{
+    struct account account = account_of_decision(decision, WORDS_IDS_AND_TITLES);
+    (void)account_read(&account, cli_source(cli), ACCOUNT_TITLE);
+    return listing_noted(decision.scope, account_notes(&account),
+                         answer_text(decision, "tally.title"));
+}
+
 static const struct listing_column columns[] = {
     {"DECISION", OUTPUT_LEFT, .template = "{id}"},
     {"OUTCOME", OUTPUT_WRAP, .text = outcome_of, .style = standing_decision_style},
     {"ARITHMETIC", OUTPUT_WRAP | OUTPUT_SPARE, .template = "{text}"},
-    {"TITLE", OUTPUT_SHRINK, .template = "{tally.title}"},
+    {"TITLE", OUTPUT_SHRINK, .text = title_of},
     {"TIME", OUTPUT_LEFT, .template = "{time:time}"},
     {0},
 };
@@ -93,6 +102,7 @@ static int run_list(struct cli *cli)
                                     .nothing = adds_unvoted ? "no decisions by a vote"
                                                             : "no decisions",
                                     .columns = columns,
+                                    .context = cli,
                                     .is_short = poll == NULL || args_given(&cli->args, "since"),
                                     .is_recent = !in_force,
                                     .rank = rank_of};
@@ -181,6 +191,10 @@ static int print_decision(struct cli *cli, struct answer decision)
     const struct output *output = &cli->output;
     const char *outcome = answer_text(decision, "outcome");
     const char *early = words_closed_early(decision);
+    struct account account = account_of_decision(decision, WORDS_IDS_AND_TITLES);
+    if (!account_read(&account, cli_source(cli), ACCOUNT_TEXT)) {
+        return cli_query_failure(cli, cli_source(cli)->code);
+    }
     output_field(output, "decision", answer_text(decision, "id"));
     output_print(output, OUTPUT_DIM, "%-14s", "outcome");
     output_safe(output, count_outcome_style(outcome),
@@ -193,6 +207,9 @@ static int print_decision(struct cli *cli, struct answer decision)
     output_field(output, "decided", answer_format(decision, "{time:time} (log {index})"));
     output_field(output, "constitution", answer_format(decision, "[version {constitution}]"));
     output_field(output, "in force", words_force(decision));
+    if (answer_has(decision, "constitution") && account_since_ms(&account) != 0) {
+        output_field(output, "enacted", scope_time(decision.scope, account_since_ms(&account)));
+    }
     print_voters(output, decision);
     answer_foreach (line, words_hidden_faults(decision), "") {
         output_field(output, line_index == 0 ? "ballots" : "", answer_text(line, ""));
@@ -213,8 +230,13 @@ static int print_decision(struct cli *cli, struct answer decision)
     }
     discussion_print(cli, "decision", answer_text(decision, "id"));
     output_print(output, OUTPUT_PLAIN, "\n");
-    count_print(output, answer_at(decision, "tally"), true);
+    count_print_noted(output, answer_at(decision, "tally"), account_notes(&account));
     count_delegation(output, decision, true);
+    if (account_text(&account)[0] != '\0') {
+        output_print(output, OUTPUT_DIM, "\n%s\n",
+                     words_capital(decision.scope, account_text_heading(&account)));
+        output_block(output, 2, account_text(&account));
+    }
     print_statement(output, "statement", answer_at(decision, "statement"));
     answer_foreach (earlier, decision, "earlier_statements") {
         print_statement(output, "earlier", earlier);

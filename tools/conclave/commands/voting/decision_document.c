@@ -4,14 +4,14 @@
 #include <string.h>
 #include <yaml.h>
 
+#include "client/words/account.h"
+#include "client/words/attached.h"
 #include "client/words/count.h"
 #include "client/words/effect.h"
 #include "client/words/formula.h"
-#include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "common/codec/utf8.h"
 #include "client/report/layout/escape.h"
-#include "client/words/restore.h"
 #include "shared/ballots/option_answer.h"
 #include "commands/voting/markdown_blocks.h"
 
@@ -57,7 +57,9 @@ static const char *status_of(struct answer decision)
         return "straw poll";
     }
     if (json_is_false(answer_at(decision, "in_force").json) &&
-        answer_is(decision, "outcome", "passed")) {
+        answer_is(decision, "outcome", "passed") &&
+        (answer_has(decision, "tally.unenacted") ||
+         !words_effects_attach(answer_at(decision, "tally.effects")))) {
         return "passed, not enacted";
     }
     for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++) {
@@ -167,8 +169,9 @@ static void add_context(cmark_node *document, const struct decision_document *re
         answer_format(tally, "conclave proposal show {proposal} --revision {proposal_revision}"));
 }
 
-static void add_outcome(cmark_node *document, struct answer decision)
+static void add_outcome(cmark_node *document, const struct account *account)
 {
+    struct answer decision = account->poll;
     struct answer tally = answer_at(decision, "tally");
     const char *outcome = answer_text(decision, "outcome");
     block_heading(document, 2, "Decision Outcome");
@@ -184,34 +187,14 @@ static void add_outcome(cmark_node *document, struct answer decision)
     }
     const char *reason = answer_text(decision, "reason");
     block_line(line, "%s.", reason[0] == '\0' ? answer_text(decision, "text") : reason);
-    const char *rule = words_formula(answer_at(tally, "rule"));
-    line = block_add(document, CMARK_NODE_PARAGRAPH);
-    block_line(line, "Rule: %s version %s: %s.", answer_text(tally, "policy"),
-               answer_text(tally, "policy_version"), rule);
-    if (answer_u64(tally, "abstain.0") > 0) {
-        block_line(line, " Abstained: %s.", answer_text(tally, "abstain.0"));
-    }
-    if (result_has_options(tally)) {
-        decision_document_add_count(document, tally);
-    }
-    if (answer_has(decision, "hidden")) {
-        line = block_add(document, CMARK_NODE_PARAGRAPH);
-        block_line(line, "The poll was %s.", words_hidden_kind(decision));
-        answer_foreach (text, words_hidden_decision(decision, WORDS_IDS_AND_TITLES), "") {
-            block_line(line, " %s", words_sentence(text.scope, answer_text(text, "")));
-        }
-    }
-    if (answer_has(decision, "restored")) {
-        block_line(block_add(document, CMARK_NODE_PARAGRAPH), "%s",
-                   words_sentence(decision.scope, words_list_join(words_restored(decision), "; ")));
-    }
-    const char *outages = words_sentence(decision.scope, words_outages(decision));
-    if (outages[0] != '\0') {
-        block_line(block_add(document, CMARK_NODE_PARAGRAPH), "%s", outages);
-    }
-    const char *early = words_closed_early(decision);
-    if (early[0] != '\0') {
-        block_line(block_add(document, CMARK_NODE_PARAGRAPH), "The poll was %s.", early);
+    block_line(block_add(document, CMARK_NODE_PARAGRAPH), "Rule: %s version %s: %s.",
+               answer_text(tally, "policy"), answer_text(tally, "policy_version"),
+               words_formula(answer_at(tally, "rule")));
+    struct answer texts = account_lines(account);
+    words_add_all(texts, account_remarks(account));
+    cmark_node *list = block_list(document);
+    answer_foreach (text, texts, "") {
+        block_text(block_item(list), answer_text(text, ""));
     }
     if (!answer_is(decision, "superseded_by", "")) {
         add_record_link(document, "Superseded by ", answer_at(decision, "superseded_by"));
@@ -225,25 +208,34 @@ static void add_outcome(cmark_node *document, struct answer decision)
 static void add_voters(cmark_node *document, struct answer decision)
 {
     struct answer lines = words_voters(decision);
-    const char *kind = words_poll_kind(decision);
     if (answer_count(lines, "") > 1 || answer_has(decision, "constitution")) {
         block_line(block_add(document, CMARK_NODE_PARAGRAPH), "Could vote: %s.",
                    words_list_join(lines, "; "));
     }
     if (answer_has(decision, "constitution")) {
-        cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
-        block_line(line, "The poll opened under version %s of the constitution.",
+        block_line(block_add(document, CMARK_NODE_PARAGRAPH),
+                   "The poll opened under version %s of the constitution.",
                    answer_text(decision, "constitution"));
-        if (kind[0] != '\0') {
-            block_line(line, " It was %s.", kind);
-        }
     }
 }
 
-static void add_effects(cmark_node *document, struct answer decision)
+static void add_text(cmark_node *document, const struct account *account)
+{
+    if (account_text(account)[0] != '\0') {
+        block_heading(document, 3,
+                      words_capital(account->poll.scope, account_text_heading(account)));
+        escape_add_quote(document, account_text(account), ESCAPE_BOLD_LINES);
+    }
+}
+
+static void add_effects(cmark_node *document, const struct decision_document *record)
 {
     cmark_node *list = NULL;
-    answer_foreach (line, words_effects(answer_at(decision, "tally.effects")), "") {
+    struct answer lines = words_effects(answer_at(record->decision, "tally.effects"));
+    answer_foreach (change, record->changes, "") {
+        words_add(lines, answer_text(change, ""));
+    }
+    answer_foreach (line, lines, "") {
         if (list == NULL) {
             block_heading(document, 3, "Effects");
             list = block_list(document);
@@ -388,12 +380,15 @@ enum conclave_code decision_document_write(const struct decision_document *recor
     struct answer tally = answer_at(record->decision, "tally");
     TRY(write_front_matter(record, markdown));
     cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
-    block_heading(document, 1, answer_text(tally, "title"));
+    struct account account = account_of_decision(record->decision, WORDS_IDS_AND_TITLES);
+    account.proposal = answer_borrow(tally.scope, record->proposal.json);
+    block_heading(document, 1, account_title(&account));
     add_context(document, record);
     decision_document_add_options(document, tally);
-    add_outcome(document, record->decision);
+    add_outcome(document, &account);
     add_voters(document, record->decision);
-    add_effects(document, record->decision);
+    add_text(document, &account);
+    add_effects(document, record);
     add_tasks(document, record->decision);
     add_confirmation(document, record->decision);
     add_reasons(document, record);

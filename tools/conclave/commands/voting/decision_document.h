@@ -12,7 +12,7 @@
 #ifndef CONCLAVE_DECISION_DOCUMENT_H
 #define CONCLAVE_DECISION_DOCUMENT_H
 
-#include <cmark.h>
+#include <cmark-gfm.h>
 
 #include "shared/session/session.h"
 
@@ -20,6 +20,7 @@
 struct decision_document {
     struct answer decision; /* with its tasks (commands/proposals/task_print.h) */
     struct answer proposal; /* missing if the question is not about a proposal */
+    struct answer changes;  /* the result of planner_changes, or missing */
     struct answer ballots;  /* the first page of the poll's ballots */
 };
 
@@ -36,7 +37,7 @@ const char *decision_document_name(struct scope *scope, const char *decision) MU
 
 /* Appends the blocks of the proposal's text that describe its context to `parent`. These are the
  * sections with names such as "Abstract" and "Motivation", or the first section. HTML becomes
- * text. */
+ * text. Appends nothing if that would be the whole text, which the record quotes later. */
 void decision_document_add_context(cmark_node *parent, const char *body);
 
 /* Adds the section "Considered Options" of a question. */
@@ -44,9 +45,6 @@ void decision_document_add_options(cmark_node *document, struct answer tally);
 
 /* Adds the winners of a question with several options: "Chosen option: "fox", because ". */
 void decision_document_add_winners(cmark_node *line, struct answer tally);
-
-/* Adds who won and why, for a question with several options. */
-void decision_document_add_count(cmark_node *document, struct answer tally);
 
 /* Runs `decision show --format madr`. */
 int decision_document_show(struct cli *cli, struct answer decision) MUST_USE;

@@ -58,11 +58,20 @@ static cmark_node *move_section(cmark_node *parent, cmark_node *block)
     return block;
 }
 
+static bool has_more_than_headings(cmark_node *document)
+{
+    cmark_node *block = cmark_node_first_child(document);
+    while (block != NULL && (cmark_node_get_type(block) == CMARK_NODE_HEADING ||
+                             cmark_node_get_type(block) == CMARK_NODE_THEMATIC_BREAK)) {
+        block = cmark_node_next(block);
+    }
+    return block != NULL;
+}
+
 void decision_document_add_context(cmark_node *parent, const char *body)
 {
     size_t start = proposal_markdown_start(slice_of_text(body));
-    cmark_node *document =
-        cmark_parse_document(body + start, strlen(body) - start, CMARK_OPT_DEFAULT);
+    cmark_node *document = escape_parse(body + start);
     cmark_node *context = cmark_node_new(CMARK_NODE_DOCUMENT);
     cmark_node *block = cmark_node_first_child(document);
     while (block != NULL) {
@@ -74,8 +83,10 @@ void decision_document_add_context(cmark_node *parent, const char *body)
         block = cmark_node_get_type(block) == CMARK_NODE_HEADING ? cmark_node_next(block)
                                                                  : move_section(context, block);
     }
-    escape_make_visible(context);
-    (void)move_section(parent, cmark_node_first_child(context));
+    if (has_more_than_headings(document)) {
+        escape_make_visible(context);
+        (void)move_section(parent, cmark_node_first_child(context));
+    }
     cmark_node_free(context);
     cmark_node_free(document);
 }

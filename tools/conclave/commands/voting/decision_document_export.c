@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "client/constitution/planner.h"
 #include "common/base/portable.h"
 #include "common/base/whole_file.h"
 #include "shell/files/kept_file.h"
@@ -102,6 +103,10 @@ static int make_document(struct documents *documents, struct answer decision)
             .scope = decision.scope, .since_index = documents->index);
         if (record.proposal.json == NULL) {
             return cli->status;
+        }
+        record.changes = planner_changes(cli_source(cli), answer_at(record.proposal, "effects"));
+        if (record.changes.json == NULL) {
+            return cli->status != 0 ? cli->status : cli_no_memory(cli);
         }
     }
     if (documents->tasks.json != NULL) {

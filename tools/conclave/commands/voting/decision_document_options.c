@@ -4,17 +4,16 @@
 
 #include "client/words/count.h"
 #include "client/words/election.h"
-#include "client/words/figures.h"
 #include "client/words/hidden.h"
 #include "client/words/result.h"
 #include "commands/voting/decision_document.h"
 #include "commands/voting/markdown_blocks.h"
 
 /* Adds an option with its votes: "Yes: 3 votes, weight 5". */
-static void add_option(cmark_node *list, const char *name, struct answer votes)
+static void add_option(cmark_node *list, const char *name, struct result_votes votes)
 {
-    uint64_t heads = answer_u64(votes, "0");
-    uint64_t weight = answer_u64(votes, "1");
+    uint64_t heads = votes.heads;
+    uint64_t weight = votes.weight;
     cmark_node *item = block_item(list);
     block_line(item, "%s: %" PRIu64 " %s", name, heads, heads == 1 ? "vote" : "votes");
     if (weight != heads) {
@@ -43,10 +42,10 @@ void decision_document_add_options(cmark_node *document, struct answer tally)
     } else if (result_has_options(tally)) {
         add_results(list, tally);
     } else if (answer_is(tally, "method", "score")) {
-        add_option(list, "Scored", answer_at(tally, "scored"));
+        add_option(list, "Scored", result_answered(tally, "scored"));
     } else {
-        add_option(list, "Yes", answer_at(tally, "yes"));
-        add_option(list, "No", answer_at(tally, "no"));
+        add_option(list, "Yes", result_answered(tally, "yes"));
+        add_option(list, "No", result_answered(tally, "no"));
     }
 }
 
@@ -58,16 +57,4 @@ void decision_document_add_winners(cmark_node *line, struct answer tally)
                                   : "Chosen options: ");
     block_text(line, answer_format(words_chosen(tally), "{:quoted}"));
     block_text(line, ", because ");
-}
-
-void decision_document_add_count(cmark_node *document, struct answer tally)
-{
-    struct words_question question = words_question(tally, true);
-    struct answer texts = words_result(question);
-    words_add(texts, words_figures(question));
-    words_add_all(texts, words_stages(question));
-    cmark_node *list = block_list(document);
-    answer_foreach (text, texts, "") {
-        block_text(block_item(list), answer_text(text, ""));
-    }
 }

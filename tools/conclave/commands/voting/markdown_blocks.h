@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_MARKDOWN_BLOCKS_H
 #define CONCLAVE_MARKDOWN_BLOCKS_H
 
-#include <cmark.h>
+#include <cmark-gfm.h>
 
 #include "common/base/assert.h"
 

@@ -1,5 +1,6 @@
 /* conclave poll: opens, closes, cancels and shows polls. */
 
+#include "client/words/account.h"
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "client/words/restore.h"
@@ -117,7 +118,7 @@ static const char *state_of(struct answer poll, void *context)
 
 static const struct listing_column list_columns[] = {
     {"ID", OUTPUT_LEFT, .template = "{id}"},
-    {"TITLE", OUTPUT_SHRINK, .template = "{title}"},
+    {"TITLE", OUTPUT_SHRINK, .text = listing_title},
     {"STATE", OUTPUT_LEFT, .text = state_of, .style = style_of_state},
     {"BALLOTS", OUTPUT_RIGHT, .template = "{ballots}"},
     {"ROLL", OUTPUT_RIGHT, .template = "{roll.heads}"},
@@ -151,7 +152,8 @@ static void print_poll(struct cli *cli, struct answer poll)
 {
     const struct output *output = &cli->output;
     output_field(output, "poll", answer_text(poll, "id"));
-    output_field(output, "title", answer_text(poll, "title"));
+    output_field(output, "title",
+                 words_note(poll.scope, answer_text(poll, "title"), account_notes_of(poll)));
     output_field(output, "kind",
                  scope_join(poll.scope, "; ", words_hidden_kind(poll), words_poll_kind(poll)));
     output_print(output, OUTPUT_DIM, "%-14s", "state");

@@ -218,7 +218,8 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
     bool confirmed = args_given(&cli->args, "yes");
     bool gives_hints = !confirmed && !draft->is_private; /* their queries would show a reason */
     reasons_open(&reasons, cli, words->poll, LIMIT_QUESTIONS, true);
-    enum vote_ask_result result = vote_ask(&cli->output, stdin, poll, voter, confirmed,
+    struct answer cluster = cli_ask(cli, "cluster.get", .is_quiet = true);
+    enum vote_ask_result result = vote_ask(&cli->output, stdin, cluster, poll, voter, confirmed,
                                            gives_hints ? &reasons : NULL, draft, signal_number);
     if (result == VOTE_ASK_FAILED) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, "", "%s", draft->problem);

@@ -4,6 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "client/words/account.h"
+#include "client/words/ballot.h"
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "client/words/rule.h"
@@ -361,20 +363,18 @@ static enum vote_ask_result ask_all(struct prompt *prompt, struct answer poll, s
                : VOTE_ASK_STOP;
 }
 
-enum vote_ask_result vote_ask(const struct output *output, FILE *input, struct answer poll,
-                              struct answer voter, bool confirmed, struct reasons *reasons,
-                              struct draft *draft, int *signal_number)
+enum vote_ask_result vote_ask(const struct output *output, FILE *input, struct answer cluster,
+                              struct answer poll, struct answer voter, bool confirmed,
+                              struct reasons *reasons, struct draft *draft, int *signal_number)
 {
     ASSERT(output != NULL && input != NULL && draft != NULL && signal_number != NULL);
-    output_safe(output, OUTPUT_BOLD, answer_text(poll, "title"));
+    output_safe(output, OUTPUT_BOLD,
+                words_note(poll.scope, answer_text(poll, "title"), account_notes_of(poll)));
     output_print(output, OUTPUT_DIM, "\nNothing is sent before you confirm; Ctrl-C stops.\n");
-    if (answer_has(poll, "casting")) {
-        output_styled_words(output, OUTPUT_NOTICE, 0,
-                            words_sentence(poll.scope, words_poll_kind(poll)));
-    }
-    if (answer_has(poll, "hidden")) {
-        output_styled_words(output, OUTPUT_NOTICE, 0, words_hidden_who(poll));
-    }
+    output_styled_words(
+        output, OUTPUT_NOTICE, 0,
+        words_sentences(poll.scope, words_binding(poll), words_represented(poll, voter)));
+    output_styled_words(output, OUTPUT_NOTICE, 0, words_readers(poll, cluster));
     if (!answer_has(voter, "elector")) {
         output_print(
             output, OUTPUT_DIM,

@@ -24,8 +24,8 @@ bool vote_ask_has_final(struct answer poll, const char *question);
  * VOTE_ASK_SEND, `draft` has the answers so far, including rationales that the policy does not
  * accept. Sets `signal_number` to the signal that ended the input (prompt_close), or to 0.
  * `reasons` gives hints on rationales, which the voter can then change. NULL: no hints. */
-enum vote_ask_result vote_ask(const struct output *output, FILE *input, struct answer poll,
-                              struct answer voter, bool confirmed, struct reasons *reasons,
-                              struct draft *draft, int *signal_number);
+enum vote_ask_result vote_ask(const struct output *output, FILE *input, struct answer cluster,
+                              struct answer poll, struct answer voter, bool confirmed,
+                              struct reasons *reasons, struct draft *draft, int *signal_number);
 
 #endif

@@ -5,6 +5,7 @@
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
 #include "services/mcp/shown.h"
+#include "client/words/account.h"
 #include "client/words/figures.h"
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
@@ -107,6 +108,8 @@ void reading_ballot_list(struct agent *agent, const struct agent_tool *tool,
 
 /* --- Decisions --- */
 
+#define TEXT_SHOWN_BYTES 8192u
+
 /* Adds the title of a question. If the proposal has the same title, its author wrote it. Otherwise
  * the author of the poll did. */
 static void add_title(struct agent *agent, json_t *shown, struct answer decision, uint64_t index)
@@ -125,6 +128,33 @@ static void add_title(struct agent *agent, json_t *shown, struct answer decision
     scope_clear(&scope);
 }
 
+static void add_note(struct agent *agent, json_t *shown, struct answer decision)
+{
+    struct account account = account_of_decision(decision, WORDS_IDS);
+    if (!answer_has(decision, "straw")) { /* `kind` says that */
+        (void)account_read(&account, agent_source(agent, NULL), ACCOUNT_TITLE);
+        reading_add_words(shown, "note", account_notes(&account));
+    }
+}
+
+/* Adds the figures, the force and the remarks, and as much of the text as a result may have. */
+static void add_account(struct agent *agent, json_t *shown, struct answer decision)
+{
+    struct account account = account_of_decision(decision, WORDS_IDS);
+    (void)account_read(&account, agent_source(agent, NULL), ACCOUNT_TEXT);
+    struct answer lines = account_lines(&account);
+    words_add_all(lines, account_remarks(&account));
+    reading_add_words(shown, "account", words_list_join(lines, "; "));
+    const char *text = answer_text(account.proposal, "body");
+    if (strlen(text) > TEXT_SHOWN_BYTES) {
+        reading_add_words(shown, "text_in", "poll_get, because the text is long");
+    } else if (text[0] != '\0') {
+        (void)json_object_set_new(
+            shown, account_adopts_text(&account) ? "adopted_text" : "proposed_text",
+            quote_text(decision.scope, text, reading_writer(account.proposal, "sha256")));
+    }
+}
+
 static json_t *show_decision(struct agent *agent, struct answer decision, uint64_t index)
 {
     struct answer tally = answer_at(decision, "tally");
@@ -136,6 +166,7 @@ static json_t *show_decision(struct agent *agent, struct answer decision, uint64
     reading_copy_decision(agent, shown, decision, "superseded_by");
     add_title(agent, shown, decision, index);
     reading_add_kind(shown, decision);
+    add_note(agent, shown, decision);
     quote_words(shown, tally, "proposal");
     quote_words(shown, answer_at(tally, "result"), "winners");
     quote_words(shown, answer_at(tally, "election"), "seated skipped");
@@ -176,6 +207,7 @@ void reading_decision_get(struct agent *agent, const struct agent_tool *tool,
     lost_check_poll(agent->cli, answer_text(decision, "poll"), true);
     struct answer tally = answer_at(decision, "tally");
     result->value = show_decision(agent, decision, answer_u64(decision, "applied"));
+    add_account(agent, result->value, decision);
     reading_add_words(result->value, "experts", words_experts(tally));
     quote_words(result->value, tally, "replaces");
     quote_words(result->value, decision, "in_force");

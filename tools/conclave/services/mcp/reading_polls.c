@@ -5,6 +5,9 @@
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
 #include "services/mcp/shown.h"
+#include "client/words/account.h"
+#include "client/words/ballot.h"
+#include "client/words/count.h"
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "client/words/restore.h"
@@ -55,6 +58,9 @@ static json_t *show_poll(struct agent *agent, struct answer poll, uint64_t index
         reading_add_title(agent, shown, poll, answer_format(poll, "poll/{id}"), index);
     } else {
         quote_texts(shown, poll, "title", answer_text(poll, "author"));
+    }
+    if (!answer_has(poll, "straw")) { /* `kind` says that */
+        reading_add_words(shown, "note", account_notes_of(poll));
     }
     quote_times(shown, poll, answer_has(poll, "closed_at") ? "closed_at" : "closes_at");
     reading_add_kind(shown, poll);
@@ -197,8 +203,12 @@ static void add_count(json_t *shown, struct answer question, struct answer poll)
     } else {
         static const char *const answers[] = {"yes", "no", "abstain"};
         for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++) {
-            (void)json_object_set_new(count, answers[i],
-                                      quote_integer(answer_field(question, answers[i]), "0"));
+            struct result_votes votes = result_answered(question, answers[i]);
+            (void)json_object_set_new(count, answers[i], json_integer((json_int_t)votes.heads));
+        }
+        if (result_is_weighted(question) || answer_has(question, "carried")) {
+            const struct account account = account_of(poll, question, WORDS_IDS);
+            reading_add_words(count, "votes", answer_text(account_figures(&account), "0"));
         }
     }
     (void)json_object_set_new(count,
@@ -364,6 +374,20 @@ static void add_own_answers(struct agent *agent, json_t *shown, struct answer po
     }
 }
 
+/* Says whether the agent's vote binds, for whom else it counts, and who will read it. */
+static void add_terms(struct agent *agent, json_t *shown, struct answer poll, struct answer voter)
+{
+    const char *terms = words_sentences(poll.scope,
+                                        answer_has(poll, "straw") ? "" : words_binding(poll),
+                                        words_represented(poll, voter));
+    if (!answer_has(poll, "hidden")) { /* `secrecy` says that */
+        struct answer cluster =
+            agent_ask(agent, NULL, "cluster.get", NULL, .since_index = answer_u64(poll, "applied"));
+        terms = scope_join(poll.scope, " ", terms, words_readers(poll, cluster));
+    }
+    reading_add_words(shown, "terms", terms);
+}
+
 /* Returns a part of the poll for the agent. On failure returns NULL and sets `result`. */
 static json_t *show_part(struct agent *agent, struct answer poll, unsigned part, bool wants_count,
                          struct mcp_result *result)
@@ -378,6 +402,9 @@ static json_t *show_part(struct agent *agent, struct answer poll, unsigned part,
     json_t *shown = show_poll(agent, poll, answer_u64(poll, "applied"));
     if (is_open(poll) && answer_has(poll, "delegation")) {
         (void)json_object_set_new(shown, "counts_delegations", json_true());
+    }
+    if (is_open(poll) && part == 1 && answer_has(voter, "elector")) {
+        add_terms(agent, shown, poll, voter);
     }
     if (is_open(poll) && voter.json == NULL) {
         (void)json_object_set_new(shown, "you_may_vote", json_false());

@@ -3,6 +3,7 @@
 
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
+#include "client/words/account.h"
 #include "client/words/todo.h"
 #include "shared/session/own_clock.h"
 #include "shared/todo/todo_item.h"
@@ -151,6 +152,7 @@ json_t *reading_todo_item(struct agent *agent, struct answer item, uint64_t inde
                               answer_has(item, "lost") ? answer_text(item, "detail") : NULL,
                               "owner_runs", is_owners ? todo_command(NULL, item) : NULL);
     add_title(agent, shown, item, index);
+    reading_add_words(shown, "note", account_notes_of(item));
     quote_times(shown, item, "due");
     if (todo_is_vote(item)) {
         reading_add_secrecy(agent, shown, answer_text(item, "id"), index);

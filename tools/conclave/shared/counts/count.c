@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/words/account.h"
 #include "client/words/count.h"
 #include "client/words/delegation.h"
 #include "client/words/effect.h"
@@ -161,7 +162,7 @@ static void print_outcome(const struct output *output, struct answer tally, bool
 
 /* `label` names the row with the outcome. */
 static void print_count(const struct output *output, struct answer tally, bool final,
-                        const char *label)
+                        const char *label, const char *notes)
 {
     ASSERT(output != NULL);
     struct scope texts = {.parent = tally.scope};
@@ -170,7 +171,7 @@ static void print_count(const struct output *output, struct answer tally, bool f
     output_safe(output, OUTPUT_BOLD, answer_text(tally, "question"));
     output_print(output, OUTPUT_PLAIN, "  ");
     output_words(output, text_width(answer_text(tally, "question")) + 2,
-                 answer_text(tally, "title"));
+                 words_note(&texts, answer_text(tally, "title"), notes));
     print_row(output, "proposal",
               answer_format(tally, "[{proposal}, revision {proposal_revision|0}]"));
     print_row(output, "replaces", answer_format(tally, "{replaces:list}"));
@@ -203,16 +204,21 @@ static void print_count(const struct output *output, struct answer tally, bool f
 
 void count_print(const struct output *output, struct answer tally, bool final)
 {
-    print_count(output, tally, final, final ? "outcome" : "as of now");
+    print_count(output, tally, final, final ? "outcome" : "as of now", "");
+}
+
+void count_print_noted(const struct output *output, struct answer tally, const char *notes)
+{
+    print_count(output, tally, true, "outcome", notes);
 }
 
 void count_print_in(const struct output *output, struct answer tally, struct answer poll,
                     bool final)
 {
     if (!final && answer_is(poll, "hidden.round", "2") && words_uncounted(tally)[0] == '\0') {
-        print_count(output, tally, true, "first round");
+        print_count(output, tally, true, "first round", account_notes_of(poll));
     } else {
-        count_print(output, tally, final);
+        print_count(output, tally, final, final ? "outcome" : "as of now", account_notes_of(poll));
     }
 }
 

@@ -11,6 +11,9 @@
  * is closed. */
 void count_print(const struct output *output, struct answer tally, bool final);
 
+/* Like count_print for a decision, with the notes of its account beside the title. */
+void count_print_noted(const struct output *output, struct answer tally, const char *notes);
+
 /* Likewise for a question of `poll`. During a second round, its tally is the finished count of the
  * first one. */
 void count_print_in(const struct output *output, struct answer tally, struct answer poll,

@@ -187,7 +187,7 @@ void count_stages(const struct output *output, struct answer tally)
         stages.name_width = size > stages.name_width ? size : stages.name_width;
     }
     struct answer quota = words_list(tally.scope);
-    words_add(quota, words_figures(words_question(tally, true)));
+    words_add(quota, words_quota(tally));
     count_texts(output, "quota", quota);
     size_t count = answer_count(stages.stages, "");
     if (stages.ids.count > LIMIT_OPTIONS && count > LAST_STAGES + 2) {

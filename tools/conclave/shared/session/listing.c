@@ -3,6 +3,7 @@
 
 #include <stdarg.h>
 
+#include "client/words/account.h"
 #include "shared/session/past.h"
 
 /* The first page is small, so that the first line comes soon even if the items are large. If its
@@ -241,4 +242,19 @@ int listing_show(struct cli *cli, const struct listing *listing, const struct pa
         status = pager.code == CONCLAVE_OK ? 0 : cli->status;
     }
     return finish(&printer, &wishes, status);
+}
+
+const char *listing_noted(struct scope *scope, const char *notes, const char *title)
+{
+    return notes[0] == '\0' ? title : scope_format(scope, "(%s) %s", notes, title);
+}
+
+const char *listing_title(struct answer item, void *context)
+{
+    (void)context;
+    if (answer_has(item, "about") && answer_is(item, "about", answer_text(item, "author")) &&
+        !answer_has(item, "amended")) {
+        return answer_text(item, "title"); /* the author has a column already */
+    }
+    return listing_noted(item.scope, account_notes_of(item), answer_text(item, "title"));
 }

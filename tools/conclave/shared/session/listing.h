@@ -70,6 +70,12 @@ int listing_show(struct cli *cli, const struct listing *listing, const struct pa
 void listing_add_row(struct output_table *table, const struct listing_column *columns,
                      struct answer item, void *context);
 
+/* Returns a title for a column that may be cut at its end. So the notes come first. */
+const char *listing_noted(struct scope *scope, const char *notes, const char *title);
+
+/* A column's `text` for the title of a proposal or a poll, with its notes (words/account.h). */
+const char *listing_title(struct answer item, void *context);
+
 /* The options of listing_read_options. */
 #define LISTING_PAGE_OPTIONS                                                           \
     {.name = "limit", .argument = "N", .help = "Show at most N items (default: all)"}, \

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/words/account.h"
 #include "client/words/todo.h"
 #include "shared/todo/todo_way.h"
 #include "shell/terminal/text.h"
@@ -96,8 +97,10 @@ void todo_print(const struct cli *cli, struct answer item, bool own, uint64_t no
     column += text_width(due) + gap_after(due, due_width);
     output_safe(output, OUTPUT_BOLD, what);
     output_print(output, OUTPUT_PLAIN, "%*s", (int)gap_after(what, what_width), "");
-    output_words(output, column + text_width(what) + gap_after(what, what_width),
-                 words_note(item.scope, answer_text(item, "title"), words_todo_note(item)));
+    output_words(
+        output, column + text_width(what) + gap_after(what, what_width),
+        words_note(item.scope, answer_text(item, "title"),
+                   words_commas(item.scope, account_notes_of(item), words_todo_note(item))));
     answer_foreach (notice, item, "notices") {
         output_print(output, OUTPUT_PLAIN, "%*s- ", (int)column, "");
         output_words(output, column + strlen("- "), answer_text(notice, ""));

@@ -184,8 +184,9 @@ static void a_low_score_needs_a_justification(void **state)
         struct draft draft;
         int signal_number;
         draft_init(&draft, &scope, "p");
-        assert_int_equal(vote_ask(&output, input, answer_borrow(&scope, poll),
-                                  answer_borrow(&scope, voter), true, NULL, &draft, &signal_number),
+        assert_int_equal(vote_ask(&output, input, answer_borrow(&scope, NULL),
+                                  answer_borrow(&scope, poll), answer_borrow(&scope, voter), true,
+                                  NULL, &draft, &signal_number),
                          VOTE_ASK_SEND);
         assert_int_equal(draft.answer_count, 1);
         if (cases[i].why == NULL) {

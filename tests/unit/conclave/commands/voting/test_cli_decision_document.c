@@ -142,6 +142,7 @@ static void sections_follow_madr(void **state)
                                            "Context and Problem Statement",
                                            "Considered Options",
                                            "Decision Outcome",
+                                           "The text that was voted on",
                                            "Tasks",
                                            "Confirmation",
                                            "Pros and Cons of the Options",
@@ -193,9 +194,9 @@ static void texts_stay_texts(void **state)
                                     ballots);
     cmark_node *document = parse(text);
     assert_string_equal(heading(document, 0), json_string_value(title));
-    assert_string_equal(heading(document, 4), "Confirmation");
-    assert_string_equal(heading(document, 6), "Yes");
-    assert_string_equal(heading(document, 7), "");
+    assert_string_equal(heading(document, 5), "Confirmation");
+    assert_string_equal(heading(document, 7), "Yes");
+    assert_string_equal(heading(document, 8), "");
     cmark_node_free(document);
     json_decref(title);
     buffer_close(&markdown);
@@ -212,18 +213,20 @@ static void marks_of_github_stay_text(void **state)
     assert_non_null(strstr(text, "\n# \\~\\~a\\~\\~ www&#46;b.example http&#58;//c "
                                  "d<span>@</span>e.example $f<span>$</span> <span>:</span>+1: "
                                  "@g $5 at 10:30:00\n"));
-    assert_non_null(strstr(text, "\\|-\\|-  \n\\| j \\| k \\| l, www&#46;m.example `n|~`\n"));
+    assert_non_null(strstr(text, "\\|-\\|-  \n> \\| j \\| k \\| l, www&#46;m.example `n|~`\n"));
     buffer_close(&markdown);
 }
 
 /* GitHub needs no "|" for a table with one column. */
-static void no_line_becomes_a_table(void **state)
+static void a_table_stays_one_and_no_other_line_becomes_one(void **state)
 {
     (void)state;
     struct buffer markdown;
-    const char *text = write_record(&markdown, decision_with("a", "{}"),
-                                    machine_json("{'body': 'b\\n:--\\nc :-)'}"), NULL);
-    assert_non_null(strstr(text, "\nb\n&#58;--\nc :-)\n"));
+    const char *text =
+        write_record(&markdown, decision_with("a", "{}"),
+                     machine_json("{'body': 'a|z\\n-|-\\n1|2\\n\\nb\\n\\\\:--\\nc :-)'}"), NULL);
+    assert_non_null(strstr(text, "> | a | z |\n> | --- | --- |\n> | 1 | 2 |\n"));
+    assert_non_null(strstr(text, "\n> b\n> &#58;--\n> c :-)\n"));
     buffer_close(&markdown);
 }
 
@@ -274,7 +277,7 @@ static void context_of_a_proposal(void **state)
                    "a\n\nc\n");
     expect_context("---\nid: x\n---\n# T\n\nfirst\n\nsecond\n\n## Plan\n\nb\n",
                    "first\n\nsecond\n");
-    expect_context("# T\n\n## Plan\n\nb\n", "b\n");
+    expect_context("# T\n\n## Plan\n\nb\n", "\n"); /* the record quotes the whole text anyway */
     expect_context("", "\n");
 }
 
@@ -284,13 +287,15 @@ static void context_hides_no_words(void **state)
     (void)state;
     static const char *const cases[][2] = {
         {"[*a*](b \"c\") ![d](e) [](f)", "<p><em>a</em> (b c) d (e)  (f)</p>\n"},
-        {"[a][b] <https://c>\n\n[b]: d 'e'", "<p>a (d e) https://c</p>\n"},
+        {"[a][b] <https://c>\n\n[b]: d 'e'", "<p>[a][b] https://c</p>\n<p>[b]: d 'e'</p>\n"},
         {"```sh now\nls\n```", "<p><code>sh now</code></p>\n<pre><code>ls\n</code></pre>\n"},
         {"a\u200b &#8238; `\033`", "<p>a\\u200b \\u202e <code>\\x1b</code></p>\n"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
-        decision_document_add_context(document, cases[i][0]);
+        char body[256];
+        (void)snprintf(body, sizeof body, "%s\n\n# Plan\n\nx", cases[i][0]);
+        decision_document_add_context(document, body);
         char *markdown = cmark_render_commonmark(document, CMARK_OPT_DEFAULT, 0);
         char *html = cmark_markdown_to_html(markdown, strlen(markdown), CMARK_OPT_DEFAULT);
         assert_string_equal(html, cases[i][1]);
@@ -341,7 +346,7 @@ int main(void)
         cmocka_unit_test(sections_follow_madr),
         cmocka_unit_test(texts_stay_texts),
         cmocka_unit_test(marks_of_github_stay_text),
-        cmocka_unit_test(no_line_becomes_a_table),
+        cmocka_unit_test(a_table_stays_one_and_no_other_line_becomes_one),
         cmocka_unit_test(statuses),
         cmocka_unit_test(context_of_a_proposal),
         cmocka_unit_test(context_hides_no_words),

@@ -67,8 +67,9 @@ static void vote(const char *lines, struct draft *draft, char **said)
     const struct output output = {.file = file, .error = file, .width = 80};
     int signal_number;
     draft_init(draft, &scope, "design");
-    assert_int_equal(vote_ask(&output, input, answer_borrow(&scope, poll),
-                              answer_borrow(&scope, voter), true, NULL, draft, &signal_number),
+    assert_int_equal(vote_ask(&output, input, answer_borrow(&scope, NULL),
+                              answer_borrow(&scope, poll), answer_borrow(&scope, voter), true, NULL,
+                              draft, &signal_number),
                      VOTE_ASK_SEND);
     (void)fclose(input);
     (void)fclose(file);
@@ -117,7 +118,7 @@ static void answers_are_numbers(void **state)
          &draft, &said);
     expect_ballot(&draft, "[{'q':'logo','a':['fox',['owl','cat']]},{'q':'day','a':['tue']},"
                           "{'q':'food','a':{'rice':7,'soup':3}},{'q':'year','a':['2027','2028']}]");
-    expect_said(said, "\nA casting vote: an earlier vote ended in a tie");
+    expect_said(said, "; a runoff: an earlier vote ended in a tie");
     expect_said(said, "    3  Red fox (fox)\n");
     expect_said(said, "Type the numbers, best first: 3 1 2, or 3 1=2 if two are equal.\n"
                       "  Those that you leave out count as last.\n");

@@ -116,9 +116,9 @@ static enum vote_ask_result vote_with_hints(const struct step *steps, size_t cou
     json_t *voter = json_loads("{\"elector\":true,\"classes\":[],\"domains\":[]}", 0, NULL);
     int signal_number;
     draft_init(draft, &scope, "p");
-    enum vote_ask_result result = vote_ask(&output, input, answer_borrow(&scope, poll),
-                                           answer_borrow(&scope, voter), false, reasons, draft,
-                                           &signal_number);
+    enum vote_ask_result result =
+        vote_ask(&output, input, answer_borrow(&scope, NULL), answer_borrow(&scope, poll),
+                 answer_borrow(&scope, voter), false, reasons, draft, &signal_number);
     assert_int_equal(signal_number, 0);
     (void)fclose(input);
     (void)fclose(file);

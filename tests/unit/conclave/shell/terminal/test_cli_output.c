@@ -380,9 +380,9 @@ static enum vote_ask_result ask_voter(const char *voter_text, const char *lines,
     capture(&captured, 80);
     draft_init(draft, &scope, "m4");
     int signal_number;
-    enum vote_ask_result result = vote_ask(&captured.output, input, answer_borrow(&scope, poll),
-                                           answer_borrow(&scope, voter), confirmed, NULL, draft,
-                                           &signal_number);
+    enum vote_ask_result result =
+        vote_ask(&captured.output, input, answer_borrow(&scope, NULL), answer_borrow(&scope, poll),
+                 answer_borrow(&scope, voter), confirmed, NULL, draft, &signal_number);
     assert_int_equal(signal_number, 0);
     (void)captured_text(&captured);
     release(&captured);
