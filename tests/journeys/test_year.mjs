@@ -1,5 +1,7 @@
 // A club gets through its first year on phones, under the template `club`. All its pages and mails must be in a member's words.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
 import test from 'node:test';
 import { runSteps } from '../hosts/support/steps.mjs';
 import { choose, inspect, open, waitFor } from '../web/support/browser.mjs';
@@ -16,6 +18,7 @@ const MEETING = '/meetings/annual';
 const ACCOUNTS = 'Our accounts';
 const DUES = 'Raise the dues';
 const GATE = 'Paint the gate';
+const MAILS_MAX = 30;
 
 const linkTo = async (club, { address }, subject) =>
   (await club.mail.next(address, subject)).links[0];
@@ -203,7 +206,9 @@ async function adjourn(_, club) {
   await club.tap(alice, 'Go to the meeting');
   await club.see(alice, 'Left from an earlier meeting');
   club.continuation = alice.page.url();
-  await club.mail.next(dan.address, /is carried over/);
+  const { text } = await club.mail.next(dan.address, /^Results of “Annual meeting”/);
+  assert.match(text, /Raise the dues \(as amended\)[^]*> The dues are 30 a year\./);
+  assert.match(text, /is carried over/);
   await club.pass(3);
   await club.go(cleo, MEETING);
   await (
@@ -233,7 +238,7 @@ async function resume(_, club) {
     await club.vote(person, 'Yes');
   }
   await club.pass(5 * MINUTES);
-  await club.mail.next(dan.address, new RegExp(`^Result: ${GATE}`));
+  assert.ok((await club.mail.next(dan.address, /^Results of /)).text.includes(GATE));
   await club.pass(10);
   await club.mail.next(dan.address, /^You now have a seat: Board/);
 }
@@ -261,6 +266,8 @@ async function changeTwoRules(_, club) {
   }
   await club.go(eve, '/rules');
   await club.see(eve, 'Version 3, in force', '4 seats', 'a third of us');
+  for (const change of [/old: .*3 seats[^]*new: .*4 seats/, /old: .*a quarter[^]*new: .*a third/])
+    assert.match((await club.mail.next(dan.address, /^Result: Change our rules/)).text, change);
 }
 
 async function resign(_, club) {
@@ -306,6 +313,35 @@ async function checkWords(_, club) {
   assert.deepEqual(club.faults, []);
 }
 
+// CONCLAVE_PAPERS=DIRECTORY keeps the mails, the printed minutes and the log's decisions, for somebody to compare.
+async function keepPapers(club, directory) {
+  const { dan, mail } = club;
+  const keep = (name, content) => fs.writeFileSync(path.join(directory, name), content);
+  const links = mail.all(dan.address).flatMap((each) => each.links);
+  keep('mails.json', JSON.stringify(mail.mails));
+  for (const [i, link] of [...new Set(links)].filter((at) => /minutes\?/.test(at)).entries()) {
+    await club.go(dan, link);
+    await club.see(dan, 'Attendance');
+    keep(`minutes-${i + 1}.pdf`, await dan.page.pdf());
+    await dan.page.emulateMediaType('print');
+    keep(`minutes-${i + 1}.txt`, await dan.page.$eval('body', (body) => body.innerText));
+  }
+  keep(
+    'decisions.json',
+    JSON.stringify(await club.hosts[0].attempt('sudo conclave decision list --json')),
+  );
+}
+
+async function countMails(t, club) {
+  const { mail, people } = club;
+  if (process.env.CONCLAVE_PAPERS) await keepPapers(club, process.env.CONCLAVE_PAPERS);
+  for (const { name, address } of people) {
+    const subjects = mail.all(address).map(({ subject }) => subject);
+    t.diagnostic(`${name} got ${subjects.length} mails`);
+    assert.ok(subjects.length <= MAILS_MAX, [name, ...subjects].join('\n'));
+  }
+}
+
 test('a club gets through its first year', async (t) => {
   process.env.TZ = 'UTC';
   await runSteps(t, await PlainClub.prepare(t), [
@@ -323,5 +359,6 @@ test('a club gets through its first year', async (t) => {
     ['a member loses her phone, and gets back in', losePhone],
     ['she asks a quick question', askQuestion],
     ['every page and mail was in plain words', checkWords],
+    ['nobody got more than 30 mails', countMails],
   ]);
 });

@@ -252,7 +252,7 @@ const approve = (club, person, candidates) => club.visit(person, '/', async (pag
 // Cleo gets 8 votes, Ben 6 and Dan 2.
 async function elect(club) {
   await club.pass(7);
-  await club.relay.next(ben.address, /^Election: Board/);
+  await club.relay.next(ben.address, /^Please vote: Election: Board/);
   for (const person of [ada, ...EARLY, ...AFTER_ADOPTION].slice(0, QUORUM)) await approve(club, person, [cleo, [dan, eva].includes(person) ? dan : ben]);
   await club.pass(7);
   const { text } = await club.relay.next(ben.address, /^Result: Election: Board/);
@@ -428,7 +428,7 @@ const proposeAmendment = (club) => club.visit(ada, '/rules', async (page) => {
 
 async function enactAmendment(club, proposedMs, voters) {
   await club.pass(14, proposedMs);
-  await club.relay.next(ben.address, /^Half of us must vote/);
+  await club.relay.next(ben.address, /^Please vote: Half of us must vote/);
   await voteAll(club, voters, 'Yes');
   await club.visit(eva, '/rules', (page) => sees(page, 'Version 1, in force'));
   await club.pass(7);

@@ -13,6 +13,7 @@ const SITE = 'https://vote.example.org/club';
 const DAY = new Date(Date.now() + 30 * 86_400_000);
 const UNTIL = ['--until', `${DAY.toISOString().slice(0, 10)}T05:00Z`];
 const day = (fields) => DAY.toLocaleDateString('en-GB', { timeZone: 'UTC', ...fields });
+const CANCELLED = 'Cancelled by chair, 30 days before its end.';
 const DEADLINE = `You can vote until ${day({ weekday: 'long' })}, ${day({ dateStyle: 'long' })}, 14:00 JST.`;
 const MORE = 'Votes, results and notices that are not shown here: ';
 const CHANGES_MAX = 100;
@@ -88,8 +89,9 @@ test('announcements in chats', { timeout: 600_000 }, async (t) => {
     await cancel('tea');
     await once();
     await once();
-    everyChatShows('Result: Lunch', '• Pizza?: passed',
-      '• Where?: “In the garden” won: no other option has the 1 vote that is needed', `${SITE}/polls/lunch`, 'Result: tea', '• Yes?: cancelled', `${SITE}/polls/tea`);
+    everyChatShows('Result: Lunch', 'Closed early by chair, 30 days before its end.', '• Pizza?: adopted, 1 to 0',
+      '• Where?: “In the garden” won: no other option has the 1 vote that is needed (“In the garden” 1, “Inside” 0 of 1, 1 needed)',
+      `${SITE}/polls/lunch`, 'Result: tea', CANCELLED, '• Yes?: cancelled', `${SITE}/polls/tea`);
   });
 
   await t.test('a sealed poll shows nothing until it is counted', async () => {
@@ -103,7 +105,8 @@ test('announcements in chats', { timeout: 600_000 }, async (t) => {
     await assembly.close('sealed');
     await assembly.decision('sealed');
     await once();
-    everyChatShows('Result: sealed', '• Yes?: passed', `${SITE}/polls/sealed`);
+    everyChatShows('Result: sealed', 'The vote was sealed.', 'Closed early by chair, 30 days before its end.', '• Yes?: adopted, 2 to 0',
+      `${SITE}/polls/sealed`);
   });
 
   await t.test("members' text stays text", async () => {
@@ -129,8 +132,8 @@ test('announcements in chats', { timeout: 600_000 }, async (t) => {
     await cancel(ids[3]);
     await once();
     for (const service of SERVICES) {
-      const [heading, ...lines] = linesOf(service);
-      assert.deepEqual([heading, ...lines.splice(-2)], ['Result: Many', '…', `${SITE}/polls/${ids[3]}`]);
+      const [heading, remark, ...lines] = linesOf(service);
+      assert.deepEqual([heading, remark, ...lines.splice(-2)], ['Result: Many', CANCELLED, '…', `${SITE}/polls/${ids[3]}`]);
       assert.deepEqual([...new Set(lines)], [`• ${'<'.repeat(250)}: cancelled`]);
     }
   });

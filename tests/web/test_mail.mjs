@@ -34,6 +34,7 @@ test('the mailer', async (t) => {
 
   assert.deepEqual(await (await fetch(`${site}/api/v1/mail`)).json(), { mailer: false });
   assert.equal((await ask('ada', 'settings')).code, 'not_found');
+  await cluster.json(['cluster', 'describe', '--mail-defaults', 'all']);
   const relay = await startMail(t, cluster, '--key', team.keyFile('mailer'));
   assert.deepEqual(await (await fetch(`${site}/api/v1/mail`)).json(), { mailer: true });
 
@@ -142,7 +143,7 @@ test('the mailer', async (t) => {
     assert.deepEqual(await ask('bob', 'reach'), { emailed: 4, no_address: 2, turned_off: 0, reminded: 0, may_remind: false });
     await openPoll('roof', 'Ein Dach für alle? Bcc: x@example.org');
     const mail = await relay.next('bob@example.org', /Dach/);
-    assert.equal(mail.subject, 'Ein Dach für alle? Bcc: x@example.org');
+    assert.equal(mail.subject, 'Please vote: Ein Dach für alle? Bcc: x@example.org');
     assert.equal(mail.links[0], `${site}/polls/roof`);
     assert.equal(mail.header('Bcc'), undefined);
     assert.doesNotMatch(mail.text, /conclave vote/);
@@ -234,7 +235,7 @@ test('the mailer', async (t) => {
   });
 
   await t.test('one click unsubscribes, and warnings still come', async () => {
-    const mail = await relay.next('eva@example.org', /^Paint the door/);
+    const mail = await relay.next('eva@example.org', /^Please vote: Paint the door/);
     assert.equal(mail.header('List-Unsubscribe-Post'), 'List-Unsubscribe=One-Click');
     const url = mail.header('List-Unsubscribe').slice(1, -1);
     const opened = await fetch(url, { redirect: 'manual' });
@@ -244,7 +245,7 @@ test('the mailer', async (t) => {
     assert.deepEqual(new Set(Object.values((await ask('eva', 'settings')).choices)), new Set(['off']));
     assert.equal((await fetch(`${site}/api/v1/mail/unsubscribe?token=`, { method: 'POST' })).status, 404);
     await openPoll('tea', 'More tea');
-    await relay.next('ada@example.org', /^More tea/);
+    await relay.next('ada@example.org', /^Please vote: More tea/);
     const { key, proof } = newKey('eva');
     await team.submit('eva', 'member.add-key', { key, proof });
     await relay.next('eva@example.org', /^A new device can vote for you/);
@@ -329,7 +330,7 @@ test('the mailer', async (t) => {
     const idsOf = (address, subject) => new Set(relay.all(address, subject).map((mail) => mail.header('Message-ID')));
     assert.equal(idsOf('mira@example.org', /^Ada invites/).size, 1);
     for (const address of ['ada@example.org', 'bob@example.org', 'eva@example.org', 'mira@example.org']) {
-      for (const subject of [/^Ein Dach/, /^Result: Ein Dach/]) assert.equal(idsOf(address, subject).size, 1, `${address} ${subject}`);
+      for (const subject of [/^Please vote: Ein Dach/, /^Result: Ein Dach/]) assert.equal(idsOf(address, subject).size, 1, `${address} ${subject}`);
     }
   });
 

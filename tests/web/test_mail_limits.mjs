@@ -33,6 +33,7 @@ test('the limits of the mailer', async (t) => {
   const ask = (...words) => askMailer(site, team, ...words);
   for (const id of ['ada', 'eve']) await team.admit(id, { kind: 'person' });
   await team.submit('chair', 'constitution.apply', { file: RULES });
+  await cluster.json(['cluster', 'describe', '--mail-defaults', 'all']);
   const relay = await startMail(t, cluster);
   await subscribe(site, team, relay, 'ada');
   const lettersOf = (member) => JSON.parse(fs.readFileSync(path.join(cluster.data, 'mailer/mailbox', `${member}.json`), 'utf8')).letters;
@@ -56,7 +57,7 @@ test('the limits of the mailer', async (t) => {
       await team.submit('eve', 'poll.close', { id: `s${i}` });
     }
     await propose('roof', 'quick');
-    await relay.next('ada@example.org', /^Proposal roof/);
+    await relay.next('ada@example.org', /^Please vote: Proposal roof/);
     const { poll: id } = await cluster.json(['proposal', 'show', 'roof']);
     await openStraw('last');
     assert.equal((await ask('eve', 'remind', { poll: 'last' })).emailed, 1);

@@ -150,7 +150,7 @@ test('mail in the pages', async (t) => {
 
   await t.test('unsubscribing needs no sign-in, also if only members may read', async () => {
     await cluster.json(['cluster', 'set', '--reads', 'members']);
-    const visitor = await open(await browser.createBrowserContext(), (await relay.next('bob@example.org', /^A new roof/)).links.at(-1), { scheme: 'dark' });
+    const visitor = await open(await browser.createBrowserContext(), (await relay.next('bob@example.org', /^Please vote: A new roof/)).links.at(-1), { scheme: 'dark' });
     await sees(visitor, 'Stop our emails');
     await check(visitor, 'unsubscribe');
     await press(visitor, 'Unsubscribe');

@@ -65,8 +65,8 @@ test('the mailer and its relay', async (t) => {
     const tried = (address) => relay.attempts.filter((each) => each === address).length - 1; // one was for the confirmation
     relay.replyTo = (address) => (address === 'ada@example.org' && tried(address) === 1 ? 451 : address === 'bob@example.org' ? 550 : 250);
     await openPoll('tea', 'More tea');
-    await relay.next('eva@example.org', /^More tea/);
-    await relay.next('ada@example.org', /^More tea/);
+    await relay.next('eva@example.org', /^Please vote: More tea/);
+    await relay.next('ada@example.org', /^Please vote: More tea/);
     assert.deepEqual([tried('ada@example.org'), tried('bob@example.org')], [2, 1]);
     assert.deepEqual((await ask('chair', 'addresses', { refused: true })).items, [{ id: 'bob', address: 'bob@example.org', refused: '550 no such user' }]);
     assert.equal((await ask('bob', 'settings')).refused, '550 no such user');
@@ -81,7 +81,7 @@ test('the mailer and its relay', async (t) => {
     await reports(/a mail to eva with 554/);
     assert.equal((await ask('eva', 'settings')).refused, null);
     relay.replyTo = () => 250;
-    await relay.next('eva@example.org', /^More milk/);
+    await relay.next('eva@example.org', /^Please vote: More milk/);
     assert.doesNotMatch(relay.log(), /@example/);
   });
 
@@ -97,9 +97,9 @@ test('the mailer and its relay', async (t) => {
     assert.equal((await ask('ada', 'settings')).address, 'ada@example.org', 'requests are answered meanwhile');
     await relay.listen();
     for (const id of ['ada', 'bob', 'eva']) {
-      await relay.next(`${id}@example.org`, /^New cups/);
-      assert.deepEqual(relay.all(`${id}@example.org`, /^Withdrawn/), []);
-      await relay.next(`${id}@example.org`, /^\[withheld #1\]$/);
+      await relay.next(`${id}@example.org`, /^Please vote: New cups/);
+      assert.deepEqual(relay.all(`${id}@example.org`, /^Please vote: Withdrawn/), []);
+      await relay.next(`${id}@example.org`, /^Please vote: \[withheld #1\]$/);
     }
     assert.deepEqual(relay.mails.filter(({ subject, text }) => `${subject}${text}`.includes('insult')), []);
     await until('the refusal is forgotten', async () => (await ask('bob', 'settings')).refused === null);

@@ -56,13 +56,13 @@ test('mail survives the loss of the host', async (t) => {
   await assembly.roles({ 1: 'is active' });
   for (const id of ['ada', 'eva']) await assembly.admit(id);
   const adasCode = await newCode('ada');
-  await assembly.subscribe(1, 'ada');
+  await assembly.subscribe(1, 'ada', 'ada@example.org', { choices: { receipts: 'now' } });
   await assembly.subscribe(1, 'eva', 'eva@example.org', {
     language: 'de',
-    choices: { votes: 'off' },
+    choices: { votes: 'off', receipts: 'now' },
   });
   await assembly.openPoll('tea');
-  await relay.next('ada@example.org', /^tea/);
+  await relay.next('ada@example.org', /^Please vote: tea/);
   const link = await assembly.invite(1, 'ida');
   fs.writeFileSync(hosts.file('offsite'), '{"given":1,"remote":"store:hive"}');
   fs.renameSync(hosts.file('offsite'), assembly.state(1, 'offsite.json'));
@@ -234,7 +234,7 @@ test('mail survives the loss of the host', async (t) => {
         ['poll', 'open', out, '--title', out, '--question', 'q,title=Again?', '--for', '3d'],
         { environment },
       );
-      await relay.next('ada@example.org', new RegExp(`^${out}`));
+      await relay.next('ada@example.org', new RegExp(`^Please vote: ${out}`));
       await hosts.until('no mail waits', () =>
         ['ada', 'eva'].every((id) =>
           JSON.parse(fs.readFileSync(`${state}/mailbox/${id}.json`)).letters.every(
@@ -247,7 +247,7 @@ test('mail survives the loss of the host', async (t) => {
           .all('ada@example.org')
           .slice(before)
           .map(({ subject }) => subject),
-        ['hive was restored from a backup', out],
+        ['hive was restored from a backup', `Please vote: ${out}`],
       );
       assert.match(tokenIn(state), /^[\w-]{22}$/);
       const operator = JSON.parse(fs.readFileSync(`${state}/mailbox/#operator.json`));

@@ -147,7 +147,7 @@ async function personal({ team, next, site }) {
     questions: [{ id: 'q', title: 'Tea', policy: 'all' }],
   });
   await team.submit('ada', 'poll.cancel', { id: 'tea', reason: 'No kettle.' });
-  await next('bob', /^A vote was cancelled: Tea$/);
+  await next('bob', /^A vote was cancelled: Tea \(straw poll\)$/);
 }
 
 async function expel({ cluster, team, next }) {
@@ -162,7 +162,7 @@ async function expel({ cluster, team, next }) {
   const { poll } = await cluster.json(['proposal', 'show', 'out']);
   for (const member of ['ada', 'chair', 'eva'])
     await team.submit(member, 'ballot.cast', { poll, answers: [{ q: 'out', a: 'yes' }] });
-  await next('bob', /^Your proposal “Part ways” was accepted$/);
+  await next('bob', /^Your proposal “Part ways” \(about Kim Park\) was accepted$/);
   has(await next('kim', /^Your membership of local has ended$/), 'we now delete your address');
   await until(
     'the address is deleted',
@@ -315,7 +315,7 @@ async function wait({ cluster, clock, relay, team, next }) {
     await until(part, () =>
       relay.all('eva@example.org', /^Neues bei/).some(({ text }) => text.includes(part)),
     );
-  await next('eva', /^Wahl: Auditor$/);
+  await next('eva', /^Bitte abstimmen: Wahl: Auditor$/);
   await cluster.json(['vote', (await electionIn(cluster)).poll, 'eva'], {
     key: team.keyFile('ada'),
     environment: clock.environment,
@@ -346,8 +346,11 @@ async function voteTwice(world) {
     body: 'x',
     category: 'twice',
   });
-  assert.doesNotMatch((await next('bob', /^Election: Board$/)).text, /Earlier ballots/);
-  await next('eva', /^Wahl: Vorstand$/);
+  assert.doesNotMatch(
+    (await next('bob', /^Please vote: Election: Board$/)).text,
+    /Earlier ballots/,
+  );
+  await next('eva', /^Bitte abstimmen: Wahl: Vorstand$/);
   await team.submit('ada', 'meeting.call', {
     id: 'now',
     title: 'Now',
@@ -357,7 +360,10 @@ async function voteTwice(world) {
   await setTime(cluster, world.clock, 61_000);
   await castAll(world, 'two', 'no');
   has(await next('bob', /^Result: Election/), 'A further vote follows', `${site}/polls/two-vote-2`);
-  has(await next('bob', /^Election: Board \(further vote\)$/), 'Earlier ballots do not count');
+  has(
+    await next('bob', /^Please vote: Election: Board \(further vote\)$/),
+    'Earlier ballots do not count',
+  );
   const { out } = await cluster.conclave(['meeting', 'minutes', 'now']);
   assert.match(out, /Other votes that were open.*Board.*Yes 0, no 4.*Board.*Not decided yet/s);
 }
@@ -368,7 +374,7 @@ async function amend(world) {
     team.submit('bob', 'proposal.submit', { id, title, body: title, ...more });
   await submit('shed', 'Shed', { category: 'debated' });
   await submit('cheap', 'Cheaper', { main: 'shed', track: 'amend' });
-  await next('bob', /^Cheaper \(amendment, attached to “Shed”\)$/);
+  await next('bob', /^Please vote: Cheaper \(amendment to “Shed”\)$/);
   await castAll(world, 'cheap', 'yes');
   await next('bob', /^We have your vote: Cheaper .*“Shed”/);
   await next('bob', /^Result: Cheaper .*“Shed”/);
@@ -473,6 +479,7 @@ async function begin(t, ids) {
       roles: id === 'eva' ? ['chair'] : [],
     });
   }
+  await cluster.json(['cluster', 'describe', '--mail-defaults', 'all']);
   const relay = await startMail(t, cluster);
   const world = {
     cluster,

@@ -59,7 +59,7 @@ test('three hosts share their mail', async (t) => {
       address: 'ada@example.org',
     });
     await assembly.openPoll('first');
-    await relay.next('ada@example.org', /^first/);
+    await relay.next('ada@example.org', /^Please vote: first/);
     await assembly.stopMailer(2);
   });
 
@@ -79,7 +79,7 @@ test('three hosts share their mail', async (t) => {
       "all have the officer's address",
       ({ address }) => address === 'alice@example.org',
     );
-    assert.equal((await relay.next('alice@example.org', /^first/)).user, 'vote');
+    assert.equal((await relay.next('alice@example.org', /^Please vote: first/)).user, 'vote');
     for (const n of ALL) {
       assert.equal(assembly.stored(n, 'relay').login, LOGIN);
       assert.equal(fs.statSync(assembly.state(n, 'relay.json')).mode & 0o777, 0o600);
@@ -107,8 +107,8 @@ test('three hosts share their mail', async (t) => {
   let secret;
   await step("the loss of the active mailer's host loses nothing", async () => {
     await assembly.openPoll('tea');
-    const unsubscribe = stopToken(await relay.next('ada@example.org', /^tea/));
-    await relay.next('alice@example.org', /^tea/);
+    const unsubscribe = stopToken(await relay.next('ada@example.org', /^Please vote: tea/));
+    await relay.next('alice@example.org', /^Please vote: tea/);
     const confirm = await assembly.askFor(2, 'eva');
     await settled('ada');
     await settled('alice');
@@ -140,13 +140,17 @@ test('three hosts share their mail', async (t) => {
       address: 'eva@example.org',
     });
     await assembly.openPoll('milk');
-    for (const id of ['alice', 'ada', 'bob', 'eva']) await relay.next(`${id}@example.org`, /^milk/);
+    for (const id of ['alice', 'ada', 'bob', 'eva'])
+      await relay.next(`${id}@example.org`, /^Please vote: milk/);
     assert.deepEqual(
       await assembly.send(3, `mail/unsubscribe?token=${unsubscribe}`, 'List-Unsubscribe=One-Click'),
       {},
     );
     assert.deepEqual(
-      [relay.all('ada@example.org', /^first/).length, relay.all('ada@example.org', /^tea/).length],
+      [
+        relay.all('ada@example.org', /^Please vote: first/).length,
+        relay.all('ada@example.org', /^Please vote: tea/).length,
+      ],
       [1, 1],
     );
     assert.deepEqual(
@@ -163,13 +167,16 @@ test('three hosts share their mail', async (t) => {
     assert.ok((await relay.next('ida@example.org', /invites you/)).text.includes(secret));
     assert.equal((await ask(1, 'ada', 'settings')).choices.votes, 'off');
     await assembly.openPoll('salt');
-    await relay.next('bob@example.org', /^salt/);
+    await relay.next('bob@example.org', /^Please vote: salt/);
     assert.deepEqual(
       ALL.map((n) => assembly.has(n, 'eva@example.org')),
       [false, false, false],
     );
     assert.deepEqual(
-      [relay.all('bob@example.org', /^milk/).length, relay.all('ada@example.org', /^salt/).length],
+      [
+        relay.all('bob@example.org', /^Please vote: milk/).length,
+        relay.all('ada@example.org', /^Please vote: salt/).length,
+      ],
       [1, 0],
     );
   });
@@ -195,7 +202,7 @@ test('three hosts share their mail', async (t) => {
     signal('SIGCONT');
     await assembly.roles({ 2: STANDBY, 1: ACTIVE });
     await assembly.openPoll('corn');
-    for (const id of ['alice', 'bob']) await relay.next(`${id}@example.org`, /^corn/);
+    for (const id of ['alice', 'bob']) await relay.next(`${id}@example.org`, /^Please vote: corn/);
     assert.deepEqual(
       ['alice', 'bob'].map((id) => ids(`${id}@example.org`, /Result.*salt/).size),
       [1, 0],
@@ -208,14 +215,14 @@ test('three hosts share their mail', async (t) => {
     await settled('alice');
     for (const n of [2, 3]) await assembly.stopMailer(n);
     await assembly.openPoll('rice');
-    await relay.next('alice@example.org', /^rice/);
+    await relay.next('alice@example.org', /^Please vote: rice/);
     await ask(1, null, 'confirm', { token: confirm });
     await ask(1, 'ada', 'change', { address: null });
     await assembly.stopMailer(1);
 
     assembly.startMailer(2);
     await assembly.roles({ 2: ACTIVE });
-    await relay.next('alice@example.org', /^rice/);
+    await relay.next('alice@example.org', /^Please vote: rice/);
     await ask(2, 'bob', 'change', { language: 'de' });
     await ask(2, 'ada', 'change', { choices: { results: 'now' } });
     await relay.close();
@@ -235,7 +242,11 @@ test('three hosts share their mail', async (t) => {
       'the address stays deleted',
       ({ address, choices }) => !address && choices.results === 'now',
     );
-    assert.equal(ids('alice@example.org', /^rice/).size, 1, 'a repeated mail has the same id');
+    assert.equal(
+      ids('alice@example.org', /^Please vote: rice/).size,
+      1,
+      'a repeated mail has the same id',
+    );
   });
 
   await step('a mailer that stands by sends the invitations whose links it has', async () => {
@@ -285,7 +296,7 @@ test('three hosts share their mail', async (t) => {
     await assembly.stopMailer(1);
     assembly.startMailer(1);
     await hosts.json(['cluster', 'describe', '--mail-relay', relay.url]);
-    await relay.next('alice@example.org', /^oil/);
+    await relay.next('alice@example.org', /^Please vote: oil/);
   });
 
   await step('a host that was removed sends nothing', async () => {
@@ -318,7 +329,7 @@ test('a restored assembly keeps the addresses of a host that has survived', asyn
   for (const n of ALL) assembly.startMailer(n);
   await assembly.setUpMail(1);
   await assembly.openPoll('before');
-  await relay.next('alice@example.org', /^before/);
+  await relay.next('alice@example.org', /^Please vote: before/);
   await hosts.until('host 3 has a place in the events', () => assembly.stored(3, 'place'));
   await hosts.json(['backup', 'save', hosts.file('hive.backup')]);
   for (const n of ALL) await assembly.switchOff(n);
@@ -335,5 +346,5 @@ test('a restored assembly keeps the addresses of a host that has survived', asyn
   ]);
   assembly.switchOn(3);
   await assembly.openPoll('after');
-  await relay.next('alice@example.org', /^after/);
+  await relay.next('alice@example.org', /^Please vote: after/);
 });

@@ -95,7 +95,7 @@ async function fillMailboxes(assembly) {
   await assembly.subscribe(2, 'eva', EVA, { language: 'de', choices: { votes: 'off' } });
   const token = await assembly.askFor(3, 'bob');
   await assembly.openPoll('sent');
-  await relay.next(ADA, /^sent/);
+  await relay.next(ADA, /sent$/);
   await assembly.copies(NUMBERS, 'ada', 'no mail waits', (mailbox) => !waits(mailbox));
   relay.replyTo = () => 451;
   await assembly.openPoll('queued');
@@ -162,7 +162,7 @@ export async function checkServices(t, directory) {
   });
   await t.test('the mailers that stood by have the login, the queue and the tokens', async () => {
     for (const n of [2, 3]) assembly.startMailer(n);
-    assert.equal((await relay.next(ADA, /^queued/)).user, 'vote');
+    assert.equal((await relay.next(ADA, /^Please vote: queued/)).user, 'vote');
     assert.deepEqual(await assembly.ask(3, null, 'confirm', { token: made.token }), {
       address: 'bob@example.org',
     });
@@ -171,8 +171,8 @@ export async function checkServices(t, directory) {
     assembly.startMailer(1);
     await assembly.copies([1], 'bob', 'the merge', ({ address }) => address === 'bob@example.org');
     await assembly.openPoll('later');
-    await relay.next(ADA, /^later/);
-    assert.deepEqual([relay.all(ADA, /^sent/), relay.all(EVA, /^(sent|queued)/)], [[], []]);
+    await relay.next(ADA, /^Please vote: later/);
+    assert.deepEqual([relay.all(ADA, /sent$/), relay.all(EVA, /: (sent|queued)$/)], [[], []]);
   });
   await t.test('the backup goes on, with its private part', async () => {
     assert.equal((await backUp(hosts)).private.state, 'valid');

@@ -5,10 +5,9 @@
 #include <string.h>
 
 #include "client/trouble/trouble.h"
-#include "client/words/attached.h"
+#include "client/words/account.h"
 #include "client/words/catalogue.h"
 #include "client/words/name.h"
-#include "client/words/outcome.h"
 #include "client/words/page.h"
 #include "client/words/time.h"
 #include "client/words/todo.h"
@@ -24,7 +23,8 @@
 
 static const char *title_of(struct answer object)
 {
-    return words_of_title(object.scope, safe(object, "title"));
+    return words_note(object.scope, words_of_title(object.scope, safe(object, "title")),
+                      account_notes_of(object));
 }
 
 /* --- Invitations --- */
@@ -82,133 +82,6 @@ static void write_invitation(struct draft *draft)
 /* Each function say_KIND adds an item if it is still of interest. It returns the subject of a mail
  * with only this item, or NULL. */
 
-/* Returns the member's entry in the roll of the item's poll. It is missing if there is none. */
-static struct answer ask_voter(struct draft *draft, struct answer item)
-{
-    return answer_at(ask(draft, "poll.roll",
-                         PARAMS(param_text("id", answer_text(item, "id")),
-                                param_text("member", answer_text(draft->member, "id")))),
-                     "items.0");
-}
-
-/* Returns the id of the proposal whose track has opened the poll, or "". */
-static const char *matter_of(struct answer poll)
-{
-    return answer_is(poll, "author", "") ? answer_text(poll, "questions.0.question") : "";
-}
-
-/* Like matter_of for a to-do item, with one query for all mails. The key has the time of opening,
- * because another poll can get the same id after a restore. */
-static const char *matter_of_item(struct draft *draft, struct answer item)
-{
-    struct answer known = answer_borrow(draft->scope, draft->mailer->polls);
-    const char *key = answer_format(item, "{id} {since}");
-    if (answer_field(known, key).json == NULL) {
-        struct answer poll =
-            ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
-        if (poll.json != NULL) {
-            mailer_set(known, key, json_string(matter_of(poll)));
-        }
-    }
-    return answer_text(answer_field(known, key), "");
-}
-
-static struct answer ask_matter(struct draft *draft, const char *id)
-{
-    return id[0] == '\0' ? answer_borrow(draft->scope, NULL)
-                         : ask(draft, "proposal.get",
-                               PARAMS(param_text("id", id), param_flag("brief", true)));
-}
-
-/* Returns the title of a poll, with the motion that it would amend. */
-static const char *full_title(struct draft *draft, struct answer poll)
-{
-    return words_note(draft->scope, title_of(poll),
-                      words_attachment(ask_matter(draft, matter_of(poll))));
-}
-
-/* The steps may be archived, which must not hold up the mail. */
-static bool had_vote(struct draft *draft, struct answer proposal)
-{
-    struct answer steps = mailer_ask(draft->mailer, draft->scope, "proposal.steps",
-                                     PARAMS(param_text("id", answer_text(proposal, "id"))));
-    answer_foreach (step, steps, "items") {
-        if (answer_is(step, "kind", "vote") && !answer_is(step, "outcome", "")) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static const char *say_result(struct draft *draft, struct answer item)
-{
-    struct scope *scope = draft->scope;
-    const char *id = answer_text(item, "id");
-    struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", id)));
-    bool has_asked = answer_is(poll, "author", answer_text(draft->member, "id")) &&
-                     answer_is(draft->member, "status", "active");
-    /* The poll is open if a restore has undone its close. */
-    if (answer_is(poll, "state", "open") || (!has_asked && ask_voter(draft, item).json == NULL)) {
-        return NULL;
-    }
-    struct answer matter = ask_matter(draft, matter_of(poll));
-    const char *title = words_note(scope, title_of(poll), words_attachment(matter));
-    if (answer_is(poll, "state", "cancelled")) {
-        const char *text = words_say(scope, "mail.result.cancelled", "title", title);
-        say(draft, text, answer_format(item, "/polls/{id}"));
-        return text;
-    }
-    struct builder lines = builder_begin(scope);
-    builder_add(&lines, words_say(scope, "mail.result.text", "title", title));
-    answer_foreach (outcome, words_poll_outcomes(poll), "") {
-        builder_format(&lines, "\n  %s", answer_text(outcome, ""));
-    }
-    if (answer_has(poll, "straw")) {
-        builder_format(&lines, "\n%s", words_sentence(scope, words_poll_kind(poll)));
-    }
-    say(draft, lines.text, answer_format(item, "/polls/{id}"));
-    if (answer_is(matter, "stage", "voting") && !answer_is(matter, "poll", id)) {
-        say(draft, words_say(scope, "mail.result.further"), answer_format(matter, "/polls/{poll}"));
-    }
-    return words_say(scope, "mail.result.subject", "title", title);
-}
-
-/* Tells the roll of a later deadline, and those who have voted of an option that was withdrawn. */
-static const char *say_change(struct draft *draft, struct answer item)
-{
-    struct scope *scope = draft->scope;
-    bool is_extended = answer_is(item, "kind", "extended");
-    struct answer voter = ask_voter(draft, item);
-    struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
-    if (!answer_has(voter, is_extended ? "member" : "voted") || !answer_is(poll, "state", "open") ||
-        answer_is(poll, "hidden.phase", "opening")) {
-        return NULL;
-    }
-    const char *title = full_title(draft, poll);
-    say(draft,
-        words_say(scope, is_extended ? "mail.vote.extended" : "mail.vote.withdrawn", "title", title,
-                  "time", words_date(scope, answer_u64(poll, "closes_at"))),
-        answer_format(item, "/polls/{id}"));
-    return words_say(scope, "mail.vote.changed", "title", title);
-}
-
-static const char *say_receipt(struct draft *draft, struct answer item)
-{
-    struct scope *scope = draft->scope;
-    struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
-    bool is_lost = answer_u64(item, "time") > answer_u64(draft->restored, "lost_from") &&
-                   answer_u64(item, "time") < answer_u64(draft->restored, "lost_until");
-    if (poll.json == NULL || is_lost) {
-        return NULL;
-    }
-    const char *title = full_title(draft, poll);
-    say(draft,
-        words_say(scope, "mail.receipt.text", "title", title, "time",
-                  words_date(scope, answer_u64(item, "time")), "entry", answer_text(item, "on")),
-        answer_format(item, "/polls/{id}"));
-    return words_say(scope, "mail.receipt.subject", "title", title);
-}
-
 /* Returns the item as the member's to-do list has it now. It is missing if it is settled. */
 static struct answer find_todo(struct draft *draft, struct answer wanted)
 {
@@ -232,29 +105,16 @@ static struct answer find_todo(struct draft *draft, struct answer wanted)
 
 static const char *say_vote(struct draft *draft, struct answer item, bool is_reminder)
 {
-    struct scope *scope = draft->scope;
-    bool is_invitee = answer_has(draft->fields, "inviter");
-    struct answer whose = is_invitee ? ask_link(draft) : answer_borrow(scope, NULL);
-    if (is_invitee && whose.json == NULL) {
+    if (!answer_has(draft->fields, "inviter")) {
+        return compose_vote(draft, item, is_reminder);
+    }
+    struct answer whose = ask_link(draft);
+    if (whose.json == NULL) {
         return "";
     }
-    struct answer matter = ask_matter(draft, matter_of_item(draft, item));
-    bool is_further = matter.json != NULL && had_vote(draft, matter);
-    const char *title =
-        words_note(scope, title_of(item),
-                   words_commas(scope, words_attachment(matter),
-                                is_further ? words_say(scope, "mail.vote.further") : ""));
-    const char *text = scope_join(
-        scope, "\n",
-        words_say(scope, is_reminder ? "mail.vote.missing" : "mail.vote.opened", "title", title),
-        is_further ? words_say(scope, "mail.vote.again") : "",
-        words_say(scope, "mail.vote.closes", "time", words_date(scope, answer_u64(item, "due"))),
-        words_sentence(scope, safe(item, "detail")));
-    say(draft, text, is_invitee ? NULL : page_of_todo(item));
-    if (is_invitee) {
-        say_link(draft, whose);
-    }
-    return title;
+    const char *subject = compose_vote(draft, item, is_reminder);
+    say_link(draft, whose);
+    return subject;
 }
 
 static const char *say_meeting(struct draft *draft, struct answer wanted, struct answer item)
@@ -292,13 +152,15 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
     struct answer alone = answer_own(scope, json_pack("[O]", item.json));
     bool is_reminder = answer_is(wanted, "topic", "deadlines") ||
                        answer_is(wanted, "topic", "reminders");
-    const char *title = title_of(item);
+    const char *title;
     if (answer_is(item, "kind", "vote")) {
         delegate_add(draft->mailer->cli, member, alone);
         title = say_vote(draft, item, is_reminder);
     } else {
         notices_add(draft->mailer->cli, member, alone, answer_u64(wanted, "told"));
-        mailer_set(item, "title", json_string(is_untitled(item) ? "" : title));
+        mailer_set(
+            item, "title",
+            json_string(is_untitled(item) ? "" : words_of_title(scope, safe(item, "title"))));
         /* The details of other items are English, and have ids. */
         const char *text = message_item(item, draft->mailer->site, false);
         say(draft, text, NULL);
@@ -319,31 +181,83 @@ static bool has_no_way_back(struct answer member)
            !answer_is(member, "status", "suspended");
 }
 
+static const char *say_item(struct draft *draft, struct answer item)
+{
+    if (strchr(answer_text(item, "kind"), '.') != NULL) {
+        return compose_event(draft, item);
+    }
+    if (answer_is(item, "kind", "extended") || answer_is(item, "kind", "withdrawn")) {
+        return compose_change(draft, item);
+    }
+    if (answer_is(item, "kind", "result")) {
+        return compose_result(draft, item);
+    }
+    if (answer_is(item, "kind", "receipt")) {
+        return compose_receipt(draft, item);
+    }
+    return say_todo(draft, item);
+}
+
+/* What a mail of news has said. */
+struct said {
+    const char *subject; /* of its first result, or else of its first item; NULL: none */
+    size_t results;
+};
+
+/* Says the results, or all other items. */
+static void say_items(struct draft *draft, bool are_results, struct said *said)
+{
+    answer_foreach (item, draft->letter, "items") {
+        const char *choice =
+            mailbox_choice(draft->mailer, draft->fields, answer_text(item, "topic"));
+        if (draft->has_failed || answer_is(item, "kind", "result") != are_results ||
+            strcmp(choice, "off") == 0) {
+            continue;
+        }
+        const char *subject = say_item(draft, item);
+        if (said->subject == NULL) {
+            said->subject = subject;
+        }
+        if (subject != NULL && are_results) {
+            said->results++;
+        }
+    }
+}
+
+static const char *subject_of_news(const struct draft *draft, const struct said *said)
+{
+    struct scope *scope = draft->scope;
+    struct answer room = answer_at(draft->letter, "room");
+    if (room.json != NULL && said->results > 0) {
+        return words_say(scope, "mail.summary.subject", "title",
+                         words_name(scope, WORDS_MEETING, answer_text(room, "meeting")), "time",
+                         words_date(scope, answer_u64(room, "at")));
+    }
+    if (answer_is(draft->letter, "key", LETTERS_OUTCOMES) && said->results > 1) {
+        return words_count(scope, "todo.mail_more", said->results - 1, "title", said->subject);
+    }
+    bool has_own_subject =
+        room.json != NULL || answer_is(draft->letter, "key", LETTERS_OUTCOMES) ||
+        (answer_is(draft->letter, "kind", "news") && answer_count(draft->letter, "items") == 1);
+    if (has_own_subject && said->subject != NULL && said->subject[0] != '\0') {
+        return said->subject;
+    }
+    return words_say(scope, "mail.digest.subject", "group", draft->group);
+}
+
 static void write_news(struct draft *draft)
 {
-    const char *subject = NULL;
-    answer_foreach (item, draft->letter, "items") {
-        if (!draft->has_failed &&
-            strcmp(mailbox_choice(draft->fields, answer_text(item, "topic")), "off") != 0) {
-            bool is_change = answer_is(item, "kind", "extended") ||
-                             answer_is(item, "kind", "withdrawn");
-            bool is_event = strchr(answer_text(item, "kind"), '.') != NULL;
-            subject = is_event                             ? compose_event(draft, item)
-                      : is_change                          ? say_change(draft, item)
-                      : answer_is(item, "kind", "result")  ? say_result(draft, item)
-                      : answer_is(item, "kind", "receipt") ? say_receipt(draft, item)
-                                                           : say_todo(draft, item);
-        }
+    struct said said = {.subject = NULL};
+    say_items(draft, true, &said);
+    say_items(draft, false, &said);
+    if (answer_has(draft->letter, "room") && draft->text.size > 0) {
+        say(draft, words_say(draft->scope, "mail.summary.minutes"),
+            answer_format(draft->letter, "/meetings/{room.meeting}/minutes?at={room.at}"));
     }
     if (draft->text.size > 0 && has_no_way_back(draft->member)) {
         say(draft, words_say(draft->scope, "mail.way_back"), "/account");
     }
-    bool is_summary = answer_is(draft->letter, "kind", "digest") ||
-                      answer_count(draft->letter, "items") > 1;
-    draft->mail->subject =
-        is_summary || subject == NULL || subject[0] == '\0'
-            ? words_say(draft->scope, "mail.digest.subject", "group", draft->group)
-            : subject;
+    draft->mail->subject = subject_of_news(draft, &said);
 }
 
 /* Skips a suspended member, who may not read. */
@@ -396,7 +310,8 @@ static void write_request(struct draft *draft)
     struct scope *scope = draft->scope;
     struct answer owner =
         ask(draft, "member.get", PARAMS(param_text("id", answer_text(draft->letter, "member"))));
-    if (owner.json == NULL || strcmp(mailbox_choice(draft->fields, "questions"), "off") == 0) {
+    if (owner.json == NULL ||
+        strcmp(mailbox_choice(draft->mailer, draft->fields, "questions"), "off") == 0) {
         return;
     }
     const char *name = safe(owner, "name");
@@ -570,6 +485,9 @@ enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct 
         struct answer cluster = ask(&draft, "cluster.get", NULL);
         draft.group = safe(cluster, "name");
         draft.restored = answer_at(cluster, "restored");
+        draft.has_texts = answer_has(cluster, "mail_texts")
+                              ? answer_is(cluster, "mail_texts", "yes")
+                              : answer_is(cluster, "reads", "public");
     }
     if (draft.has_failed) {
         return COMPOSE_LATER;

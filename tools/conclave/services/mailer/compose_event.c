@@ -2,14 +2,16 @@
  * "own.rejected", names its message. The first word says who may read it, and which page it has. */
 #include <string.h>
 
+#include "client/words/account.h"
 #include "client/words/election.h"
-#include "client/words/attached.h"
 #include "client/words/name.h"
 #include "client/words/time.h"
 #include "services/mailer/allowance.h"
 #include "services/mailer/draft.h"
 
-#define STATUS_PER_DAY 20u
+#define STATUS_PER_DAY   20u
+#define COMMENTS_COUNTED 100u
+#define COMMENTS_QUOTED  10u
 
 static bool is_of(struct answer item, const char *family)
 {
@@ -79,9 +81,12 @@ static const char *say_proposal(struct draft *draft, struct answer item)
                        param_flag("brief", true)));
         kind = news_of_candidacy(election);
     }
+    if (answer_is(proposal, "about", member)) { /* the reader needs no note about that */
+        (void)json_object_del(proposal.json, "about");
+    }
     const char *title = words_note(draft->scope,
                                    words_name(draft->scope, WORDS_PROPOSAL, id_of(item)),
-                                   words_attachment(proposal));
+                                   account_notes_of(proposal));
     return say_news(draft, kind, title, answer_text(item, "id"),
                     answer_u64(proposal, "step.meeting.next.at"),
                     page_of_subject(draft->scope, answer_text(item, "on")));
@@ -116,6 +121,46 @@ static const char *say_rules(struct draft *draft, struct answer item)
     return subject;
 }
 
+/* Tells of the comments that others have written since the item's time. */
+static const char *say_comments(struct draft *draft, struct answer item)
+{
+    struct scope *scope = draft->scope;
+    const char *on = answer_text(item, "on");
+    struct answer names = words_list(scope);
+    struct builder quotes = builder_begin(scope);
+    uint64_t count = 0;
+    /* The comments may be archived, which must not hold up the digest. */
+    struct answer page =
+        mailer_ask(draft->mailer, scope, "comment.list",
+                   PARAMS(param_text("on", on), param_number("since", answer_u64(item, "time")),
+                          param_number("limit", COMMENTS_COUNTED)));
+    if (cli_source(draft->mailer->cli)->code != CONCLAVE_ARCHIVED) {
+        (void)checked(draft, page);
+    }
+    answer_foreach (comment, page, "items") {
+        const char *author = answer_text(comment, "author");
+        if (answer_is(draft->member, "id", author) || !answer_has(comment, "body")) {
+            continue;
+        }
+        const char *name = words_name(scope, WORDS_MEMBER, author);
+        words_add(names, answer_contains(names, "", name) ? "" : name);
+        if (++count <= COMMENTS_QUOTED && draft_may_quote(draft)) {
+            builder_format(&quotes, "\n  %s", words_say(scope, "mail.comment", "name", name));
+            draft_quote(draft, &quotes, answer_text(comment, "body"));
+        }
+    }
+    if (count == 0 || answer_is(draft->member, "status", "suspended")) {
+        return NULL;
+    }
+    const char *title = words_subject(scope, on);
+    const char *text =
+        words_count(scope, answer_has(page, "more") ? "mail.comments_more" : "mail.comments", count,
+                    "title", title == NULL ? on : title, "names", words_and(names));
+    say(draft, scope_join(scope, "", words_sentence(scope, text), quotes.text),
+        page_of_subject(scope, on));
+    return words_capital(scope, text);
+}
+
 const char *compose_event(struct draft *draft, struct answer item)
 {
     struct scope *scope = draft->scope;
@@ -125,6 +170,9 @@ const char *compose_event(struct draft *draft, struct answer item)
     }
     if (is_of(item, "meeting.")) {
         return say_sitting(draft, item);
+    }
+    if (is_of(item, "thread.")) {
+        return say_comments(draft, item);
     }
     if (is_of(item, "all.rules")) {
         return say_rules(draft, item);

@@ -13,6 +13,8 @@ struct draft {
     struct answer restored; /* that field of cluster.get */
     const char *group;      /* the cluster's name */
     uint64_t now_ms;
+    bool has_texts; /* the group lets mails carry the texts of members */
+    size_t quoted_bytes;
     bool has_failed; /* a query was not answered */
     struct mime_mail *mail;
     struct builder text; /* stays empty if there is nothing to say */
@@ -45,10 +47,23 @@ static inline void say(struct draft *draft, const char *text, const char *page)
     builder_add(&draft->text, "\n");
 }
 
+/* Returns whether this mail may have a further text of a proposal or a comment. */
+bool draft_may_quote(const struct draft *draft);
+
+/* Appends such a text to a paragraph. Each line begins with ">", so that the text cannot imitate
+ * the lines that the mailer writes. */
+void draft_quote(struct draft *draft, struct builder *paragraph, const char *text);
+
 /* These add an item of a letter if it is still of interest. They return the subject of a mail with
  * only this item, or NULL. `listed` is the item as the to-do list has it now. */
 const char *compose_meeting(struct draft *draft, struct answer item, struct answer listed);
 const char *compose_event(struct draft *draft, struct answer item);
+const char *compose_vote(struct draft *draft, struct answer listed, bool is_reminder);
+const char *compose_result(struct draft *draft, struct answer item);
+const char *compose_receipt(struct draft *draft, struct answer item);
+
+/* Tells the roll of a later deadline, and those who have voted of an option that was withdrawn. */
+const char *compose_change(struct draft *draft, struct answer item);
 
 /* Tells the member's status if it has changed. */
 void compose_status(struct draft *draft);

@@ -7,6 +7,10 @@
 #include "client/answer/fields.h"
 #include "client/words/words.h"
 #include "services/mailer/letters.h"
+#include "services/mailer/room.h"
+
+#define THREAD_MS   (90u * MAILER_DAY_MS)
+#define THREADS_MAX 500u
 
 /* --- Letters about the member's own account --- */
 
@@ -148,6 +152,71 @@ static struct answer silenced(struct mailer *mailer, struct answer event)
     return answer_own(event.scope, json_pack("[s]", answer_text(page, "items.0.of")));
 }
 
+/* --- Comments --- */
+
+/* Returns the subject under which members follow `on`. A decision counts as its poll. */
+static const char *thread_of(struct scope *scope, const char *on)
+{
+    static const char prefix[] = "decision/";
+    if (strncmp(on, prefix, strlen(prefix)) != 0) {
+        return on;
+    }
+    const char *poll = on + strlen(prefix);
+    return scope_format(scope, "poll/%.*s", (int)strcspn(poll, "/"), poll);
+}
+
+/* Lets the member hear of comments on the subject of their own comment or ballot. */
+static void follow_thread(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    struct answer threads = answer_field_object(mailbox_fields(event.scope, box), "threads");
+    const char *key = answer_has(event, "on") ? thread_of(event.scope, answer_text(event, "on"))
+                                              : answer_format(event, "poll/{poll}");
+    (void)json_object_del(threads.json, key); /* so that the first key is the least recent one */
+    if (answer_count(threads, "") >= THREADS_MAX) {
+        const char *oldest = json_object_iter_key(json_object_iter(threads.json));
+        (void)json_object_del(threads.json, scope_copy(event.scope, slice_of_text(oldest)));
+    }
+    mailer_set(threads, key,
+               json_pack("[I, i]", (json_int_t)(mailer_now_ms(mailer) + THREAD_MS), 1));
+}
+
+/* Returns the proposal or the poll whose authors hear of its comments. For a track's vote, that is
+ * the proposal. */
+static struct answer ask_subject(struct mailer *mailer, struct scope *scope, const char *thread)
+{
+    const char *id = thread + strcspn(thread, "/") + 1;
+    if (strncmp(thread, "poll/", strlen("poll/")) == 0) {
+        struct answer poll = mailer_ask(mailer, scope, "poll.get", PARAMS(param_text("id", id)));
+        if (poll.json == NULL || !answer_is(poll, "author", "")) {
+            return poll;
+        }
+        id = answer_text(poll, "questions.0.question");
+    } else if (strncmp(thread, "proposal/", strlen("proposal/")) != 0) {
+        return answer_borrow(scope, NULL);
+    }
+    return mailer_ask(mailer, scope, "proposal.get",
+                      PARAMS(param_text("id", id), param_flag("brief", true)));
+}
+
+static struct answer participants(struct mailer *mailer, struct answer event)
+{
+    const char *thread = thread_of(event.scope, answer_text(event, "on"));
+    struct answer subject = ask_subject(mailer, event.scope, thread);
+    struct answer ids = words_list(event.scope);
+    for (size_t i = 0; i < mailer->count; i++) {
+        const char *member = mailer->mailboxes[i]->recipient.member;
+        struct answer threads =
+            answer_at(mailbox_fields(event.scope, mailer->mailboxes[i]), "threads");
+        bool takes_part = answer_is(subject, "author", member) ||
+                          answer_is(subject, "co_owner", member) ||
+                          answer_field(threads, thread).json != NULL;
+        if (takes_part && !answer_is(event, "author", member)) {
+            words_add(ids, member);
+        }
+    }
+    return ids;
+}
+
 /* --- The table --- */
 
 struct row {
@@ -174,7 +243,7 @@ struct row {
 static const struct row rows[] = {
     /* Told by the to-do lists of those who must act or are invited (letters_of_todo). A stranger
      * who asks to join has no address, and sees the answer on the page of the request. */
-    {.types = "poll.opened poll.ready poll.revealed comment.added task.added ask.changed "
+    {.types = "poll.opened poll.ready poll.revealed task.added ask.changed "
               "proposal.late proposal.report_due proposal.stuck "
               "meeting.called meeting.changed meeting.cancelled meeting.occurrence"},
     /* Told by a notice to all members, which is an item of the to-do list too. */
@@ -189,6 +258,7 @@ static const struct row rows[] = {
               "trustee.added trustee.step"},
 
     {"ballot.in", ACCOUNT(add_receipt)},
+    {"ballot.in", ACCOUNT(follow_thread)},
     {"poll.closed", ROLL("results", "result")},
     {"poll.extended", ROLL("votes", "extended")},
     {"option.withdrawn", ROLL("votes", "withdrawn")},
@@ -234,6 +304,8 @@ static const struct row rows[] = {
     {"meeting.closed", INVITED("meetings", "meeting.adjourned", "{resume_at}")},
     {"meeting.minutes", INVITED("digest", "meeting.minutes", "{at}")},
 
+    {"comment.added", .to = "author", .add = follow_thread},
+    {"comment.added", .find = participants, NEWS("digest", "thread.comments", "{on}")},
     {"comment.changed", "change", "hidden unhidden", "author", PERSONAL("text.{change}", "{on}")},
     {"text.withheld", .find = silenced, PERSONAL("withheld.begun", "")},
     {"text.restored", .find = silenced, PERSONAL("withheld.ended", "")},
@@ -242,6 +314,12 @@ static const struct row rows[] = {
 /* clang-format on */
 
 #define ROWS (sizeof rows / sizeof rows[0])
+
+/* The kinds of items that get the marks of letters.h. */
+#define OUTCOMES                                                                              \
+    "result all.rules own.accepted own.rejected own.not_enacted own.replaced about.accepted " \
+    "about.rejected office.held office.elected office.removed office.ended"
+#define MINOR_NEWS "own.approve vacancy.resigned vacancy.left"
 
 static bool has_word(const char *words, const char *word)
 {
@@ -260,6 +338,7 @@ struct telling {
     struct mailer *mailer;
     struct answer event;
     const struct conclave_place *after;
+    struct answer room;  /* the meeting in which it has happened; missing: none */
     struct answer fresh; /* has the members to whom the event is new, for its further rows */
 };
 
@@ -304,8 +383,10 @@ static void tell(const struct telling *telling, const struct row *row, struct ma
     }
 }
 
-static struct answer item_of(struct mailer *mailer, const struct row *row, struct answer event)
+static struct answer item_of(const struct telling *telling, const struct row *row)
 {
+    struct mailer *mailer = telling->mailer;
+    struct answer event = telling->event;
     struct answer item = letters_make_item(event.scope, row->topic, answer_format(event, row->kind),
                                            answer_format(event, row->on),
                                            answer_format(event, row->id));
@@ -316,6 +397,18 @@ static struct answer item_of(struct mailer *mailer, const struct row *row, struc
         mailer_set(item, "is_straw",
                    json_boolean(mailer_is_straw(mailer, answer_text(event, "poll"))));
     }
+    if (answer_is(event, "type", "comment.added")) {
+        mailer_set_number(item, "time", answer_u64(event, "time"));
+    }
+    if (has_word(OUTCOMES, answer_text(item, "kind"))) {
+        mailer_set(item, "is_outcome", json_true());
+    }
+    if (has_word(MINOR_NEWS, answer_text(item, "kind"))) {
+        mailer_set(item, "is_minor", json_true());
+    }
+    if (telling->room.json != NULL) {
+        mailer_set(item, "room", json_incref(telling->room.json));
+    }
     return item;
 }
 
@@ -323,7 +416,7 @@ static void tell_row(const struct telling *telling, const struct row *row)
 {
     struct mailer *mailer = telling->mailer;
     struct answer event = telling->event;
-    struct answer item = row->add == NULL ? item_of(mailer, row, event) : event;
+    struct answer item = row->add == NULL ? item_of(telling, row) : event;
     if (row->to != NULL) {
         tell(telling, row, mailbox_find(mailer, answer_text(event, row->to)), item);
         return;
@@ -338,14 +431,41 @@ static void tell_row(const struct telling *telling, const struct row *row)
     }
 }
 
+/* Returns the meeting whose summary an event belongs to, or may be the end of. */
+static struct answer room_of(struct mailer *mailer, struct answer event)
+{
+    const char *type = answer_text(event, "type");
+    uint64_t time_ms = answer_u64(event, "time");
+    if (has_word("meeting.floor meeting.closed", type)) {
+        return answer_own(event.scope,
+                          json_pack("{s:s, s:I}", "meeting", answer_text(event, "meeting"), "at",
+                                    (json_int_t)answer_u64(event, "at")));
+    }
+    if (strcmp(type, "poll.closed") == 0) {
+        return room_find(mailer, event.scope, "poll", answer_text(event, "poll"), time_ms);
+    }
+    if (strcmp(type, "proposal.changed") == 0 &&
+        has_word("accepted rejected withdrawn", answer_text(event, "stage"))) {
+        return room_find(mailer, event.scope, "proposal", answer_text(event, "proposal"), time_ms);
+    }
+    return answer_borrow(event.scope, NULL);
+}
+
 void events_tell(struct mailer *mailer, struct answer event, const struct conclave_place *after)
 {
-    const struct telling telling = {mailer, event, after, answer_own(event.scope, json_object())};
+    const struct telling telling = {mailer, event, after, room_of(mailer, event),
+                                    answer_own(event.scope, json_object())};
     const char *type = answer_text(event, "type");
+    if (strcmp(type, "cluster.described") == 0) {
+        mailer_read_defaults(mailer);
+    }
     for (const struct row *row = rows; row < rows + ROWS; row++) {
         if ((row->kind != NULL || row->add != NULL) && has_word(row->types, type) &&
             (row->field == NULL || has_word(row->values, answer_text(event, row->field)))) {
             tell_row(&telling, row);
         }
+    }
+    if (telling.room.json != NULL) {
+        letters_plan_summary(mailer, telling.room);
     }
 }

@@ -8,6 +8,7 @@
 #include "client/answer/fields.h"
 #include "client/library/identity.h"
 #include "services/mailer/allowance.h"
+#include "services/mailer/room.h"
 #include "services/mailer/stamps.h"
 #include "shared/todo/todo_item.h"
 
@@ -29,6 +30,7 @@
                     */
 /* A warning waits for the other events of its command, which may say more. */
 #define WARNING_DELAY_MS 500u
+#define OUTCOME_DELAY_MS 2000u /* likewise, a result waits for its consequences */
 #define JOINED_DELAY_MS  3000u /* the pages send their language after the join */
 
 /* Two hosts that are both active give the same letter the same id, so that mail programs show it
@@ -205,7 +207,7 @@ void letters_follow_wait(struct mailer *mailer, struct mailbox *box, struct answ
 /* Returns when a digest that begins now is sent, or 0 if the member wants none. */
 static uint64_t digest_time(const struct mailer *mailer, struct answer fields)
 {
-    const char *choice = mailbox_choice(fields, "digest");
+    const char *choice = mailbox_choice(mailer, fields, "digest");
     if (strcmp(choice, "off") == 0) {
         return 0;
     }
@@ -279,6 +281,71 @@ static void add_item(struct answer letter, struct answer item)
     }
 }
 
+static bool wants_summaries(const struct mailer *mailer, struct answer fields)
+{
+    return strcmp(mailbox_choice(mailer, fields, "summaries"), "on") == 0;
+}
+
+static const char *key_of_room(struct answer room)
+{
+    return answer_format(room, "summary {meeting} {at}");
+}
+
+static bool has_open_letter(struct answer fields, const char *key)
+{
+    answer_foreach (letter, fields, "letters") {
+        if (answer_is(letter, "key", key) && !answer_has(letter, "is_sealed")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds an item to the letter that collects the news of its meeting, or a result and its
+ * consequences. Returns false if the item is neither, or if a new letter would exceed `most`. */
+static bool add_to_summary(struct mailer *mailer, struct mailbox *box, struct answer item,
+                           uint64_t most)
+{
+    struct answer fields = mailbox_fields(item.scope, box);
+    struct answer room = answer_at(item, "room");
+    uint64_t now_ms = mailer_now_ms(mailer);
+    if (room.json == NULL && !answer_has(item, "is_outcome")) {
+        return false;
+    }
+    const char *key = room.json != NULL ? key_of_room(room) : LETTERS_OUTCOMES;
+    if (!has_open_letter(fields, key) &&
+        !allowance_take(answer_at(fields, "counts"), sort_of(item), most, now_ms)) {
+        return false;
+    }
+    struct answer letter =
+        letter_add(mailer, item.scope, box, "news", key, now_ms + OUTCOME_DELAY_MS);
+    if (room.json != NULL) {
+        mailer_set(letter, "room", json_incref(room.json));
+    }
+    add_item(letter, item);
+    return true;
+}
+
+void letters_plan_summary(struct mailer *mailer, struct answer room)
+{
+    const char *key = key_of_room(room);
+    uint64_t at_ms = 0;
+    for (size_t i = 0; i < mailer->count; i++) {
+        struct mailbox *box = mailer->mailboxes[i];
+        answer_foreach (letter, mailbox_fields(room.scope, box), "letters") {
+            if (!answer_is(letter, "key", key) || answer_has(letter, "is_sealed")) {
+                continue;
+            }
+            if (at_ms == 0) {
+                at_ms = room_summary_ms(mailer, room) + OUTCOME_DELAY_MS;
+            }
+            mailer_set_number(letter, "since", at_ms);
+            mailer_set_number(letter, "at", at_ms);
+            mailbox_changed(mailer, box);
+        }
+    }
+}
+
 void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer item,
                       uint64_t due_ms)
 {
@@ -286,7 +353,7 @@ void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer 
     struct answer fields = mailbox_fields(scope, box);
     uint64_t now_ms = mailer_now_ms(mailer);
     const char *topic = answer_text(item, "topic");
-    const char *choice = mailbox_choice(fields, topic);
+    const char *choice = mailbox_choice(mailer, fields, topic);
     bool is_invitee = answer_has(fields, "inviter");
     bool is_meeting = todo_is_meeting(item) && strcmp(topic, "meetings") == 0;
     /* A member has a right to the notice of a meeting, even if their invitation has expired. */
@@ -296,10 +363,16 @@ void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer 
         return;
     }
     uint64_t digest_ms = is_invitee ? 0 : digest_time(mailer, fields);
-    bool is_now = strcmp(choice, "now") == 0 || (due_ms > now_ms && due_ms <= digest_ms);
+    bool has_summaries = wants_summaries(mailer, fields);
+    bool can_wait = has_summaries && answer_has(item, "is_minor") && digest_ms != 0;
+    bool is_now = (strcmp(choice, "now") == 0 && !can_wait) ||
+                  (due_ms > now_ms && due_ms <= digest_ms);
     uint64_t most = is_invitee                     ? INVITEE_PER_DAY
                     : answer_has(item, "is_straw") ? STRAW_PER_DAY
                                                    : NEWS_PER_DAY;
+    if (is_now && has_summaries && add_to_summary(mailer, box, item, most)) {
+        return;
+    }
     /* A check for changes usually sends nothing, so it uses no allowance. */
     if (is_now && (answer_has(item, "if_changed") ||
                    allowance_take(answer_at(fields, "counts"), sort_of(item), most, now_ms))) {
@@ -361,10 +434,15 @@ static void add_todo(struct mailer *mailer, struct mailbox *box, struct answer i
          answer_is(item, "kind", "departure"))) {
         return;
     }
+    if (wants_summaries(mailer, mailbox_fields(item.scope, box)) && room_has_todo(mailer, item)) {
+        return;
+    }
     struct answer news = letters_make_item(item.scope, topic_of(item), answer_text(item, "kind"),
                                            answer_text(item, "on"), answer_text(item, "id"));
     if (answer_is(item, "kind", "notices")) {
         mailer_set_number(news, "told", notice);
+    } else if (answer_is(item, "kind", "review") && answer_is(item, "detail", "needs sponsors")) {
+        mailer_set(news, "is_minor", json_true());
     } else if (is_about_ballot(item)) {
         mailer_set(news, "is_straw",
                    json_boolean(mailer_is_straw(mailer, answer_text(item, "id"))));

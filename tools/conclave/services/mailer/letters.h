@@ -11,10 +11,15 @@
  *     items             of news and digests: [{kind, on, id, topic, is_straw}]. `topic` is one of
  *                       mailbox_choices. Besides the kinds of the to-do list, there are "result",
  *                       "receipt", "extended", "withdrawn" and those of events.c
+ *     room              of a meeting's summary: {meeting, at}
  *     what, to, about   of warnings. One without `to` becomes a copy for each address when it
  *                       is due
  *     news              of an alarm: what its last attempt said (alarms.h)
  *     choice, next_day  of a report (reports.h), whose key is its period
+ *
+ * For a member who has chosen summaries, three marks of an item count. With `room`, it waits for
+ * the summary of that meeting. With `is_outcome`, it shares a mail with the result that has caused
+ * it. With `is_minor`, it waits for the digest.
  *
  * Each sort of news and each kind of warning is limited to some mails a day. So no member can flood
  * another, or use up the allowance of other mails. Further news goes into the digest. */
@@ -22,6 +27,10 @@
 #define MAILER_LETTERS_H
 
 #include "services/mailer/mailbox.h"
+
+#define LETTERS_OUTCOMES                                                    \
+    "outcomes" /* the key of the letter with results and their consequences \
+                */
 
 /* Adds a letter, and returns it. If one with this key waits already, returns that one. */
 struct answer letter_add(struct mailer *mailer, struct scope *scope, struct mailbox *box,
@@ -70,6 +79,9 @@ struct answer letters_make_item(struct scope *scope, const char *topic, const ch
  * not wait for a digest that comes after its deadline `due_ms` (0: none). */
 void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer item,
                       uint64_t due_ms);
+
+/* Sets when the summaries of a meeting are sent. Must follow each event of that meeting. */
+void letters_plan_summary(struct mailer *mailer, struct answer room);
 
 /* Warns of a recovery or departure when its wait begins, halfway, and a day before its end. */
 void letters_follow_wait(struct mailer *mailer, struct mailbox *box, struct answer event);

@@ -20,15 +20,16 @@
 #define LANGUAGE_BYTES 16u
 
 const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES] = {
-    {"votes", {"now", "digest", "off"}},
-    {"receipts", {"now", "digest", "off"}},
-    {"results", {"now", "digest", "off"}},
-    {"questions", {"now", "digest", "off"}},
-    {"meetings", {"now", "off"}},
-    {"deadlines", {"now", "off"}},
-    {"reminders", {"now", "off"}},
-    {"digest", {"daily", "weekly", "off"}},
-    {"report", {"off", "daily", "weekly", "monthly", "quarterly"}},
+    {"votes", .values = {"now", "digest", "off"}},
+    {"receipts", .values = {"now", "digest", "off"}, .few = "off"},
+    {"summaries", .values = {"off", "on"}, .few = "on"},
+    {"results", .values = {"now", "digest", "off"}},
+    {"questions", .values = {"now", "digest", "off"}},
+    {"meetings", .values = {"now", "off"}},
+    {"deadlines", .values = {"now", "off"}},
+    {"reminders", .values = {"now", "off"}},
+    {"digest", .values = {"daily", "weekly", "off"}},
+    {"report", .values = {"off", "daily", "weekly", "monthly", "quarterly"}},
 };
 
 /* --- The list --- */
@@ -219,6 +220,7 @@ static bool tidy(struct answer fields, uint64_t now_ms)
     struct answer former = answer_at(fields, "former");
     bool has_changed = allowance_tidy(answer_at(fields, "counts"), now_ms);
     has_changed = allowance_tidy(answer_at(fields, "meetings"), now_ms) || has_changed;
+    has_changed = allowance_tidy(answer_at(fields, "threads"), now_ms) || has_changed;
     for (size_t i = 0; i < sizeof expiring / sizeof expiring[0]; i++) {
         if (answer_u64(answer_at(fields, expiring[i]), "until") <= now_ms) {
             has_changed = json_object_del(fields.json, expiring[i]) == 0 || has_changed;
@@ -410,7 +412,7 @@ void mailbox_tidy_all(struct mailer *mailer)
 
 /* --- Settings --- */
 
-const char *mailbox_choice(struct answer fields, const char *name)
+const char *mailbox_choice(const struct mailer *mailer, struct answer fields, const char *name)
 {
     const char *chosen = answer_text(answer_at(fields, "choices"), name);
     /* Earlier releases lack this choice, so their link for unsubscribing has not set it. */
@@ -419,8 +421,9 @@ const char *mailbox_choice(struct answer fields, const char *name)
         return "off";
     }
     for (size_t i = 0; i < MAILBOX_CHOICES && chosen[0] == '\0'; i++) {
-        if (strcmp(mailbox_choices[i].name, name) == 0) {
-            chosen = mailbox_choices[i].values[0];
+        const struct mailbox_choice *choice = &mailbox_choices[i];
+        if (strcmp(choice->name, name) == 0) {
+            chosen = mailer->sends_few && choice->few != NULL ? choice->few : choice->values[0];
         }
     }
     return chosen;

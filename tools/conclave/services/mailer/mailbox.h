@@ -13,6 +13,7 @@
  *     seen              [time, index, position] of the last event that changed the mailbox
  *     status            the member's status, as last told
  *     meetings          by id: [until, 1, what was told], which expires as in allowance.h
+ *     threads           the subjects on which the member has commented or voted, which expire too
  *     proxies           the delegations to this member, by "MEMBER SCOPE"
  *     letters           see letters.h
  *
@@ -47,9 +48,10 @@ struct mailbox {
 struct mailbox_choice {
     const char *name;
     const char *values[6]; /* NULL after the last */
+    const char *few;       /* the default of a group with `mail_defaults` few; NULL: the same */
 };
 
-#define MAILBOX_CHOICES 9u
+#define MAILBOX_CHOICES 10u
 extern const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES];
 
 /* Returns whether a mailbox can have this name. */
@@ -102,7 +104,7 @@ static inline struct answer mailbox_fields(struct scope *scope, const struct mai
 bool mailbox_complete(struct answer fields) MUST_USE;
 
 /* Returns the member's choice for a kind of mail. */
-const char *mailbox_choice(struct answer fields, const char *name);
+const char *mailbox_choice(const struct mailer *mailer, struct answer fields, const char *name);
 
 const char *mailbox_zone(const struct mailer *mailer, struct answer fields);
 

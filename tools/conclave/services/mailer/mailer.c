@@ -98,6 +98,16 @@ struct answer mailer_ask_link(struct mailer *mailer, struct scope *scope, const 
     return whose;
 }
 
+void mailer_read_defaults(struct mailer *mailer)
+{
+    struct scope scope = {.parent = &mailer->cli->scope};
+    struct answer cluster = mailer_ask(mailer, &scope, "cluster.get");
+    if (cluster.json != NULL) {
+        mailer->sends_few = answer_is(cluster, "mail_defaults", "few");
+    }
+    scope_clear(&scope);
+}
+
 bool mailer_is_straw(struct mailer *mailer, const char *poll)
 {
     struct scope scope = {.parent = &mailer->cli->scope};
@@ -191,6 +201,7 @@ static int begin(void *context, struct service *service, const char *cluster)
     int parsed = sodium_hex2bin(mailer->cluster_id, sizeof mailer->cluster_id, cluster,
                                 strlen(cluster), NULL, NULL, NULL);
     ASSERT(parsed == 0);
+    mailer_read_defaults(mailer);
     mailbox_use_service(mailer, service);
     for (size_t i = 0; i < mailer->count; i++) { /* a backup has the choices, but no letters */
         reports_plan(mailer, mailer->mailboxes[i], 0);

@@ -64,6 +64,7 @@ struct mailer {
     const char *relay_problem; /* why the relay's settings cannot be used, or "" */
     bool has_settings;         /* site, sender and relay are set */
     bool lacks_login;          /* relay.json is missing, or is for another relay */
+    bool sends_few;            /* the cluster's `mail_defaults`: see mailer_read_defaults */
     uint64_t invitations_per_day, confirmations_per_day;
 
     struct mailbox **mailboxes; /* sorted by member */
@@ -72,7 +73,7 @@ struct mailer {
     struct deadlines unsaved; /* of mailboxes: see struct mailbox */
     json_t *index;            /* see index.h */
     json_t *limits;           /* what was sent to unconfirmed addresses: see allowance.h */
-    json_t *polls;            /* a cache of mailer_is_straw, and of matter_of_item in compose.c */
+    json_t *polls;            /* a cache of mailer_is_straw, and of room_has_todo */
 
     struct mailer_reports { /* see reports.h */
         json_t *texts;      /* by period and language */
@@ -102,6 +103,9 @@ bool mailer_found_nothing(const struct mailer *mailer);
 /* Returns the answer of key.whose for the key of an invitation link. It is missing if the query
  * fails. `secret` must satisfy mailer_is_token. */
 struct answer mailer_ask_link(struct mailer *mailer, struct scope *scope, const char *secret);
+
+/* Sets `sends_few`. If the cluster does not answer, it stays as it is until the next call. */
+void mailer_read_defaults(struct mailer *mailer);
 
 /* Returns whether a poll is a straw poll. Returns false if the cluster does not answer. */
 bool mailer_is_straw(struct mailer *mailer, const char *poll);

@@ -54,7 +54,7 @@ static void add_letter(struct mailer *mailer, struct scope *scope, struct mailbo
 void reports_plan(struct mailer *mailer, struct mailbox *box, uint64_t day)
 {
     struct scope scope = {.parent = &mailer->cli->scope};
-    const char *choice = mailbox_choice(mailbox_fields(&scope, box), "report");
+    const char *choice = mailbox_choice(mailer, mailbox_fields(&scope, box), "report");
     const char *planned = "off";
     answer_foreach (letter, mailbox_fields(&scope, box), "letters") {
         planned = answer_is(letter, "kind", "report") ? answer_text(letter, "choice") : planned;

@@ -80,7 +80,8 @@ static void tell(struct passing *passing, const char *officer)
         return;
     }
     struct answer fields = mailbox_fields(scope, box);
-    if (!answer_has(fields, "address") || strcmp(mailbox_choice(fields, "questions"), "off") == 0 ||
+    if (!answer_has(fields, "address") ||
+        strcmp(mailbox_choice(request->mailer, fields, "questions"), "off") == 0 ||
         !allowance_take(answer_at(fields, "counts"), "request", RECEIVED_PER_DAY,
                         request->now_ms)) {
         return;

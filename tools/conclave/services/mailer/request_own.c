@@ -33,7 +33,7 @@ void request_settings(struct request *request)
     mailer_set(reply, "zone", json_string(mailbox_zone(request->mailer, fields)));
     for (size_t i = 0; i < MAILBOX_CHOICES; i++) {
         const char *name = mailbox_choices[i].name;
-        mailer_set(choices, name, json_string(mailbox_choice(fields, name)));
+        mailer_set(choices, name, json_string(mailbox_choice(request->mailer, fields, name)));
     }
     mailer_set(reply, "choices", json_incref(choices.json));
     struct answer list = answer_field_array(reply, "former");

@@ -19,7 +19,7 @@ static struct mailbox *count(const struct request *request, struct answer member
     struct answer fields = answer_borrow(member.scope, box == NULL ? NULL : box->json);
     if (!mailbox_is_reachable(fields, request->now_ms) || answer_has(fields, "refused")) {
         reach->no_address++;
-    } else if (strcmp(mailbox_choice(fields, topic), "off") == 0) {
+    } else if (strcmp(mailbox_choice(request->mailer, fields, topic), "off") == 0) {
         reach->turned_off++;
     } else if (strcmp(topic, "reminders") == 0 &&
                letters_have_reminded(fields, reach->is_straw, request->now_ms)) {

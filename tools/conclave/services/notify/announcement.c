@@ -1,6 +1,8 @@
 /* See announcement.h. The sentences are those of the mailer. */
 #include "services/notify/announcement.h"
 
+#include "client/words/account.h"
+#include "client/words/figures.h"
 #include "client/words/name.h"
 #include "client/words/notice.h"
 #include "client/words/outcome.h"
@@ -53,6 +55,33 @@ static void add(struct writing *writing, const char *heading, struct answer line
     }
 }
 
+static struct account read_account(struct writing *writing, struct answer poll, struct answer tally)
+{
+    struct account account = account_of(poll, tally, WORDS_TITLES);
+    account.is_discreet = true;
+    if (writing->code == CONCLAVE_OK &&
+        !account_read(&account, cli_source(writing->cli), ACCOUNT_TITLE)) {
+        writing->code = cli_source(writing->cli)->code;
+    }
+    return account;
+}
+
+/* Returns one line for a question, because a chat may leave out the last lines. */
+static const char *result_of(struct writing *writing, struct answer poll, struct answer tally)
+{
+    struct scope *scope = writing->scope;
+    struct account account = read_account(writing, poll, tally);
+    const char *summary = account_summary(&account);
+    if (answer_count(account_chosen(&account), "") > 0) {
+        summary = words_note(scope, account_outcome(&account), words_figures(account.question));
+    }
+    if (answer_is(poll, "title", answer_text(tally, "title"))) {
+        return words_capital(scope, summary);
+    }
+    return words_say(scope, "mail.result.line", "question", answer_text(tally, "title"), "outcome",
+                     summary);
+}
+
 /* Adds that a poll has opened, or its result. Shows nothing of the tallies of an open poll. */
 static void add_poll(struct writing *writing, const char *id, bool is_result)
 {
@@ -62,20 +91,28 @@ static void add_poll(struct writing *writing, const char *id, bool is_result)
     if (poll.json == NULL || (is_result && is_open)) {
         return;
     }
+    struct account first = read_account(writing, poll, answer_at(poll, "questions.0"));
     struct answer lines = words_list(scope);
-    words_add(lines, words_sentence(scope, words_poll_kind(poll)));
     if (is_result) {
-        /* The bullet keeps the title of a question from imitating a heading. */
-        answer_foreach (outcome, words_poll_outcomes(poll), "") {
-            words_add(lines, answer_format(outcome, "• {}"));
+        answer_foreach (remark, account_remarks(&first), "") {
+            words_add(lines, words_sentence(scope, scope_safe(scope, answer_text(remark, ""))));
         }
-    } else if (is_open) {
+        /* The bullet keeps the title of a question from imitating a heading. */
+        answer_foreach (tally, poll, "questions") {
+            words_add(lines, scope_format(scope, "• %s",
+                                          scope_safe(scope, result_of(writing, poll, tally))));
+        }
+    } else {
+        words_add(lines, words_sentence(scope, words_poll_kind(poll)));
+    }
+    if (!is_result && is_open) {
         words_add(lines, words_say(scope, "mail.vote.closes", "time",
                                    words_date(scope, answer_u64(poll, "closes_at"))));
     }
+    const char *title = words_note(scope, answer_text(poll, "title"), account_notes(&first));
     add(writing,
         words_say(scope, is_result ? "mail.result.subject" : "mail.vote.opened", "title",
-                  scope_safe(scope, answer_text(poll, "title"))),
+                  scope_safe(scope, title)),
         lines, answer_format(poll, "/polls/{id}"));
 }
 

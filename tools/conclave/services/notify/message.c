@@ -4,6 +4,7 @@
 #include <sodium.h>
 #include <string.h>
 
+#include "client/words/account.h"
 #include "client/words/page.h"
 #include "client/words/time.h"
 #include "client/words/todo.h"
@@ -67,8 +68,9 @@ const char *message_item(struct answer item, const char *site, bool with_detail)
     struct scope *scope = item.scope;
     uint64_t due_ms = answer_u64(item, "due");
     const char *what = words_capital(scope, words_todo(item));
-    const char *title =
-        words_note(scope, safe_text(item, "title"), with_detail ? safe_text(item, "detail") : "");
+    const char *title = words_note(
+        scope, safe_text(item, "title"),
+        words_commas(scope, account_notes_of(item), with_detail ? safe_text(item, "detail") : ""));
     const char *line =
         title[0] == '\0' ? what : words_say(scope, "todo.item", "what", what, "title", title);
     if (answer_is(item, "change", "reminder")) {
