@@ -114,7 +114,7 @@ test('any member of a club asks quick questions', { timeout: 300_000 }, async (t
     await sees(page, 'Straw poll, 1 to 0');
     await look('home');
     await until('the mail of the result', () =>
-      relay.mails.some(({ text }) => /Tied\s+A straw poll, which decides nothing/.test(text)),
+      relay.mails.some(({ text }) => /Tied\.[^]*A straw poll, which decides nothing/.test(text)),
     );
     await cluster.json(['export', '--out', `${file}.export`]);
     await cluster.json(['verify', '--export', `${file}.export`]);

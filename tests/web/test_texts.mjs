@@ -74,7 +74,7 @@ test('words that Markdown usually hides are shown, and the formatting stays', ()
 });
 
 test('a block that would lose words, or push them off the screen, is shown as its source', () => {
-  for (const block of ['![a [b](c)](d)', `${'|a'.repeat(9)}\n${'|-'.repeat(9)}`, `${'- '.repeat(7)}a`]) {
+  for (const block of ['![a [b](c)](d)', `${'|a'.repeat(33)}\n${'|-'.repeat(33)}`, `${'- '.repeat(7)}a`]) {
     assert.equal(markdown(`*x*\n\n${block}\n\n*y*`), `<p><em>x</em></p><p>${block}</p><p><em>y</em></p>`);
   }
 });

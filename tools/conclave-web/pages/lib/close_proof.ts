@@ -2,10 +2,10 @@
 import { orNull } from 'conclave-client/problem.ts';
 import { claimedLeaf } from 'conclave-client/verify/receipt.ts';
 import { asMap } from 'conclave-client/verify/values.ts';
-import { outcomeText } from '../parts/outcome.tsx';
 import { advanceAnchor } from './anchor.ts';
 import { get } from './api.ts';
 import { keepReceipt } from './receipts.ts';
+import { notedTitle } from './tally.ts';
 
 /** An officer's command is looked for among this many commands of its entry. */
 const POSITIONS = 16;
@@ -30,6 +30,9 @@ export async function keepClose(id: string, poll: string, member: string) {
   ]);
   const [{ index, time }] = items;
   const close = await findClose(poll, index);
-  const outcomes = items.map((each) => ({ title: each.tally.title, words: outcomeText(each) }));
+  const outcomes = items.map(({ tally }) => ({
+    title: notedTitle(tally),
+    words: tally.words?.summary ?? '',
+  }));
   if (close) await keepReceipt({ ...close, id, poll, title, member, time, outcomes });
 }

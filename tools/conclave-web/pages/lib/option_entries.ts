@@ -4,7 +4,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import type { Chosen, Entry } from './draft.ts';
 import type { Given, GivenValue } from './entries.ts';
 import { t } from './language.tsx';
-import { NONE, type OptionTally } from './options.ts';
+import { NONE, titleOf, type OptionTally } from './options.ts';
 import { noneWords } from './words.ts';
 
 /** Returns the answer to a question without options, or '' for a value of another kind. */
@@ -33,11 +33,12 @@ export const reviewsIn = (review: Given['review']) =>
   review && typeof review === 'object' ? review : {};
 
 /** Returns the options that a voter can choose or rank, with "none of these" as the last one. */
-export function choicesOf({ method, options, none }: OptionTally) {
+export function choicesOf(question: OptionTally) {
+  const { method, options, none } = question;
   const choices = options.map(
-    ({ id, title, description, withdrawn }): [id: string, title: string, hint?: string] => [
+    ({ id, description, withdrawn }): [id: string, title: string, hint?: string] => [
       id,
-      title,
+      titleOf(question, id),
       withdrawn ? t('Has withdrawn, and cannot win.') : description,
     ],
   );

@@ -1,5 +1,6 @@
 // Questions with several options: their type, and the names of the options.
 import type * as Api from 'conclave-client/answers.ts';
+import { own } from './own.ts';
 import { noneWords } from './words.ts';
 
 /** The id of "none of these" in rankings. */
@@ -12,8 +13,10 @@ export const hasOptions = (question: Api.Tally): question is OptionTally =>
   question.options !== undefined;
 
 /** Returns the title of an option, or of "none of these". */
-export const titleOf = ({ options, none }: OptionTally, id: string): string =>
-  options.find((option) => option.id === id)?.title ?? (id === NONE && none ? noneWords(none) : id);
+export const titleOf = ({ options, none, words }: OptionTally, id: string): string =>
+  own(words?.names, id) ??
+  options.find((option) => option.id === id)?.title ??
+  (id === NONE && none ? noneWords(none) : id);
 
 /** Returns the id that gives an option's face its colour, so that a candidate keeps theirs. */
 export const faceOf = ({ options }: OptionTally, id: string) =>
@@ -29,3 +32,7 @@ export const seatedOf = ({ election, verdict: { outcome }, result }: Api.Tally) 
 /** Returns true if the options are likely to be people, whom the pages show with initials. */
 export const isElection = ({ method, none, options }: OptionTally) =>
   method === 'stv' || (method === 'ranked' && !none) || options.some(({ member }) => member);
+
+/** Returns true for the kind of question that finds a date. Its options keep their order. */
+export const isScheduling = ({ policy, order }: Api.Tally) =>
+  policy === 'choose-several' && order === 'fixed';

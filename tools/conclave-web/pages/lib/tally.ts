@@ -65,3 +65,7 @@ export function averageOf(tally: Api.Tally) {
 /** Returns true if the vote has passed, and its proposal neither waits nor has failed since. */
 export const isAdopted = ({ verdict, unenacted }: Api.Tally) =>
   verdict.outcome === 'passed' && !unenacted;
+
+/** Returns the title of a question with its notes, for plain text. */
+export const notedTitle = ({ title, words }: Api.Tally) =>
+  words?.notes ? `${title} (${words.notes})` : title;

@@ -18,8 +18,13 @@ function Options({ question, a }: { question: OptionTally; a: GivenValue }) {
   if (question.method === 'score')
     return (
       <ul class="ranked">
-        {question.options.map(({ id, title }) => (
-          <li>{tx('{option}: {score}', { option: title, score: Number(scoresIn(a)[id]) })}</li>
+        {question.options.map(({ id }) => (
+          <li>
+            {tx('{option}: {score}', {
+              option: titleOf(question, id),
+              score: Number(scoresIn(a)[id]),
+            })}
+          </li>
         ))}
       </ul>
     );

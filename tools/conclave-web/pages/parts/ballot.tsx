@@ -31,6 +31,7 @@ import { QuestionEffects, useLacksPlans } from './effects.tsx';
 import { HiddenAnswers } from './hidden_lazy.tsx';
 import { Icon } from './icon.tsx';
 import { lazy } from './lazy.tsx';
+import { Listed } from './listed.tsx';
 import { Failure } from './parts.tsx';
 import { Name } from './person.tsx';
 import { QuestionFields, VetoWarning } from './question.tsx';
@@ -48,16 +49,44 @@ export const OwnAnswers = ({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballo
     <Answers poll={poll} answers={ballot.answers} />
   );
 
+/** Says whether the vote binds, and for whom else it counts. A straw poll has its own note. */
+function Terms({ poll, voter }: { poll: Api.Poll; voter: Api.Voter }) {
+  const { represents = [], represents_more: hasMore } = voter;
+  const names = (
+    <Listed
+      items={represents.map((id) => (
+        <Name id={id} />
+      ))}
+    />
+  );
+  const mayCountForMore = hasMore ?? (represents.length > 0 && Number(poll.delegation?.steps) > 1);
+  if (poll.straw && represents.length === 0) return null;
+  return (
+    <p class="small">
+      {!poll.straw && <b>{t('This vote is binding.')}</b>}{' '}
+      {represents.length > 0 &&
+        tx('Your vote also counts for {names}, unless they vote themselves.', { names })}{' '}
+      {mayCountForMore && t('It may count for other members too.')}
+    </p>
+  );
+}
+
 /** Says who will see the voter's answer. Until that is known, it assumes the wider audience. */
-function Audience({ poll: { hidden, words } }: { poll: Api.Poll }) {
+function Audience({ poll: { hidden, words, about } }: { poll: Api.Poll }) {
   const isClosed = useConstitution().value?.reads === 'members';
+  const concerned =
+    about &&
+    hidden?.mode !== 'secret' &&
+    tx('{name}, whom this vote is about, will be able to read it too.', {
+      name: <Name id={about} />,
+    });
   if (hidden)
     return (
       <p class="audience small">
         <Icon name="lock" />
         <span>
           <b>{hidden.mode === 'secret' ? t('This vote is secret.') : t('This vote is sealed.')}</b>{' '}
-          {words?.secrecy}{' '}
+          {words?.secrecy} {concerned}{' '}
           {t('You also trust this website, because it serves the code that hides your answer.')}
         </span>
       </p>
@@ -68,8 +97,9 @@ function Audience({ poll: { hidden, words } }: { poll: Api.Poll }) {
       <span>
         <b>{t('This vote is not secret.')}</b>{' '}
         {isClosed
-          ? t('Members see your name with your answer.')
-          : t('Anybody who visits this site sees your name with your answer.')}
+          ? t('Members and applicants see your name with your answer.')
+          : t('Anybody who visits this site sees your name with your answer.')}{' '}
+        {concerned}
       </span>
     </p>
   );
@@ -133,6 +163,7 @@ function Review({ back, ...props }: Props & { back: () => void }) {
       </h2>
       <Answers poll={poll} answers={answersOf(poll.questions, entries)} below={below} />
       <Voter voter={voter} />
+      <Terms poll={poll} voter={voter} />
       <Audience poll={poll} />
       <FinalWarning {...props} />
       {failure}
@@ -209,6 +240,7 @@ function Form({
   return (
     <form class="stack" ref={form} onSubmit={check} noValidate {...discreet}>
       {refusal && !refused && <Failure problem={refusal} />}
+      <Terms poll={poll} voter={voter} />
       <Audience poll={poll} />
       {poll.questions.map((question) => (
         <QuestionFields

@@ -11,8 +11,8 @@ import {
 } from '../lib/options.ts';
 import { averageOf, isAdopted } from '../lib/tally.ts';
 import { fullTime, longDate } from '../lib/time.tsx';
-import { Amends } from './amends.tsx';
 import { Icon } from './icon.tsx';
+import { TallyNotes } from './notes.tsx';
 import { Face, Name } from './person.tsx';
 import { Quoting } from './quoting.tsx';
 import { VoteKey, VoteSeats } from './seats.tsx';
@@ -85,7 +85,7 @@ export function Decided({ tally, time, title }: { tally: Api.Tally; time: string
       <h1 tabindex={-1} dir="auto">
         {title}
       </h1>
-      <Amends tally={tally} />
+      <TallyNotes tally={tally} />
       {tally.title !== title && (
         <p class="question" dir="auto">
           {tally.title}

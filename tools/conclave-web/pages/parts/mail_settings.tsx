@@ -86,12 +86,12 @@ function WhichEmails({ settings, reload }: Props) {
   const choice = <Name extends keyof Choices>(
     name: Name,
     label: string,
-    options: [Choices[Name], string][],
+    options: [Required<Choices>[Name], string][],
   ) => (
     <Choice
       label={label}
       options={options}
-      value={settings.choices[name]}
+      value={settings.choices[name] ?? ''}
       change={(value) => save({ choices: { [name]: value } })}
     />
   );
@@ -101,6 +101,11 @@ function WhichEmails({ settings, reload }: Props) {
       {choice('votes', t('A vote opens or changes'), whens)}
       {choice('receipts', t('Your vote is recorded'), whens)}
       {choice('results', t('A vote has a result'), whens)}
+      {settings.choices.summaries &&
+        choice('summaries', t('The votes and results of a meeting'), [
+          ['on', t('In one email at its end')],
+          ['off', t('Each in its own email')],
+        ])}
       {choice('questions', t('Something concerns you personally'), whens)}
       {choice('meetings', t('A meeting is called or changes'), onOff)}
       {choice('deadlines', t('A deadline is a day away'), onOff)}

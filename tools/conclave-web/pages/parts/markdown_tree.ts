@@ -33,7 +33,9 @@ import {
 } from 'preact';
 import { t } from '../lib/language.tsx';
 import { MENTIONS_MAX, splitMentions } from '../lib/mention.ts';
+import { COLUMNS_MAX, withTables } from '../lib/pasted.ts';
 import { visible } from '../lib/visible.ts';
+import { CheckCopy, hashIn } from './document.tsx';
 
 /**
  * The context of a node. `outline` has the depths of the enclosing headings, and `links` the
@@ -52,14 +54,14 @@ type State = {
 const AUTO = { dir: 'auto' } as const;
 
 const HEADING_MAX = 6;
-/**
- * More columns, or more lists and quotations inside each other, would push words off the screen of
- * a phone.
- */
-const COLUMNS_MAX = 8;
+/** More lists and quotations inside each other would push words off the screen of a phone. */
 const NESTING_MAX = 6;
+/** In a table with more columns, a narrow screen shows each row as a list of its cells. */
+const NARROW_COLUMNS_MAX = 8;
 /** The minimum width of a table column fits words of up to this length. Longer words may break. */
 const WORD_MAX = 14;
+/** Each cell of a wide table repeats this many characters of its column's heading. */
+const LABEL_MAX = 40;
 /** White space and the punctuation of ASCII, which Markdown uses as markup. */
 const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The only HTML that takes effect. It is the only way to break a line in a table. */
@@ -149,9 +151,11 @@ function linkOf(node: Link | Image | LinkReference | ImageReference, state: Stat
       ? /^!?\[/.test(sourceOf(node, state)) &&
         `(${node.url}${node.title ? ` "${node.title}"` : ''})`
       : node.referenceType === 'full' && `[${node.label}]`;
+  const hash = node.type === 'link' && href && hashIn(node.title);
   return [
     href ? h('a', { href, rel: 'noopener noreferrer' }, content) : content,
-    target && [' ', h('span', { class: 'quiet' }, target)],
+    target && [' ', h('span', { class: hash ? 'quiet small' : 'quiet' }, target)],
+    hash && [' ', h(CheckCopy, { hash })],
   ];
 }
 
@@ -309,21 +313,26 @@ function tableOf({ align, children }: Table, state: State) {
     row.children.map((cell) => childrenOf(cell, state)),
   );
   const widths = widthsOf([head, ...rows]);
+  const isWide = widths.length > NARROW_COLUMNS_MAX;
   const row = (cells: ComponentChildren[], name: string) =>
     h(
       'tr',
       null,
       cells.map((cell, i) =>
         h(
-          name,
-          { class: align?.[i] ? `align-${align[i]}` : undefined, style: { minWidth: widths[i] } },
+          textOf(cell) === '' ? 'td' : name, // an empty corner is no heading
+          {
+            class: align?.[i] ? `align-${align[i]}` : undefined,
+            style: { minWidth: widths[i] },
+            'data-label': isWide ? textOf(head[i]).slice(0, LABEL_MAX) : undefined,
+          },
           cell,
         ),
       ),
     );
   return h(
     'div',
-    { class: 'table' },
+    { class: isWide ? 'table wide-table' : 'table' },
     h(
       'table',
       AUTO,
@@ -409,12 +418,16 @@ function blockOf(block: Node, source: string, state: State) {
     : verbatim(source.replace(/^\s*\n/, '').trimEnd());
 }
 
-function blocksOf(source: string, level: number, Mention: State['Mention']) {
-  if (isTooComplex(source)) return verbatim(source);
-  const tree = fromMarkdown(source, {
+const parse = (source: string) =>
+  fromMarkdown(source, {
     extensions: [gfm(), cjkFriendlyExtension(), { disable: { null: ['characterReference'] } }],
     mdastExtensions: [gfmFromMarkdown()],
   });
+
+function blocksOf(text: string, level: number, Mention: State['Mention']) {
+  const source = withTables(text);
+  if (isTooComplex(source)) return verbatim(text);
+  const tree = parse(source);
   const links = new Map<string, string>();
   const collect = (node: Node) => {
     if (node.type === 'definition' && !links.has(node.identifier))
@@ -439,4 +452,18 @@ export function markdownElements(text: string, level: number, Mention?: State['M
   return front
     ? [frontMatterOf(front[1]), blocksOf(source.slice(front[0].length), level, Mention)]
     : blocksOf(source, level, Mention);
+}
+
+function documentsIn(node: Node): Link[] {
+  if (node.type === 'link') return hashIn(node.title) ? [node] : [];
+  return 'children' in node ? node.children.flatMap(documentsIn) : [];
+}
+
+/** Lists the documents of a text, for a ballot on which the text itself is folded. */
+export function Documents({ text }: { text: string }) {
+  const source = visible(text);
+  const links = isTooComplex(source) ? [] : documentsIn(parse(source));
+  const state = { source, level: 3, outline: [], links: new Map(), mentioned: new Set<string>() };
+  const items = links.map((link) => h('li', AUTO, linkOf(link, state)));
+  return items.length > 0 && h('ul', { class: 'markdown', 'aria-label': t('Documents') }, items);
 }

@@ -3,7 +3,7 @@
 import type { Chosen, Entry, Verdict } from '../lib/draft.ts';
 import { t, tx } from '../lib/language.tsx';
 import { approvedIn, choicesOf, rankingIn, scoresIn, vetoesOf } from '../lib/option_entries.ts';
-import { NONE, type OptionTally } from '../lib/options.ts';
+import { NONE, titleOf, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
 import { Checkboxes, Choices, Tick, toggled, type Offer } from './choices.tsx';
 import { Ranking } from './ranking.tsx';
@@ -176,7 +176,7 @@ export function OptionVetoes({
       <Checkboxes
         name={`veto-${question.question}`}
         label={t('Options that you veto')}
-        choices={question.options.map(({ id, title }) => [id, title])}
+        choices={question.options.map(({ id }) => [id, titleOf(question, id)])}
         chosen={vetoes}
         toggle={(id) => change({ vetoes: toggled(vetoes, id) })}
         disabled={entry.a === '' ? ids : approved}
@@ -205,14 +205,14 @@ export function OptionReviews({
       <legend>
         {tx('Your review as an expert in {domain}', { domain: question.rule.experts?.domain })}
       </legend>
-      {question.options.map(({ id, title }) => (
+      {question.options.map(({ id }) => (
         <div key={id}>
           <p>
-            <bdi>{title}</bdi>
+            <bdi>{titleOf(question, id)}</bdi>
           </p>
           <Choices
             name={`review-${question.question}/${id}`}
-            label={t('Your review of {option}', { option: title })}
+            label={t('Your review of {option}', { option: titleOf(question, id) })}
             choices={reviewOffers()}
             value={own(reviews, id) ?? ''}
             choose={(review) => put(id, review)}

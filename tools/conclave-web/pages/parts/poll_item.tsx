@@ -5,8 +5,8 @@ import { t, tx } from '../lib/language.tsx';
 import { isOpening, isSecondRound } from '../lib/phase.ts';
 import { longDate, Time } from '../lib/time.tsx';
 import { tallyTone } from '../lib/tone.ts';
-import { Amends, WouldAmend } from './amends.tsx';
 import { Glyph } from './icon.tsx';
+import { NOTED, Notes, TallyNotes, WouldAmend } from './notes.tsx';
 import { Badge, Item } from './parts.tsx';
 
 /** The fields of a poll that a list shows. */
@@ -20,6 +20,7 @@ export const LISTED = [
   'roll',
   'straw',
   'hidden',
+  ...NOTED,
 ] as const;
 export type ListedPoll = Pick<Api.PollSummary, (typeof LISTED)[number]>;
 
@@ -68,7 +69,7 @@ export const PollItem = ({
     end={poll.state === 'open' ? <Own state={own} /> : <Outcomes decisions={decisions} />}
   >
     {poll.state === 'open' && <WouldAmend on={`poll/${poll.id}`} />}
-    <Amends tally={decisions.at(0)?.tally} />
+    {decisions.length > 0 ? <TallyNotes tally={decisions[0].tally} /> : <Notes of={poll} />}
     {poll.straw && `${t('Straw poll')} · `}
     {poll.hidden && `${kindOf(poll)} · `}
     {isOpening(poll)

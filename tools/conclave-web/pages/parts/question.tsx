@@ -19,6 +19,7 @@ import { hasOptions } from '../lib/options.ts';
 import { AmendedBy } from './amended.tsx';
 import { Choices, Tick, type Offer } from './choices.tsx';
 import { QuestionEffects } from './effects.tsx';
+import { lazy } from './lazy.tsx';
 import { DecisionLink, ProposalLink } from './links.tsx';
 import { Listed } from './listed.tsx';
 import { Markdown } from './markdown.tsx';
@@ -28,6 +29,8 @@ import { Face, Name } from './person.tsx';
 
 /** A longer text is folded, because it would push the ballot off the screen of a phone. */
 const UNFOLDED_MAX = 500;
+
+const Documents = lazy(async () => (await import('./markdown_tree.ts')).Documents);
 
 /** Shows the proposal of a question, in the revision under vote. */
 function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; isWhole: boolean }) {
@@ -43,10 +46,13 @@ function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; i
             {isWhole || (body ?? '').length <= UNFOLDED_MAX ? (
               text
             ) : (
-              <details>
-                <summary>{t('Read the proposal')}</summary>
-                {text}
-              </details>
+              <>
+                <details>
+                  <summary>{t('Read the proposal')}</summary>
+                  {text}
+                </details>
+                {body?.includes('sha256:') && <Documents text={body} />}
+              </>
             )}
             <div class="row">
               {author && <Face id={author} size="s" />}
@@ -88,7 +94,7 @@ function OptionProposals({ question: { options = [], seats } }: { question: Api.
   if (!options.some(({ member, proposal }) => member && proposal)) return <>{proposals}</>;
   return (
     <>
-      <p>{t('Seats to fill: {number}', { number: Number(seats ?? 1) })}</p>
+      <p>{t('Seats that this vote can fill: {number}', { number: Number(seats ?? 1) })}</p>
       <details>
         <summary>{t('Read the nominations')}</summary>
         {proposals}

@@ -2,7 +2,15 @@
 // tables of pairs and of rounds, with which anybody can recount it, are folded below.
 import type * as Api from 'conclave-client/answers.ts';
 import { locale, t } from '../lib/language.tsx';
-import { faceOf, isElection, NONE, seatedOf, titleOf, type OptionTally } from '../lib/options.ts';
+import {
+  faceOf,
+  isElection,
+  isScheduling,
+  NONE,
+  seatedOf,
+  titleOf,
+  type OptionTally,
+} from '../lib/options.ts';
 import { own } from '../lib/own.ts';
 import { passingShare } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
@@ -123,7 +131,8 @@ function Sums({ tally, open }: Props) {
   const { approvals, sums, first, of } = tally.result;
   const total = Number(of ?? Object.values(first ?? {}).reduce((sum, n) => sum + Number(n), 0));
   const share = passingShare(rule);
-  const lanes = byResult(tally).map((id): Lane => {
+  const ids = isScheduling(tally) ? tally.options.map(({ id }) => id) : byResult(tally);
+  const lanes = ids.map((id): Lane => {
     const size = Number(own(approvals ?? sums ?? first, id) ?? 0);
     const count = method === 'score' ? 0 : Number(own(carried?.votes, id) ?? 0);
     return {

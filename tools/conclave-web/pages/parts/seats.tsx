@@ -75,11 +75,13 @@ export const Turnout = ({ voted, of, mine }: { voted: number; of: number; mine?:
 function answersTo(tally: Api.Tally): [Kind, number, string][] {
   const { yes, no, abstain } = votesOn(tally);
   const absent = Number(tally.roll.heads) - yes.heads - no.heads - abstain.heads;
+  const weighed = (votes: string, { heads, weight }: typeof yes) =>
+    heads === weight ? votes : t('{votes} (weight {weight})', { votes, weight });
   return [
-    ['yes', yes.heads, t('{count} yes', { count: yes.heads })],
+    ['yes', yes.heads, weighed(t('{count} yes', { count: yes.heads }), yes)],
     ['abstain', abstain.heads, t('{count} abstained', { count: abstain.heads })],
     ['absent', absent, t('{count} did not vote', { count: absent })],
-    ['no', no.heads, t('{count} no', { count: no.heads })],
+    ['no', no.heads, weighed(t('{count} no', { count: no.heads }), no)],
   ];
 }
 

@@ -1,7 +1,9 @@
 // Links to proposals, polls, decisions, meetings and groups by their titles.
 import { useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
+import { t } from '../lib/language.tsx';
 import { titleWords } from '../lib/steps.ts';
+import { notedTitle } from '../lib/tally.ts';
 import { pageOf } from '../lib/todo.ts';
 
 const ROUTES = {
@@ -18,11 +20,13 @@ export async function titleOf(on: string) {
   const [kind, id, question] = on.split('/');
   const words = undefined;
   if (kind === 'decision')
-    return (await get('decisions/{poll}/{question}', { poll: id, question, words })).tally.title;
+    return notedTitle((await get('decisions/{poll}/{question}', { poll: id, question })).tally);
   if (kind === 'group') return (await get('groups/{group}', { group: id, words })).title || id;
   const route = kind === 'proposal' || kind === 'poll' ? ROUTES[kind] : ROUTES.meeting;
-  const { title } = await get(route, { id, words });
-  return kind === 'meeting' ? titleWords(id, title) : title;
+  const found = await get(route, { id, words });
+  if ('straw' in found && found.straw) return t('{title} (straw poll)', { title: found.title });
+  if ('amended' in found) return t('{title} (as amended)', { title: found.title });
+  return kind === 'meeting' ? titleWords(id, found.title) : found.title;
 }
 
 /** Shows the title of a subject. If it cannot be loaded, its id stands in. */

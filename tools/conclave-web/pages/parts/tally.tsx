@@ -33,7 +33,7 @@ function counts(tally: Api.Tally) {
   const average = averageOf(tally);
   const parts =
     tally.rule.method !== 'score'
-      ? [t('{count} yes', { count: yes.heads }), t('{count} no', { count: no.heads })]
+      ? [t('{count} yes', { count: yes.weight }), t('{count} no', { count: no.weight })]
       : average === null
         ? [t('No score')]
         : [
@@ -45,8 +45,9 @@ function counts(tally: Api.Tally) {
               { average, max: Number(tally.rule.max), count: scored.heads },
             ),
           ];
-  if (abstain.heads > 0) parts.push(t('{count} abstained', { count: abstain.heads }));
-  return new Intl.ListFormat(locale, { type: 'unit', style: 'short' }).format(parts);
+  if (abstain.heads > 0) parts.push(t('{count} abstained', { count: abstain.weight }));
+  const votes = new Intl.ListFormat(locale, { type: 'unit', style: 'short' }).format(parts);
+  return tally.roll.heads === tally.roll.weight ? votes : t('By weight: {votes}', { votes });
 }
 
 /** Says how each condition of the question stands. */
@@ -96,7 +97,7 @@ export function TallyOf({
   const reason = !open || tally.options ? words?.reason : '';
   return (
     <div class="stack tight">
-      {hasOutcome && (
+      {hasOutcome && !(open && tally.answers === '0') && (
         <p>
           {!isUncounted && <Badge tone={tallyTone(tally)}>{words?.outcome}</Badge>}{' '}
           <Quoting text={reason} />

@@ -3,6 +3,8 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
+import { approvedIn } from '../lib/option_entries.ts';
+import { hasOptions, NONE, titleOf, type OptionTally } from '../lib/options.ts';
 import { usePages } from '../lib/pages.ts';
 import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { AnswerOf, Answers } from './answer.tsx';
@@ -82,6 +84,37 @@ function Silent({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] }) {
     </details>
   );
 }
+
+/** Lists the members under each option that they have chosen: who can come on which day. */
+const ByOption = ({ question, ballots }: { question: OptionTally; ballots: Api.Ballot[] }) => (
+  <ul class="alike">
+    {[...question.options.map(({ id }) => id), NONE].map((id) => {
+      const voters = ballots.filter(
+        ({ answers: [{ a }] }) =>
+          Array.isArray(a) && (id === NONE ? a.length === 0 : approvedIn(a).includes(id)),
+      );
+      if (id === NONE && voters.length === 0) return null;
+      return (
+        <li key={id}>
+          <b>
+            <bdi>{titleOf(question, id)}</bdi>
+          </b>
+          <p class="soft">
+            {voters.length === 0 ? (
+              t('Nobody has chosen this.')
+            ) : (
+              <Listed
+                items={voters.map((ballot) => (
+                  <Voter ballot={ballot} />
+                ))}
+              />
+            )}
+          </p>
+        </li>
+      );
+    })}
+  </ul>
+);
 
 /** A ballot that `isFolded` is only printed. */
 function Reasons({
@@ -167,6 +200,11 @@ export function Ballots({ poll }: { poll: Api.Poll }) {
   const all = loaded.value?.items ?? [];
   const hidden = all.filter((ballot) => ballot.hidden);
   const hasAnswers = !poll.hidden || hidden.length < all.length;
+  const [first, second] = poll.questions;
+  const dates =
+    !second && !poll.hidden && hasOptions(first) && first.policy === 'choose-several' && first;
+  const isLeft = (ballot: Api.Ballot) =>
+    !hasReason(ballot) && !(dates && Array.isArray(ballot.answers[0].a));
   return (
     <>
       {poll.hidden?.second_for_ms && <Revisions poll={poll} ballots={all} />}
@@ -190,8 +228,9 @@ export function Ballots({ poll }: { poll: Api.Poll }) {
                     {isVoting(poll) ? t('Nobody has voted yet.') : t('Nobody voted.')}
                   </p>
                 )}
+                {dates && ballots.length > 0 && <ByOption question={dates} ballots={ballots} />}
                 <WithReasons poll={poll} ballots={ballots.filter(hasReason)} />
-                <Silent poll={poll} ballots={ballots.filter((ballot) => !hasReason(ballot))} />
+                <Silent poll={poll} ballots={ballots.filter(isLeft)} />
                 {more && (
                   <p class="small">
                     {t('{shown} of {count} ballots are shown.', {

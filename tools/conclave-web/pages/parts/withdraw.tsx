@@ -24,14 +24,14 @@ const optionsOf = ({ questions }: Api.Poll): Placed[] =>
     })),
   );
 
-/** Names the candidates who have left. They stay on the ballot of a poll opened by hand. */
+/** Names the candidates who have left. They stay on the ballot once the vote has opened. */
 function Departed({ poll }: { poll: Api.Poll }) {
   const ids = optionsOf(poll).flatMap(({ member, withdrawn }) =>
     member && !withdrawn ? [member] : [],
   );
   const members =
     useAnswer(
-      poll.author && ids.length > 0 ? 'members' : null,
+      ids.length > 0 && (poll.author || poll.state === 'open') ? 'members' : null,
       { ids: [...new Set(ids)].slice(0, IDS_MAX) },
       ({ type }) => type.startsWith('member.'),
     ).value?.items ?? [];

@@ -12,8 +12,11 @@ import {
   withIds,
   withNames,
 } from '../lib/mention.ts';
+import { lazy } from './lazy.tsx';
 import { Markdown } from './markdown.tsx';
 import { Face, Name } from './person.tsx';
+
+const AddDocument = lazy(async () => (await import('./document_add.tsx')).AddDocument);
 
 export const bytesOf = (text: string) => new TextEncoder().encode(text).length;
 
@@ -120,7 +123,13 @@ export function Writing({
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const [preview, setPreview] = useState(false);
+  const [isAdding, setIsAdding] = useState(false);
   const named = useNamedText(value, change);
+  const addDocument = (link: string) => {
+    named.type([named.text.trimEnd(), link].filter(Boolean).join('\n\n'));
+    setIsAdding(false);
+    field.current?.focus();
+  };
   const { found, active, look, insert, press, close } = useMentions(field, named);
   useLayoutEffect(() => {
     if (focus) field.current?.focus();
@@ -206,6 +215,17 @@ export function Writing({
           {found.length > 0 && t('Choose a member with the arrow keys and Enter.')}
         </span>
       </div>
+      <p>
+        <button
+          type="button"
+          class="link small"
+          aria-expanded={isAdding}
+          onClick={() => setIsAdding(!isAdding)}
+        >
+          {t('Add a document')}
+        </button>
+      </p>
+      {isAdding && <AddDocument insert={addDocument} />}
       {problem && (
         <p class="wrong" id={`${id}-wrong`} role="alert">
           {problem}

@@ -82,7 +82,12 @@ function Asked({
   const choosePolicy = (id: string) => {
     // If the new policy needs options, the proposal becomes the first option.
     const isTurned = question.proposal && needsOptions(policyOf(context, id)?.policy);
-    change({ policy: id, ...(isTurned && { proposal: '', proposals: [question.proposal] }) });
+    const isFixed = question.isFixed || id === 'choose-several'; // dates keep their order
+    change({
+      policy: id,
+      isFixed,
+      ...(isTurned && { proposal: '', proposals: [question.proposal] }),
+    });
   };
   return (
     <>

@@ -35,8 +35,12 @@ type Props = { decision: Api.Decision; poll: Api.Poll };
 /** Shows whether the decision is in force, or why it is not. */
 function Standing({ decision }: { decision: Api.Decision }) {
   const { superseded_by: later, replaced_by: replaced, upheld_by: upheld } = decision;
+  const since = decision.tally.words?.since;
   return (
     <Fact icon="check" title={isInForce(decision) ? t('In force') : t('Not in force')}>
+      {since && isInForce(decision) && (
+        <small>{t('Since {time}.', { time: fullTime(Number(since)) })}</small>
+      )}
       {isUnenacted(decision) && <small>{t('It has not been enacted.')}</small>}
       {replaced && (
         <small>
@@ -87,6 +91,12 @@ function Circumstances({ decision, poll }: Props) {
         </small>
         <Extend poll={poll} />
       </Fact>
+      {poll.hidden && (
+        <Fact
+          icon="lock"
+          title={poll.hidden.mode === 'secret' ? t('Secret##a vote') : t('Sealed##a vote')}
+        />
+      )}
       <Fact icon="people" title={t('Who could vote')}>
         {words?.voters.map((line) => (
           <small>{line}</small>

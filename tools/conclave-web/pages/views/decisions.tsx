@@ -12,8 +12,8 @@ import { navigate } from '../lib/router.ts';
 import { isInForce, isSubsidiary, isUnenacted } from '../lib/tally.ts';
 import { longDate } from '../lib/time.tsx';
 import { tallyTone } from '../lib/tone.ts';
-import { Amends } from '../parts/amends.tsx';
 import { Glyph } from '../parts/icon.tsx';
+import { NOTED, Notes, TallyNotes } from '../parts/notes.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
 import { Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
 import { Quoting } from '../parts/quoting.tsx';
@@ -74,7 +74,7 @@ function Decision({ decision }: { decision: Api.Decision }) {
       title={tally.title}
       end={end}
     >
-      <Amends tally={tally} />
+      <TallyNotes tally={tally} />
       {hasPassed && !decision.straw ? outcomeOf(decision) : <Quoting text={words?.reason} />} ·{' '}
       {date}
     </Item>
@@ -86,7 +86,10 @@ function useUnvoted(words: string[]) {
   const { value } = useLoaded(
     'unvoted proposals',
     // Earlier releases have no such proposals, and refuse the parameter.
-    () => listFields('proposals', { unvoted: true }, ['id', 'title', 'standing']).catch(() => []),
+    () =>
+      listFields('proposals', { unvoted: true }, ['id', 'title', 'standing', ...NOTED]).catch(
+        () => [],
+      ),
     (event) => event.type === 'proposal.enacted',
   );
   return (value ?? [])
@@ -97,13 +100,14 @@ function useUnvoted(words: string[]) {
 const Unvoted = ({ proposals }: { proposals: ReturnType<typeof useUnvoted> }) => (
   <Section title={t('In force without a vote')}>
     <ul class="list tagged">
-      {proposals.map(({ id, title, standing }) => (
+      {proposals.map(({ id, title, standing, ...noted }) => (
         <Item
           key={id}
           lead={<Glyph name="check" tone="good" />}
           href={`/${pathOf('proposals', id)}`}
           title={title}
         >
+          <Notes of={noted} />
           {t('Adopted without a vote on {date}.', { date: longDate(Number(standing?.enacted)) })}
         </Item>
       ))}

@@ -9,8 +9,8 @@ import { useCloseProofs } from '../lib/own_proofs.ts';
 import { titleWords } from '../lib/steps.ts';
 import { isAdopted } from '../lib/tally.ts';
 import { dayAndMonth, DateTile, dayAndTime } from '../lib/time.tsx';
-import { Amends } from '../parts/amends.tsx';
 import { Icon } from '../parts/icon.tsx';
+import { TallyNotes } from '../parts/notes.tsx';
 import { DecisionItem, decisionPage, outcomeOf } from '../parts/outcome.tsx';
 import { Empty, Item, Loaded, Section } from '../parts/parts.tsx';
 import { Faces } from '../parts/person.tsx';
@@ -49,7 +49,7 @@ const Latest = ({ decision }: { decision: Api.Decision }) => (
     <span class="question">
       <bdi>{decision.tally.title}</bdi>
     </span>
-    <Amends tally={decision.tally} />
+    <TallyNotes tally={decision.tally} />
     <Elected tally={decision.tally} />
     <span class="small">{outcomeOf(decision)}</span>
   </a>

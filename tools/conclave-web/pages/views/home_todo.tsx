@@ -7,8 +7,8 @@ import { titleWords } from '../lib/steps.ts';
 import { dateTime, dayAndMonth, dayAndTime, fullTime, timeLeft } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { capital } from '../lib/words.ts';
-import { Amends, WouldAmend } from '../parts/amends.tsx';
 import { Glyph, Icon, type IconName } from '../parts/icon.tsx';
+import { Notes, TallyNotes, WouldAmend } from '../parts/notes.tsx';
 import { Badge, Item, Shortened } from '../parts/parts.tsx';
 import { Face, Faces, Name } from '../parts/person.tsx';
 import { Turnout } from '../parts/seats.tsx';
@@ -83,14 +83,14 @@ function NextVote({ item }: { item: Api.TodoItem }) {
           <div class="row">
             <span class="eyebrow">
               <Icon name="vote" />
-              {poll?.straw ? t('Straw poll') : t('Your vote')}
+              {item.straw ? t('Straw poll') : t('Your vote')}
             </span>
             <Due item={item} />
           </div>
           <h2 class="question" id="next-vote">
             <bdi>{title}</bdi>
           </h2>
-          <Amends tally={poll?.questions[0]} />
+          <TallyNotes tally={poll?.questions[0]} />
           {detail && <small>{capital(words?.what ?? '')}</small>}
         </div>
         <div class="row wrap">
@@ -204,6 +204,8 @@ const Waiting = ({ item }: { item: Api.TodoItem }) => (
     end={<Due item={item} />}
   >
     <WouldAmend on={['vote', 'quorum'].includes(item.kind) ? `poll/${item.id}` : item.on} />
+    <Notes of={item} />
+    {item.straw && `${t('Straw poll')} · `}
     {detailOf(item)}
   </Item>
 );
@@ -222,7 +224,8 @@ const rankOf = ({ kind, id }: Api.TodoItem, member: string) =>
         : 3;
 
 export function Todo({ items, member }: { items: Api.TodoItem[]; member: string }) {
-  const next = items.find(({ kind }) => kind === 'vote');
+  const votes = items.filter(({ kind }) => kind === 'vote');
+  const next = votes.find(({ straw }) => !straw) ?? votes.at(0);
   const others = items
     .filter((item) => item !== next)
     .sort((a, b) => rankOf(a, member) - rankOf(b, member));

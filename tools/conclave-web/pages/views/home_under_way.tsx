@@ -7,16 +7,25 @@ import { isOpening } from '../lib/phase.ts';
 import type { Reader } from '../lib/reader.ts';
 import { awaitsPoll } from '../lib/steps.ts';
 import { dayAndMonth, Time } from '../lib/time.tsx';
-import { WouldAmend } from '../parts/amends.tsx';
 import { Glyph, type IconName } from '../parts/icon.tsx';
+import { NOTED, Notes, WouldAmend } from '../parts/notes.tsx';
 import { Badge, Empty, Item, Loaded, Section } from '../parts/parts.tsx';
 import { Faces } from '../parts/person.tsx';
 
 const POLLS_SHOWN = 6;
 const PROPOSALS_SHOWN = 6;
 
-const POLL_FIELDS = ['id', 'title', 'closes_at', 'voted', 'roll', 'straw', 'hidden'] as const;
-const PROPOSAL_FIELDS = ['id', 'title', 'author', 'stage', 'track', 'step'] as const;
+const POLL_FIELDS = [
+  'id',
+  'title',
+  'closes_at',
+  'voted',
+  'roll',
+  'straw',
+  'hidden',
+  ...NOTED,
+] as const;
+const PROPOSAL_FIELDS = ['id', 'title', 'author', 'stage', 'track', 'step', ...NOTED] as const;
 type OpenPoll = Pick<Api.PollSummary, (typeof POLL_FIELDS)[number]>;
 type OpenProposal = Pick<Api.Proposal, (typeof PROPOSAL_FIELDS)[number]>;
 
@@ -32,6 +41,7 @@ const OpenVote = ({ poll }: { poll: OpenPoll }) => (
     end={poll.straw && <Badge>{t('Straw poll')}</Badge>}
   >
     <WouldAmend on={`poll/${poll.id}`} />
+    <Notes of={poll} />
     {isOpening(poll)
       ? t('Being counted')
       : tx('{count} of {roll} voted. Closes {time}', {
@@ -84,6 +94,7 @@ function Proposal({ proposal, mayStart }: { proposal: OpenProposal; mayStart: bo
   return (
     <Item lead={<Glyph name={icon} />} href={`/${pathOf('proposals', id)}`} title={title} end={end}>
       <WouldAmend on={`proposal/${id}`} />
+      <Notes of={proposal} />
       {state}
     </Item>
   );

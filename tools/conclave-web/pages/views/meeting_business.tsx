@@ -52,12 +52,15 @@ function Standing({ proposal: { id, step, words, debate } }: { proposal: Api.Pro
   );
 }
 
-export const MotionTitle = ({ proposal: { title, attachment } }: { proposal: Api.Proposal }) =>
-  attachment?.kind === 'amendment' ? (
-    tx('Amendment: {title}', { title: <bdi>{title}</bdi> })
-  ) : (
-    <bdi>{title}</bdi>
-  );
+export function MotionTitle({
+  proposal: { title, attachment, amended },
+}: {
+  proposal: Api.Proposal;
+}) {
+  if (attachment?.kind === 'amendment')
+    return tx('Amendment: {title}', { title: <bdi>{title}</bdi> });
+  return amended ? tx('{title} (as amended)', { title: <bdi>{title}</bdi> }) : <bdi>{title}</bdi>;
+}
 
 export const Mover = ({ proposal: { author, step } }: { proposal: Api.Proposal }) => (
   <p class="small">
@@ -72,7 +75,7 @@ function MotionCard({ proposal, attached, children }: Motion & { children?: Comp
       <div>
         <h3>
           <a href={proposalPage(proposal.id)}>
-            <bdi>{proposal.title}</bdi>
+            <MotionTitle proposal={proposal} />
           </a>
         </h3>
         <Mover proposal={proposal} />
@@ -143,7 +146,7 @@ export function Business({ sitting }: Props) {
             </div>
           )}
           <Listed title={t('Other open votes')}>
-            {polls.map(({ id, title, closes_at: closes }) => (
+            {polls.map(({ id, title, straw, closes_at: closes }) => (
               <Item
                 key={id}
                 lead={<Glyph name="vote" tone="good" />}
@@ -151,6 +154,7 @@ export function Business({ sitting }: Props) {
                 href={`/${pathOf('polls', id)}`}
                 title={title}
               >
+                {straw && `${t('Straw poll')} · `}
                 {tx('Closes {time}', { time: <Time at={closes} /> })}
               </Item>
             ))}

@@ -7,29 +7,42 @@ import { language, t } from '../lib/language.tsx';
 import { saveAnswer } from '../lib/save.ts';
 import { toLocalInput, timeZone } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
+import { Markdown } from '../parts/markdown.tsx';
 import { Action, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { Written } from './meeting_written.tsx';
 
-const Quote = ({ lines }: { lines: string[] }) =>
+const Quote = ({ lines = [], label }: { lines?: string[]; label?: string }) =>
   lines.length === 0 ? null : (
+    <>
+      {label && <p class="small">{label}</p>}
+      <blockquote>
+        {lines.map((line) => (
+          <p>
+            <bdi>{line}</bdi>
+          </p>
+        ))}
+      </blockquote>
+    </>
+  );
+
+const Wording = ({ text }: { text?: string }) =>
+  text && (
     <blockquote>
-      {lines.map((line) => (
-        <p>
-          <bdi>{line}</bdi>
-        </p>
-      ))}
+      <Markdown text={text} level={4} />
     </blockquote>
   );
 
 const Entries = ({ entries = [] }: { entries?: Api.MinutesEntry[] }) =>
   entries.length === 0 ? null : (
     <ul class="entries">
-      {entries.map(({ clock, text, quote, lines }) => (
+      {entries.map(({ clock, text, lines, ...entry }) => (
         <li>
           <span class="soft">{clock}</span>
           <div>
             <p>{text}</p>
-            <Quote lines={quote} />
+            <Quote lines={entry.struck} label={entry.struck_label} />
+            <Quote lines={entry.quote} label={entry.quote_label} />
+            <Wording text={entry.wording} />
             {lines.map((line) => (
               <p class="small">{line}</p>
             ))}
@@ -47,7 +60,8 @@ const Motion = ({ motion }: { motion: Api.MinutesMotion }) => (
       </a>
     </h3>
     <p>{motion.movers}</p>
-    <Quote lines={motion.quote} />
+    {motion.wording_label && <p>{motion.wording_label}</p>}
+    <Wording text={motion.wording} />
     {motion.lines.map((line) => (
       <p>{line}</p>
     ))}

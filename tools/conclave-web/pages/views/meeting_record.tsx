@@ -15,10 +15,11 @@ import { readList } from '../lib/pages.ts';
 import { isOpening } from '../lib/phase.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
+import { notedTitle } from '../lib/tally.ts';
 import { fullTime } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Input } from '../parts/input.tsx';
-import { DecisionItem, outcomeText } from '../parts/outcome.tsx';
+import { DecisionItem } from '../parts/outcome.tsx';
 import { Action, Badge, Empty, Loaded, More, Section } from '../parts/parts.tsx';
 import { Person } from '../parts/person.tsx';
 import { isSubject, Subject, titleOf } from '../parts/subject.tsx';
@@ -157,7 +158,9 @@ function Minutes({
             }),
         ...topics.flatMap(({ title, decisions }, i) => [
           `### ${i + 1}. ${title}`,
-          ...decisions.map((decision) => `${decision.tally.title} – **${outcomeText(decision)}**`),
+          ...decisions.map(
+            ({ tally }) => `${notedTitle(tally)} – **${tally.words?.summary ?? ''}**`,
+          ),
         ]),
       ].join('\n\n'),
     );

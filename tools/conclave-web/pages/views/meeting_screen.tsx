@@ -7,8 +7,8 @@ import { urlOf } from '../lib/root.ts';
 import { useBusiness, useSitting, type Motion } from '../lib/sitting.ts';
 import { titleWords } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
-import { Amends } from '../parts/amends.tsx';
 import { Markdown } from '../parts/markdown.tsx';
+import { TallyNotes } from '../parts/notes.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
 import { Heading, Loaded } from '../parts/parts.tsx';
 import { Code } from '../parts/qr_code.tsx';
@@ -61,7 +61,7 @@ function Running({ sitting }: Props) {
         {latest && (
           <p>
             <bdi>{latest.tally.title}</bdi> · <b>{outcomeOf(latest)}</b>
-            <Amends tally={latest.tally} />
+            <TallyNotes tally={latest.tally} />
           </p>
         )}
       </>
@@ -71,13 +71,14 @@ function Running({ sitting }: Props) {
       {latest && (
         <section>
           <bdi>{latest.tally.title}</bdi>
-          <Amends tally={latest.tally} />
+          <TallyNotes tally={latest.tally} />
           <h2>{outcomeOf(latest)}</h2>
         </section>
       )}
-      {polls.slice(0, LISTED_MAX).map(({ id, title }) => (
+      {polls.slice(0, LISTED_MAX).map(({ id, title, straw }) => (
         <section key={id}>
           <bdi>{title}</bdi>
+          {straw && ` · ${t('Straw poll')}`}
           <Turnout id={id} />
         </section>
       ))}

@@ -20,6 +20,7 @@ import { Icon } from '../parts/icon.tsx';
 import { lazy } from '../parts/lazy.tsx';
 import { Listed } from '../parts/listed.tsx';
 import { Markdown } from '../parts/markdown.tsx';
+import { Notes } from '../parts/notes.tsx';
 import { Badge, Heading, Loaded, Section, Waiting } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
@@ -208,6 +209,7 @@ function Open({ poll }: Props) {
         <h1 tabindex={-1} dir="auto">
           {poll.title}
         </h1>
+        <Notes of={poll} />
         <Kind poll={poll} />
         <PollRestored poll={poll.id} words={poll.words} />
         {!second && first.title !== poll.title && (

@@ -11,6 +11,7 @@ import { saveTable } from '../lib/save.ts';
 import { awaitsPoll, nameWords, phaseOf, phases, stageOf } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
 import { Glyph } from '../parts/icon.tsx';
+import { Notes } from '../parts/notes.tsx';
 import { Action, Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
 import { Face, Name } from '../parts/person.tsx';
 import { StartVote } from '../parts/proposal_status.tsx';
@@ -95,6 +96,7 @@ function Row({
       title={title}
       end={end}
     >
+      {!proposal.attachment && <Notes of={proposal} />}
       {author ? (
         tx('{name}, {time}', { name: <Name id={author} />, time: <Time at={time} /> })
       ) : (
@@ -155,7 +157,7 @@ export function Proposals({ search }: { search: URLSearchParams }) {
       ],
       items.map((each) => [
         each.id,
-        each.title,
+        each.amended ? `${each.title} (${t('As amended')})` : each.title,
         each.author,
         each.category,
         each.stage,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
+#include "client/words/account.h"
 #include "client/words/condition.h"
 #include "client/words/catalogue.h"
 #include "client/words/count.h"
@@ -90,6 +91,40 @@ static void set_option_effects(struct answer words, struct answer tally)
     }
 }
 
+/* Sets the names of the options whose titles do not tell them apart. */
+static void set_namesakes(struct answer words, struct answer tally)
+{
+    answer_foreach (option, tally, "options") {
+        const char *name = result_name(tally, answer_text(option, "id"));
+        if (!answer_is(option, "title", name)) {
+            set_text(answer_field_object(words, "names"), answer_text(option, "id"), name);
+        }
+    }
+}
+
+/* Adds the account to the words of a tally. `poll` is the poll or the decision. */
+static void add_account(struct answer poll, struct answer tally, enum account_depth depth)
+{
+    struct account account = account_of(poll, tally, WORDS_TITLES);
+    struct answer words = answer_at(tally, "words");
+    if (words_source() != NULL) {
+        (void)account_read(&account, words_source(), depth);
+    }
+    const char *notes = account_notes(&account);
+    if (notes[0] != '\0' && !answer_has(tally, "straw")) { /* `kind` says that */
+        set_text(words, "notes", words_capital(words.scope, notes));
+    }
+    if (account.question.is_final) {
+        set_text(words, "summary", words_capital(words.scope, account_summary(&account)));
+    }
+    if (account.question.is_final && answer_count(account_chosen(&account), "") > 0) {
+        set(words, "chosen", account_chosen(&account));
+    }
+    if (account_since_ms(&account) != 0) {
+        set_text(words, "since", scope_number(words.scope, account_since_ms(&account)));
+    }
+}
+
 static void add_to_tally(struct words_question question)
 {
     struct answer tally = question.tally;
@@ -119,6 +154,7 @@ static void add_to_tally(struct words_question question)
     set_sentence(words, "experts", words_experts(tally));
     set(words, "effects", words_effects(answer_at(tally, "effects")));
     set_option_effects(words, tally);
+    set_namesakes(words, tally);
 }
 
 /* Adds the words that a poll and its decisions have in common, and returns them. */
@@ -148,6 +184,7 @@ static void add_to_poll(struct answer poll)
     }
     answer_foreach (tally, poll, "questions") {
         add_to_tally((struct words_question){tally, is_final, WORDS_TITLES});
+        add_account(poll, tally, ACCOUNT_TITLE);
     }
 }
 
@@ -158,6 +195,9 @@ static void add_to_decision(struct answer decision)
     set_outcome(words, question);
     set(words, "voters", words_voters(decision));
     add_to_tally(question);
+    /* Only decision.get has the groups. A list saves a query for each item. */
+    add_account(decision, question.tally,
+                answer_has(decision, "roll_groups") ? ACCOUNT_LINES : ACCOUNT_TITLE);
     if (answer_has(decision, "hidden")) {
         set_sentences(words, "hidden", words_hidden_decision(decision, WORDS_TITLES), "");
     }
