@@ -175,6 +175,43 @@ static void an_amendment_becomes_the_next_revision(void **state)
     tracks_expect_steps(&assembly, "main", "second done, talk done, vote done, enact done");
 }
 
+static bool is_marked_as_amended(void)
+{
+    json_t *proposal = machine_ask(&assembly, "proposal.get", "{'id':'main'}");
+    bool is_marked = json_is_true(json_object_get(proposal, "amended"));
+    json_decref(proposal);
+    return is_marked;
+}
+
+static void only_an_amendment_marks_a_text_as_amended(void **state)
+{
+    (void)state;
+    json_t *file = file_with(USUAL_STEPS);
+    json_t *change = json_object_get(json_object_get(file, "tracks"), "change");
+    assert_int_equal(json_array_remove(json_object_get(change, "steps"), 1), 0); /* its vote */
+    assert_int_equal(
+        json_object_del(json_array_get(json_object_get(change, "steps"), 0), "objections"), 0);
+    constitution_put(&assembly, "chair", file);
+    assembly_submit("ada", "main", "");
+    machine_ok(&assembly, "ada", "proposal.revise", "{'id':'main','body':'by a former owner'}");
+    machine_ok(&assembly, "ada", "proposal.transfer", "{'id':'main','to':'cy'}");
+    assembly_review("bob", "main", "approve");
+    assert_false(is_marked_as_amended());
+
+    machine_add(&assembly, "bob", "proposal.submit",
+                "{'id':'a','title':'T','body':'a','main':'main','track':'change'}");
+    machine_add(&assembly, "chair", "proposal.review", "{'id':'a','verdict':'approve'}");
+    tracks_pass(&assembly, 0); /* no amendment can be quicker */
+    assembly_expect("main", "revision", "2");
+    assembly_pass(0);
+    assembly_expect("main", "body", "'a'");
+    assert_true(is_marked_as_amended());
+    machine_ok(&assembly, "cy", "proposal.revise", "{'id':'main','title':'Another title'}");
+    assert_true(is_marked_as_amended());
+    machine_ok(&assembly, "cy", "proposal.revise", "{'id':'main','body':'by the owner'}");
+    assert_false(is_marked_as_amended());
+}
+
 static void an_amendment_keeps_the_effects_unless_it_names_others(void **state)
 {
     (void)state;
@@ -514,6 +551,7 @@ int main(void)
         AUDITED_ASSEMBLY_TEST(a_track_has_one_attaching_effect_of_a_fixed_form),
         AUDITED_ASSEMBLY_TEST(a_member_attaches_one_at_a_time),
         AUDITED_ASSEMBLY_TEST(an_amendment_becomes_the_next_revision),
+        AUDITED_ASSEMBLY_TEST(only_an_amendment_marks_a_text_as_amended),
         AUDITED_ASSEMBLY_TEST(an_amendment_keeps_the_effects_unless_it_names_others),
         AUDITED_ASSEMBLY_TEST(an_amendment_returns_if_its_effects_can_no_longer_run),
         AUDITED_ASSEMBLY_TEST(fixed_effects_and_recusal_outlast_an_amendment),

@@ -4,8 +4,8 @@
 #include "governance/run/workflow_run.h"
 #include "governance/track/track_store.h"
 
-/* No record marks an amendment. But its text is in a command of its own, which is older than the
- * revision. If it needed no vote, the revision at least has an author who could not revise. */
+/* No record marks an amendment. But a timer enacts it, and the timers of a log entry run before its
+ * commands. So only an amendment gives a revision a new text from an earlier entry. */
 static enum conclave_code check_amended(struct kv_transaction *transaction,
                                         const struct proposal *proposal, uint32_t revision,
                                         bool *is_amended)
@@ -18,9 +18,7 @@ static enum conclave_code check_amended(struct kv_transaction *transaction,
         TRY(proposal_revision_load(transaction, proposal->number, number - 1, &earlier));
         if (later.body_index != earlier.body_index ||
             later.body_position != earlier.body_position) {
-            bool is_by_other = !slice_equal(later.author, earlier.author) &&
-                               !proposal_is_owner(proposal, later.author);
-            *is_amended = later.body_index != later.index || is_by_other;
+            *is_amended = later.body_index != later.index;
             break;
         }
     }
