@@ -261,13 +261,14 @@ static void check_tokens(struct search *search)
 
 /* --- The cluster as a whole --- */
 
-/* One node's report raises the alert, because a leader that has set log time ahead may lie. */
+/* One node's report raises the alert, because a leader that has set log time ahead may lie. The
+ * node's own clock must agree, since its view of the others lags when all clocks jump together. */
 static void check_time(struct search *search)
 {
     struct builder nodes = builder_begin(search->health.scope);
     uint64_t most_ms = 0;
     answer_foreach (node, search->health, "nodes") {
-        uint64_t ahead_ms = cluster_view_status_ahead(answer_at(node, "status"));
+        uint64_t ahead_ms = cluster_view_node_ahead(answer_at(node, "status"));
         if (ahead_ms > 0) {
             builder_add_item(&nodes, ", ", answer_text(node, "node"));
             most_ms = ahead_ms > most_ms ? ahead_ms : most_ms;

@@ -484,7 +484,7 @@ bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *l
     return answer_has(peer, "lag");
 }
 
-uint64_t cluster_view_status_ahead(struct answer status)
+static uint64_t status_ahead(struct answer status)
 {
     uint64_t log_ms = answer_u64(status, "time"), clock_ms = answer_u64(status, "clock");
     bool ahead = answer_has(status, "clock_offset_ms") && log_ms > clock_ms + LOG_AHEAD_MS;
@@ -493,7 +493,15 @@ uint64_t cluster_view_status_ahead(struct answer status)
 
 uint64_t cluster_view_log_ahead(const struct cluster_view *view)
 {
-    return cluster_view_status_ahead(cluster_view_leader_status(view));
+    return status_ahead(cluster_view_leader_status(view));
+}
+
+uint64_t cluster_view_node_ahead(struct answer status)
+{
+    uint64_t ahead_ms = status_ahead(status);
+    int64_t own_lead_ms = answer_i64(status, "clock_offset_ms");
+    bool own_is_behind = own_lead_ms <= 0 || (uint64_t)own_lead_ms + LOG_AHEAD_MS < ahead_ms;
+    return own_is_behind ? ahead_ms : 0;
 }
 
 bool cluster_view_certificate(const struct cluster_view *view, uint64_t *left_ms, const char **node)

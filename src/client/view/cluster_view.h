@@ -152,8 +152,8 @@ struct answer cluster_view_leaving(const struct cluster_view *view, size_t *plac
  * difference is normal. */
 uint64_t cluster_view_log_ahead(const struct cluster_view *view);
 
-/* Likewise by the status of any node. */
-uint64_t cluster_view_status_ahead(struct answer status);
+/* Likewise by the status of any node, but 0 unless log time is also ahead of its own clock. */
+uint64_t cluster_view_node_ahead(struct answer status);
 
 /* Finds the certificate that expires first, and sets `node` to its node, or "" for the CA. Returns
  * false if connections are not encrypted. */

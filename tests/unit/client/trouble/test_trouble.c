@@ -314,6 +314,17 @@ static void log_time_that_is_ahead_of_any_clock_is_told_at_once(void **state)
     assert_string_equal(follow(parse("{}"), health, &now_ms, 1), "+time");
 }
 
+static void a_node_that_has_not_yet_seen_the_other_clocks_jump_raises_no_alert(void **state)
+{
+    (void)state;
+    struct answer health = three_hosts();
+    set(health, "nodes.2.status", "time", "'1800003600000'");
+    set(health, "nodes.2.status", "clock_offset_ms", "'3600000'");
+    assert_string_equal(kinds(health), "");
+    set(health, "nodes.2.status", "clock_offset_ms", "'3539999'");
+    assert_string_equal(kinds(health), "time_ahead");
+}
+
 static void a_missing_code_fails_the_check_only_from_version_7_on(void **state)
 {
     (void)state;
@@ -348,6 +359,8 @@ int main(void)
         cmocka_unit_test_teardown(a_disk_at_the_threshold_does_not_flap, clear),
         cmocka_unit_test_teardown(a_lasting_token_without_power_is_a_trouble, clear),
         cmocka_unit_test_teardown(log_time_that_is_ahead_of_any_clock_is_told_at_once, clear),
+        cmocka_unit_test_teardown(
+            a_node_that_has_not_yet_seen_the_other_clocks_jump_raises_no_alert, clear),
         cmocka_unit_test_teardown(a_missing_code_fails_the_check_only_from_version_7_on, clear),
         cmocka_unit_test_teardown(only_holders_of_nodes_are_concerned, clear),
         cmocka_unit_test_teardown(a_sentence_names_the_host_and_escapes_its_words, clear),
