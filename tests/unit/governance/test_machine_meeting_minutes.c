@@ -111,8 +111,8 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
         "- **18:02** Amendment “Three hives”: passed.\n", "> We keep two hives.\n",
         "> We keep three hives.\n", "Yes 2, no 1, abstentions 0.",
         "- **18:27** Vote on the motion as amended: passed.\n", "Yes 3, no 0, abstentions 1.",
-        "**Adopted, and in force since 18:32.**\n", "### Paint the gate\n",
-        "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n",
+        "The vote was open until 18:32.", "**Adopted, and in force since 18:32.**\n",
+        "### Paint the gate\n", "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n",
         "## Notes\n\n- **18:03** bob\n\n  > Thanks to ann.\n");
     EXPECT("### Paint the gate\n", "Amendment “Red”: not put to a vote.", "Moved by ann.");
 

@@ -126,8 +126,18 @@ static void quote_change(struct motion *motion, struct answer before, struct ans
 
 /* --- Votes --- */
 
+/* The entry of a vote has the time of its opening, so its end needs a line. */
+static const char *describe_end(const struct minute_taker *taker, struct answer poll)
+{
+    uint64_t deadline_ms = answer_u64(poll, "closes_at");
+    uint64_t counted_ms = answer_u64(poll, "closed_at");
+    return words_say(taker->scope, "minutes.open_until", "time",
+                     minute_taker_time(taker, counted_ms < deadline_ms ? counted_ms : deadline_ms));
+}
+
 /* Adds the figures of a vote, and what was unusual. Omits them while they can still change. */
-static void add_tally(struct answer lines, struct answer poll, struct answer tally)
+static void add_tally(const struct minute_taker *taker, struct answer lines, struct answer poll,
+                      struct answer tally)
 {
     const struct account account = account_of(poll, tally, WORDS_TITLES);
     if (!answer_is(poll, "state", "closed")) {
@@ -135,15 +145,16 @@ static void add_tally(struct answer lines, struct answer poll, struct answer tal
     }
     struct answer texts = account_figures(&account);
     words_add_all(texts, words_stages(account.question));
+    words_add(texts, describe_end(taker, poll));
     words_add_all(texts, account_remarks(&account));
     answer_foreach (line, texts, "") {
         words_add(lines, words_sentence(lines.scope, answer_text(line, "")));
     }
 }
 
-static void add_figures(struct answer lines, struct answer poll)
+static void add_figures(const struct minute_taker *taker, struct answer lines, struct answer poll)
 {
-    add_tally(lines, poll, answer_at(poll, "questions.0"));
+    add_tally(taker, lines, poll, answer_at(poll, "questions.0"));
 }
 
 static struct answer ask_poll(struct minute_taker *taker, struct answer item)
@@ -204,7 +215,7 @@ static void add_other_result(struct minute_taker *taker, struct answer entries, 
         minute_taker_entry(taker, entries, answer_u64(poll, "opened_at"), text, "");
     compose_set(last_of(entries), PARAMS(compose_text_at("wording", account.proposal, "body")));
     words_add_all(lines, effects_of(taker, account.proposal));
-    add_tally(lines, poll, tally);
+    add_tally(taker, lines, poll, tally);
 }
 
 static void add_other_vote(struct minute_taker *taker, struct answer entries, struct answer listed)
@@ -276,7 +287,8 @@ void minute_taker_straw_poll(struct minute_taker *taker, struct answer entries, 
                       words_name(scope, WORDS_MEMBER, answer_text(poll, "author")), "title",
                       answer_text(answer_is(tally, "title", "") ? poll : tally, "title"), "verdict",
                       verdict_on(poll, tally));
-        add_tally(minute_taker_entry(taker, entries, answer_u64(event, "time"),
+        add_tally(taker,
+                  minute_taker_entry(taker, entries, answer_u64(event, "time"),
                                      words_sentence(scope, text), ""),
                   poll, tally);
     }
@@ -313,7 +325,8 @@ static void add_attached_vote(struct motion *motion, struct answer item, struct 
 {
     struct answer poll = follow_poll(motion, item);
     uint64_t time_ms = answer_u64(item, "time");
-    add_figures(add_attached(motion, attached, time_ms, time_ms, verdict_of(poll)), poll);
+    add_figures(motion->taker, add_attached(motion, attached, time_ms, time_ms, verdict_of(poll)),
+                poll);
     words_add(motion->voted, answer_text(attached, "id"));
 }
 
@@ -332,7 +345,7 @@ static void add_own_step(struct motion *motion, struct answer item, struct answe
         text = words_say(scope, is_changed || is_amended ? "minutes.vote_amended" : "minutes.vote",
                          "verdict", verdict_of(poll));
     }
-    add_figures(add_entry(motion, answer_u64(item, "time"), text), poll);
+    add_figures(motion->taker, add_entry(motion, answer_u64(item, "time"), text), poll);
     if (is_changed && !is_amended) { /* an amendment has an entry of its own */
         quote_change(motion, before, proposal);
     }
@@ -381,7 +394,8 @@ static void add_other_attached(struct motion *motion)
         struct answer attached = ask_proposal(taker, answer_text(listed, "id"), 1);
         struct answer poll = ask_poll(taker, listed);
         if (answer_is(poll, "state", "closed") && answer_u64(poll, "closed_at") < until_ms) {
-            add_figures(add_attached(motion, attached, time_ms, until_ms, verdict_of(poll)), poll);
+            add_figures(motion->taker,
+                        add_attached(motion, attached, time_ms, until_ms, verdict_of(poll)), poll);
         } else {
             const char *id = poll.json == NULL ? "minutes.not_voted" : "minutes.undecided";
             (void)add_attached(motion, attached, time_ms, until_ms, words_say(taker->scope, id));
