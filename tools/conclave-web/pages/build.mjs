@@ -94,12 +94,13 @@ page = page.replace('  </head>', `${preloads.join('')}  </head>`);
 
 // A catalogue has more bytes than a first page may have. So the pages with which people arrive get
 // a part of it, with the sentences of their own scripts. lib/language.tsx chooses the part.
+const LOADS_OWN_SENTENCES = /^(views\/|parts\/(document_add|withhold_form)\.)/;
 function sourcesOf(entries) {
   const reached = new Set(entries.map(outputOf));
   for (const name of reached) {
     for (const { path: other, kind } of bundle.metafile.outputs[name]?.imports ?? []) {
-      const isView = bundle.metafile.outputs[other].entryPoint?.startsWith('views/');
-      if (kind === 'import-statement' || !isView) reached.add(other);
+      const loadsOwn = LOADS_OWN_SENTENCES.test(bundle.metafile.outputs[other].entryPoint ?? '');
+      if (kind === 'import-statement' || !loadsOwn) reached.add(other);
     }
   }
   return [...reached].flatMap((name) => Object.keys(bundle.metafile.outputs[name]?.inputs ?? {}));

@@ -98,6 +98,9 @@ export async function loadSentences(path: string) {
   });
 }
 
+/** For a form that few people open, and whose sentences the first pages lack (build.mjs). */
+export const loadAllSentences = () => loadSentences('/any');
+
 /** Returns the message's texts at even places, and the names of its placeholders between them. */
 function partsOf(message: Message, count: unknown) {
   const found: string | Forms =

@@ -2,7 +2,7 @@
 // docs/guides/TAKING_DOWN.md has the rules. The form is loaded only for officers who open it.
 import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
-import { t } from '../lib/language.tsx';
+import { loadAllSentences, t } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';
 import { isWithheld } from '../lib/visible.ts';
 import { Action } from './parts.tsx';
@@ -43,6 +43,7 @@ export function Withhold({
     const [{ WithholdForm: Form }, others] = await Promise.all([
       import('./withhold_form.tsx'),
       more(),
+      loadAllSentences(),
     ]);
     setForm({ Form, all: shown([...texts, ...others]) });
   };

@@ -2,7 +2,7 @@
 import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren, RefObject } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { t } from '../lib/language.tsx';
+import { loadAllSentences, t } from '../lib/language.tsx';
 import { findMember } from '../lib/member_id.ts';
 import {
   findMembers,
@@ -16,7 +16,10 @@ import { lazy } from './lazy.tsx';
 import { Markdown } from './markdown.tsx';
 import { Face, Name } from './person.tsx';
 
-const AddDocument = lazy(async () => (await import('./document_add.tsx')).AddDocument);
+const AddDocument = lazy(async () => {
+  await loadAllSentences();
+  return (await import('./document_add.tsx')).AddDocument;
+});
 
 export const bytesOf = (text: string) => new TextEncoder().encode(text).length;
 
