@@ -203,8 +203,11 @@ const char *account_summary(const struct account *account)
     }
     const char *id = find_score_message(tally, yes, no);
     if (id == NULL) {
-        return words_say(scope, "decided.because", "outcome", verdict_of(tally), "reason",
-                         as_shown(account, words_reason(account->question)));
+        const char *reason = as_shown(account, words_reason(account->question));
+        return answer_is(tally, "verdict.outcome", "failed") && !answer_has(tally, "straw")
+                   ? words_say(scope, "decided.not_adopted_because", "reason", reason)
+                   : words_say(scope, "decided.because", "outcome", verdict_of(tally), "reason",
+                               reason);
     }
     const char *text =
         words_say(scope, id, "yes", words_figure(scope, yes), "no", words_figure(scope, no));
