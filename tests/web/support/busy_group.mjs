@@ -1,4 +1,5 @@
 // A group of ten members and an applicant under a template, with the ids that pages make. It has some of all that happens in a year.
+import { generateKeyPairSync } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -6,6 +7,7 @@ import { decode } from '../../chaos/lib/rpc.mjs';
 import { Clock } from '../../process/support/clock.mjs';
 import { Cluster, sourceDirectory, until } from '../../process/support/cluster.mjs';
 import { idOf, newKey } from './club.mjs';
+import { bearer } from './token.mjs';
 import { Team } from './world.mjs';
 
 const DAY_MS = 86_400_000;
@@ -66,6 +68,18 @@ export class BusyGroup {
       `the end of a step of ${id}`,
       async () => JSON.stringify((await this.get(`proposals/${id}`)).step) !== JSON.stringify(step),
     );
+    await until('the gateway checks tokens by the new time', () => this.acceptsNewTime());
+  }
+
+  async acceptsNewTime() {
+    const { Authorization } = bearer({
+      cluster: Buffer.from((await this.get('')).cluster, 'hex'),
+      member: 'nobody',
+      key: generateKeyPairSync('ed25519'),
+    });
+    const address = `${this.cluster.webUrl()}/api/v1/members`;
+    const refusal = await (await fetch(address, { headers: { Authorization } })).text();
+    return !refusal.includes('15 minutes at most');
   }
 
   // The office of auditor is empty, so that its secret election begins at once.
