@@ -242,7 +242,7 @@ async function nominateOn(page, name) {
 
 const approve = (club, person, candidates) => club.visit(person, '/', async (page) => {
   await press(page, 'Read and vote');
-  await sees(page, 'Seats to fill: 2');
+  await sees(page, 'Seats that this vote can fill: 2');
   for (const { name } of candidates) await tick(page, name);
   await press(page, 'Review my ballot');
   await press(page, 'Cast my vote');
@@ -256,7 +256,8 @@ async function elect(club) {
   for (const person of [ada, ...EARLY, ...AFTER_ADOPTION].slice(0, QUORUM)) await approve(club, person, [cleo, [dan, eva].includes(person) ? dan : ben]);
   await club.pass(7);
   const { text } = await club.relay.next(ben.address, /^Result: Election: Board/);
-  assert.deepEqual([ben, cleo, dan].map(({ name }) => text.includes(`“${name}”`)), [true, true, false], text);
+  assert.ok(text.includes(`“${cleo.name}” and “${ben.name}” won`), text);
+  assert.ok(text.includes(`“${cleo.name}” 8, “${ben.name}” 6, “${dan.name}” 2 of 8`), text);
   await club.visit(cleo, '/groups/board', async (page) => {
     for (const shown of [ada.name, ben.name, 'Resign']) await sees(page, shown);
   });
@@ -400,7 +401,7 @@ async function proposeNewcomers(club) {
     await confirm(page, 'Propose to admit them', 'they all become members');
     await sees(page, 'The vote is open until');
   });
-  await voteFromMail(club, late, /^Admit 1 applicant/, 'Yes');
+  await voteFromMail(club, late, /^Please vote: Admit 1 applicant/, 'Yes');
   await voteAll(club, [ada, ...EARLY, ...AFTER_ADOPTION.slice(1, 3)], 'Yes');
   return noor;
 }

@@ -60,7 +60,7 @@ const COUNCIL = [
   ['/proposals/cache', 'unless somebody objects'],
   ['/proposals/tabs', 'Reviewers objected, so it went to the step “vote”.', openAll],
   ['/proposals/boat', 'The vote failed, so it was postponed.'],
-  ['/', 'Not adopted. Needs 3 yes, has 2.'],
+  ['/', 'Not adopted: needs 3 yes, has 2'],
   ['/proposals/dues', 'First we decide on Dues of 30.'],
   ['/proposals/dues/attach?track=change', 'The text as it should be'],
   ['/polls/more-vote', 'What it changes'],

@@ -68,8 +68,8 @@ async function rankAsAnAgent({ tool }) {
 async function breakTheTie({ site, ada, get, tool }) {
   await ada.goto(`${site}/proposals/party`);
   await (await ada.waitForSelector('main a[href$="party-vote-2"]')).click();
-  await sees(ada, 'A casting vote: an earlier vote ended in a tie');
-  assert.match((await tool('poll_get', { id: 'party-vote-2' })).kind, /^a casting vote/);
+  await sees(ada, 'A runoff: an earlier vote ended in a tie');
+  assert.match((await tool('poll_get', { id: 'party-vote-2' })).kind, /^a runoff/);
   assert.equal((await get('polls/party-vote')).casting, undefined);
   assert.match((await get('polls/party-vote?words=true&language=en')).questions[0].words.reason, /tied for 1 seat, so a vote on the tied options follows in the step “casting”\.$/);
   await pick(ada, 'Invite Dee');
@@ -159,6 +159,7 @@ test('to-do items and mails say what a member can do', { timeout: 300_000 }, asy
   for (const id of ['ada', 'bob']) await team.admit(id, { kind: 'person' });
   const nominations = { name: 'nominations', kind: 'discussion', at_least: 7 * DAY_MS, at_most: 7 * DAY_MS, late: 'next', takes: ['nominate'] };
   const check = { name: 'check', kind: 'review', by: ['members'], approvals: 1, within: DAY_MS, routes: { objected: 'postpone' } };
+  await team.submit('chair', 'cluster.describe', { mail_defaults: 'all' }); // or a request to sponsor waits for the digest
   await team.submit('chair', 'constitution.apply', { file: {
     title: 'Bylaws',
     groups: { board: { seats: 1, term: 365 * DAY_MS } },

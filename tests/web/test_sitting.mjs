@@ -6,8 +6,9 @@ import path from 'node:path';
 import test from 'node:test';
 import { askAgent, call } from '../mcp/support/ask.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { fieldOf, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
+import { inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
 import { settled } from './support/looks.mjs';
+import { tick } from './support/rules.mjs';
 import { Team } from './support/world.mjs';
 
 const HOUR_MS = 3_600_000;
@@ -117,7 +118,7 @@ async function decide(world) {
   await check(page, 'running');
   await seesAmended(world, 'asked', '/', '/polls');
   await press(page, 'Vote now');
-  await (await fieldOf(page, 'Yes')).click();
+  await tick(page, 'Yes');
   await press(page, 'Cast my vote: Yes');
   await sees(page, 'Your receipt proves');
   await seesAmended(world, 'voted', '/');
