@@ -51,6 +51,7 @@ test('log time that is ahead', async (t) => {
     nodes.set(WEEK_MS);
     await until('the poll has closed', () => isClosed('rushed'));
     nodes.set(0);
+    await cluster.digests(); // a client signs by the log time of whichever node it asks
     await until('the alert', async () => /^1 time_ahead$/.test(await troubles()));
     await cluster.json(['member', 'update', 'chair', '--name', 'Chair']); // is cosigned at the real time
     const { status, error } = await check('rushed');
