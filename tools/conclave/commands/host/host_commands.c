@@ -75,7 +75,7 @@
          .help = "The time zone of mails to members who have none"},                         \
         {.name = "mail-texts",                                                               \
          .argument = "yes|no",                                                               \
-         .help = "Whether mails carry the texts of proposals (default: ask)"},               \
+         .help = "Whether mails carry the texts of proposals (asked at the founding)"},      \
     {                                                                                        \
         .name = "mail", .argument = "ADDRESS",                                               \
         .help = "Your address, for the test mail (default: --from) and all alerts; or none"  \

@@ -293,10 +293,6 @@ static int turn_on(struct cli *cli, struct host *host, struct answer cluster,
     struct storage storage = {.host = host, .mail = mail};
     const char *member = NULL;
     TRY(host_mail_read(cli, cluster, mail));
-    if (!answer_has(cluster, "mail_relay") && !answer_has(cluster, "mail_texts") &&
-        answer_u64(cluster, "rules") >= STATE_VERSION_7) {
-        TRY(host_mail_ask_texts(cli, mail));
-    }
     bool has_new_settings = answer_count(mail->settings, "") > 0;
     TRY(has_new_settings ? prepare_change(cli, cluster) : 0);
     if (has_new_settings || args_given(&cli->args, "key")) {
