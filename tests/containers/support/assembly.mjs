@@ -61,8 +61,9 @@ export class Assembly {
   async #call(route, body, headers) {
     const { status, text } = await until('the gateway', async () => {
       const options = this.gateway();
-      const answer = await request({ ...options, headers: { ...options.headers, ...headers }, path: `/api/v1/${route}`, method: body ? 'POST' : 'GET' }, body);
-      return answer.status !== 503 && answer;
+      const answer = await request({ ...options, headers: { ...options.headers, ...headers }, path: `/api/v1/${route}`, method: body ? 'POST' : 'GET' }, body)
+        .catch((error) => assert.equal(error.code, 'ECONNREFUSED', error)); // the gateway does not listen yet
+      return answer?.status !== 503 && answer;
     });
     assert.equal(status, 200, text);
     return JSON.parse(text);
