@@ -38,9 +38,10 @@ static const char *write_record(struct buffer *markdown, json_t *decision, json_
                                 json_t *ballots)
 {
     struct scope scope = {0};
-    const struct decision_document record = {answer_borrow(&scope, decision),
-                                             answer_borrow(&scope, proposal),
-                                             answer_borrow(&scope, ballots)};
+    const struct decision_document record = {.decision = answer_borrow(&scope, decision),
+                                             .proposal = answer_borrow(&scope, proposal),
+                                             .changes = answer_borrow(&scope, NULL),
+                                             .ballots = answer_borrow(&scope, ballots)};
     buffer_init(markdown, DECISION_DOCUMENT_BYTES);
     assert_int_equal(decision_document_write(&record, markdown), CONCLAVE_OK);
     buffer_append(markdown, "", 1);
