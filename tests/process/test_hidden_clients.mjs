@@ -140,7 +140,7 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     assert.match(await ok('chair', ['poll', 'close', 'lunch']), /^ q passed closed lunch /);
     assert.match(await ok('ada', ['ballot', 'show', 'lunch', 'max']), new RegExp(`model m1 .* q yes A model says ${MARK}`));
     assert.match(await ok('ada', ['decision', 'show', 'lunch/q']), /outcome passed kind sealed /);
-    assert.match(await ok('ada', ['decision', 'show', 'lunch/q', '--format', 'madr']), /The poll was sealed\./);
+    assert.match(await ok('ada', ['decision', 'show', 'lunch/q', '--format', 'madr']), /- the vote was sealed /);
     assert.deepEqual(await library('ben', ['tally lunch q']), ['closed, passed: 3 ballots, 2 yes, 1 no']);
     await refused('chair', ['vote', 'lunch', 'yes'], 6, /poll "lunch" is closed/, { endpoints: relay.endpoint });
     assert.deepEqual(submits(relay.take()), []);

@@ -254,7 +254,7 @@ test('announcements in chats', { timeout: 600_000 }, async (t) => {
     const headings = ids.flatMap((id) => [`A vote has opened: ${id}`, `Result: ${id}`]);
     const messages = chats.take('slack');
     assert.equal(messages.length, 20);
-    assert.deepEqual(messages.flatMap(({ lines }) => lines).filter((line) => !line.startsWith('•')), [...headings.slice(0, 76), `${MORE}11`, ...headings.slice(87)]);
+    assert.deepEqual(messages.flatMap(({ lines }) => lines).filter((line) => !/^(•|Cancelled by)/.test(line)), [...headings.slice(0, 76), `${MORE}11`, ...headings.slice(87)]);
     await open('after');
     await once('flood', args);
     assert.deepEqual(chats.take('slack'), []);

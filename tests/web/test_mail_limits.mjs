@@ -32,8 +32,8 @@ test('the limits of the mailer', async (t) => {
   t.after(() => team.close());
   const ask = (...words) => askMailer(site, team, ...words);
   for (const id of ['ada', 'eve']) await team.admit(id, { kind: 'person' });
-  await team.submit('chair', 'constitution.apply', { file: RULES });
   await cluster.json(['cluster', 'describe', '--mail-defaults', 'all']);
+  await team.submit('chair', 'constitution.apply', { file: RULES });
   const relay = await startMail(t, cluster);
   await subscribe(site, team, relay, 'ada');
   const lettersOf = (member) => JSON.parse(fs.readFileSync(path.join(cluster.data, 'mailer/mailbox', `${member}.json`), 'utf8')).letters;

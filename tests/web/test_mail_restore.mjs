@@ -256,7 +256,7 @@ test('mail survives the loss of the host', async (t) => {
       if (out === 'first') {
         await hosts.json(['poll', 'close', 'tea'], { environment });
         const result = await relay.next('ada@example.org', /tea/);
-        assert.match(result.text, /restored from a backup.*is lost; the poll was extended to/s);
+        assert.match(result.text, /restored from a backup.*is lost\.\nThe poll was extended to/s);
       }
       await assembly.switchOff(2);
     });
