@@ -176,8 +176,8 @@ static void follow_thread(struct mailer *mailer, struct mailbox *box, struct ans
         const char *oldest = json_object_iter_key(json_object_iter(threads.json));
         (void)json_object_del(threads.json, scope_copy(event.scope, slice_of_text(oldest)));
     }
-    mailer_set(threads, key,
-               json_pack("[I, i]", (json_int_t)(mailer_now_ms(mailer) + THREAD_MS), 1));
+    uint64_t until_ms = mailer_now_ms(mailer) + THREAD_MS;
+    mailer_set(threads, key, json_pack("[I, i]", (json_int_t)until_ms, 1));
 }
 
 /* Returns the proposal or the poll whose authors hear of its comments. For a track's vote, that is
