@@ -91,7 +91,7 @@ static const json_t *resolve_due(struct cli *cli, const json_t *given)
         return given;
     }
     uint64_t now_ms = own_clock_cluster_ms(cli);
-    if (!until_parse(strncmp(text, "in ", 3) == 0 ? text + 3 : text, now_ms, &until) ||
+    if (!until_parse_deadline(text, now_ms, &until) ||
         (until.kind == UNTIL_DURATION && (until.ms < DAY_MS || until.ms > INT64_MAX / 2))) {
         return given;
     }

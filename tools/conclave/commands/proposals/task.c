@@ -1,6 +1,5 @@
 /* conclave task: adds, changes and shows tasks, the action items of decisions and proposals. */
 #include <string.h>
-#include <strings.h>
 #include <unistd.h>
 
 #include "common/base/clock.h"
@@ -28,9 +27,7 @@ static int write_due(struct cli *cli, bool may_remove, struct body *body, uint64
         body_u64(body, "due", 0);
         return 0;
     }
-    bool after_in = strncasecmp(text, "in ", 3) == 0;
-    if (!until_parse(after_in ? text + 3 : text, now_ms, &until) ||
-        (after_in && until.kind != UNTIL_DURATION) || until.ms > INT64_MAX - now_ms) {
+    if (!until_parse_deadline(text, now_ms, &until) || until.ms > INT64_MAX - now_ms) {
         return cli_usage(
             cli,
             "--due %s: not a day such as 2026-12-31 or friday, a time such as " UNTIL_EXAMPLES
@@ -84,14 +81,29 @@ static int write_title(struct cli *cli, struct body *body)
     return answered ? 0 : cli_usage(cli, "there is no answer, so no task was added");
 }
 
+/* Gives a new task its --status. That needs a second command, because task.add has no such field.
+ */
+static int set_first_status(struct cli *cli, struct answer added, const char *status)
+{
+    struct answer reply = cli_submit(cli, "task.update",
+                                     PARAMS(param_number("task", answer_u64(added, "result.task")),
+                                            param_text("status", status)));
+    return reply.json == NULL ? cli->status : 0;
+}
+
 static int run_add(struct cli *cli)
 {
+    const char *status = args_text(&cli->args, "status");
     const char *on = args_word(&cli->args, 0);
     const char *owner = args_text(&cli->args, "owner");
     uint64_t due_ms;
     struct body *body = body_new(&cli->scope);
     if (body == NULL) {
         return cli_no_memory(cli);
+    }
+    if (status != NULL && strcmp(status, "open") != 0 && strcmp(status, "doing") != 0 &&
+        strcmp(status, "done") != 0) {
+        return cli_usage(cli, "--status %s: a new task is open, doing or done", status);
     }
     TRY(session_load_key(cli));
     TRY(discussion_complete(cli, &on));
@@ -102,7 +114,8 @@ static int run_add(struct cli *cli)
     body_text(body, "note", args_text(&cli->args, "note"));
     TRY(write_due(cli, false, body, &due_ms));
     struct answer reply = cli_submit(cli, "task.add", PARAMS(param_body(body)));
-    return finish(cli, reply, answer_format(reply, "added task {result.task}"), due_ms);
+    TRY(finish(cli, reply, answer_format(reply, "added task {result.task}"), due_ms));
+    return status == NULL || strcmp(status, "open") == 0 ? 0 : set_first_status(cli, reply, status);
 }
 
 static int run_update(struct cli *cli)
@@ -238,8 +251,11 @@ static const struct args_option add_options[] = {
     {.name = "due",
      .argument = "TIME",
      .help = "The deadline: a day, a time such as " UNTIL_EXAMPLES ", or "
-             "a duration such as 'in 2 weeks'"},
+             "a duration such as 'in 2 weeks' or 'in 6 months'"},
     {.name = "note", .argument = "TEXT", .help = "More about it"},
+    {.name = "status",
+     .argument = "STATUS",
+     .help = "open (default), doing or done; set by a second command, after the task is added"},
     ARGS_END};
 
 static const struct args_option update_options[] = {
@@ -268,7 +284,7 @@ static const struct args_option list_options[] = {
 static const struct command task_commands[] = {
     {.verb = "add",
      .summary = "Add a task that carries out a decision, a proposal or what a meeting agreed on",
-     .usage = "SUBJECT [TITLE] [--owner ID] [--due TIME] [--note TEXT]",
+     .usage = "SUBJECT [TITLE] [--owner ID] [--due TIME] [--note TEXT] [--status STATUS]",
      .details = SUBJECT_HELP
      " Chairs (under a constitution: managers, and holders of the power moderate) and the "
      "proposal's author add tasks for active members "

@@ -10,7 +10,8 @@
 
 #include "client/answer/format.h"
 
-#define DAY_MS 86400000ull
+#define DAY_MS     86400000ull
+#define MONTHS_MAX 1200u
 
 /* Converts a local time to ms. Takes the later time if clocks are set back and show the same time
  * twice. Returns false for an invalid date, such as 31 February, and before 1970. */
@@ -240,6 +241,42 @@ bool until_parse(const char *text, uint64_t now_ms, struct until *until)
     until->kind = UNTIL_TIME;
     until->assumes_utc = format_lacks_offset(text);
     return format_parse_time(text, &until->ms);
+}
+
+/* Parses "6 months" or "1 year" as the time from `now_ms` to the same day of that month in UTC, or
+ * to its last day if the month is shorter. */
+static bool parse_months(const char *text, uint64_t now_ms, uint64_t *duration_ms)
+{
+    char *unit;
+    unsigned long months = strtoul(text, &unit, 10);
+    time_t now = (time_t)(now_ms / 1000u);
+    struct tm parts;
+    if (!isdigit((unsigned char)text[0]) || months > MONTHS_MAX || gmtime_r(&now, &parts) == NULL) {
+        return false;
+    }
+    unit += strspn(unit, " ");
+    if (strcasecmp(unit, "year") == 0 || strcasecmp(unit, "years") == 0) {
+        months *= 12;
+    } else if (strcasecmp(unit, "month") != 0 && strcasecmp(unit, "months") != 0) {
+        return false;
+    }
+    int day = parts.tm_mday;
+    parts.tm_mon += (int)months;
+    *duration_ms = (uint64_t)(timegm(&parts) - now) * 1000u;
+    if (parts.tm_mday != day) { /* timegm has turned 31 February into a day of March */
+        *duration_ms -= (unsigned)parts.tm_mday * DAY_MS;
+    }
+    return true;
+}
+
+bool until_parse_deadline(const char *text, uint64_t now_ms, struct until *until)
+{
+    ASSERT(text != NULL && until != NULL);
+    bool has_in = strncasecmp(text, "in ", 3) == 0;
+    const char *time = has_in ? text + 3 : text;
+    *until = (struct until){.kind = UNTIL_DURATION};
+    return parse_months(time, now_ms, &until->ms) ||
+           (until_parse(time, now_ms, until) && (!has_in || until->kind == UNTIL_DURATION));
 }
 
 const char *until_local_time(struct scope *scope, uint64_t time_ms)

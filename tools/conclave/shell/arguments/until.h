@@ -37,6 +37,10 @@ struct until {
  * time of day alone means the next such time after `now_ms`. */
 bool until_parse(const char *text, uint64_t now_ms, struct until *until) MUST_USE;
 
+/* Like until_parse, but a duration counts from `now_ms`. So it may begin with "in", and may be in
+ * months or years of the calendar: "in 6 months". */
+bool until_parse_deadline(const char *text, uint64_t now_ms, struct until *until) MUST_USE;
+
 /* Parses a duration in letters or words: "2d", "2 days", "1 hour 30 minutes". */
 bool until_parse_duration(const char *text, uint64_t *duration_ms) MUST_USE;
 

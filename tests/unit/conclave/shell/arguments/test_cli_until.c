@@ -101,6 +101,27 @@ static void durations_are_read_in_words(void **state)
     }
 }
 
+static void deadlines_count_months_by_the_calendar(void **state)
+{
+    (void)state;
+    static const uint64_t last_of_august_ms = 1788177600000u; /* 2026-08-31 12:00Z */
+    static const struct {
+        const char *text;
+        uint64_t days;
+    } cases[] = {{"in 2 months", 61}, {"1 month", 30},  {"in 6 months", 181},
+                 {"In 1 Year", 365},  {"2 years", 731}, {"in 2 weeks", 14}};
+    static const char *const bad[] = {"in months", "in -1 months", "1201 years", "in friday"};
+    struct until until;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_true(until_parse_deadline(cases[i].text, last_of_august_ms, &until));
+        assert_int_equal(until.kind, UNTIL_DURATION);
+        assert_int_equal(until.ms, cases[i].days * 86400000u);
+    }
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        assert_false(until_parse_deadline(bad[i], last_of_august_ms, &until));
+    }
+}
+
 static void other_words_are_refused(void **state)
 {
     (void)state;
@@ -208,6 +229,7 @@ int main(void)
         cmocka_unit_test(days_last_until_their_end),
         cmocka_unit_test(full_times_are_utc),
         cmocka_unit_test(durations_are_read_in_words),
+        cmocka_unit_test(deadlines_count_months_by_the_calendar),
         cmocka_unit_test(other_words_are_refused),
         cmocka_unit_test(the_time_zone_is_shown),
         cmocka_unit_test(an_unknown_time_zone_is_reported),
