@@ -5,6 +5,7 @@
 #include "client/words/step.h"
 #include "client/words/election.h"
 #include "shared/session/listing.h"
+#include "shared/session/member_id.h"
 #include "shared/session/session.h"
 #include "shared/discussion/discussion.h"
 #include "shared/proposals/consent.h"
@@ -88,17 +89,28 @@ static struct recent_rank rank_of(struct answer proposal)
                                 answer_u64(proposal, "number")};
 }
 
+static bool has_wanted_author(struct answer proposal, void *context)
+{
+    const struct cli *cli = context;
+    const char *author = args_text(&cli->args, "author");
+    return answer_is(proposal, "author", author) || answer_is(proposal, "co_owner", author);
+}
+
 static int run_list(struct cli *cli)
 {
+    bool has_author = args_given(&cli->args, "author");
+    TRY(member_id_option(cli, "author"));
     const struct listing listing = {.method = "proposal.list",
                                     .cursor = "id",
                                     .schema = "proposals",
                                     .nothing = "no proposals",
                                     .columns = columns,
                                     .context = cli,
+                                    .is_shown = has_author ? has_wanted_author : NULL,
                                     .is_short = true,
                                     .is_recent = !args_given(&cli->args, "to"),
-                                    .rank = rank_of};
+                                    /* sorting for an old node would skip the filter */
+                                    .rank = has_author ? NULL : rank_of};
     return listing_show(
         cli, &listing,
         PARAMS(param_if(args_given(&cli->args, "unvoted"), param_flag("unvoted", true)),
@@ -255,6 +267,7 @@ static const struct args_option list_options[] = {
     {.name = "stage",
      .argument = "STAGE",
      .help = "submitted, voting, accepted, rejected, revision or withdrawn"},
+    {.name = "author", .argument = "ID", .help = "Show only proposals that this member owns"},
     {.name = "unvoted", .help = "Show only proposals that are in force without a vote"},
     {.name = "to",
      .argument = "MAIN",

@@ -255,8 +255,9 @@ static const struct listing_column roll_columns[] = {
     {0},
 };
 
-static bool is_missing(struct answer voter)
+static bool is_missing(struct answer voter, void *context)
 {
+    (void)context;
     return answer_has(voter, "elector") && !answer_has(voter, "voted");
 }
 

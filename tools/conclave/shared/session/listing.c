@@ -143,7 +143,7 @@ static void filter_page(const struct listing *listing, struct pager *pager, uint
 {
     struct answer items = answer_at(pager->page, "items");
     for (size_t i = 0; i < answer_count(items, "");) {
-        bool is_shown = listing->is_shown(answer_item(items, i));
+        bool is_shown = listing->is_shown(answer_item(items, i), listing->context);
         if (is_shown && *wanted > 0) {
             (*wanted)--;
             i++;

@@ -28,8 +28,9 @@ struct listing {
     const char *schema;  /* name of the JSON object: "polls" */
     const char *nothing; /* printed instead of a table without rows */
     const struct listing_column *columns;
-    void *context;                        /* passed to the columns' `text` functions */
-    bool (*is_shown)(struct answer item); /* a filter, applied before --limit; NULL: none */
+    void *context; /* passed to the columns' `text` functions, and to `is_shown` */
+    /* a filter, applied before --limit; NULL: none */
+    bool (*is_shown)(struct answer item, void *context);
     /* Whether the command has LISTING_OPTIONS. A terminal then gets LISTING_SHORT_ITEMS by
      * default. */
     bool is_short;
