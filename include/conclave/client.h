@@ -68,6 +68,9 @@ struct conclave_key {
  * file it is ignored and may be NULL. Unlocking takes a fraction of a second and 64 MiB of memory,
  * to make it expensive to guess the passphrase.
  *
+ * A plain file has two lines: "conclave-secret-key-v1 MEMBER-ID", and the 32-byte Ed25519 seed in
+ * base64url without padding. "Key files" in docs/reference/PROTOCOL.md describes locked files.
+ *
  * OK: `key` is filled in; wipe it with conclave_wipe_key when it is no longer needed. Otherwise
  * `key` is all zeros, `failure` (which may be NULL) gets the code and a sentence, and the code is:
  *   NOT_FOUND        the file does not exist
