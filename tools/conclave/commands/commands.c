@@ -6,6 +6,7 @@
 #include "commands/plain.h"
 
 extern const struct command_group cli_group_login;
+extern const struct command_group cli_group_whoami;
 extern const struct command_group cli_group_context;
 extern const struct command_group cli_group_invite;
 extern const struct command_group cli_group_join;
@@ -65,7 +66,7 @@ static const struct {
     const char *name;
     const struct command_group *groups[12];
 } sections[] = {
-    {"start", {&cli_group_login, &cli_group_context}},
+    {"start", {&cli_group_login, &cli_group_whoami, &cli_group_context}},
     {"voting",
      {&cli_group_todo, &cli_group_poll, &cli_group_vote, &cli_group_delegate, &cli_group_tally,
       &cli_group_decision, &cli_group_ballot}},
