@@ -22,6 +22,9 @@ int cli_main(int argc, char **argv);
 int cli_draft(struct cli *cli, const char *group, const char *verb, struct answer words,
               struct buffer *body) MUST_USE;
 
+/* Prints the commands of every day, on a screen of 80 by 24 characters. */
+void cli_help_everyday(const struct output *output);
+
 /* Prints the overview of all commands (help.c). */
 void cli_help_overview(const struct output *output);
 void cli_help_group(const struct output *output, const struct command_group *group);

@@ -234,15 +234,17 @@ int cli_draft(struct cli *cli, const char *group, const char *verb, struct answe
 }
 
 /* Answers `conclave` without a command: on a terminal with the user's to-do list, if there is a key
- * file. Programs and new users get a usage error. */
+ * file, and otherwise with the everyday commands. Programs get a usage error. */
 static int run_nothing(struct cli *cli)
 {
     bool is_person = cli->output.terminal && isatty(STDIN_FILENO) == 1 && !cli->output.json;
-    if (is_person) {
-        TRY(target_read_key_path(cli));
-    }
-    if (!is_person || access(cli->key_path, F_OK) != 0) {
+    if (!is_person) {
         return cli_usage(cli, "no command is given");
+    }
+    TRY(target_read_key_path(cli));
+    if (access(cli->key_path, F_OK) != 0) {
+        cli_help_everyday(&cli->output);
+        return conclave_code_exit_status(CONCLAVE_USAGE);
     }
     cli->group = cli_find_group("todo");
     cli->command = &cli->group->commands[0];

@@ -77,11 +77,46 @@ static void print_options(const struct output *output, const struct args_option 
     scope_clear(&scope);
 }
 
+/* Prints the ways to a first assembly that the manual recommends. */
+static void print_founding(const struct output *output)
+{
+    print_title(output, "without an assembly");
+    print_entry(output, "conclave-local up", OPTION_COLUMN,
+                "Try one here (source tree: cluster/local up)");
+    print_entry(output, "conclave host found", OPTION_COLUMN, "Found one on this server");
+}
+
+void cli_help_everyday(const struct output *output)
+{
+    static const char *const commands[][2] = {
+        {"login URL|LINK", "Sign in to an assembly: begin here"},
+        {"whoami", "Show who you are signed in as"},
+        {"todo", "Show what waits for you"},
+        {"proposal list", "List the proposals"},
+        {"proposal show ID", "Read a proposal"},
+        {"proposal submit ID", "Propose something, with --title and --body"},
+        {"comment add ID TEXT", "Discuss a proposal or a poll"},
+        {"poll list", "List the polls"},
+        {"vote ID", "Vote on a proposal, or in a poll"},
+        {"tally ID", "Show the votes and the result"},
+        {"search WORD...", "Find words in titles and texts"},
+        {"status", "Show the cluster's health"},
+    };
+    output_print(output, OUTPUT_PLAIN, "usage: conclave COMMAND [WORDS] [OPTIONS]\n");
+    print_title(output, "every day");
+    for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        print_entry(output, commands[i][0], OPTION_COLUMN, commands[i][1]);
+    }
+    print_founding(output);
+    output_print(output, OUTPUT_PLAIN, "\n`conclave --help` lists all commands.\n");
+}
+
 void cli_help_overview(const struct output *output)
 {
     ASSERT(output != NULL);
     output_print(output, OUTPUT_PLAIN, "usage: conclave COMMAND [WORDS] [OPTIONS]\n\n");
     fill(output, 0, "The command line of Conclave, a replicated voting cluster.");
+    print_founding(output);
     const char *section = "";
     for (const struct command_group *const *group = cli_groups(); *group != NULL; group++) {
         if (strcmp(cli_section(*group), section) != 0) {

@@ -623,4 +623,5 @@ static const struct command init_commands[] = {
      .run = run_init},
 };
 
-const struct command_group cli_group_init = {"init", "Make a new cluster", init_commands, 1};
+const struct command_group cli_group_init = {
+    "init", "Write a cluster's files by hand (usually: `host found`)", init_commands, 1};
