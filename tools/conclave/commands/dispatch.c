@@ -10,6 +10,7 @@
 #include "common/auth/fast_verify.h"
 #include "common/json/convert.h"
 #include "shared/receipts/receipts.h"
+#include "shared/session/poll_id.h"
 #include "shared/session/target.h"
 #include "shell/arguments/nearest.h"
 
@@ -176,6 +177,13 @@ static int read_globals(struct cli *cli, uint64_t timeout_ms)
     return target_read(cli);
 }
 
+static void print_warning(const struct cli *cli, const char *warning)
+{
+    if (warning[0] != '\0') {
+        (void)fprintf(cli->output.error, "conclave: warning: %s\n", warning);
+    }
+}
+
 /* Runs cli->command. `timeout_ms` is the default for --timeout. */
 static int run_command(struct cli *cli, uint64_t timeout_ms)
 {
@@ -190,7 +198,16 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
         return cli_usage(cli, "%s is one word too many", args_word(&cli->args, command->words_max));
     }
     TRY(read_globals(cli, timeout_ms));
+    const char *warning;
+    TRY(poll_id_argument(cli, &warning));
+    if (!cli->output.json) {
+        print_warning(cli, warning);
+    }
     int status = command->run(cli);
+    /* With --json, the standard error of a failed command must be nothing but the JSON error. */
+    if (cli->output.json && status == 0) {
+        print_warning(cli, warning);
+    }
     if (status == 0 && cli->scope.failed) {
         status = cli_no_memory(cli);
     }

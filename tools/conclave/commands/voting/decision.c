@@ -331,7 +331,7 @@ static const struct command decision_commands[] = {
      .run = run_list},
     {.verb = "show",
      .summary = "Show a decision with the rule and its arithmetic",
-     .usage = "POLL/QUESTION [--format madr]",
+     .usage = "POLL/QUESTION|PROPOSAL [--format madr]",
      .examples = "conclave decision show minutes-0004/P-001\n",
      .options = show_options,
      .words_min = 1,
@@ -355,7 +355,7 @@ static const struct command decision_commands[] = {
      .run = decision_check_run},
     {.verb = "state",
      .summary = "Say what an outcome means (chair, or power moderate)",
-     .usage = "POLL/QUESTION TEXT",
+     .usage = "POLL/QUESTION|PROPOSAL TEXT",
      .details = "The statement is shown beside the result, and never changes it. A further one "
                 "corrects it, and the earlier ones stay visible. The opener of a straw poll "
                 "needs no power.",

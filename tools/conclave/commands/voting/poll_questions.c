@@ -9,6 +9,7 @@
 #include "shell/frame/warnings.h"
 #include "client/words/hidden.h"
 #include "shared/session/member_id.h"
+#include "shared/session/poll_id.h"
 #include "shared/session/session.h"
 #include "common/json/convert.h"
 #include "commands/voting/question.h"
@@ -124,6 +125,22 @@ static int add_candidate(struct cli *cli, json_t *question, const char *id)
     return status;
 }
 
+/* Lets a proposal's id stand for the decision that a question supersedes. */
+static int resolve_superseded(struct cli *cli, json_t *question)
+{
+    const char *id = json_string_value(json_object_get(question, "supersedes"));
+    const char *warning;
+    if (id == NULL) {
+        return 0;
+    }
+    TRY(poll_id_resolve(cli, POLL_ID_DECISION, &id, &warning));
+    if (warning[0] != '\0') {
+        warnings_now(cli, "%s", warning);
+    }
+    return json_object_set_new(question, "supersedes", json_string(id)) == 0 ? 0
+                                                                             : cli_no_memory(cli);
+}
+
 /* Adds one --question or --proposal. Returns 0 or the exit status. */
 static int add_question(struct cli *cli, json_t *questions, const struct args_value *given)
 {
@@ -134,7 +151,10 @@ static int add_question(struct cli *cli, json_t *questions, const struct args_va
     if (question == NULL) {
         return cli_usage(cli, "--%s %s: %s", given->option->name, given->value, problem);
     }
-    return json_array_append_new(questions, question) == 0 ? 0 : cli_no_memory(cli);
+    if (json_array_append_new(questions, question) != 0) {
+        return cli_no_memory(cli);
+    }
+    return resolve_superseded(cli, question);
 }
 
 /* Adds an option, or a field about the options, to the last question. If there is none, first adds

@@ -82,6 +82,7 @@ struct cli {
     /* Set if the command works without a proof of identity. It then gives one only if that needs no
      * passphrase and causes no error. */
     bool may_be_anonymous;
+    bool names_poll; /* an argument was found to mean a poll, so it is no mistaken verb */
     bool key_loaded;
     struct auth_key key;
     enum conclave_code expected; /* an error code that the command reports itself; OK: none */
