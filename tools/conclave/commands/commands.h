@@ -36,9 +36,10 @@ void cli_help_command(const struct output *output, const struct command_group *g
 void cli_help(const struct output *output, const struct command_group *group,
               const struct command *command);
 
-/* Report an unknown group, or an unknown command in cli->group, and suggest a similar name. */
-int cli_unknown_group(struct cli *cli, const char *word);
-int cli_unknown_command(struct cli *cli, const char *word);
+/* Report an unknown group, or an unknown command in cli->group, with `hint`. If that is "",
+ * suggest a similar name. */
+int cli_unknown_group(struct cli *cli, const char *word, const char *hint);
+int cli_unknown_command(struct cli *cli, const char *word, const char *hint);
 
 /* Return the group, or the group's command, with this name, or NULL. */
 const struct command_group *cli_find_group(const char *name);

@@ -7,11 +7,13 @@
 #include "client/answer/format.h"
 #include "client/words/catalogue.h"
 #include "commands/commands.h"
+#include "commands/guess.h"
 #include "common/auth/fast_verify.h"
 #include "common/json/convert.h"
 #include "shared/receipts/receipts.h"
 #include "shared/session/poll_id.h"
 #include "shared/session/target.h"
+#include "shared/session/unknown_name.h"
 #include "shell/arguments/nearest.h"
 
 #define DEFAULT_TIMEOUT_MS    10000u
@@ -56,7 +58,7 @@ static size_t gather_tables(const struct args_option *tables[TABLES_MAX])
     return count;
 }
 
-int cli_unknown_group(struct cli *cli, const char *word)
+int cli_unknown_group(struct cli *cli, const char *word, const char *hint)
 {
     const char *names[TABLES_MAX];
     size_t count = 0;
@@ -65,81 +67,90 @@ int cli_unknown_group(struct cli *cli, const char *word)
         names[count++] = (*group)->name;
     }
     const char *near = nearest_word(word, names, count);
-    const char *hint = near == NULL
-                           ? "`conclave help` lists the commands"
-                           : scope_format(&cli->scope, "did you mean `conclave %s`?", near);
+    if (hint[0] == '\0') {
+        hint = near == NULL ? "`conclave help` lists the commands"
+                            : scope_format(&cli->scope, "did you mean `conclave %s`?", near);
+    }
     return cli_error(cli, CONCLAVE_USAGE, hint, "there is no command \"%s\"", word);
 }
 
-int cli_unknown_command(struct cli *cli, const char *word)
+int cli_unknown_command(struct cli *cli, const char *word, const char *hint)
 {
-    const char *names[TABLES_MAX];
-    size_t count = 0;
-    for (size_t i = 0; i < cli->group->command_count && count < TABLES_MAX; i++) {
-        if (cli->group->commands[i].verb != NULL) {
-            names[count++] = cli->group->commands[i].verb;
-        }
+    if (hint[0] == '\0') {
+        hint = guess_verb_hint(&cli->scope, cli->group, word);
     }
-    const char *near = nearest_word(word, names, count);
-    const char *group = cli->group->name;
-    const char *hint =
-        near == NULL ? scope_format(&cli->scope, "`conclave help %s` lists its commands", group)
-                     : scope_format(&cli->scope, "did you mean `conclave %s %s`?", group, near);
     return cli_error(cli, CONCLAVE_USAGE, hint, "there is no command %s %s", cli->group->name,
                      word);
 }
 
-/* Finds the command's names in argv. Returns 0 or the exit status. With --help, `command` stays
- * NULL if there is no command or only a group's name. */
-static int find_command(struct cli *cli, int argc, char **argv, size_t places[2])
+/* Looks for --json before the options are parsed, because it also applies to errors in them. */
+static void look_for_json(struct cli *cli, const struct guess_line *line)
+{
+    for (size_t i = 0; i < line->count; i++) {
+        if (strcmp(line->words[i], "--json") == 0) {
+            cli->output.json = true;
+        }
+    }
+}
+
+/* Translates the words of other tools, and finds the command's names in `line`. Sets `hint` as
+ * guess_translate does. Returns 0 or the exit status. With --help, `command` stays NULL if there is
+ * no command or only a group's name. */
+static int find_command(struct cli *cli, struct guess_line *line, size_t places[2],
+                        const char **hint)
 {
     const struct args_option *tables[TABLES_MAX];
     size_t table_count = gather_tables(tables);
-    char *const *words = argv + 1;
-    size_t count = (size_t)argc - 1;
-    places[0] = args_find_word(words, count, 0, tables, table_count);
+    *hint = guess_translate(cli, line, tables, table_count);
+    char *const *words = line->words;
+    look_for_json(cli, line);
+    places[0] = args_find_word(words, line->count, 0, tables, table_count);
     places[1] = SIZE_MAX;
     if (places[0] == SIZE_MAX) {
         return 0;
     }
     cli->group = cli_find_group(words[places[0]]);
     if (cli->group == NULL) {
-        return cli_unknown_group(cli, words[places[0]]);
+        return cli_unknown_group(cli, words[places[0]], *hint);
     }
     if (cli->group->commands[0].verb == NULL) {
         cli->command = &cli->group->commands[0];
         return 0;
     }
-    places[1] = args_find_word(words, count, 1, tables, table_count);
+    places[1] = args_find_word(words, line->count, 1, tables, table_count);
     if (places[1] == SIZE_MAX) {
         return 0;
     }
     cli->command = cli_find_command(cli->group, words[places[1]]);
-    return cli->command == NULL ? cli_unknown_command(cli, words[places[1]]) : 0;
+    return cli->command == NULL ? cli_unknown_command(cli, words[places[1]], *hint) : 0;
 }
 
-/* Parses all arguments except the command's names. */
-static int parse_options(struct cli *cli, int argc, char **argv, const size_t places[2])
+/* Parses all arguments except the command's names. `hint` is for an error, and may be "". */
+static int parse_options(struct cli *cli, const struct guess_line *line, const size_t places[2],
+                         const char *hint)
 {
     const struct args_option *tables[2] = {cli_global_options,
                                            cli->command == NULL ? NULL : cli->command->options};
-    char **rest = scope_allocate(&cli->settings, (size_t)argc + 1, sizeof *rest);
+    char **rest = scope_allocate(&cli->settings, line->count + 1, sizeof *rest);
     if (rest == NULL) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, "", "out of memory");
     }
     size_t count = 0;
-    for (size_t i = 0; i + 1 < (size_t)argc; i++) {
+    for (size_t i = 0; i < line->count; i++) {
         if (i != places[0] && i != places[1]) {
-            rest[count++] = argv[i + 1];
+            rest[count++] = line->words[i];
         }
     }
-    int status = 0;
-    if (!args_parse(&cli->args, rest, count, tables, 2)) {
-        status = cli->args.hint[0] != '\0'
-                     ? cli_error(cli, CONCLAVE_USAGE, cli->args.hint, "%s", cli->args.problem)
-                     : cli_usage(cli, "%s", cli->args.problem);
+    if (args_parse(&cli->args, rest, count, tables, 2)) {
+        return 0;
     }
-    return status;
+    if (hint[0] == '\0') {
+        hint = cli->args.hint;
+    } else {
+        cli->suggest = NULL; /* one suggestion is enough */
+    }
+    return hint[0] != '\0' ? cli_error(cli, CONCLAVE_USAGE, hint, "%s", cli->args.problem)
+                           : cli_usage(cli, "%s", cli->args.problem);
 }
 
 /* Reads the chair's public key from CONCLAVE_CHAIR_KEY, for commands that verify signatures of
@@ -270,11 +281,19 @@ static int run_nothing(struct cli *cli)
     return status;
 }
 
-static int dispatch(struct cli *cli, int argc, char **argv)
+static const char *suggest(struct cli *cli, struct scope *scope, enum conclave_code code,
+                           const char *message)
+{
+    const char *hint = guess_after_failure(cli, scope, code);
+    return hint[0] != '\0' ? hint : unknown_name_hint(cli, scope, code, message);
+}
+
+static int dispatch(struct cli *cli, struct guess_line *line)
 {
     size_t places[2];
-    TRY(find_command(cli, argc, argv, places));
-    TRY(parse_options(cli, argc, argv, places));
+    const char *hint;
+    TRY(find_command(cli, line, places, &hint));
+    TRY(parse_options(cli, line, places, hint));
     const char *use = getenv("CONCLAVE_LIB25519");
     if (!fast_verify_choose(use)) {
         return cli_usage(cli, "CONCLAVE_LIB25519 %s: must be auto or off", use);
@@ -294,7 +313,8 @@ static int dispatch(struct cli *cli, int argc, char **argv)
     }
     if (cli->command == NULL) {
         if (!help) {
-            return cli_usage(cli, "%s needs a command after it", cli->group->name);
+            return cli_error(cli, CONCLAVE_USAGE, guess_verb_hint(&cli->scope, cli->group, ""),
+                             "%s needs a command after it", cli->group->name);
         }
         cli_help(&cli->output, cli->group, NULL);
         return 0;
@@ -308,14 +328,12 @@ static int dispatch(struct cli *cli, int argc, char **argv)
 
 int cli_main(int argc, char **argv)
 {
-    struct cli cli = {.program = argv[0], .hint = target_hint};
+    struct cli cli = {.program = argv[0], .hint = target_hint, .suggest = suggest};
+    struct guess_line line = {argv + 1, argc < 1 ? 0 : (size_t)argc - 1};
     /* Lock the key in memory if the system allows it, so that it is never swapped out. */
     (void)sodium_mlock(&cli.key, sizeof cli.key);
     output_start(&cli.output);
-    /* look for --json first, because it also applies to errors in the options */
-    for (int i = 1; i < argc; i++) {
-        cli.output.json = cli.output.json || strcmp(argv[i], "--json") == 0;
-    }
+    look_for_json(&cli, &line);
     struct scope translation = {0};
     const char *problem = catalogue_load(&translation, getenv(CATALOGUE_VARIABLE));
     int status;
@@ -325,7 +343,7 @@ int cli_main(int argc, char **argv)
         status = cli_error(&cli, CONCLAVE_CONFIG, "correct the file, or unset " CATALOGUE_VARIABLE,
                            CATALOGUE_VARIABLE ": %s", problem);
     } else {
-        status = dispatch(&cli, argc, argv);
+        status = dispatch(&cli, &line);
     }
     conclave_close(cli.client);
     (void)sodium_munlock(&cli.key, sizeof cli.key); /* wipes the key */

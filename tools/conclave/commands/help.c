@@ -248,12 +248,12 @@ static int run_help(struct cli *cli)
     const char *verb = args_word(&cli->args, 1);
     const struct command_group *group = name == NULL ? NULL : cli_find_group(name);
     if (name != NULL && group == NULL) {
-        return cli_unknown_group(cli, name);
+        return cli_unknown_group(cli, name, "");
     }
     const struct command *command = verb == NULL ? NULL : cli_find_command(group, verb);
     if (verb != NULL && command == NULL) {
         cli->group = group;
-        return cli_unknown_command(cli, verb);
+        return cli_unknown_command(cli, verb, "");
     }
     cli_help(&cli->output, group, command);
     return 0;

@@ -94,6 +94,24 @@ size_t args_find_word(char *const *words, size_t count, size_t i,
     return SIZE_MAX;
 }
 
+size_t args_find_unknown(char *const *words, size_t count, const struct args_option *const *tables,
+                         size_t table_count)
+{
+    for (size_t at = 0; at < count && strcmp(words[at], "--") != 0; at++) {
+        if (!is_option(words[at])) {
+            continue;
+        }
+        struct spelled spelled = spell(words[at], tables, table_count);
+        if (spelled.option == NULL) {
+            return at;
+        }
+        if (spelled.option->argument != NULL && spelled.attached == NULL) {
+            at++;
+        }
+    }
+    return SIZE_MAX;
+}
+
 static void explain_unknown(struct args *args, const char *word,
                             const struct args_option *const *tables, size_t table_count)
 {

@@ -66,4 +66,8 @@ const char *args_word(const struct args *args, size_t i);
 size_t args_find_word(char *const *words, size_t count, size_t i,
                       const struct args_option *const *tables, size_t table_count);
 
+/* Returns the index in `words` of the first option that is not in `tables`, or SIZE_MAX. */
+size_t args_find_unknown(char *const *words, size_t count, const struct args_option *const *tables,
+                         size_t table_count);
+
 #endif

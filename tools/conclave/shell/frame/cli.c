@@ -204,6 +204,12 @@ static int report(struct cli *cli, enum conclave_code code, const char *message,
         message = cli->locate(cli->source, &scope, code, message, reply);
     }
     hint = hint == NULL ? hint_for(cli, &scope, code, reply) : hint;
+    cli_suggest *suggest = cli->suggest;
+    if (suggest != NULL) {
+        cli->suggest = NULL;
+        const char *suggestion = suggest(cli, &scope, code, message);
+        hint = scope_join(&scope, strchr(suggestion, '?') == NULL ? ". " : " ", suggestion, hint);
+    }
     cli->status = conclave_code_exit_status(code);
     (void)fflush(cli->output.file);
     if (cli->output.json) {

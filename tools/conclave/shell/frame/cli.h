@@ -47,6 +47,10 @@ struct command_group {
 #define CLI_REQUEST_BYTES (LIMIT_ID_BYTES + 1u + CONCLAVE_NONCE_BYTES * 2u + 1u)
 #define CLI_PATH_BYTES    4096u
 
+/* Returns what the user may have meant, which is put before the hint of an error, or "". */
+typedef const char *cli_suggest(struct cli *cli, struct scope *scope, enum conclave_code code,
+                                const char *message);
+
 struct cli {
     /* `group` and `command` are NULL until find_command has run */
     const struct command_group *group;
@@ -101,6 +105,8 @@ struct cli {
                           enum conclave_code code, const char *message, const json_t *reply);
     /* Returns a hint that fits the command's context better than the usual one, or NULL. */
     const char *(*hint)(const struct cli *cli, struct scope *scope, enum conclave_code code);
+    /* Is called only for the first error of a run, because it may send queries. NULL: none. */
+    cli_suggest *suggest;
     /* If set, cli_submit only writes the body here, and returns no reply and the status 0. */
     struct buffer *draft;
     char request[CLI_REQUEST_BYTES]; /* the id of the last signed command, "author:nonce", or "" */
