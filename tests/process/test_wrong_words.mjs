@@ -35,7 +35,7 @@ const cases = [
   [['poll', 'open', 'new', '--title', 'T', '--option', 'a red fox', '--for', '1h'], 2, /--option a red fox: it must begin with an id .*, such as fox='A red fox'/],
   [['delegate', 'ada', '--end'], 2, /name a delegate, or use --nobody or --end, but only one of these/],
   [['delegate', '--category', 'tea'], 2, /name the delegate, such as `conclave delegate bob`/],
-  [['todo', 'eve'], 3, /there is no member "eve" .*\nhint: `conclave member list` shows/],
+  [['todo', 'eve'], 3, /there is no member "eve" .*\nhint: the members are: ada, chair\. `conclave member list` shows/],
   [['todo', '--key', 'nobody.key'], 3, /whose list\? There is no key file nobody\.key .*\nhint: sign in with `conclave login`, or name a member/],
   [['watch', '--mine', '--poll', 'tea'], 2, /--mine shows what waits for you in all polls: leave out --poll/],
   [['watch', '--mine', '--from', '1'], 2, /--mine starts with your whole to-do list: leave out --from/],
@@ -52,7 +52,7 @@ const cases = [
   [['vote', 'tea', 'q'], 2, /q=q: an answer is yes, no, abstain or a whole number/], // the poll has only one question
   [['vote', 'tea', 'q=yes', 'q=no'], 2, /q is answered twice/],
   [['vote', 'tea', 'r=yes'], 6, /poll "tea" has no question "r"/],
-  [['vote', 'tee', 'q=yes'], 3, /there is no poll "tee" .*\nhint: `conclave poll list --all` shows/],
+  [['vote', 'tee', 'q=yes'], 3, /there is no poll "tee" .*\nhint: did you mean tea\? `conclave poll list --all` shows/],
   [['vote', 'tea', 'q=yes', '--key', 'nobody.key'], 3, /there is no key file nobody\.key .*\nhint: sign in with `conclave login`, make a key with/],
   [['export', '--from', '5', '--to', '2'], 2, /--from 5 comes after --to 2/],
   [['log', '--from', '0'], 2, /--from 0: not a whole number from 1 up/],
