@@ -65,6 +65,10 @@ const read = [
   ['a row of units', table(`${CHOICES}\n(name),(name),(name)`, (order) => order)],
   ['a row of units above numbers', table(`Voter,${NAMES}\n[id],,,`, (order, i) => [`v${i}`, ranks(order)])],
   ['points from 0', table(NAMES, (order) => ranks(order, [2, 1, 0])), ['--best', 'highest']],
+  ['scores below and far above the ranks', table(NAMES, (order) => ranks(order, [100, 0, -1])), ['--best', 'highest']],
+  ['scores on a scale for each voter', table(NAMES, (order, i) => ranks(order, [5000 * i + 2.5, 2.25, -i])), ['--best', 'highest']],
+  ['negative scores', table(NAMES, (order) => ranks(order, [-1, -2, -10])), ['--best', 'highest']],
+  ['points out of 100', google([90, 40, 5], 'Points'), ['--best', 'highest', '--gaps', '0']],
   ['ranks in different words', table('Who is your 1st choice?,Second preference (optional),Rank 3', (order) => order)],
   ['ranks in reverse, with a question between them', table('3rd choice,Why is this your 1st choice?,2nd choice,1st choice', ([a, b, c]) => [c, 'a fine person', b, a])],
   ['blank ranks in words', table(CHOICES, ([a, b], i) => [a, b, ['No preference', 'N/A', 'Abstain'][i % 3]])],
@@ -255,4 +259,15 @@ test('--best settles reversed ranks either way, and naming the columns does not'
     const { questions: [{ result }] } = await count(text, ['--method', 'ranked', '--unranked', 'last', '--candidates', '1-4', '--best', best]);
     assert.deepEqual(result.winners, [winner]);
   }
+});
+
+test('equal scores share a rank, and an empty cell is unranked', async () => {
+  const text = lines('Ann,Bo,Cem', '-1,0,0', '0,-1,-1', '0,-1,0', ',-7,3');
+  const { out } = await check(text, ['--method', 'ranked', '--unranked', 'last', '--best', 'highest']);
+  for (const ballot of ['1. Bo and Cem, 2. Ann', '1. Ann, 2. Bo and Cem', '1. Ann and Cem, 2. Bo']) assert.ok(out.includes(ballot), out);
+  assert.match(out, /1\. +Cem +won/); // Cem beats Bo 2 to 0, and Ann 2 to 1
+});
+
+test('beside free scores, no column of numbers is left out in silence', async () => {
+  await expectRefusal(lines('Ann,Bo,Cem', '-1,0,70', '0,-1,80', '5,5,95'), ['--best', 'highest'], /"Cem".*could hold votes/);
 });

@@ -289,6 +289,10 @@ static bool has_votes(const struct csv_table *table, const struct csv_column *co
 {
     bool is_too_high = column->lowest != UINT32_MAX && table->rows > 1 &&
                        (column->is_serial ? column->highest : column->lowest) > table->count;
+    if (table->options->is_reversed && bag_count(&column->values) < column->filled &&
+        bag_count(&column->values) < CSV_VALUES_MAX) {
+        is_too_high = false; /* high numbers that recur are scores, not ids */
+    }
     /* Accept a column with few yes votes even if most of its cells are unknown texts, because that
      * text may be the form's word for "no". */
     bool has_answers = column->cells[CSV_ORDINAL] + column->cells[CSV_YES] > 0 &&

@@ -194,7 +194,7 @@ static void doubt_ballots(struct csv_table *table)
             "scores: give --best highest, or each its rank, as in --map 5=1. If 1 "
             "is the best, give --best lowest",
             table->without_first, table->marked);
-    } else if (has_ranks && !contest->is_sure) {
+    } else if (has_ranks && !contest->is_sure && !table->has_scores) {
         doubt_candidates(table);
     } else if (contest->role == CSV_RANK && !contest->is_sure && contest->count > 1 &&
                (3 * table->repeating > table->marked ||
@@ -289,6 +289,9 @@ static bool could_be_candidate(struct csv_table *table, const struct csv_column 
     if (column->question.size > 0 && column->highest > 0 &&
         (!contest->has_ranks || column->cells[CSV_YES] == 0)) {
         return true; /* probably a column of the same grid, with a reworded question */
+    }
+    if (table->has_scores && !contest->is_sure && column->cells[CSV_NUMBER] > 0) {
+        return (column->hints & CSV_HINT_OWN) == 0; /* any number could be a score */
     }
     if (is_aside && contest->has_ranks && !contest->is_sure) {
         return contest->first->cells[CSV_NUMBER] > 0 && has_low_numbers(table, column);

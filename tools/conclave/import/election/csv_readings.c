@@ -151,13 +151,13 @@ static bool check_candidate(struct csv_table *table, const struct csv_column *co
                                 "this row does not look like a header: give --header LINE or "
                                 "--header none, and name the columns with --candidates or --ranks");
     }
-    if (column->highest > count) {
+    if (column->highest > count && !table->options->is_reversed) {
         return csv_table_refuse(
             table,
             "column \"%s\" has the number %u, but there %s only %zu candidate%s: if it is no "
-            "candidate, leave it out with --without \"%s\". If the number is a score, give each "
-            "its "
-            "rank, as in --map %u=1. If it is a sum, write \"Total\" into the first cell of its "
+            "candidate, leave it out with --without \"%s\". If the number is a score, give --best "
+            "highest, or each its rank, as in --map %u=1. If it is a sum, write \"Total\" into the "
+            "first cell of its "
             "row. "
             "If it is a rank, name the columns with --candidates",
             column->shown, column->highest, count == 1 ? "is" : "are", count, count == 1 ? "" : "s",
@@ -217,11 +217,13 @@ static bool check_cells(struct csv_table *table)
                                 "with --ranks",
                                 first->shown);
     }
-    return ((csv_contest_hints(contest) | table->title_hints) & CSV_HINT_SCORE) == 0 ||
+    return table->options->is_reversed ||
+           ((csv_contest_hints(contest) | table->title_hints) & CSV_HINT_SCORE) == 0 ||
            csv_table_refuse(
                table,
                "the numbers of \"%s\" may be scores, of which the highest is the best: "
-               "give each its rank, as in --map %u=1. If 1 is the best, name the "
+               "give --best highest, or each its rank, as in --map %u=1. If 1 is the best, name "
+               "the "
                "columns with --candidates",
                first->shown, highest);
 }

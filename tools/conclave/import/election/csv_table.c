@@ -21,6 +21,16 @@ bool csv_table_refuse(struct csv_table *table, const char *format, ...)
 
 /* --- Cells --- */
 
+static struct csv_cell read_cell(const struct csv_table *table, struct slice text)
+{
+    struct csv_cell cell = csv_cell_read(text);
+    double score;
+    if (cell.kind == CSV_TEXT && table->options->is_reversed && csv_score_read(text, &score)) {
+        return (struct csv_cell){.kind = CSV_NUMBER, .number = CSV_FREE_SCORE};
+    }
+    return cell;
+}
+
 struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool counts)
 {
     if (text.size == 0) {
@@ -38,7 +48,7 @@ struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool 
         }
     }
     if (text.size > sizeof table->known[0].text) {
-        return csv_cell_read(text);
+        return read_cell(table, text);
     }
     size_t at = 0;
     for (size_t i = 0; i < text.size; i++) {
@@ -48,7 +58,7 @@ struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool 
     if (!slice_equal(slice_of(known->text, known->size), text)) {
         memcpy(known->text, text.data, text.size);
         known->size = (uint8_t)text.size;
-        known->cell = csv_cell_read(text);
+        known->cell = read_cell(table, text);
     }
     return known->cell;
 }
@@ -212,6 +222,9 @@ static void survey_cell(struct csv_table *table, struct csv_column *column, stru
         column->previous = cell.number;
         column->lowest = cell.number < column->lowest ? cell.number : column->lowest;
         column->highest = cell.number > column->highest ? cell.number : column->highest;
+    }
+    if (cell.number == CSV_FREE_SCORE) {
+        column->lowest = 0; /* otherwise the column would look like one of ids */
     }
     if (bag_count(&column->values) < CSV_VALUES_MAX) {
         bag_add(&column->values, text, &(struct bag_item){.weight = 1});

@@ -104,6 +104,8 @@ struct csv_table {
     struct csv_contest *contests; /* at most three for each column, including discarded ones */
     size_t contest_count;
     struct csv_contest *chosen;
+    bool has_scores; /* with --best highest: the numbers exceed the ranks, so only their order
+                        counts */
     /* Numbers of ballots, in the order of the fields: with any mark; with two marks at one rank;
      * with two marks at the first rank; without a first rank; with a candidate marked twice. */
     uint64_t marked, tied, tied_first, without_first, repeating;
@@ -134,6 +136,9 @@ bool csv_table_refuse(struct csv_table *table, const char *format, ...)
 /* Returns the meaning of a cell, by --map or else by csv_cell_read. If `counts` is true, marks the
  * matching --map option as used. */
 struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool counts);
+
+/* With --best highest, the number of a cell that can only be a score, such as -1 or 2.5. */
+#define CSV_FREE_SCORE (UINT32_MAX - 1u)
 
 /* Returns a description of a row below the header that is no ballot, such as "a row of sums".
  * Returns NULL for a ballot. */

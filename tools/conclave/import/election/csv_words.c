@@ -1,7 +1,9 @@
 /* See csv_words.h. Lists of words are written as in the importer of minutes: "one|two". */
 #include "import/election/csv_words.h"
 
+#include <float.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <strings.h>
 
 #include "import/election/scan.h"
@@ -340,6 +342,20 @@ struct csv_cell csv_cell_read(struct slice text)
     uint32_t rank = kind == CSV_TEXT ? rank_in_words(word) : 0;
     return rank > 0 ? (struct csv_cell){.kind = CSV_ORDINAL, .number = rank}
                     : (struct csv_cell){.kind = kind, .number = kind == CSV_YES ? 1 : 0};
+}
+
+bool csv_score_read(struct slice text, double *score)
+{
+    char word[CELL_BYTES];
+    char *end;
+    election_copy_text(word, sizeof word, text);
+    size_t size = strlen(word);
+    /* A double tells numbers of 15 digits apart. */
+    if (size == 0 || size > DBL_DIG || strspn(word, "+-.0123456789") != size) {
+        return false;
+    }
+    *score = strtod(word, &end);
+    return *end == '\0';
 }
 
 bool csv_is_total(struct slice text)

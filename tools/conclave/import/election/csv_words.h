@@ -25,6 +25,9 @@ struct csv_cell {
 
 struct csv_cell csv_cell_read(struct slice text);
 
+/* Parses a cell with any number, such as -1, 2.5 or 100000. Returns false for other cells. */
+bool csv_score_read(struct slice text, double *score) MUST_USE;
+
 /* Copies a name in the form in which names are compared. */
 void csv_key(char key[CSV_NAME_BYTES], struct slice name);
 

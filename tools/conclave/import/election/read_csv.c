@@ -1,5 +1,6 @@
 /* Reads ballots in CSV: exports of spreadsheets, forms, voting machines and RCTab. See
  * csv_table.h. */
+#include <math.h>
 #include <stdio.h>
 #include <strings.h>
 
@@ -16,6 +17,8 @@ struct reader {
     struct election_marks marks;
     /* For the current row: the rank in each CSV_CANDIDATE column. */
     uint32_t ranks[CSV_COLUMNS_MAX];
+    /* Likewise the score, or NAN. Only if the table has_scores. */
+    double scores[CSV_COLUMNS_MAX];
     json_t *names;    /* set of all cells in the CSV_RANK columns, as csv_key */
     json_t *unknown;  /* set of the unknown answers that were already reported, as csv_key */
     uint32_t highest; /* number in any CSV_CANDIDATE column */
@@ -191,6 +194,37 @@ static bool mark_several_ranks(struct reader *reader, size_t i, struct slice tex
     return true;
 }
 
+/* Reads the scores of the row, and ranks them. Equal scores share a rank, and no rank is skipped.
+ */
+static void rank_scores(struct reader *reader)
+{
+    struct csv_table *table = &reader->table;
+    for (size_t i = 0; i < table->count; i++) {
+        struct slice text = i < reader->row->count ? csv_field(reader->row, i) : slice_of("", 0);
+        struct csv_cell cell = csv_table_cell(table, text, false);
+        reader->scores[i] = NAN;
+        if (table->columns[i].role == CSV_CANDIDATE && cell.kind == CSV_NUMBER &&
+            !csv_score_read(text, &reader->scores[i])) {
+            reader->scores[i] = cell.number; /* "2,0" */
+        }
+    }
+    double above = INFINITY;
+    for (uint32_t rank = 1; above > -INFINITY; rank++) {
+        double best = -INFINITY;
+        for (size_t i = 0; i < table->count; i++) {
+            if (reader->scores[i] < above && reader->scores[i] > best) {
+                best = reader->scores[i];
+            }
+        }
+        for (size_t i = 0; i < table->count; i++) {
+            if (reader->scores[i] < above && reader->scores[i] >= best) {
+                reader->ranks[i] = rank;
+            }
+        }
+        above = best;
+    }
+}
+
 static bool mark_rank(struct reader *reader, size_t i, struct slice text)
 {
     const struct csv_column *column = &reader->table.columns[i];
@@ -207,7 +241,9 @@ static bool mark_rank(struct reader *reader, size_t i, struct slice text)
     const struct csv_options *options = reader->table.options;
     bool is_score = cell.kind == CSV_NUMBER && options->has_best &&
                     2 * cell.number != options->best + 1;
-    if (options->is_reversed && cell.kind == CSV_NUMBER) {
+    if (reader->table.has_scores && cell.kind == CSV_NUMBER) {
+        cell.number = reader->ranks[i];
+    } else if (options->is_reversed && cell.kind == CSV_NUMBER) {
         cell.number = reader->highest + 1 - cell.number;
     }
     if (cell.number < 1 || cell.number > ELECTION_RANKS_MAX || is_score) {
@@ -224,7 +260,6 @@ static bool read_cell(struct reader *reader, size_t i, uint64_t *weight)
     const struct csv_column *column = &reader->table.columns[i];
     struct slice text = i < reader->row->count ? csv_field(reader->row, i) : slice_of("", 0);
     struct csv_cell cell;
-    reader->ranks[i] = 0;
     switch (column->role) {
     case CSV_RANK:
         return mark_names(reader, text, separators_of(reader, text), column->rank);
@@ -323,6 +358,10 @@ static bool read_row(const struct csv_row *row, void *context)
         return true;
     }
     reader->marks.count = 0;
+    memset(reader->ranks, 0, table->count * sizeof *reader->ranks);
+    if (reader->table.has_scores) {
+        rank_scores(reader);
+    }
     for (size_t i = 0; i < table->count && !is_hopeless(reader); i++) {
         good = read_cell(reader, i, &weight) && good;
     }
@@ -398,6 +437,7 @@ static void read_ballots(struct reader *reader)
         (void)csv_table_refuse(table,
                                "--best highest needs a column of numbers for each candidate");
     }
+    table->has_scores = table->options->is_reversed && reader->highest > table->chosen->count;
     collect_names(reader);
     if (reader->names == NULL || reader->unknown == NULL ||
         csv_read_rows(table->text, table->separator, read_row, reader, &line) != CONCLAVE_OK) {
