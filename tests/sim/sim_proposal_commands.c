@@ -89,9 +89,10 @@ const char *sim_command_propose(struct sim *sim, struct buffer *body, unsigned m
         draw(sim, 2) == 0 ? sim_proposal_choose(sim, sim_proposal_in_force) : NULL;
     const char *track = choose_track(sim, member);
     uint64_t category = draw(sim, 8);
+    bool is_imported = category == 7 && old == NULL && sim->model->rules >= SIM_IMPORTED_FROM;
     (void)snprintf(id, sizeof id, "proposal-%u", sim->model->proposal_count);
     buffer_clear(body);
-    codec_write_map(body, 3u + (old != NULL) + (track != NULL) + (category < 6));
+    codec_write_map(body, 3u + (old != NULL) + (track != NULL) + (category < 6) + is_imported);
     pair(body, "id", id);
     pair(body, "title", "Shall we?");
     pair(body, "body", "We shall.");
@@ -103,6 +104,11 @@ const char *sim_command_propose(struct sim *sim, struct buffer *body, unsigned m
     }
     if (category < 6) { /* a poll cannot have a category with a space */
         pair(body, "category", category == 0 ? "big plans" : sim_delegation_category(sim));
+    }
+    if (is_imported) {
+        codec_write_text(body, "imported");
+        codec_write_map(body, 1);
+        pair(body, "author", "Somebody Else");
     }
     return "proposal.submit";
 }

@@ -78,6 +78,9 @@ static const char *submit(struct sim *sim, unsigned author, const msgpack_object
     if (replaces != NULL && model->rules < REPLACING_FROM) {
         return "bad_request";
     }
+    if (unpack_get(body, "imported") != NULL && !sim_subjects_is_chair(sim, author)) {
+        return "not_chair";
+    }
     if (find(model, unpack_get(body, "id")) != NULL) {
         return "duplicate_id";
     }

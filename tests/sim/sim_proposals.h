@@ -21,6 +21,9 @@ bool sim_proposals_have_room(const struct sim *sim);
 const struct sim_proposal *sim_proposal_choose(struct sim *sim,
                                                bool (*fits)(const struct sim_proposal *proposal));
 
+/* The first state machine version in which chairs can import proposals. */
+#define SIM_IMPORTED_FROM 7u
+
 /* Writes a random proposal.submit of a member. It is often on a track, replaces an earlier proposal
  * or is an application. */
 const char *sim_command_propose(struct sim *sim, struct buffer *body, unsigned member);

@@ -79,6 +79,9 @@
  *    - an election keeps its nominations if an amendment changes only its policy
  *    - a meeting without business can be made up (governance/meeting/make_up.h)
  *    - the trustees of the nodes follow from three nodes to two
+ *    imports:
+ *    - imported polls and proposals keep their own dates and authors
+ *      (governance/proposal/proposal.h)
  *
  * A command that is new in a version says so in its description (src/common/schema).
  *

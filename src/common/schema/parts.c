@@ -245,12 +245,14 @@ static const struct schema_part parts[] = {
            MAY("proposal", ID, 0, 0), MAY("member", ID, 0, 0),
            MAY("description", PROSE, 0, LIMIT_OPTION_DESCRIPTION_BYTES)),
     MAP_OF("poll.open imported", MUST("source", TEXT, 1, LIMIT_TITLE_BYTES),
-           MUST("sha256", BYTES, 32, 32)),
+           MUST("sha256", BYTES, 32, 32), MAY("date", TEXT, 0, LIMIT_NAME_BYTES)),
     MAP_OF("delegation", MAY("steps", NUMBER, 1, LIMIT_DELEGATION_STEPS),
            MAY("quorum", FLAG, 0, 0)),
     MAP_OF("poll.open second", MUST("for_ms", NUMBER, 1, LIMIT_POLL_DURATION_MS)),
 
     /* proposal.submit and proposal.revise */
+    MAP_OF("imported", MAY("author", TEXT, 0, LIMIT_NAME_BYTES),
+           MAY("date", TEXT, 0, LIMIT_NAME_BYTES)),
     ITEMS_OF("replaces", 0, LIMIT_REPLACES, MUST("proposal", ID, 0, 0)),
     /* An effect has no part, because it maps a kind of command to a body of that kind. */
     ITEMS_OF("effects", 0, LIMIT_EFFECTS, MUST("effect", MAP, 0, 0)),

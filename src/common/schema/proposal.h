@@ -13,6 +13,10 @@
     F(main_revision, NUMBER, OPTIONAL, 1, LIMIT_REVISIONS, \
       "The main proposal's revision that you have read")
 
+#define PROPOSAL_IMPORTED(F) \
+    F(imported, MAP, OPTIONAL, 0, 0, \
+      "From a chair, before a constitution: the text was written elsewhere (version 7)")
+
 #define PROPOSAL_REVISE(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
     F(title, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "The new title") \
@@ -20,7 +24,8 @@
     F(body, PROSE, OPTIONAL, 0, LIMIT_PROPOSAL_BODY_BYTES, "The new text") \
     F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces") \
     PROPOSAL_EFFECTS(F) \
-    PROPOSAL_MAIN_REVISION(F)
+    PROPOSAL_MAIN_REVISION(F) \
+    PROPOSAL_IMPORTED(F)
 
 #define PROPOSAL_SUBMIT(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The proposal's id") \
@@ -31,7 +36,8 @@
     F(track, ID, OPTIONAL, 0, 0, "Its track (default: the one for its category, or direct)") \
     PROPOSAL_EFFECTS(F) \
     F(main, ID, OPTIONAL, 0, 0, "The proposal to which it is attached") \
-    PROPOSAL_MAIN_REVISION(F)
+    PROPOSAL_MAIN_REVISION(F) \
+    PROPOSAL_IMPORTED(F)
 
 #define PROPOSAL_ANSWER_OFFER(F) F(id, ID, REQUIRED, 0, 0, "The proposal")
 

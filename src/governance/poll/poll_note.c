@@ -84,6 +84,13 @@ enum conclave_code poll_notes_open(struct machine_context *context, const struct
     const msgpack_object *questions = query_map_value(body, "questions");
     ASSERT(questions != NULL && questions->via.array.size == poll->question_count);
     TRY(save_description(context, poll, NOTE_DESCRIPTION, 0, body));
+    if (poll->imported) {
+        const struct poll_note date = {.member = slice_of("", 0),
+                                       .text = text_at(query_map_value(body, "imported"), "date")};
+        if (date.text.size > 0) {
+            TRY(poll_note_save(context, poll->number, NOTE_DATE, 0, &date));
+        }
+    }
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
         const msgpack_object *options = query_map_value(&questions->via.array.ptr[i], "options");

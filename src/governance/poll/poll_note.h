@@ -13,8 +13,8 @@ enum poll_note_kind {
     NOTE_WITHDRAWAL, /* `item` likewise */
     NOTE_EXTENSION,  /* `item` counts from 0 */
     NOTE_STATEMENT,  /* `item` is from poll_statement_item */
-    NOTE_RESTORE /* has only `to_ms`, the deadline from the latest restore; a later one replaces it
-                  */
+    NOTE_RESTORE,    /* has only `to_ms`, the deadline from the latest restore, which replaces it */
+    NOTE_DATE        /* has only `text`, the day of an imported vote; from version 7 on */
 };
 
 struct poll_note {

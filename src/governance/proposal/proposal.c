@@ -8,6 +8,7 @@
 #define PROPOSAL_VERSION         1u
 #define REVISION_VERSION         1u
 #define REVISION_VERSION_EFFECTS 2u /* adds the hash of the body alone, and the member */
+#define REVISION_VERSION_ORIGIN  3u /* adds the origin instead */
 
 static const char *const stage_names[] = {"submitted", "voting",   "accepted",
                                           "rejected",  "revision", "withdrawn"};
@@ -125,8 +126,13 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
         decode_bytes(&decoder, out->body_sha256, PROPOSAL_SHA256_BYTES);
         out->member = decode_slice(&decoder);
     }
-    bool whole = decoder_done(&decoder) &&
-                 (version == REVISION_VERSION || version == REVISION_VERSION_EFFECTS);
+    out->origin = (struct proposal_origin){.is_imported = version == REVISION_VERSION_ORIGIN};
+    if (out->origin.is_imported) {
+        out->origin.author = decode_slice(&decoder);
+        out->origin.date = decode_slice(&decoder);
+    }
+    bool whole = decoder_done(&decoder) && version >= REVISION_VERSION &&
+                 version <= REVISION_VERSION_ORIGIN;
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -221,8 +227,12 @@ enum conclave_code proposal_revision_save(struct machine_context *context, uint3
                                           uint32_t revision, const struct proposal_revision *from)
 {
     bool has_effects = memcmp(from->sha256, from->body_sha256, PROPOSAL_SHA256_BYTES) != 0;
-    struct buffer *record =
-        record_begin(context, has_effects ? REVISION_VERSION_EFFECTS : REVISION_VERSION);
+    uint8_t version = has_effects ? REVISION_VERSION_EFFECTS : REVISION_VERSION;
+    if (from->origin.is_imported) {
+        ASSERT(!has_effects); /* effects need a constitution, which ends all imports */
+        version = REVISION_VERSION_ORIGIN;
+    }
+    struct buffer *record = record_begin(context, version);
     encode_slice(record, from->title);
     encode_slice(record, from->category);
     encode_slice(record, from->author);
@@ -234,6 +244,10 @@ enum conclave_code proposal_revision_save(struct machine_context *context, uint3
     if (has_effects) {
         encode_bytes(record, from->body_sha256, PROPOSAL_SHA256_BYTES);
         encode_slice(record, from->member);
+    }
+    if (from->origin.is_imported) {
+        encode_slice(record, from->origin.author);
+        encode_slice(record, from->origin.date);
     }
     struct key key;
     key_of_u32_u32(&key, KEY_REVISION, number, revision);

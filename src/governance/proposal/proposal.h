@@ -40,6 +40,13 @@ static inline bool proposal_is_owner(const struct proposal *proposal, struct sli
     return slice_equal(proposal->author, member) || slice_equal(proposal->co_owner, member);
 }
 
+/* What a chair says about a text that was written elsewhere, from STATE_VERSION_7 on. No rule reads
+ * it. It belongs to one revision, so that a member's later text never appears under that name. */
+struct proposal_origin {
+    bool is_imported;
+    struct slice author, date; /* empty: unknown */
+};
+
 /* One revision of a proposal, as stored. */
 struct proposal_revision {
     struct slice title;
@@ -54,6 +61,7 @@ struct proposal_revision {
      * place of an earlier command. */
     uint64_t body_index;
     uint32_t body_position;
+    struct proposal_origin origin;
 };
 
 const char *proposal_stage_name(enum proposal_stage stage);

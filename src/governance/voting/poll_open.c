@@ -32,6 +32,7 @@ struct open_body {
 struct imported_body {
     struct slice source;
     struct slice sha256;
+    struct slice date; /* from STATE_VERSION_7 on; poll_notes_open stores it */
 };
 
 /* Returns the number of fields in the current state machine version. The last `since_4` fields are
@@ -64,10 +65,13 @@ static enum conclave_code parse_imported(struct machine_context *context,
     static const struct codec_field fields[] = {
         {"source", CODEC_STRING, true, offsetof(struct imported_body, source), 0, 0},
         {"sha256", CODEC_BYTES, true, offsetof(struct imported_body, sha256), 0, 0},
+        {"date", CODEC_STRING, false, offsetof(struct imported_body, date), 0, 0},
     };
     struct imported_body body = {0};
-    TRY(codec_decode_map(imported, fields, sizeof fields / sizeof fields[0], true, &body,
+    size_t unknown = context->head.state_version < STATE_VERSION_7 ? 1 : 0;
+    TRY(codec_decode_map(imported, fields, sizeof fields / sizeof fields[0] - unknown, true, &body,
                          &context->error));
+    TRY(check_text(context, "imported.date", body.date, 0, LIMIT_NAME_BYTES));
     TRY(check_text(context, "imported.source", body.source, 1, LIMIT_TITLE_BYTES));
     if (body.sha256.size != POLL_SHA256_BYTES) {
         return refuse(context, REFUSAL_IMPORTED_SHA256_SIZE, .got = body.sha256.size);

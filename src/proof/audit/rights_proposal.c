@@ -331,6 +331,9 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
     if (audit_action_is(action, "poll.open")) {
         return open_poll(action);
     }
+    if (value_get(action->body, "imported") != NULL && !audit_action_by_chair(action)) {
+        return audit_action_wrong(action, "only a chair could import a proposal");
+    }
     if (audit_action_is(action, "proposal.submit")) {
         return submit(action);
     }

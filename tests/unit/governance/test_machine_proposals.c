@@ -279,6 +279,47 @@ static void transfers_are_new_in_version_4(void **state)
                     "{'id': 'a', 'to': 'bob'}");
 }
 
+#define IMPORTED_PROPOSAL                       \
+    "{'id': 'a', 'title': 'T', 'body': 'one', " \
+    "'imported': {'author': 'Old Owl', 'date': '2020-02-29'}}"
+#define IMPORTED_POLL                                                            \
+    "{'id': 'm', 'title': 'M', 'open_for_ms': 1000, "                            \
+    "'questions': [{'id': 'q', 'proposal': 'a', 'policy': 'simple-majority'}], " \
+    "'imported': {'source': 'minutes', 'sha256': '" SHA_ONE "', 'date': '2020-03-01'}}"
+
+static void origins_are_new_in_version_7(void **state)
+{
+    (void)state;
+    machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 6}");
+    machine_refused(&fixture, "bad_request", "chair", "proposal.submit", IMPORTED_PROPOSAL);
+    submit_one("a");
+    machine_refused(&fixture, "bad_request", "chair", "proposal.revise", IMPORTED_PROPOSAL);
+    machine_refused(&fixture, "bad_request", "chair", "poll.open", IMPORTED_POLL);
+}
+
+static void an_origin_belongs_to_the_revision_that_a_chair_imported(void **state)
+{
+    (void)state;
+    machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 7}");
+    machine_refused(&fixture, "not_chair", "ann", "proposal.submit", IMPORTED_PROPOSAL);
+    machine_ok(&fixture, "chair", "proposal.submit", IMPORTED_PROPOSAL);
+    machine_ok(&fixture, "chair", "poll.open", IMPORTED_POLL);
+    machine_ok(&fixture, "chair", "poll.cancel", "{'id': 'm', 'reason': 'A test'}");
+    machine_ok(&fixture, "chair", "proposal.transfer", "{'id': 'a', 'to': 'ann'}");
+    machine_refused(&fixture, "not_chair", "ann", "proposal.revise", IMPORTED_PROPOSAL);
+    machine_ok(&fixture, "ann", "proposal.revise", "{'id': 'a', 'title': 'Other'}");
+    json_t *answer = machine_ask(&fixture, "proposal.get", "{'id': 'a'}");
+    assert_null(json_object_get(answer, "imported"));
+    json_decref(answer);
+    answer = machine_ask(&fixture, "proposal.get", "{'id': 'a', 'revision': 1}");
+    machine_expect_at(answer, "imported", "{'author': 'Old Owl', 'date': '2020-02-29'}");
+    json_decref(answer);
+    answer = machine_ask(&fixture, "decision.get", "{'poll': 'm', 'question': 'q'}");
+    machine_expect_at(answer, "imported",
+                      "{'source': 'minutes', 'date': '2020-03-01', 'author': 'Old Owl'}");
+    json_decref(answer);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -293,6 +334,10 @@ int main(void)
                                         close_fixture),
         cmocka_unit_test_setup_teardown(transfers_are_new_in_version_4, open_fixture,
                                         close_fixture),
+        cmocka_unit_test_setup_teardown(origins_are_new_in_version_7, open_version_4,
+                                        close_fixture),
+        cmocka_unit_test_setup_teardown(an_origin_belongs_to_the_revision_that_a_chair_imported,
+                                        open_version_4, close_fixture),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

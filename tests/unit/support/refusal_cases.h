@@ -592,6 +592,7 @@ static const struct {
     {REFUSAL_STRAW_OF_OTHER, "not_chair", "straw_of_other", "{'member':'ann','poll':'tea'}"},
     {REFUSAL_POLL_BINDING, "not_chair", "poll_binding", "{'poll':'tea'}"},
     {REFUSAL_POLL_IMPORT_BOUND, "not_chair", "poll_import_bound", "{}"},
+    {REFUSAL_PROPOSAL_IMPORT, "not_chair", "proposal_import", "{}"},
     {REFUSAL_ROLL_LAPSED, "wrong_stage", "roll_lapsed", "{'group':'council'}"},
     {REFUSAL_ROLL_GROUP_CANNOT_VOTE, "bad_value", "roll_group_cannot_vote", "{'group':'council'}"},
     {REFUSAL_ROLL_RECUSED_FEW, "bad_value", "roll_recused_few", "{'least':3}"},

@@ -2,12 +2,12 @@
 #include "common/schema/answers/rows.h"
 
 /* clang-format off */
-#define IMPORTED OBJECT(F("source", TEXT, ""), F("sha256", BYTES(32), ""))
+#define IMPORTED OBJECT(F("source", TEXT, ""), F("sha256", BYTES(32), ""), MAY("date", TEXT, ""))
 
 const struct shape shapes_of_polls[] = {
     BODY("poll.open",
         F("questions", LIST(NAMED("question")), ""),
-        MAY("imported", IMPORTED, ""),
+        MAY("imported", IMPORTED, "`date` is the day of the vote, and needs version 7"),
         MAY("delegation", OBJECT(MAY("steps", NUMBER, ""), MAY("quorum", FLAG, "")),
             "As [delegation_rule](#delegation_rule-shape)"),
         MAY("second", OBJECT(F("for_ms", NUMBER, "How long the second round is open")), "")),
@@ -151,6 +151,10 @@ const struct shape shapes_of_polls[] = {
         F("tally", NAMED("tally"), ""),
         F("index", NUMBER, ""),
         F("time", TIME, ""),
+        MAY("imported", OBJECT(F("source", TEXT, ""), MAY("date", TEXT, ""),
+                               MAY("author", TEXT, "")),
+            "From minutes imported under version 7: the day of the vote and the proposal's author, "
+            "as the importer states them"),
         F("reason", TEXT, "Why the poll was cancelled, or empty"),
         F("closed_early", NULLABLE(NAMED("closed_early")), ""),
         F("delegation", NULLABLE(NAMED("delegations")), ""),

@@ -12,6 +12,7 @@
 #include "governance/poll/poll_note.h"
 #include "governance/poll/roll_change.h"
 #include "governance/poll/roll_groups.h"
+#include "governance/proposal/proposal.h"
 #include "governance/proposal/standing.h"
 #include "governance/query/poll/query_contest.h"
 #include "governance/query/poll/query_hidden.h"
@@ -110,6 +111,38 @@ static enum conclave_code write_binding(const struct query *query, struct buffer
     return code == CONCLAVE_OK ? query_write_recused(query, buffer, poll) : code;
 }
 
+/* Writes the pair `imported`, with the author of the revision that was voted on. Exports and
+ * backups have the decisions, and the auditor compares them with its replay. So a decision without
+ * the data of state machine version 7 must not get the pair. */
+static enum conclave_code write_imported(const struct query *query, struct buffer *buffer,
+                                         const struct poll *poll,
+                                         const struct poll_question *question)
+{
+    struct proposal proposal;
+    struct proposal_revision revision = {0};
+    if (question->proposal.size > 0) {
+        TRY(proposal_load(query->transaction, question->proposal, &proposal));
+        TRY(proposal_revision_load(query->transaction, proposal.number, question->proposal_revision,
+                                   &revision));
+    }
+    struct poll_note date;
+    TRY(poll_note_load(query->transaction, poll->number, NOTE_DATE, 0, &date));
+    if (date.text.size == 0 && !revision.origin.is_imported) {
+        return CONCLAVE_OK;
+    }
+    codec_write_text(buffer, "imported");
+    struct codec_map map = codec_map_begin(buffer);
+    pair_string(buffer, "source", poll->imported_source);
+    if (date.text.size > 0) {
+        pair_string(buffer, "date", date.text);
+    }
+    if (revision.origin.author.size > 0) {
+        pair_string(buffer, "author", revision.origin.author);
+    }
+    codec_map_end(map);
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code write_pairs(const struct query *query, struct buffer *buffer,
                                       const struct decision *decision, const struct poll *poll)
 {
@@ -135,6 +168,9 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     pair_string(buffer, "reason", poll->reason);
     query_write_early(buffer, poll);
     TRY(code);
+    if (poll->imported) {
+        TRY(write_imported(query, buffer, poll, question));
+    }
     TRY(query_write_delegation(query, buffer, poll));
     struct poll_question subject;
     bool is_chosen;

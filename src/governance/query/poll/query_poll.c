@@ -102,8 +102,13 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     labels_write(buffer, &poll->electorate);
     codec_write_text(buffer, "imported");
     if (poll->imported) {
+        struct poll_note date;
+        TRY(poll_note_load(query->transaction, poll->number, NOTE_DATE, 0, &date));
         struct codec_map inner = codec_map_begin(buffer);
         pair_string(buffer, "source", poll->imported_source);
+        if (date.text.size > 0) {
+            pair_string(buffer, "date", date.text);
+        }
         pair_bytes(buffer, "sha256", slice_of(poll->imported_sha256, POLL_SHA256_BYTES));
         codec_map_end(inner);
     } else {

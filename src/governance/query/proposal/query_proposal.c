@@ -24,6 +24,19 @@ static enum conclave_code load_revision(const struct query *query, const struct 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+static void write_origin(struct buffer *buffer, const struct proposal_origin *origin)
+{
+    codec_write_text(buffer, "imported");
+    struct codec_map map = codec_map_begin(buffer);
+    if (origin->author.size > 0) {
+        pair_string(buffer, "author", origin->author);
+    }
+    if (origin->date.size > 0) {
+        pair_string(buffer, "date", origin->date);
+    }
+    codec_map_end(map);
+}
+
 static enum conclave_code write_pairs(const struct query *query, struct reviewers_known *known,
                                       struct buffer *buffer, const struct proposal *proposal)
 {
@@ -47,6 +60,9 @@ static enum conclave_code write_pairs(const struct query *query, struct reviewer
     pair_u64(buffer, "index", proposal->index);
     pair_u64(buffer, "time", proposal->time_ms);
     pair_u64(buffer, "revised", revision.time_ms);
+    if (revision.origin.is_imported) {
+        write_origin(buffer, &revision.origin);
+    }
     pair_string_or_nil(buffer, "poll", proposal->poll);
     codec_write_text(buffer, "effects");
     effects_write(buffer, effects);

@@ -29,14 +29,35 @@ struct proposal_body {
     struct slice member;            /* from STATE_VERSION_5 on */
     struct slice main;              /* from STATE_VERSION_5 on */
     uint64_t main_revision;         /* from STATE_VERSION_5 on */
+    const msgpack_object *imported; /* from STATE_VERSION_7 on */
+    struct proposal_origin origin;  /* the contents of `imported` */
 };
 
-/* Decodes a body by the fields of the current state machine version. The last `since_5` fields are
- * new in version 5, and the `since_4` fields before them in version 4. */
+static enum conclave_code read_origin(struct machine_context *context,
+                                      const struct command *command, struct proposal_body *body)
+{
+    static const struct codec_field fields[] = {
+        {"author", CODEC_STRING, false, offsetof(struct proposal_origin, author), 0, 0},
+        {"date", CODEC_STRING, false, offsetof(struct proposal_origin, date), 0, 0},
+    };
+    if (has_constitution(context) || (command->author_roles & ROLES_CHAIRS) == 0) {
+        return refuse(context, REFUSAL_PROPOSAL_IMPORT);
+    }
+    body->origin = (struct proposal_origin){true, slice_of("", 0), slice_of("", 0)};
+    TRY(codec_decode_map(body->imported, fields, sizeof fields / sizeof fields[0], true,
+                         &body->origin, &context->error));
+    TRY(check_text(context, "imported.author", body->origin.author, 0, LIMIT_NAME_BYTES));
+    return check_text(context, "imported.date", body->origin.date, 0, LIMIT_NAME_BYTES);
+}
+
+/* Decodes a body by the fields of the current state machine version. The last field is new in
+ * version 7, the `since_5` fields before it in version 5, and the `since_4` fields before them in
+ * version 4. */
 static enum conclave_code decode(struct machine_context *context, const struct command *command,
                                  const struct codec_field *fields, size_t count, size_t since_4,
                                  size_t since_5, struct proposal_body *body)
 {
+    count -= context->head.state_version < STATE_VERSION_7 ? 1 : 0;
     count -= context->head.state_version < STATE_VERSION_5 ? since_5 : 0;
     count -= context->head.state_version < STATE_VERSION_4 ? since_4 : 0;
     TRY(codec_decode_map(command->envelope->body, fields, count, true, body, &context->error));
@@ -48,7 +69,7 @@ static enum conclave_code decode(struct machine_context *context, const struct c
                                                         : "main_revision";
         return refuse(context, REFUSAL_EFFECTS_NEED_CONSTITUTION, .field = slice_of_text(field));
     }
-    return CONCLAVE_OK;
+    return body->imported == NULL ? CONCLAVE_OK : read_origin(context, command, body);
 }
 
 static enum conclave_code check_replaces(struct machine_context *context,
@@ -99,6 +120,7 @@ static enum conclave_code write_revision(struct machine_context *context,
         revision->body_position = context->position;
     }
     revision->author = command->envelope->author;
+    revision->origin = body->origin;
     TRY(proposal_save_newest(context, replaces, placement, proposal, revision));
     return placement->is_heavy ? daily_count(context, command, DAILY_AMENDMENTS, 1) : CONCLAVE_OK;
 }
@@ -170,6 +192,7 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         {"main", CODEC_STRING, false, offsetof(struct proposal_body, main), 0, 0},
         {"main_revision", CODEC_U64, false, offsetof(struct proposal_body, main_revision), 1,
          LIMIT_REVISIONS},
+        {"imported", CODEC_MAP, false, offsetof(struct proposal_body, imported), 0, 0},
     };
     struct proposal_body body = {0};
     TRY(decode(context, command, fields, sizeof fields / sizeof fields[0], 2, 4, &body));
@@ -294,6 +317,7 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
         {"member", CODEC_STRING, false, offsetof(struct proposal_body, member), 0, 0},
         {"main_revision", CODEC_U64, false, offsetof(struct proposal_body, main_revision), 1,
          LIMIT_REVISIONS},
+        {"imported", CODEC_MAP, false, offsetof(struct proposal_body, imported), 0, 0},
     };
     struct proposal_body body = {0};
     TRY(decode(context, command, fields, sizeof fields / sizeof fields[0], 1, 3, &body));

@@ -1793,6 +1793,12 @@ export type DecisionGetAnswer = {
   tally: Tally;
   index: Integer;
   time: Time;
+  /** From minutes imported under version 7: the day of the vote and the proposal's author, as the importer states them */
+  imported?: {
+    source: string;
+    date?: string;
+    author?: string;
+  };
   /** Why the poll was cancelled, or empty */
   reason: string;
   closed_early: ClosedEarly | null;
@@ -2020,6 +2026,8 @@ export type ProposalGetAnswer = {
   index: Integer;
   time: Time;
   revised: Time;
+  /** If a chair has imported this revision */
+  imported?: Origin;
   /** An amendment has written the text, and has left the title */
   amended?: boolean;
   /** The applicant, or the member whom its fixed effects concern */
@@ -4468,6 +4476,7 @@ export type PollOpenBody = {
   imported?: {
     source: string;
     sha256: Bytes;
+    date?: string;
   };
   /** The category, for delegations */
   category?: string;
@@ -4663,6 +4672,14 @@ export type EffectInput = {
   };
 };
 
+/** What the importer says about a text. The log does not prove it. */
+export type OriginInput = {
+  /** Who wrote it: a name, not a member's id */
+  author?: string;
+  /** When it was written, such as `2025-09-07` */
+  date?: string;
+};
+
 /** Revise a proposal */
 export type ProposalReviseBody = {
   /** The proposal */
@@ -4681,6 +4698,8 @@ export type ProposalReviseBody = {
   member?: string;
   /** The main proposal's revision that you have read */
   main_revision?: number;
+  /** From a chair, before a constitution: the text was written elsewhere (version 7) */
+  imported?: OriginInput;
 };
 
 /** Ask a member to own your proposal jointly */
@@ -4713,6 +4732,8 @@ export type ProposalSubmitBody = {
   main?: string;
   /** The main proposal's revision that you have read */
   main_revision?: number;
+  /** From a chair, before a constitution: the text was written elsewhere (version 7) */
+  imported?: OriginInput;
 };
 
 /** Give a proposal to another author */
@@ -7666,6 +7687,7 @@ export type PollOpenQuoted = {
   imported?: {
     source: string;
     sha256: Hex;
+    date?: string;
   };
   /** The category, for delegations */
   category?: string;
@@ -8521,6 +8543,12 @@ export type Decision = {
   tally: Tally;
   index: Integer;
   time: Time;
+  /** From minutes imported under version 7: the day of the vote and the proposal's author, as the importer states them */
+  imported?: {
+    source: string;
+    date?: string;
+    author?: string;
+  };
   /** Why the poll was cancelled, or empty */
   reason: string;
   closed_early: ClosedEarly | null;
@@ -8673,6 +8701,7 @@ export type Poll = {
   imported: {
     source: string;
     sha256: Hex;
+    date?: string;
   } | null;
   category: string | null;
   /** Its version when the poll opened */
@@ -8743,6 +8772,7 @@ export type PollSummary = {
   imported: {
     source: string;
     sha256: Hex;
+    date?: string;
   } | null;
   category: string | null;
   /** Its version when the poll opened */
@@ -8836,6 +8866,14 @@ export type TrusteeWork = {
   /** Only while the phase is `opening` */
   closed_by: 'deadline' | 'chair' | null;
   closes_at: Time;
+};
+
+/** What the importer says about a text. The log does not prove it. */
+export type Origin = {
+  /** Who wrote it: a name, not a member's id */
+  author?: string;
+  /** When it was written, such as `2025-09-07` */
+  date?: string;
 };
 
 export type Standing = {
@@ -9061,6 +9099,8 @@ export type Proposal = {
   index: Integer;
   time: Time;
   revised: Time;
+  /** If a chair has imported this revision */
+  imported?: Origin;
   /** An amendment has written the text, and has left the title */
   amended?: boolean;
   /** The applicant, or the member whom its fixed effects concern */

@@ -751,7 +751,8 @@ Question = TypedDict("Question", {"id": str, "proposal": NotRequired[str],
     "title": NotRequired[str], "policy": str, "supersedes": NotRequired[str],
     "options": NotRequired[list[Question_Options]], "winners": NotRequired[Integer],
     "none": NotRequired[str], "order": NotRequired[Literal["shuffled", "fixed"]]})
-PollOpenQuoted_Imported = TypedDict("PollOpenQuoted_Imported", {"source": str, "sha256": Hex})
+PollOpenQuoted_Imported = TypedDict("PollOpenQuoted_Imported", {"source": str, "sha256": Hex,
+    "date": NotRequired[str]})
 PollOpenQuoted_Second = TypedDict("PollOpenQuoted_Second", {"for_ms": Integer})
 PollOpenQuoted = TypedDict("PollOpenQuoted", {"id": str, "title": str, "questions": list[Question],
     "closes_at": NotRequired[Time], "open_for_ms": NotRequired[Integer],
@@ -973,6 +974,8 @@ Tally = TypedDict("Tally", {"question": str, "title": str, "proposal": Optional[
     "seats": NotRequired[Integer], "none": NotRequired[Optional[str]],
     "order": NotRequired[Literal["shuffled", "fixed"]], "result": NotRequired[Count],
     "tiebreaks": NotRequired[list[Tie]], "words": NotRequired[TallyWords]})
+DecisionGetAnswer_Imported = TypedDict("DecisionGetAnswer_Imported", {"source": str,
+    "date": NotRequired[str], "author": NotRequired[str]})
 ClosedEarly = TypedDict("ClosedEarly", {"by": str, "before_end": Integer})
 Delegations_Lost = TypedDict("Delegations_Lost", {"no_ballot": Integer, "not_on_roll": Integer,
     "circle": Integer, "too_far": Integer, "revoked": Integer})
@@ -997,18 +1000,19 @@ DecisionGetAnswer_RollGroups = TypedDict("DecisionGetAnswer_RollGroups", {"group
     "heads": Integer, "weight": Integer})
 DecisionGetAnswer = TypedDict("DecisionGetAnswer", {"applied": Integer, "poll": str,
     "question": str, "id": str, "outcome": Outcome, "text": str, "tally": Tally, "index": Integer,
-    "time": Time, "reason": str, "closed_early": Optional[ClosedEarly],
-    "delegation": Optional[Delegations], "superseded_by": Optional[str],
-    "replaced_by": Optional[str], "upheld_by": list[str], "constitution": NotRequired[Integer],
-    "straw": NotRequired[bool], "overruled": NotRequired[bool], "call": NotRequired[Integer],
-    "in_force": NotRequired[bool], "recused": NotRequired[str],
-    "restored": NotRequired[RestoredPoll], "outages": NotRequired[Outages],
-    "roll_changes": list[DecisionGetAnswer_RollChanges], "statement": NotRequired[Statement],
-    "hidden": NotRequired[HiddenDecision], "words": NotRequired[DecisionWords],
-    "earlier_statements": NotRequired[list[Statement]], "enacted_index": NotRequired[Integer],
-    "roll_groups": list[DecisionGetAnswer_RollGroups]})
+    "time": Time, "imported": NotRequired[DecisionGetAnswer_Imported], "reason": str,
+    "closed_early": Optional[ClosedEarly], "delegation": Optional[Delegations],
+    "superseded_by": Optional[str], "replaced_by": Optional[str], "upheld_by": list[str],
+    "constitution": NotRequired[Integer], "straw": NotRequired[bool],
+    "overruled": NotRequired[bool], "call": NotRequired[Integer], "in_force": NotRequired[bool],
+    "recused": NotRequired[str], "restored": NotRequired[RestoredPoll],
+    "outages": NotRequired[Outages], "roll_changes": list[DecisionGetAnswer_RollChanges],
+    "statement": NotRequired[Statement], "hidden": NotRequired[HiddenDecision],
+    "words": NotRequired[DecisionWords], "earlier_statements": NotRequired[list[Statement]],
+    "enacted_index": NotRequired[Integer], "roll_groups": list[DecisionGetAnswer_RollGroups]})
 Decision = TypedDict("Decision", {"poll": str, "question": str, "id": str, "outcome": Outcome,
-    "text": str, "tally": Tally, "index": Integer, "time": Time, "reason": str,
+    "text": str, "tally": Tally, "index": Integer, "time": Time,
+    "imported": NotRequired[DecisionGetAnswer_Imported], "reason": str,
     "closed_early": Optional[ClosedEarly], "delegation": Optional[Delegations],
     "superseded_by": Optional[str], "replaced_by": Optional[str], "upheld_by": list[str],
     "constitution": NotRequired[Integer], "straw": NotRequired[bool],
@@ -1104,6 +1108,7 @@ TrusteeWork = TypedDict("TrusteeWork", {"poll": str, "mode": Literal["sealed", "
     "closed_by": Optional[Literal["deadline", "chair"]], "closes_at": Time})
 TrusteeWorkAnswer = TypedDict("TrusteeWorkAnswer", {"items": list[TrusteeWork], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
+Origin = TypedDict("Origin", {"author": NotRequired[str], "date": NotRequired[str]})
 Standing = TypedDict("Standing", {"state": Literal["in_force", "superseded"], "decision": str,
     "enacted": NotRequired[Time], "enacted_index": NotRequired[Integer], "since": NotRequired[Time],
     "superseded_by": Optional[str], "upheld_by": Optional[str], "upheld": Integer})
@@ -1150,18 +1155,18 @@ ProposalGetAnswer = TypedDict("ProposalGetAnswer", {"applied": Integer, "id": st
     "number": Integer, "title": str, "category": str, "author": str, "co_owner": NotRequired[str],
     "offered_to": NotRequired[str], "stage": Literal["submitted", "voting", "accepted", "rejected",
     "revision", "withdrawn"], "revision": Integer, "sha256": Hex, "index": Integer, "time": Time,
-    "revised": Time, "amended": NotRequired[bool], "about": NotRequired[str], "poll": Optional[str],
-    "effects": list[Effect], "member": Optional[str], "replaces": list[str],
-    "standing": Optional[Standing], "election": Optional[Election],
-    "attachment": Optional[Attachment], "debate": Optional[Debate], "track": str,
-    "step": Optional[Step], "constitution": Optional[Integer], "words": NotRequired[ProposalWords],
-    "body": Optional[str], "history": list[Revision]})
+    "revised": Time, "imported": NotRequired[Origin], "amended": NotRequired[bool],
+    "about": NotRequired[str], "poll": Optional[str], "effects": list[Effect],
+    "member": Optional[str], "replaces": list[str], "standing": Optional[Standing],
+    "election": Optional[Election], "attachment": Optional[Attachment], "debate": Optional[Debate],
+    "track": str, "step": Optional[Step], "constitution": Optional[Integer],
+    "words": NotRequired[ProposalWords], "body": Optional[str], "history": list[Revision]})
 Proposal = TypedDict("Proposal", {"id": str, "number": Integer, "title": str, "category": str,
     "author": str, "co_owner": NotRequired[str], "offered_to": NotRequired[str],
     "stage": Literal["submitted", "voting", "accepted", "rejected", "revision", "withdrawn"],
     "revision": Integer, "sha256": Hex, "index": Integer, "time": Time, "revised": Time,
-    "amended": NotRequired[bool], "about": NotRequired[str], "poll": Optional[str],
-    "effects": list[Effect], "member": Optional[str], "replaces": list[str],
+    "imported": NotRequired[Origin], "amended": NotRequired[bool], "about": NotRequired[str],
+    "poll": Optional[str], "effects": list[Effect], "member": Optional[str], "replaces": list[str],
     "standing": Optional[Standing], "election": Optional[Election],
     "attachment": Optional[Attachment], "debate": Optional[Debate], "track": str,
     "step": Optional[Step], "constitution": Optional[Integer], "words": NotRequired[ProposalWords]})
@@ -1732,7 +1737,8 @@ QuestionInput = TypedDict("QuestionInput", {"id": str, "proposal": NotRequired[s
     "title": NotRequired[str], "policy": str, "supersedes": NotRequired[str],
     "options": NotRequired[list[Question_Options]], "winners": NotRequired[int],
     "none": NotRequired[str], "order": NotRequired[Literal["shuffled", "fixed"]]})
-PollOpenBody_Imported = TypedDict("PollOpenBody_Imported", {"source": str, "sha256": bytes})
+PollOpenBody_Imported = TypedDict("PollOpenBody_Imported", {"source": str, "sha256": bytes,
+    "date": NotRequired[str]})
 PollOpenBody_Second = TypedDict("PollOpenBody_Second", {"for_ms": int})
 PollOpenBody = TypedDict("PollOpenBody", {"id": str, "title": str, "questions": list[QuestionInput],
     "closes_at": NotRequired[int], "open_for_ms": NotRequired[int],
@@ -1783,16 +1789,18 @@ EffectInput = TypedDict("EffectInput", {"cluster.archive": NotRequired[ClusterAr
     "option.add": NotRequired[FixedEffect_OptionAdd],
     "proposal.amend": NotRequired[FixedEffectInput_ProposalAmend],
     "proposal.move": NotRequired[FixedEffect_ProposalMove]})
+OriginInput = TypedDict("OriginInput", {"author": NotRequired[str], "date": NotRequired[str]})
 ProposalReviseBody = TypedDict("ProposalReviseBody", {"id": str, "title": NotRequired[str],
     "category": NotRequired[str], "body": NotRequired[str], "replaces": NotRequired[list[str]],
     "effects": NotRequired[list[EffectInput]], "member": NotRequired[str],
-    "main_revision": NotRequired[int]})
+    "main_revision": NotRequired[int], "imported": NotRequired[OriginInput]})
 ProposalReviseResult = TypedDict("ProposalReviseResult", {"revision": Integer, "sha256": Hex})
 ProposalShareBody = TypedDict("ProposalShareBody", {"id": str, "to": str})
 ProposalSubmitBody = TypedDict("ProposalSubmitBody", {"id": str, "title": str,
     "category": NotRequired[str], "body": str, "replaces": NotRequired[list[str]],
     "track": NotRequired[str], "effects": NotRequired[list[EffectInput]],
-    "member": NotRequired[str], "main": NotRequired[str], "main_revision": NotRequired[int]})
+    "member": NotRequired[str], "main": NotRequired[str], "main_revision": NotRequired[int],
+    "imported": NotRequired[OriginInput]})
 ProposalSubmitResult = TypedDict("ProposalSubmitResult", {"revision": Integer, "sha256": Hex})
 ProposalTransferBody = TypedDict("ProposalTransferBody", {"id": str, "to": str})
 ProposalWithdrawBody = TypedDict("ProposalWithdrawBody", {"id": str, "reason": NotRequired[str]})
