@@ -154,6 +154,31 @@ const char *account_title(const struct account *account)
     return words_note(tally.scope, title, account_notes(account));
 }
 
+const char *account_origin(struct answer record)
+{
+    struct scope *scope = record.scope;
+    struct answer origin = answer_at(record, "imported");
+    struct answer details = words_list(scope);
+    if (!answer_has(origin, "")) {
+        return "";
+    }
+    if (answer_has(origin, "date")) {
+        words_add(details, words_say(scope,
+                                     answer_has(origin, "source") ? "decided.imported.decided"
+                                                                  : "decided.imported.written",
+                                     "date", answer_text(origin, "date")));
+    }
+    if (answer_has(origin, "author")) {
+        words_add(details, words_say(scope, "decided.imported.author", "author",
+                                     answer_text(origin, "author")));
+    }
+    if (answer_count(details, "") == 0) {
+        return words_say(scope, "decided.imported.unknown");
+    }
+    return words_say(scope, "decided.imported.claim", "details",
+                     words_list_join(details, words_comma()));
+}
+
 /* --- The outcome --- */
 
 struct answer account_chosen(const struct account *account)
@@ -368,6 +393,11 @@ struct answer account_lines(const struct account *account)
         words_add_all(lines, words_stages(account->question));
     }
     words_add(lines, account_force(account));
+    bool has_origin = answer_has(account->poll, "imported.date") ||
+                      answer_has(account->poll, "imported.author");
+    if (has_origin && account->question.names != WORDS_IDS) {
+        words_add(lines, account_origin(account->poll));
+    }
     return lines;
 }
 

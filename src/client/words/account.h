@@ -49,6 +49,10 @@ const char *account_notes(const struct account *account);
 /* Returns the title of the question with these notes. */
 const char *account_title(const struct account *account);
 
+/* Says who wrote an imported proposal and when, or when an imported poll or decision was decided,
+ * as the importer's claim. Returns "" for others. The names are a member's text. */
+const char *account_origin(struct answer record);
+
 /* --- The result of a poll that has ended --- */
 
 /* Returns the result in a few words: "adopted, 31 to 8", "chosen: Ada and Bob". */

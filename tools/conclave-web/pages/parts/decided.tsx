@@ -12,7 +12,7 @@ import {
 import { averageOf, isAdopted } from '../lib/tally.ts';
 import { fullTime, longDate } from '../lib/time.tsx';
 import { Icon } from './icon.tsx';
-import { TallyNotes } from './notes.tsx';
+import { Imported, TallyNotes } from './notes.tsx';
 import { Face, Name } from './person.tsx';
 import { Quoting } from './quoting.tsx';
 import { VoteKey, VoteSeats } from './seats.tsx';
@@ -72,20 +72,26 @@ function summaryOf(tally: Api.Tally) {
     : tally.words?.reason;
 }
 
+type Props = { tally: Api.Tally; time: string; title: string; decision?: Api.Decision };
+
 /** `title` is the heading. The question stands below it if it differs. */
-export function Decided({ tally, time, title }: { tally: Api.Tally; time: string; title: string }) {
+export function Decided({ tally, time, title, decision }: Props) {
   const { outcome } = tally.verdict;
   const summary = summaryOf(tally);
+  const date = longDate(Number(time));
   return (
     <header class={isAdopted(tally) ? 'decided deep' : 'decided undecided'}>
       <p class="eyebrow">
         {isAdopted(tally) && <Icon name="check" />}
-        {outcomeWords(tally, longDate(Number(time)))}
+        {decision?.imported
+          ? `${tally.words?.outcome ?? ''} · ${t('Imported on {date}', { date })}`
+          : outcomeWords(tally, date)}
       </p>
       <h1 tabindex={-1} dir="auto">
         {title}
       </h1>
       <TallyNotes tally={tally} />
+      {decision && <Imported of={decision} />}
       {tally.title !== title && (
         <p class="question" dir="auto">
           {tally.title}

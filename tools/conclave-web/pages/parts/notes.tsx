@@ -28,6 +28,26 @@ export function Notes({ of }: { of: Api.Matter }) {
   );
 }
 
+/** Shows the date and the author that the importer of a proposal or a decision has stated. */
+export function Imported({ of }: { of: Api.Proposal | Api.Decision }) {
+  if (!of.imported) return null;
+  const date = of.imported.date && <bdi>{of.imported.date}</bdi>;
+  const name = of.imported.author && <bdi>{of.imported.author}</bdi>;
+  return (
+    <>
+      {date && (
+        <small class="notes">
+          {'outcome' in of
+            ? tx('Imported as decided on {date}', { date })
+            : tx('Imported as written on {date}', { date })}
+        </small>
+      )}
+      {name && <small class="notes">{tx('Imported as written by {name}', { name })}</small>}
+      {!date && !name && <small class="notes">{t('Imported without a date or an author')}</small>}
+    </>
+  );
+}
+
 /** Names the motion that an open subject such as "poll/ID" would amend. Rows share a request. */
 export function WouldAmend({ on }: { on: string }) {
   const attachment = useFields(

@@ -139,7 +139,7 @@ function Minutes({ decision, poll }: Props) {
   useCloseProofs([decision]);
   return (
     <>
-      <Decided tally={tally} time={time} title={tally.title} />
+      <Decided tally={tally} time={time} title={tally.title} decision={decision} />
       {words?.kind && <p class="note warn">{words.kind}</p>}
       <PollRestored poll={poll.id} words={words} />
       <div class="beside">

@@ -13,7 +13,7 @@ import { isInForce, isSubsidiary, isUnenacted } from '../lib/tally.ts';
 import { longDate } from '../lib/time.tsx';
 import { tallyTone } from '../lib/tone.ts';
 import { Glyph } from '../parts/icon.tsx';
-import { NOTED, Notes, TallyNotes } from '../parts/notes.tsx';
+import { Imported, NOTED, Notes, TallyNotes } from '../parts/notes.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
 import { Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
 import { Quoting } from '../parts/quoting.tsx';
@@ -75,6 +75,7 @@ function Decision({ decision }: { decision: Api.Decision }) {
       end={end}
     >
       <TallyNotes tally={tally} />
+      <Imported of={decision} />
       {hasPassed && !decision.straw ? outcomeOf(decision) : <Quoting text={words?.reason} />} ·{' '}
       {date}
     </Item>

@@ -21,7 +21,7 @@ import { Managing } from '../parts/managing.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { News } from '../parts/news.tsx';
 import { NextAction } from '../parts/next_action.tsx';
-import { Notes } from '../parts/notes.tsx';
+import { Imported, Notes } from '../parts/notes.tsx';
 import { Badge, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { Face, Name } from '../parts/person.tsx';
 import { ProposalStatus } from '../parts/proposal_status.tsx';
@@ -237,6 +237,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
           {proposal.title}
         </h1>
         {!proposal.attachment && <Notes of={proposal} />}
+        <Imported of={proposal} />
         {proposal.election ? (
           <p>{proposal.words?.election}</p>
         ) : (

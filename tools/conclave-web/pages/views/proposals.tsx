@@ -11,7 +11,7 @@ import { saveTable } from '../lib/save.ts';
 import { awaitsPoll, nameWords, phaseOf, phases, stageOf } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
 import { Glyph } from '../parts/icon.tsx';
-import { Notes } from '../parts/notes.tsx';
+import { Imported, Notes } from '../parts/notes.tsx';
 import { Action, Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
 import { Face, Name } from '../parts/person.tsx';
 import { StartVote } from '../parts/proposal_status.tsx';
@@ -97,6 +97,7 @@ function Row({
       end={end}
     >
       {!proposal.attachment && <Notes of={proposal} />}
+      <Imported of={proposal} />
       {author ? (
         tx('{name}, {time}', { name: <Name id={author} />, time: <Time at={time} /> })
       ) : (

@@ -115,3 +115,11 @@ void standing_print(const struct output *output, struct answer proposal)
         output_field(output, id_index == 0 ? "replaces" : "", answer_text(id, ""));
     }
 }
+
+const char *standing_origin(struct answer item, void *context)
+{
+    (void)context;
+    const char *origin = scope_join(item.scope, " ", answer_text(item, "imported.date"),
+                                    answer_text(item, "imported.author"));
+    return origin[0] == '\0' && answer_has(item, "imported") ? "yes" : origin;
+}

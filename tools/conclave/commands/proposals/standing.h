@@ -16,6 +16,9 @@ enum output_style standing_style(struct answer proposal);
 const char *standing_of_decision(struct answer decision);
 enum output_style standing_decision_style(struct answer decision);
 
+/* Returns the cell of a proposal or a decision in the column IMPORTED: its own date and author. */
+const char *standing_origin(struct answer item, void *context);
+
 /* Prints the fields of `proposal show` about the stage, and about the proposals that this one
  * replaces. */
 void standing_print(const struct output *output, struct answer proposal);

@@ -38,6 +38,7 @@ static const struct listing_column columns[] = {
     {"ARITHMETIC", OUTPUT_WRAP | OUTPUT_SPARE, .template = "{text}"},
     {"TITLE", OUTPUT_SHRINK, .text = title_of},
     {"TIME", OUTPUT_LEFT, .template = "{time:time}"},
+    {"IMPORTED", OUTPUT_SHRINK | OUTPUT_RARE, .text = standing_origin},
     {0},
 };
 
@@ -205,6 +206,7 @@ static int print_decision(struct cli *cli, struct answer decision)
         scope_join(decision.scope, "; ", words_hidden_kind(decision), words_poll_kind(decision)));
     output_field(output, "arithmetic", answer_text(decision, "text"));
     output_field(output, "decided", answer_format(decision, "{time:time} (log {index})"));
+    output_field(output, "imported", account_origin(decision));
     output_field(output, "constitution", answer_format(decision, "[version {constitution}]"));
     output_field(output, "in force", words_force(decision));
     if (answer_has(decision, "constitution") && account_since_ms(&account) != 0) {

@@ -114,6 +114,14 @@ static bool emit_deciders(yaml_emitter_t *emitter, const struct decision_documen
     return ok && yaml_sequence_end_event_initialize(&event) && yaml_emitter_emit(emitter, &event);
 }
 
+/* Writes a claim of the importer, if the record has it. */
+static bool emit_imported(yaml_emitter_t *emitter, const char *name, struct answer value)
+{
+    return value.json == NULL ||
+           (emit_scalar(emitter, name, YAML_ANY_SCALAR_STYLE) &&
+            emit_scalar(emitter, answer_text(value, ""), YAML_DOUBLE_QUOTED_SCALAR_STYLE));
+}
+
 static bool emit_front_matter(yaml_emitter_t *emitter, const struct decision_document *record)
 {
     yaml_event_t event;
@@ -126,6 +134,9 @@ static bool emit_front_matter(yaml_emitter_t *emitter, const struct decision_doc
            emit_pair(emitter, "decision", answer_text(record->decision, "id")) &&
            emit_pair(emitter, "status", status_of(record->decision)) &&
            emit_pair(emitter, "date", day_of(answer_at(record->decision, "time"))) &&
+           emit_imported(emitter, "imported-date", answer_at(record->decision, "imported.date")) &&
+           emit_imported(emitter, "imported-author",
+                         answer_at(record->decision, "imported.author")) &&
            emit_deciders(emitter, record) && yaml_mapping_end_event_initialize(&event) &&
            yaml_emitter_emit(emitter, &event) && yaml_document_end_event_initialize(&event, 1) &&
            yaml_emitter_emit(emitter, &event) && yaml_stream_end_event_initialize(&event) &&
@@ -167,6 +178,10 @@ static void add_context(cmark_node *document, const struct decision_document *re
     block_code(
         line,
         answer_format(tally, "conclave proposal show {proposal} --revision {proposal_revision}"));
+    if (answer_has(record->proposal, "imported")) {
+        block_line(block_add(document, CMARK_NODE_PARAGRAPH), "The proposal was imported (%s).",
+                   account_origin(record->proposal));
+    }
 }
 
 static void add_outcome(cmark_node *document, const struct account *account)

@@ -191,6 +191,7 @@ static void print_poll(struct cli *cli, struct answer poll)
     output_field(output, "constitution", answer_format(poll, "[version {constitution}]"));
     output_field(output, "imported", answer_text(poll, "imported.source"));
     output_field(output, "  sha256", answer_text(poll, "imported.sha256"));
+    output_field(output, "  date", answer_text(poll, "imported.date"));
 }
 
 static int run_show(struct cli *cli)

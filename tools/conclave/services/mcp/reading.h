@@ -75,6 +75,9 @@ json_t *reading_todo_item(struct agent *agent, struct answer item, uint64_t inde
  * can return to the list with the same times. */
 void reading_todo_forget_review(struct agent *agent, const char *proposal);
 
+/* Adds `imported` with the date and the author that the importer states, if the record has it. */
+void reading_add_origin(json_t *shown, struct answer record);
+
 /* Adds a piece of a long text as the quote `name`. The piece begins at `offset`. If there is more
  * text, adds `next` with the offset of the next piece as the argument `argument`. */
 void reading_add_piece(struct scope *scope, json_t *shown, const char *name, struct slice whole,

@@ -177,6 +177,7 @@ static json_t *show_decision(struct agent *agent, struct answer decision, uint64
                       words_list_join(words_hidden_decision(decision, WORDS_IDS), "; "));
     quote_texts(shown, decision, "reason", answer_text(decision, "closed_early.by"));
     quote_times(shown, decision, "time");
+    reading_add_origin(shown, decision);
     if (answer_has(decision, "statement")) {
         (void)json_object_set_new(shown, "statement",
                                   quote_text(decision.scope,

@@ -66,6 +66,16 @@ static json_t *show_step(struct answer step)
     return shown;
 }
 
+void reading_add_origin(json_t *shown, struct answer record)
+{
+    if (answer_has(record, "imported")) {
+        json_t *origin = json_object();
+        quote_words(origin, answer_at(record, "imported"), "date");
+        quote_texts(origin, answer_at(record, "imported"), "author", QUOTE_SOMEBODY);
+        (void)json_object_set_new(shown, "imported", origin);
+    }
+}
+
 /* Converts a proposal for the agent, but leaves out its title and text. */
 static json_t *show_facts(struct agent *agent, struct answer proposal)
 {
@@ -73,6 +83,7 @@ static json_t *show_facts(struct agent *agent, struct answer proposal)
     struct answer standing = answer_at(proposal, "standing");
     json_t *shown = json_object();
     quote_words(shown, proposal, "id stage author co_owner offered_to");
+    reading_add_origin(shown, proposal);
     if (step != NULL) {
         (void)json_object_set_new(shown, "step", step);
     }
