@@ -429,6 +429,12 @@ const char *minutes_share(const json_t *value, struct minutes_share *share)
     return NULL;
 }
 
+bool minutes_share_equal(struct minutes_share one, struct minutes_share other)
+{
+    return (uint64_t)one.numerator * other.denominator ==
+           (uint64_t)other.numerator * one.denominator;
+}
+
 bool minutes_share_is_two_thirds(struct minutes_share share)
 {
     /* 66.7 is 667/1000, which differs from 2/3 by less than one unit of its last digit. 66 and 67

@@ -75,6 +75,8 @@ struct minutes_share {
  * refusal as the end of a sentence. */
 const char *minutes_share(const json_t *value, struct minutes_share *share) MUST_USE;
 
+bool minutes_share_equal(struct minutes_share one, struct minutes_share other);
+
 /* Returns whether the share is two thirds, rounded to one or more decimals, such as 66.7. */
 bool minutes_share_is_two_thirds(struct minutes_share share);
 

@@ -31,21 +31,39 @@ bool import_poll_has_hash(struct answer poll, const uint8_t sha256[AUTH_SHA256_B
                      scope_hex(poll.scope, slice_of(sha256, AUTH_SHA256_BYTES)));
 }
 
+int import_check_order(struct cli *cli)
+{
+    struct answer cluster = cli_ask(cli, "cluster.get", .is_fresh = true);
+    if (!answer_has(cluster, "constitution")) {
+        return cli->status;
+    }
+    return cli_error(cli, CONCLAVE_NOT_CHAIR,
+                     "start with a new cluster: import the proposals, then the minutes, and then "
+                     "run `conclave constitution found`",
+                     "the past can be imported only before the constitution is adopted, because "
+                     "nobody may add decisions by hand afterwards");
+}
+
 struct answer import_poll_open(struct cli *cli, const char *id, const char *title,
-                               const json_t *questions, const char *voters, const char *source,
-                               const uint8_t sha256[AUTH_SHA256_BYTES])
+                               const json_t *questions, const char *voters,
+                               const struct import_source *source)
 {
     struct body origin;
     body_init(&origin);
+    body_text(&origin, "description", source->description);
     body_key(&origin, "classes");
     codec_write_array(&origin.pairs, 1);
     codec_write_text(&origin.pairs, voters);
     body_key(&origin, "imported");
     struct codec_map map = codec_map_begin(&origin.pairs);
     codec_write_text(&origin.pairs, "source");
-    codec_write_text(&origin.pairs, source);
+    codec_write_text(&origin.pairs, source->name);
     codec_write_text(&origin.pairs, "sha256");
-    codec_write_bytes(&origin.pairs, slice_of(sha256, AUTH_SHA256_BYTES));
+    codec_write_bytes(&origin.pairs, slice_of(source->sha256, AUTH_SHA256_BYTES));
+    if (source->date != NULL) {
+        codec_write_text(&origin.pairs, "date");
+        codec_write_text(&origin.pairs, source->date);
+    }
     codec_map_end(map);
     /* The import closes the poll itself. The deadline is as late as possible, so that an
      * interrupted import can be run again before the poll closes with only some of its ballots. */

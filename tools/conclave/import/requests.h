@@ -16,10 +16,21 @@ struct answer import_lookup_id(struct cli *cli, const char *method, const char *
  * because it decided nothing. */
 bool import_poll_has_hash(struct answer poll, const uint8_t sha256[AUTH_SHA256_BYTES]);
 
+/* Refuses an import under a constitution, and explains the order. Returns 0, or the exit status. */
+int import_check_order(struct cli *cli) MUST_USE;
+
+/* Where an imported poll comes from. */
+struct import_source {
+    const char *name;
+    const uint8_t *sha256;
+    const char *date;        /* NULL: unknown. Needs state machine version 7 */
+    const char *description; /* NULL: none. Needs state machine version 5 */
+};
+
 /* Submits poll.open for an imported poll whose roll is the class `voters`, as cli_submit does. */
 struct answer import_poll_open(struct cli *cli, const char *id, const char *title,
-                               const json_t *questions, const char *voters, const char *source,
-                               const uint8_t sha256[AUTH_SHA256_BYTES]) MUST_USE;
+                               const json_t *questions, const char *voters,
+                               const struct import_source *source) MUST_USE;
 
 /* Submits a command whose reply is not needed. Returns 0, or the exit status. */
 int import_submit(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;

@@ -2,6 +2,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "client/words/account.h"
 #include "client/words/step.h"
 #include "client/words/election.h"
 #include "shared/session/listing.h"
@@ -41,6 +42,9 @@ static int run_submit(struct cli *cli)
         return cli_usage(cli,
                          "--check and --metadata need a folder or list of proposals: --from PATH");
     }
+    if (args_given(&cli->args, "imported")) {
+        return cli_usage(cli, "--imported needs a file, a folder or a list: --from PATH");
+    }
     if (args_word(&cli->args, 0) == NULL) {
         return cli_usage(cli, "name the proposal, or a folder of proposals with --from PATH");
     }
@@ -73,6 +77,7 @@ static const struct listing_column columns[] = {
     {"TITLE", OUTPUT_SHRINK, .text = listing_title},
     {"CATEGORY", OUTPUT_WRAP | OUTPUT_SPARE, "{category}"},
     {"AUTHOR", OUTPUT_LEFT, "{author}[, {co_owner}]"},
+    {"IMPORTED", OUTPUT_SHRINK | OUTPUT_RARE, .text = standing_origin},
     {"REV", OUTPUT_RIGHT | OUTPUT_SPARE, "{revision}"},
     {"STAGE", OUTPUT_WRAP, .text = stage_cell, .style = standing_style},
     {"POLL", OUTPUT_SPARE, "{poll}"},
@@ -191,6 +196,7 @@ static int run_show(struct cli *cli)
         answer_format(
             answer,
             "{author}[, jointly with {co_owner}][, who asks {offered_to} to own it jointly]"));
+    output_field(output, "imported", account_origin(answer));
     output_field(output, "election", words_election(answer));
     standing_print(output, answer);
     print_step(cli, answer);
@@ -241,6 +247,9 @@ static const struct args_option submit_options[] = {
     {.name = "metadata",
      .argument = "FILE",
      .help = "With --from: a JSON, YAML or CSV file with the ids, titles and categories"},
+    {.name = "imported",
+     .help = "With --from: the proposals are older than the cluster, so keep their authors and "
+             "dates (chair, before a constitution)"},
     {.name = "check",
      .help = "With --from: show what would be submitted, without submitting anything"},
     {.name = "track",
@@ -286,7 +295,7 @@ static const struct command proposal_commands[] = {
      .summary = "Submit a proposal",
      .usage = "(ID --title TEXT (--body TEXT | --file FILE) [--category TEXT] "
               "[--replaces ID]... [--to MAIN] [EFFECTS] | "
-              "--from PATH [--metadata FILE] [--check]) [--track ID]",
+              "--from PATH [--metadata FILE] [--imported] [--check]) [--track ID]",
      .details =
          "With --from, a Markdown file's id, title and category come from the first of "
          "these sources that has them: the metadata (--metadata, or proposals.json in the "

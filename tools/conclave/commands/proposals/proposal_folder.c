@@ -12,6 +12,8 @@
 #include "client/list/saved_text.h"
 #include "shell/frame/warnings.h"
 #include "commands/proposals/proposal_list.h"
+#include "import/minutes/minutes.h"
+#include "import/origin.h"
 
 #define RATIONALE_HEADING "\n\n## Rationale\n\n"
 #define NOTHING_DONE      "nothing was submitted"
@@ -27,6 +29,8 @@ const struct list_field proposal_list_fields[PROPOSAL_FIELDS] = {
     [PROPOSAL_DESCRIPTION] = {.names = "description summary abstract"},
     [PROPOSAL_RATIONALE] = {.names = "rationale motivation"},
     [PROPOSAL_REPLACES] = {.names = "replaces"},
+    [PROPOSAL_AUTHOR] = {.names = "author authors proposer proposedby", .several = true},
+    [PROPOSAL_DATE] = {.names = "created createdat date", .several = true},
 };
 
 /* --- Id, title and category --- */
@@ -39,6 +43,22 @@ static bool has_control(const char *text)
         }
     }
     return false;
+}
+
+/* Sets the date, or adds an author. These never stop an import, so a long value is cut. */
+static void set_origin(struct proposal_about *about, enum proposal_field field, const char *text)
+{
+    struct scope scope = {0};
+    if (origin_is_placeholder(text)) {
+        return;
+    }
+    if (field == PROPOSAL_DATE) {
+        minutes_copy_line(text, about->date, sizeof about->date);
+    } else if (strstr(about->author, text) == NULL) {
+        minutes_copy_line(scope_join(&scope, ", ", about->author, text), about->author,
+                          sizeof about->author);
+    }
+    scope_clear(&scope);
 }
 
 bool proposal_about_set(struct proposal_about *about, enum proposal_field field, const char *text,
@@ -54,6 +74,9 @@ bool proposal_about_set(struct proposal_about *about, enum proposal_field field,
     if (field == PROPOSAL_REPLACES) {
         proposal_replaces_add(&about->replaces, text, line, problems);
         return !about->replaces.wrong;
+    }
+    if (field >= PROPOSAL_AUTHOR) {
+        set_origin(about, field, text);
     }
     if (field > PROPOSAL_CATEGORY) {
         return true;
@@ -85,8 +108,7 @@ static const char *base_name(const char *path)
     return slash == NULL ? path : slash + 1;
 }
 
-/* Sets the id to the name of the file, without its extension and with "-" for spaces. Used if
- * neither the text nor the metadata has an id. */
+/* Sets the id to the name of the file, without its extension and with "-" for spaces. */
 static void set_id_by_name(struct proposal_about *about, const char *path,
                            struct problems *problems)
 {
@@ -104,6 +126,18 @@ static void set_id_by_name(struct proposal_about *about, const char *path,
                      "and \"---\", each on its own line, or use only letters, digits and . _ - in "
                      "the file name");
         about->id[0] = '\0';
+    }
+}
+
+/* Sets the id of a file whose text and metadata have none. */
+static void set_default_id(struct proposal_about *about, const char *path,
+                           struct problems *problems)
+{
+    if ((about->has_placeholder || about->is_imported) &&
+        envelope_id_valid(slice_of_text(about->number))) {
+        memcpy(about->id, about->number, sizeof about->id);
+    } else {
+        set_id_by_name(about, path, problems);
     }
 }
 
@@ -155,8 +189,8 @@ static int read_metadata(struct drafts *drafts, const char *path)
     if (status == 0) {
         drafts->metadata_file = path;
         drafts->problems.file = path;
-        list_read(&drafts->metadata, proposal_list_fields, PROPOSAL_FIELDS, &contents,
-                  &drafts->problems);
+        list_read(&drafts->metadata, proposal_list_fields,
+                  proposal_field_count(drafts->is_imported), &contents, &drafts->problems);
     }
     buffer_close(&contents);
     return status;
@@ -204,6 +238,22 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
                           .line = line,
                           .body = drafts->text.size,
                           .body_size = body.size};
+    if (drafts->is_imported && body.size == 0) {
+        warnings_add(&drafts->warnings, "%s: %s is left out, because it has no text", path,
+                     about->id);
+        return;
+    }
+    if (drafts->is_imported && about->replaces.count > 0) {
+        warnings_add(
+            &drafts->warnings,
+            "%s: %s replaces nothing, because no imported proposal is in force before its minutes",
+            path, about->id);
+        draft.about.replaces = (struct proposal_replaces){0};
+    }
+    if (drafts->is_imported && about->title[0] == '\0') {
+        warnings_add(&drafts->warnings, "%s: %s has no title, so its id is used", path, about->id);
+        memcpy(draft.about.title, about->id, sizeof about->id);
+    }
     if (draft.about.title[0] == '\0' && body.size > 0) {
         problems_add(&drafts->problems, line,
                      "there is no title: begin the text with a heading, \"# ...\", or write "
@@ -240,7 +290,8 @@ static int read_text(struct drafts *drafts, const char *path, struct buffer *con
 
 static int read_markdown(struct drafts *drafts, const char *path)
 {
-    struct proposal_about about = {.id = ""};
+    struct proposal_about about = {.is_imported = drafts->is_imported,
+                                   .file_name = base_name(path)};
     struct buffer contents;
     drafts->problems.file = path;
     buffer_init(&contents, FILE_BYTES_MAX + 1);
@@ -251,7 +302,7 @@ static int read_markdown(struct drafts *drafts, const char *path)
         proposal_markdown_about(buffer_slice(&contents), &about, &drafts->problems);
         apply_metadata(drafts, path, &about);
         if (about.id[0] == '\0') {
-            set_id_by_name(&about, path, &drafts->problems);
+            set_default_id(&about, path, &drafts->problems);
             apply_metadata(drafts, path, &about);
         }
         if (problems_count(&drafts->problems) == before) {
@@ -340,7 +391,8 @@ static int read_list(struct drafts *drafts, const char *path)
         buffer_close(&contents);
         return status;
     }
-    list_read(&list, proposal_list_fields, PROPOSAL_FIELDS, &contents, &drafts->problems);
+    list_read(&list, proposal_list_fields, proposal_field_count(drafts->is_imported), &contents,
+              &drafts->problems);
     if (list.unused[0] != '\0') {
         warnings_add(&drafts->warnings, "%s: not used: %s", path, list.unused);
     }
@@ -387,39 +439,66 @@ static bool is_other(const char *name)
     return other;
 }
 
-/* Warns of other files in the folder, because a proposal may be a PDF. */
-static void warn_of_other_files(struct drafts *drafts, const char *path)
+/* Returns whether a file is named like the pages about a repository: TEMPLATE.md, STATUS_V2.md. */
+static bool is_about_folder(const char *name)
+{
+    size_t capitals = strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_");
+    bool is_versioned = capitals > 2 && strncmp(name + capitals - 2, "_V", 2) == 0;
+    return capitals > 0 && (name[capitals] == '.' || is_versioned);
+}
+
+static int read_folder(struct drafts *drafts, const char *path);
+
+/* Warns of other files in the folder, because a proposal may be a PDF. An import also reads the
+ * folders in it, because hives sort their proposals into approved/, rejected/ and the like. */
+static int read_others(struct drafts *drafts, const char *path)
 {
     struct directory others;
-    if (directory_read(&drafts->cli->scope, path, is_other, &others) && others.count > 0) {
-        warnings_add(&drafts->warnings,
-                     "%s: ignored, because only Markdown files (*.md) are read: %s%s", path,
-                     others.names[0], others.count > 1 ? " and others" : "");
+    const char *first = NULL;
+    size_t count = 0;
+    if (!directory_read(&drafts->cli->scope, path, is_other, &others)) {
+        return cli_error(drafts->cli, CONCLAVE_IO, "", "%s cannot be read", path);
     }
+    for (size_t i = 0; i < others.count; i++) {
+        const char *other = scope_format(&drafts->cli->scope, "%s/%s", path, others.names[i]);
+        struct stat about;
+        if (drafts->is_imported && lstat(other, &about) == 0 && S_ISDIR(about.st_mode)) {
+            TRY(read_folder(drafts, other));
+        } else if (count++ == 0) {
+            first = others.names[i];
+        }
+    }
+    if (count > 0) {
+        warnings_add(&drafts->warnings,
+                     "%s: ignored, because only Markdown files (*.md) are read: %s%s", path, first,
+                     count > 1 ? " and others" : "");
+    }
+    return 0;
 }
 
 static int read_folder(struct drafts *drafts, const char *path)
 {
     struct directory files;
-    int status = 0;
     if (!directory_read(&drafts->cli->scope, path, is_proposal, &files)) {
         return cli_error(drafts->cli, CONCLAVE_IO, "", "%s cannot be read", path);
     }
-    drafts->problems.file = path;
-    if (files.count == 0) {
-        problems_add(&drafts->problems, 0, "there are no Markdown files (*.md) in it");
-    }
-    uint64_t bytes = 0;
-    for (size_t i = 0; i < files.count && status == 0; i++) {
+    drafts->file_count += files.count;
+    for (size_t i = 0; i < files.count; i++) {
         files.names[i] = scope_format(&drafts->cli->scope, "%s/%s", path, files.names[i]);
-        bytes += size_of(files.names[i]);
-        status = check_total(drafts, path, bytes);
+        drafts->file_bytes += size_of(files.names[i]);
+        TRY(check_total(drafts, path, drafts->file_bytes));
     }
-    for (size_t i = 0; i < files.count && status == 0; i++) {
-        status = read_markdown(drafts, files.names[i]);
+    for (size_t i = 0; i < files.count; i++) {
+        if (drafts->is_imported && is_about_folder(base_name(files.names[i]))) {
+            warnings_add(&drafts->warnings,
+                         "%s: left out, because its name is in capitals: if it is a proposal, give "
+                         "the file to --from",
+                         files.names[i]);
+        } else {
+            TRY(read_markdown(drafts, files.names[i]));
+        }
     }
-    warn_of_other_files(drafts, path);
-    return status;
+    return read_others(drafts, path);
 }
 
 static int find_metadata(struct drafts *drafts, const char *folder)
@@ -441,6 +520,31 @@ static int compare_ids(const void *left, const void *right)
     const struct draft *const *b = right;
     int order = strcasecmp((*a)->about.id, (*b)->about.id);
     return order != 0 ? order : (*a > *b) - (*a < *b);
+}
+
+/* Gives the whole names of their files to drafts that share a number. Neither keeps the number,
+ * because minutes that name it could mean either. */
+static void separate_numbers(struct drafts *drafts)
+{
+    struct answer uses = answer_own(&drafts->cli->scope, json_object());
+    for (size_t i = 0; i < drafts_count(drafts); i++) {
+        const char *id = drafts_at(drafts, i)->about.id;
+        bool is_shared = answer_field(uses, id).json != NULL;
+        (void)json_object_set_new(uses.json, id, json_boolean(is_shared));
+    }
+    for (size_t i = 0; i < drafts_count(drafts); i++) {
+        struct draft *draft = drafts_at(drafts, i);
+        struct proposal_about *about = &draft->about;
+        if ((about->has_placeholder || about->is_imported) && about->number[0] != '\0' &&
+            json_is_true(answer_field(uses, about->id).json) &&
+            strcmp(about->id, about->number) == 0) {
+            drafts->problems.file = draft->file;
+            set_id_by_name(about, draft->file, &drafts->problems);
+            warnings_add(&drafts->warnings,
+                         "%s: another file has the number %s too, so its id is %s", draft->file,
+                         about->number, about->id);
+        }
+    }
 }
 
 static void check_duplicates(struct drafts *drafts)
@@ -481,7 +585,12 @@ int proposal_drafts_read(struct drafts *drafts, const char *path, const char *me
                  : is_markdown(path) ? read_markdown(drafts, path)
                                      : read_list(drafts, path);
     }
+    if (status == 0 && is_folder && drafts->file_count == 0) {
+        drafts->problems.file = path;
+        problems_add(&drafts->problems, 0, "there are no Markdown files (*.md) in it");
+    }
     if (status == 0) {
+        separate_numbers(drafts);
         check_duplicates(drafts);
     }
     if (list_row_count(&drafts->metadata) > drafts->metadata_matches) {

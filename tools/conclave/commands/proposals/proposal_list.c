@@ -11,7 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/state_version.h"
 #include "common/codec/writer.h"
+#include "import/origin.h"
+#include "import/requests.h"
 #include "shared/session/submit_many.h"
 #include "shell/frame/warnings.h"
 #include "common/json/convert.h"
@@ -112,6 +115,11 @@ static void write_about(const struct submission *submission, const struct draft 
     body_text(body, "category", category[0] == '\0' ? NULL : category);
     proposal_replaces_write(&draft->about.replaces, body);
     body_text(body, "track", args_text(&submission->drafts.cli->args, "track"));
+    if (submission->drafts.is_imported) {
+        struct scope scope = {.parent = &submission->drafts.cli->scope};
+        body_json(body, "imported", origin_field(&scope, draft->about.author, draft->about.date));
+        scope_clear(&scope);
+    }
 }
 
 static void write_draft(const void *context, size_t i, struct body *body)
@@ -182,17 +190,25 @@ static int report(struct submission *submission, bool checks)
     output_table_column(&table, "ID", OUTPUT_LEFT);
     output_table_column(&table, "TITLE", OUTPUT_SHRINK);
     output_table_column(&table, "CATEGORY", OUTPUT_SHRINK);
+    output_table_column(&table, "AUTHOR", OUTPUT_SHRINK | OUTPUT_RARE);
+    output_table_column(&table, "DATE", OUTPUT_LEFT | OUTPUT_RARE);
     output_table_column(&table, "FILE", OUTPUT_SHRINK);
     for (size_t i = 0; i < submission->missing_count; i++) {
         const struct draft *draft = submission->missing[i];
         output_table_cell(&table, draft->about.id);
         output_table_cell(&table, draft->about.title);
         output_table_cell(&table, draft->about.category);
+        output_table_cell(&table, draft->about.author);
+        output_table_cell(&table, draft->about.date);
         output_table_cell(&table, draft->file);
-        (void)json_array_append_new(proposals,
-                                    json_pack("{s:s, s:s, s:s, s:s}", "id", draft->about.id,
-                                              "title", draft->about.title, "category",
-                                              draft->about.category, "file", draft->file));
+        json_t *origin = NULL;
+        if (drafts->is_imported) {
+            origin = origin_field(&drafts->cli->scope, draft->about.author, draft->about.date);
+        }
+        (void)json_array_append_new(
+            proposals, json_pack("{s:s, s:s, s:s, s:s, s:O*}", "id", draft->about.id, "title",
+                                 draft->about.title, "category", draft->about.category, "file",
+                                 draft->file, "imported", origin));
     }
     json_t *warnings = drafts->warnings;
     drafts->warnings = NULL;
@@ -297,6 +313,10 @@ static int run(struct submission *submission, const char *path)
     }
     TRY(find_proposals(submission));
     find_missing(submission);
+    if (submission->drafts.is_imported && submission->missing_count > 0) {
+        TRY(import_check_order(cli));
+        TRY(cli_check_rules(cli, "--imported", STATE_VERSION_7));
+    }
     TRY(check_replaces(submission));
     return submit(submission);
 }
@@ -317,8 +337,9 @@ int proposal_list_submit(struct cli *cli)
         return cli_usage(cli, "--from submits all proposals in the folder or list: remove %s",
                          args_word(&cli->args, 0));
     }
-    struct submission submission = {.drafts = {.cli = cli},
-                                    .standings = scope_json(&cli->scope, json_object())};
+    struct submission submission = {
+        .drafts = {.cli = cli, .is_imported = args_given(&cli->args, "imported")},
+        .standings = scope_json(&cli->scope, json_object())};
     int status = run(&submission, args_text(&cli->args, "from"));
     proposal_drafts_close(&submission.drafts);
     return status;

@@ -24,9 +24,16 @@ enum proposal_field {
     PROPOSAL_DESCRIPTION,
     PROPOSAL_RATIONALE,
     PROPOSAL_REPLACES,
+    PROPOSAL_AUTHOR, /* this field and the next are read only with --imported */
+    PROPOSAL_DATE,
     PROPOSAL_FIELDS
 };
 extern const struct list_field proposal_list_fields[PROPOSAL_FIELDS];
+
+static inline size_t proposal_field_count(bool is_imported)
+{
+    return is_imported ? PROPOSAL_FIELDS : PROPOSAL_AUTHOR;
+}
 
 /* A proposal's fields besides its text; "": not known. */
 struct proposal_about {
@@ -34,6 +41,11 @@ struct proposal_about {
     char title[LIMIT_TITLE_BYTES + 1];
     char category[LIMIT_NAME_BYTES + 1];
     struct proposal_replaces replaces;
+    char author[LIMIT_NAME_BYTES + 1], date[LIMIT_NAME_BYTES + 1];
+    bool is_imported;                /* set by the caller */
+    const char *file_name;           /* of a Markdown file, or NULL; set by the caller */
+    char number[LIMIT_ID_BYTES + 1]; /* see origin_number */
+    bool has_placeholder;            /* the text has one in the place of an id */
 };
 
 struct draft {
@@ -47,7 +59,9 @@ struct draft {
 
 struct drafts {
     struct cli *cli;
+    bool is_imported; /* they were written before the cluster existed; set by the caller */
     struct buffer all, text;
+    uint64_t file_count, file_bytes; /* of the Markdown files in all folders so far */
     struct problems problems;
     json_t *warnings;
     struct list metadata; /* from --metadata or the folder; read from metadata_file */

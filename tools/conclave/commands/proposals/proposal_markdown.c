@@ -1,8 +1,10 @@
 /* Reads a proposal's id, title and category from a Markdown file, with libcmark. */
 #include <cmark-gfm.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "commands/proposals/proposal_list.h"
+#include "import/origin.h"
 
 /* --- Front matter --- */
 
@@ -81,17 +83,40 @@ static void check_front_matter_end(struct slice text, const struct list *names,
     }
 }
 
+static bool has_value(const struct proposal_about *about, unsigned field)
+{
+    switch (field) {
+    case PROPOSAL_ID:
+        return about->id[0] != '\0';
+    case PROPOSAL_TITLE:
+        return about->title[0] != '\0';
+    case PROPOSAL_CATEGORY:
+        return about->category[0] != '\0';
+    case PROPOSAL_DATE:
+        return about->date[0] != '\0';
+    default:
+        return false;
+    }
+}
+
 static void set_if_empty(struct proposal_about *about, unsigned field, const char *text,
                          unsigned line, struct problems *problems)
 {
-    const char *has = field == PROPOSAL_ID         ? about->id
-                      : field == PROPOSAL_TITLE    ? about->title
-                      : field == PROPOSAL_CATEGORY ? about->category
-                      : field == PROPOSAL_REPLACES ? ""
-                                                   : "other";
-    if (has[0] == '\0') {
+    struct scope scope = {0};
+    if (field == PROPOSAL_ID) {
+        text = origin_without_remark(&scope, text);
+    }
+    /* "[P-010]" is a list of one proposal. */
+    if (field == PROPOSAL_REPLACES && origin_is_placeholder(text) &&
+        strpbrk(text, "0123456789") == NULL) {
+        text = "none";
+    }
+    if (field == PROPOSAL_ID && origin_is_placeholder(text)) {
+        about->has_placeholder = true;
+    } else if (!has_value(about, field)) {
         (void)proposal_about_set(about, (enum proposal_field)field, text, line, problems);
     }
+    scope_clear(&scope);
 }
 
 /* Reads the front matter. Returns false if it has no names and values: its first and last line are
@@ -104,7 +129,8 @@ static bool read_front_matter(struct slice yaml, struct proposal_about *about,
     buffer_init(&contents, yaml.size);
     buffer_append(&contents, yaml.data, yaml.size);
     size_t before = problems_count(problems);
-    list_read_record(&list, proposal_list_fields, PROPOSAL_FIELDS, &contents, problems);
+    list_read_record(&list, proposal_list_fields, proposal_field_count(about->is_imported),
+                     &contents, problems);
     bool has_values = list_row_count(&list) == 1;
     if (has_values) {
         const struct list_row *row = list_row(&list, 0);
@@ -167,7 +193,10 @@ static void read_named_lines(cmark_node *paragraph, const struct list *names,
         unsigned field = list_field_named(names, slice_of(name, name_size));
         text += strspn(text, " ");
         bool named = name[0] != '\0' && (name[name_size] == ':' || value[0] == ':');
-        if (named && field != LIST_NO_FIELD && text[0] != '\0') {
+        /* A hive gives a proposal a second number when it becomes a BIP. Minutes use the first. */
+        bool is_second_number = about->is_imported && about->number[0] != '\0' &&
+                                list_is_word(name, "bip");
+        if (named && field != LIST_NO_FIELD && text[0] != '\0' && !is_second_number) {
             set_if_empty(about, field, text, (unsigned)cmark_node_get_start_line(paragraph),
                          problems);
         }
@@ -190,6 +219,10 @@ static void read_document(cmark_node *document, const struct list *names,
             plain_text(block, &heading);
             heading_line = (unsigned)cmark_node_get_start_line(block);
         }
+    }
+    if (about->file_name != NULL) {
+        (void)snprintf(about->number, sizeof about->number, "%s",
+                       origin_number(&scope, about->file_name, heading.text));
     }
     if (block != NULL && cmark_node_get_type(block) == CMARK_NODE_PARAGRAPH) {
         read_named_lines(block, names, about, problems);
@@ -218,7 +251,8 @@ void proposal_markdown_about(struct slice text, struct proposal_about *about,
                              struct problems *problems)
 {
     ASSERT(about != NULL && problems != NULL);
-    const struct list names = {.fields = proposal_list_fields, .field_count = PROPOSAL_FIELDS};
+    const struct list names = {.fields = proposal_list_fields,
+                               .field_count = proposal_field_count(about->is_imported)};
     size_t behind;
     size_t front = front_matter_size(text, &behind);
     if (front == 0) {

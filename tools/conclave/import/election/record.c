@@ -223,9 +223,10 @@ static int open_poll(struct recording *recording)
     struct cli *cli = recording->cli;
     const struct recount *recount = recording->recount;
     const json_t *questions = scope_json(&cli->scope, json_pack("[o]", question_of(recording)));
-    struct answer reply = import_poll_open(cli, recording->id, recount->title, questions,
-                                           recording->id, recording->import->source,
-                                           recording->import->sha256);
+    const struct import_source source = {.name = recording->import->source,
+                                         .sha256 = recording->import->sha256};
+    struct answer reply =
+        import_poll_open(cli, recording->id, recount->title, questions, recording->id, &source);
     if (reply.json == NULL) {
         return cli->status;
     }
@@ -264,6 +265,7 @@ static int show(struct recording *recording, bool recorded)
 /* Submits the commands that no earlier run has submitted. */
 static int record(struct recording *recording, bool is_open)
 {
+    TRY(import_check_order(recording->cli));
     if (!is_open) {
         TRY(put_policy(recording));
         TRY(submit_all(recording, "member.admit"));

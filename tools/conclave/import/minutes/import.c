@@ -5,12 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/state_version.h"
 #include "shell/frame/cli.h"
 #include "client/answer/format.h"
 #include "shared/session/member_id.h"
 #include "shared/session/own_clock.h"
 #include "import/election/command.h"
+#include "import/minutes/minutes_internal.h"
 #include "import/minutes_id.h"
+#include "import/origin.h"
+#include "shared/keys/key.h"
 
 /* --- The veto class --- */
 
@@ -150,6 +154,26 @@ static void check_timestamps(struct import *import)
     }
 }
 
+/* Sets the day of the vote: that of --map date=DAY, or of the last ballot. */
+static int find_date(struct import *import)
+{
+    struct scope *scope = &import->cli->scope;
+    const char *given = minutes_map(&import->minutes, "date");
+    if (given != NULL) {
+        import->date = origin_day(scope, given);
+        return import->date != NULL
+                   ? 0
+                   : cli_usage(import->cli, "--map date=%s: write a day such as 2025-09-07", given);
+    }
+    for (size_t i = 0; i < import->minutes.ballot_count; i++) {
+        const char *day = origin_day(scope, import->minutes.ballots[i].timestamp);
+        if (day != NULL && (import->date == NULL || strcmp(day, import->date) > 0)) {
+            import->date = day;
+        }
+    }
+    return 0;
+}
+
 /* Checks and counts the minutes without the cluster. Returns 0, or the exit status. */
 static int check_and_count(struct import *import)
 {
@@ -161,24 +185,14 @@ static int check_and_count(struct import *import)
     import_count(import);
     import_check_ballots(import);
     check_timestamps(import);
+    TRY(find_date(import));
+    if (args_given(&import->cli->args, "join")) {
+        import_read_joins(import);
+    }
     return check_options(import);
 }
 
 /* --- Recording --- */
-
-/* Sets the directory for members' keys: --keys, or imported/ beside the chair's key file. */
-static int find_keys_directory(struct import *import)
-{
-    struct cli *cli = import->cli;
-    const char *given = args_text(&cli->args, "keys");
-    const char *slash = strrchr(cli->key_path, '/');
-    int length = slash == NULL ? 0 : (int)(slash + 1 - cli->key_path);
-    import->keys_directory =
-        given != NULL ? given : scope_format(&cli->scope, "%.*simported", length, cli->key_path);
-    return strlen(import->keys_directory) < CLI_PATH_BYTES
-               ? 0
-               : cli_usage(cli, "--keys: the path is too long");
-}
 
 static int find_rules(struct import *import)
 {
@@ -199,6 +213,21 @@ static int resolve_voters(struct import *import)
     return status;
 }
 
+static int find_subjects(struct import *import)
+{
+    TRY(import_check_order(import->cli));
+    return args_given(&import->cli->args, "join") ? import_join(import)
+                                                  : import_find_subjects(import);
+}
+
+/* Shows what --join would do, because a join cannot be undone. */
+static int try_join(struct import *import)
+{
+    struct answer poll = {.json = NULL};
+    TRY(import_find_version(import, &poll));
+    return poll.json == NULL ? find_subjects(import) : 0;
+}
+
 static int record(struct import *import)
 {
     struct answer poll = {.json = NULL};
@@ -208,8 +237,22 @@ static int record(struct import *import)
     TRY(resolve_voters(import));
     TRY(import_find_version(import, &poll));
     if (poll.json == NULL) {
+        if (import->rules < STATE_VERSION_7) {
+            minutes_note(&import->minutes, import->poll,
+                         "the decisions show no dates and authors "
+                         "of their own, because these need state machine version 7");
+        }
+        TRY(find_subjects(import));
+        if (import->minutes.unread > 0) {
+            return 0;
+        }
         TRY(import_check_members(import));
         TRY(import_make_members(import));
+    } else if (args_given(&import->cli->args, "join") &&
+               answer_is(poll, "questions.0.proposal",
+                         import_own_proposal(import, &import->minutes.questions[0]))) {
+        minutes_note(&import->minutes, import->poll,
+                     "it was imported with proposals of its own, which --join cannot change");
     }
     TRY(import_make_poll(import, poll));
     import->recorded = true;
@@ -219,8 +262,13 @@ static int record(struct import *import)
 static int count_and_record(struct import *import)
 {
     TRY(check_and_count(import));
-    if (import->minutes.unread == 0 && !args_given(&import->cli->args, "dry-run")) {
+    if (import->minutes.unread > 0) {
+        return import_report(import);
+    }
+    if (!args_given(&import->cli->args, "dry-run")) {
         TRY(record(import));
+    } else if (args_given(&import->cli->args, "join")) {
+        TRY(try_join(import));
     }
     return import_report(import);
 }
@@ -230,7 +278,7 @@ static int run_minutes(struct cli *cli)
     struct import import = {.cli = cli};
     struct minutes_option options[OPTIONS_MAX];
     size_t option_count;
-    TRY(find_keys_directory(&import));
+    TRY(key_find_imported(cli, &import.keys_directory));
     TRY(collect_options(cli, options, &option_count));
     import.counted = answer_own(&cli->scope, json_array());
     import.members = answer_own(&cli->scope, json_object());
@@ -245,15 +293,18 @@ static int run_minutes(struct cli *cli)
 static const struct args_option minutes_options[] = {
     {.name = "dry-run",
      .help = "Show the minutes as read, the count and the published results, without recording "
-             "anything. Needs no key and no cluster"},
+             "anything. Needs no key, and a cluster only with --join"},
+    {.name = "join",
+     .help = "Take the questions as votes on the imported proposals with their ids, and supersede "
+             "earlier votes on these"},
     {.name = "skip",
      .argument = "NAME",
      .help = "Leave out an item that the report names, such as a ballot, an answer or a threshold",
      .repeatable = true},
     {.name = "map",
      .argument = "NAME=VALUE",
-     .help = "Give the value of a name in the minutes, such as the id of a voter, a score or a "
-             "threshold",
+     .help = "Give the value of a name in the minutes, such as the id of a voter, a score, "
+             "approval_threshold or date",
      .repeatable = true},
     {.name = "new-version",
      .help = "Import corrected files, which supersede the earlier import of these minutes"},
@@ -263,18 +314,15 @@ static const struct args_option minutes_options[] = {
     {.name = "class",
      .argument = "general=A,B",
      .help = "The voters who may veto. Without this option all may"},
-    {.name = "keys",
-     .argument = "DIR",
-     .help = "The directory for the keys of imported members. Without this option it is imported/ "
-             "beside your key"},
+    KEY_IMPORTED_OPTION,
     ARGS_END};
 
 static const struct command import_commands[] = {
     {.verb = "minutes",
      .summary =
          "Import minutes that were kept by hand, and compare the count with the published results",
-     .usage = "DIR [--dry-run] [--skip NAME]... [--map NAME=VALUE]... [--new-version] [--active] "
-              "[--class general=A,B,...] [--keys DIR]",
+     .usage = "DIR [--dry-run] [--join] [--skip NAME]... [--map NAME=VALUE]... [--new-version] "
+              "[--active] [--class general=A,B,...] [--keys DIR]",
      .details =
          "DIR has the files proposals.json, votes/*.json, voting_chain.json and results.json. The "
          "command first reads everything. If a ballot, an answer or a rule is not clear, it "
@@ -288,12 +336,18 @@ static const struct command import_commands[] = {
          "every decision that changes. You can repeat the command without recording anything "
          "twice. Import corrected files with --new-version, as a poll minutes-NAME-v2 that "
          "supersedes the first one.\n\n"
+         "Without --join, each question gets a proposal MINUTES.ID, whose text is its entry in "
+         "proposals.json. With --join it is about the proposal ID from `conclave proposal submit "
+         "--from DIR --imported` or from earlier minutes, so import the oldest minutes first. "
+         "--map QUESTION/proposal=ID names another proposal. The decisions keep the day of the "
+         "last ballot, or that of --map date=DAY.\n\n"
          "The voters are historic members, who vote only in imported polls, unless --active is "
          "given. (Before state machine version 4 they are active members until the imported poll "
          "is open.) Names become ids by one rule: " MINUTES_ID_RULE
          ". Ids of questions may differ in zeros or a prefix: 056 is P-056.\n\n"
          "The thresholds come from the minutes: approval_threshold and special_thresholds in any "
-         "of the files, or the proposal's own threshold. Without one, a simple majority decides. "
+         "of the files, or the proposal's own threshold. Without one, a simple majority decides, "
+         "unless you give --map approval_threshold=SHARE. "
          "If ballots have vetoes, a score of at most 2 with a reason is a veto, if the voter is in "
          "the group general. With SUPPORT and REJECT, a veto is what the ballot calls one. If "
          "80/100 of the group veto, the proposal is rejected, and with 50/100 it goes to revision. "

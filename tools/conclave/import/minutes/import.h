@@ -3,6 +3,7 @@
  * import.c         the command: its options, and the order of the steps
  * import_count.c   the counting rule, and the count before anything is recorded
  * import_check.c   finds existing members and earlier versions of the same minutes
+ * import_join.c    finds the proposals and decisions that the questions are about, for --join
  * import_make.c    creates members, policies, proposals and the poll, each only if it is missing,
  *                  so that the import can be run again
  * import_ballot.c  casts the ballots, each signed with its member's key, marked as imported, and
@@ -22,9 +23,18 @@
 #define IMPORT_VETO_REVISE  50u
 #define IMPORT_VERSIONS_MAX 100u
 
+/* What a question is about. */
+struct import_subject {
+    const char *proposal;
+    const char *supersedes; /* a decision, "poll/question", or NULL */
+    bool is_shared;         /* the proposal has come from a folder or from other minutes */
+};
+
 struct import {
     struct cli *cli;
     struct minutes minutes;
+    struct import_subject subjects[LIMIT_QUESTIONS]; /* one for each question */
+    const char *date;                                /* the day of the vote; NULL: unknown */
     const char *keys_directory;
     unsigned version;          /* version of the minutes, from 1; each corrects the one before */
     const char *name;          /* name of the version: "0003", "0003-v2" */
@@ -60,6 +70,16 @@ const char *import_pass_text(const struct import *import, const struct minutes_q
 /* Returns the path of an imported member's key file. */
 const char *import_key_path(const struct import *import, const char *member);
 
+/* Returns the id of a proposal that belongs to these minutes alone, in all their versions. */
+const char *import_own_proposal(const struct import *import,
+                                const struct minutes_question *question);
+
+/* Returns whether a decision has accepted or rejected its proposal. */
+bool import_decides(struct answer decision);
+
+/* Sets the proposals that the user names with --map QUESTION/proposal=ID. */
+void import_read_joins(struct import *import);
+
 /* The functions below that return an int return 0, or the exit status of an error that they have
  * reported. */
 
@@ -71,9 +91,14 @@ int import_check_members(struct import *import) MUST_USE;
  * version number, which needs --new-version after the first one, and `*poll` is missing. */
 int import_find_version(struct import *import, struct answer *poll) MUST_USE;
 
-/* Sets `decision` to the id of the decision that this version corrects for a question,
- * "poll/question", or to NULL if there is none. */
-int import_corrected(struct import *import, const char *question, const char **decision) MUST_USE;
+/* Fill in `subjects`: with the minutes' own proposals and the decisions that this version corrects,
+ * or with shared proposals and the decisions in force on them. The second adds a problem for each
+ * question that it cannot join. */
+int import_find_subjects(struct import *import) MUST_USE;
+int import_join(struct import *import) MUST_USE;
+
+/* Returns whether a class is that of the voters of some minutes. */
+bool import_is_class(const char *label);
 
 /* Returns whether a member exists only because of imported minutes: all its classes are from them,
  * and it has no role. */

@@ -32,13 +32,18 @@ bool import_name_version(struct import *import, unsigned version)
 
 const char *import_key_path(const struct import *import, const char *member)
 {
-    return scope_format(&import->cli->scope, "%s/%s.key", import->keys_directory, member);
+    return key_imported_path(&import->cli->scope, import->keys_directory, member);
+}
+
+bool import_is_class(const char *label)
+{
+    return strncmp(label, CLASS_PREFIX, sizeof CLASS_PREFIX - 1) == 0;
 }
 
 bool import_is_historic(struct answer member)
 {
     answer_foreach (label, member, "classes") {
-        if (strncmp(answer_text(label, ""), CLASS_PREFIX, sizeof CLASS_PREFIX - 1) != 0) {
+        if (!import_is_class(answer_text(label, ""))) {
             return false;
         }
     }
@@ -144,7 +149,22 @@ int import_find_version(struct import *import, struct answer *poll)
     return found.json == NULL && (version == 1 || wants_new) ? 0 : refuse_other_files(import);
 }
 
-int import_corrected(struct import *import, const char *question, const char **decision)
+/* --- Proposals and decisions --- */
+
+const char *import_own_proposal(const struct import *import,
+                                const struct minutes_question *question)
+{
+    return scope_format(&import->cli->scope, "%s.%s", import->minutes.id, question->id);
+}
+
+bool import_decides(struct answer decision)
+{
+    return answer_is(decision, "outcome", "passed") || answer_is(decision, "outcome", "failed") ||
+           answer_is(decision, "outcome", "rejected_by_veto");
+}
+
+/* Sets `decision` to the one that this version corrects for a question, or to NULL. */
+static int find_corrected(struct import *import, const char *question, const char **decision)
 {
     struct cli *cli = import->cli;
     *decision = NULL;
@@ -153,8 +173,7 @@ int import_corrected(struct import *import, const char *question, const char **d
         struct answer found =
             import_lookup(cli, &cli->scope, "decision.get",
                           PARAMS(param_text("poll", poll), param_text("question", question)));
-        if (answer_is(found, "outcome", "passed") || answer_is(found, "outcome", "failed") ||
-            answer_is(found, "outcome", "rejected_by_veto")) {
+        if (import_decides(found)) {
             *decision = scope_format(&cli->scope, "%s/%s", poll, question);
             return 0;
         }
@@ -164,4 +183,14 @@ int import_corrected(struct import *import, const char *question, const char **d
         }
     }
     return cli->status;
+}
+
+int import_find_subjects(struct import *import)
+{
+    for (uint32_t i = 0; i < import->minutes.question_count; i++) {
+        const struct minutes_question *question = &import->minutes.questions[i];
+        import->subjects[i].proposal = import_own_proposal(import, question);
+        TRY(find_corrected(import, question->id, &import->subjects[i].supersedes));
+    }
+    return 0;
 }

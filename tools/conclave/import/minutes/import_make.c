@@ -3,11 +3,13 @@
 #include <errno.h>
 #include <string.h>
 
+#include "client/words/words.h"
 #include "common/auth/auth.h"
 #include "common/base/state_version.h"
 #include "common/codec/utf8.h"
 #include "shared/keys/key.h"
 #include "import/minutes/import.h"
+#include "import/origin.h"
 #include "shell/files/directory.h"
 
 /* --- Members --- */
@@ -41,7 +43,7 @@ static const json_t *classes_of(struct import *import, const struct minutes_ball
         json_pack("[s, s*]", import->voters_class, ballot->general ? import->general_class : NULL);
     bool full = answer_count(member, "classes") + json_array_size(classes) > LIMIT_CLASSES;
     answer_foreach (label, member, "classes") {
-        bool imported = strncmp(answer_text(label, ""), "minutes:", 8) == 0;
+        bool imported = import_is_class(answer_text(label, ""));
         bool ours = answer_is(label, "", import->voters_class) ||
                     answer_is(label, "", import->general_class);
         if (!ours && !(imported && full) && json_array_append(classes, label.json) != 0) {
@@ -185,10 +187,19 @@ static int make_policy(struct import *import, const struct minutes_question *que
 
 /* --- Proposals --- */
 
-/* Returns the id of a question's proposal. All versions of the minutes have the same proposals. */
-static const char *proposal_id(const struct import *import, const struct minutes_question *question)
+/* Returns the field `imported` of a question's proposal, or NULL if the cluster lacks the field. */
+static const json_t *proposal_origin(const struct import *import, const json_t *proposal)
 {
-    return scope_format(&import->cli->scope, "%s.%s", import->minutes.id, question->id);
+    if (import->rules < STATE_VERSION_7) {
+        return NULL;
+    }
+    struct scope *scope = &import->cli->scope;
+    struct answer author =
+        answer_borrow(scope, minutes_field(proposal, "author|authors|proposed_by|proposer|model"));
+    return origin_field(scope,
+                        json_is_array(author.json) ? words_list_join(author, ", ")
+                                                   : json_string_value(author.json),
+                        json_string_value(minutes_field(proposal, "created|created_at|date")));
 }
 
 /* Returns the proposal's JSON as text, truncated to the largest size that a proposal may have. */
@@ -214,10 +225,10 @@ static bool is_outdated(struct answer proposal, const char *text)
                       scope_hex(proposal.scope, slice_of(sha256, sizeof sha256)));
 }
 
-static int make_proposal(struct import *import, const struct minutes_question *question)
+static int make_proposal(struct import *import, const struct minutes_question *question,
+                         const char *id)
 {
     struct cli *cli = import->cli;
-    const char *id = proposal_id(import, question);
     struct answer found = import_lookup_id(cli, "proposal.get", id);
     if (cli->status != 0) {
         return cli->status;
@@ -233,27 +244,40 @@ static int make_proposal(struct import *import, const struct minutes_question *q
         cli, found.json == NULL ? "proposal.submit" : "proposal.revise",
         PARAMS(param_text("id", id), param_text("title", question->title),
                param_if(question->category[0] != '\0', param_text("category", question->category)),
-               param_text("body", text)));
+               param_text("body", text),
+               param_json("imported", proposal_origin(import, question->proposal))));
     import->proposals_made += status == 0;
     return status;
 }
 
 /* --- The poll --- */
 
-/* Adds the questions to `list` in the format of poll.open. Returns 0, or the exit status. */
-static int add_questions(struct import *import, json_t *list)
+/* Returns the questions in the format of poll.open. */
+static const json_t *list_questions(const struct import *import)
 {
-    int status = 0;
-    for (uint32_t i = 0; i < import->minutes.question_count && status == 0; i++) {
+    json_t *list = scope_json(&import->cli->scope, json_array());
+    for (uint32_t i = 0; i < import->minutes.question_count; i++) {
         const struct minutes_question *question = &import->minutes.questions[i];
-        const char *corrected;
-        status = import_corrected(import, question->id, &corrected);
+        const struct import_subject *subject = &import->subjects[i];
         (void)json_array_append_new(
             list, json_pack("{s:s, s:s, s:s, s:s, s:s*}", "id", question->id, "title",
-                            question->title, "proposal", proposal_id(import, question), "policy",
-                            policy_id(import, question), "supersedes", corrected));
+                            question->title, "proposal", subject->proposal, "policy",
+                            policy_id(import, question), "supersedes", subject->supersedes));
     }
-    return status;
+    return list;
+}
+
+/* Returns the poll's description, or NULL. It keeps the thresholds that the count did not use, so
+ * that readers of the decisions learn of them too. */
+static const char *describe_poll(const struct import *import)
+{
+    struct builder text = builder_begin(&import->cli->scope);
+    answer_foreach (line, answer_borrow(&import->cli->scope, import->minutes.unused_rules), "") {
+        if (text.size + json_string_length(line.json) + sizeof "- \n" <= LIMIT_DESCRIPTION_BYTES) {
+            builder_format(&text, "- %s\n", answer_text(line, ""));
+        }
+    }
+    return text.size > 0 && import->rules >= STATE_VERSION_5 ? text.text : NULL;
 }
 
 static int cancel_poll(struct import *import, const char *id, const char *reason)
@@ -296,15 +320,19 @@ static int open_poll(struct import *import)
     TRY(cancel_previous_version(import));
     for (uint32_t i = 0; i < import->minutes.question_count; i++) {
         TRY(make_policy(import, &import->minutes.questions[i]));
-        TRY(make_proposal(import, &import->minutes.questions[i]));
+        if (!import->subjects[i].is_shared) {
+            TRY(make_proposal(import, &import->minutes.questions[i], import->subjects[i].proposal));
+        }
     }
     struct cli *cli = import->cli;
-    json_t *questions = scope_json(&cli->scope, json_array());
-    TRY(add_questions(import, questions));
     const char *title = scope_format(&cli->scope, "Minutes %s, imported", import->name);
-    struct answer reply = import_poll_open(cli, import->poll, title, questions,
-                                           import->voters_class, import->minutes.id,
-                                           import->minutes.sha256);
+    const struct import_source source = {.name = import->minutes.id,
+                                         .sha256 = import->minutes.sha256,
+                                         .date = import->rules >= STATE_VERSION_7 ? import->date
+                                                                                  : NULL,
+                                         .description = describe_poll(import)};
+    struct answer reply = import_poll_open(cli, import->poll, title, list_questions(import),
+                                           import->voters_class, &source);
     if (reply.json == NULL) {
         return cli->status;
     }

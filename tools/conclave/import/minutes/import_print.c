@@ -151,6 +151,10 @@ static void print_rule(const struct output *output, struct answer rule)
             print_threshold(output, passes, pass);
         }
     }
+    if (json_object_get(printed, "> 1/2") != NULL) {
+        output_print(output, OUTPUT_NOTICE,
+                     "\n      > 1/2 is the default: --map approval_threshold=SHARE gives another");
+    }
     if (answer_has(rule, "veto")) {
         output_print(output, OUTPUT_DIM, "\n      veto by the %zu of the group general: ",
                      answer_count(rule, "classes.general"));
@@ -230,6 +234,11 @@ static void print_head(const struct import *import, struct answer questions)
                      import->ballots_made);
     } else {
         output_print(output, OUTPUT_NOTICE, "not recorded\n");
+    }
+    if (import->date == NULL) {
+        output_print(output, OUTPUT_NOTICE, "no ballot has a date: --map date=DAY gives one\n");
+    } else {
+        output_print(output, OUTPUT_DIM, "decided on %s\n", import->date);
     }
     if (import->members_made > 0) {
         bool active = args_given(&import->cli->args, "active");

@@ -180,6 +180,8 @@ static json_t *build(struct import *import, struct answer tallies)
         "took", applied_rule(import), "chain", minutes->chain, "questions", questions,
         "not_on_poll", minutes->not_on_poll, "published_elsewhere",
         minutes_published_elsewhere(minutes), "problems", minutes->problems);
+    (void)json_object_set_new(report, "date",
+                              import->date == NULL ? json_null() : json_string(import->date));
     (void)json_object_set(report, "notes", minutes->notes);
     (void)json_object_set(report, "mapped", minutes->mapped);
     (void)json_object_set_new(report, "published_as", json_string(unit_names[unit]));

@@ -117,6 +117,14 @@ void minutes_note(struct minutes *minutes, const char *file, const char *format,
     scope_clear(&scope);
 }
 
+void minutes_note_unused_rule(struct minutes *minutes, const char *file, const char *rule)
+{
+    minutes_note(minutes, file, "it says %s, which the count does not use", rule);
+    (void)json_array_append_new(
+        minutes->unused_rules,
+        json_sprintf("%s says %s, which the count does not use.", file, rule));
+}
+
 void minutes_note_mapped(struct minutes *minutes, const char *what, const char *from,
                          const char *to, const char *file)
 {
@@ -142,6 +150,14 @@ const char *minutes_json_text(struct scope *scope, const json_t *value)
 {
     const char *text = scope_own(scope, json_dumps(value, JSON_ENCODE_ANY), free);
     return text == NULL ? "?" : text;
+}
+
+const char *minutes_rule_text(struct scope *scope, const char *key, const json_t *value)
+{
+    const char *text =
+        scope_own(scope, json_dumps(value, JSON_ENCODE_ANY | JSON_REAL_PRECISION(12)), free);
+    return minutes_line(scope, scope_format(scope, "\"%s\": %s", key, text == NULL ? "?" : text),
+                        ID_BYTES);
 }
 
 void minutes_copy_line(const char *text, char *line, size_t size)
@@ -499,8 +515,9 @@ enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
     if (!resolve_directory(minutes, directory)) {
         return CONCLAVE_NOT_FOUND;
     }
-    json_t **const lists[] = {&minutes->chain, &minutes->published, &minutes->problems,
-                              &minutes->notes, &minutes->mapped,    &minutes->not_on_poll};
+    json_t **const lists[] = {&minutes->chain,       &minutes->published, &minutes->problems,
+                              &minutes->notes,       &minutes->mapped,    &minutes->not_on_poll,
+                              &minutes->unused_rules};
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
         *lists[i] = scope_json(&minutes->scope, json_array());
         if (*lists[i] == NULL) {

@@ -89,13 +89,15 @@ struct minutes {
     struct minutes_ballot *ballots; /* in the order of their file names */
     size_t ballot_count;
     json_t *proposals_root, *chain_root, *results; /* the parsed files; NULL: missing */
-    json_t *chain;       /* report of every block: [{index, model, status, why: [text]}] */
-    json_t *published;   /* results.json: [{question: index or -1, id, status, entry}] */
-    json_t *problems;    /* [{file, line?, column?, position?, text, name, skipped}] */
-    json_t *notes;       /* [{file, text}]: remarks that need no action */
-    json_t *mapped;      /* [{from, to, what, files: [file]}]: ids that were changed */
-    json_t *not_on_poll; /* answers to unknown questions: [{model, question, answer}] */
-    size_t unread;       /* number of problems that are not skipped */
+    json_t *chain;        /* report of every block: [{index, model, status, why: [text]}] */
+    json_t *published;    /* results.json: [{question: index or -1, id, status, entry}] */
+    json_t *problems;     /* [{file, line?, column?, position?, text, name, skipped}] */
+    json_t *notes;        /* [{file, text}]: remarks that need no action */
+    json_t *unused_rules; /* [text]: those notes that name a threshold which does not count */
+    struct minutes_share general;   /* the threshold of questions without a special one; or 0/0 */
+    json_t *mapped;                 /* [{from, to, what, files: [file]}]: ids that were changed */
+    json_t *not_on_poll;            /* answers to unknown questions: [{model, question, answer}] */
+    size_t unread;                  /* number of problems that are not skipped */
     struct minutes_option *options; /* borrowed */
     size_t option_count;
     uint8_t sha256[AUTH_SHA256_BYTES]; /* hash of the files' names and hashes, and of the options */

@@ -26,16 +26,16 @@ static bool is_rule_missing(const struct minutes *minutes)
     return false;
 }
 
-/* Returns whether a threshold repeats what was read: that of a question, or one half if a question
- * has none, because a simple majority decides then. */
+/* Returns whether a threshold repeats what was read: the general one, that of a question, or one
+ * half if a question has none, because a simple majority decides then. */
 static bool is_repeated(const struct minutes *minutes, struct minutes_share share)
 {
-    bool missing = is_rule_missing(minutes);
-    bool found = missing && 2 * share.numerator == share.denominator;
-    for (uint32_t i = 0; i < minutes->question_count && !missing && !found; i++) {
-        struct minutes_share pass = minutes->questions[i].pass;
-        found = (uint64_t)pass.numerator * share.denominator ==
-                (uint64_t)share.numerator * pass.denominator;
+    if (is_rule_missing(minutes)) {
+        return 2 * share.numerator == share.denominator;
+    }
+    bool found = minutes->general.denominator > 0 && minutes_share_equal(minutes->general, share);
+    for (uint32_t i = 0; i < minutes->question_count && !found; i++) {
+        found = minutes_share_equal(minutes->questions[i].pass, share);
     }
     return found;
 }
@@ -48,8 +48,8 @@ static bool is_result(const json_t *object, const char *key)
            minutes_field(object, "yes|votes|votes_for|passed|outcome") != NULL;
 }
 
-/* Returns the key of a rule in a JSON value that was not read, or NULL. */
-static const char *find_rule(const struct minutes *minutes, const json_t *value)
+/* Returns a rule in a JSON value that was not read, as "KEY": VALUE, or NULL. */
+static const char *find_rule(struct minutes *minutes, const json_t *value)
 {
     size_t i;
     const char *key;
@@ -66,11 +66,22 @@ static const char *find_rule(const struct minutes *minutes, const json_t *value)
         bool amount = text != NULL ? strpbrk(text, "0123456789") != NULL : json_is_number(item);
         if (found == NULL && amount && minutes_is_rule(key, item) && !is_result(value, key) &&
             (minutes_share(item, &share) != NULL || !is_repeated(minutes, share))) {
-            found = key;
+            found = minutes_rule_text(&minutes->scope, key, item);
         }
         found = found == NULL ? find_rule(minutes, item) : found;
     }
     return found;
+}
+
+/* Reports a rule in a file that is not read. `place` may be NULL. */
+static void report_rule(struct minutes *minutes, const char *file,
+                        const struct saved_text_problem *place, const char *rule)
+{
+    minutes_add_problem(minutes, file, NULL, place,
+                        "%s looks like a rule, and is not read: count by it with --map "
+                        "approval_threshold=SHARE, or with --map QUESTION/threshold=SHARE for one "
+                        "question",
+                        rule);
 }
 
 /* --- Ballots --- */
@@ -132,11 +143,10 @@ static void examine_json(struct minutes *minutes, const char *file, struct buffe
                             "move it there, or leave the file out with --skip '%s'",
                             voter, file);
     } else if (rule != NULL) {
-        minutes_add_problem(minutes, file, NULL, NULL,
-                            "its \"%.100s\" looks like a rule that the minutes' other files do not "
-                            "have, and is not read: write it into proposals.json as "
-                            "approval_threshold, or leave the file out with --skip '%s'",
-                            rule, file);
+        report_rule(minutes, file, NULL, rule);
+    }
+    if (rule != NULL && minutes_skips(minutes, file)) {
+        minutes_note_unused_rule(minutes, file, rule);
     }
     json_decref(root);
 }
@@ -169,13 +179,35 @@ static bool is_rule_line(const char *line)
            (has_word(line, all) && has_word(line, needs));
 }
 
-/* Reports the first line that looks like a missing rule. Only the front matter of a proposal is
- * examined, because its text may be about rules. */
+/* Returns whether a line of a rule has amounts, of which none repeats what was read. A line about
+ * vetoes or attendance states another kind of rule, and "57%, below threshold" is a result. */
+static bool has_other_threshold(const struct minutes *minutes, const char *line)
+{
+    static const char *const others[] = {"veto", "quorum", "below threshold", "above threshold",
+                                         NULL};
+    for (const char *at = line; (at = strpbrk(at, "0123456789")) != NULL;) {
+        size_t size = strspn(at, "0123456789./%");
+        struct minutes_share share;
+        json_t *amount = json_stringn(at, size - (at[size - 1] == '.'));
+        bool is_known = minutes_share(amount, &share) == NULL && is_repeated(minutes, share);
+        json_decref(amount);
+        if (is_known) {
+            return false;
+        }
+        at += size;
+    }
+    return !has_word(line, others);
+}
+
+/* Reports the first line that looks like a missing rule. If every question has a threshold, a line
+ * with another one is only noted, because reports also quote results and earlier rules. Only the
+ * front matter of a proposal is examined, because its text may be about rules. */
 static void examine_text(struct minutes *minutes, const char *file, struct buffer *text)
 {
     struct saved_text_problem place = {.line = 1, .column = 1};
-    if (!is_rule_missing(minutes) || !saved_text_decode(text, &place)) {
-        return; /* every question has its threshold already, or the file is not text */
+    bool is_missing = is_rule_missing(minutes);
+    if (!saved_text_decode(text, &place)) {
+        return; /* the file is not text */
     }
     saved_text_use_line_feeds(text);
     buffer_append(text, "", 1);
@@ -190,13 +222,15 @@ static void examine_text(struct minutes *minutes, const char *file, struct buffe
         if (proposal && (strncmp(line, "---", 3) == 0) != (place.line == 1)) {
             return;
         }
-        if (is_rule_line(line)) {
-            const char *shown = minutes_line(&minutes->scope, line, LINE_BYTES);
-            minutes_add_problem(minutes, file, NULL, &place,
-                                "\"%s\" looks like a rule, and is not read: write it into "
-                                "proposals.json as approval_threshold or as the proposal's "
-                                "threshold, and leave this file out with --skip '%s'",
-                                shown, file);
+        if (is_rule_line(line) && (is_missing || has_other_threshold(minutes, line))) {
+            const char *rule = scope_format(&minutes->scope, "\"%s\"",
+                                            minutes_line(&minutes->scope, line, LINE_BYTES));
+            if (is_missing) {
+                report_rule(minutes, file, &place, rule);
+            }
+            if (!is_missing || minutes_skips(minutes, file)) {
+                minutes_note_unused_rule(minutes, file, rule);
+            }
             return;
         }
         line = end == NULL ? NULL : end + 1;

@@ -10,6 +10,9 @@
 void minutes_note(struct minutes *minutes, const char *file, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+/* Adds a note that a file states a rule by which the minutes are not counted. */
+void minutes_note_unused_rule(struct minutes *minutes, const char *file, const char *rule);
+
 /* Returns whether --skip names this item. For the file "votes/a.json", the name "a.json" is
  * enough. */
 bool minutes_skips(struct minutes *minutes, const char *name);
@@ -39,6 +42,9 @@ const char *minutes_id_text(struct scope *scope, const json_t *value, size_t mos
 
 /* Returns a value as JSON, for a message. */
 const char *minutes_json_text(struct scope *scope, const json_t *value);
+
+/* Returns "KEY: VALUE" of a rule, for a message. */
+const char *minutes_rule_text(struct scope *scope, const char *key, const json_t *value);
 
 /* Finds the questions for the ids in one file. places[i] becomes the index of the question of
  * ids[i], or -1. Ids in another spelling match only if every id in the file has a question. */

@@ -98,15 +98,34 @@ static const char *name_of(struct scope *scope, const char *prefix, const char *
     return scope_format(scope, "%.*s", (int)MINUTES_NAME_BYTES, scope_join(scope, "", prefix, key));
 }
 
+static bool has_rule(const struct rules *rules, const char *name)
+{
+    for (uint32_t i = 0; i < rules->count; i++) {
+        if (strcmp(rules->items[i].name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Notes a rule in a file that --skip or --map has overridden. */
+static void note_unused(struct rules *rules, const char *file, const char *name,
+                        const json_t *value)
+{
+    minutes_note_unused_rule(rules->minutes, file, minutes_rule_text(rules->scope, name, value));
+}
+
 static void add_rule(struct rules *rules, const struct rule *wanted, const json_t *value)
 {
     struct minutes *minutes = rules->minutes;
     const char *mapped = minutes_map(minutes, wanted->name);
     const char *text = json_string_value(value);
-    if (value == NULL || json_is_null(value) || (text != NULL && *text == '\0')) {
+    bool is_stated = value != NULL && !json_is_null(value) && (text == NULL || *text != '\0');
+    if (!is_stated && (mapped == NULL || has_rule(rules, wanted->name))) {
         return;
     }
-    if (minutes_skips(minutes, wanted->name)) {
+    if (is_stated && minutes_skips(minutes, wanted->name)) {
+        note_unused(rules, wanted->file, wanted->name, value);
         minutes_add_problem(minutes, wanted->file, wanted->name, NULL, "%s is named by --skip",
                             wanted->name);
         return;
@@ -124,6 +143,14 @@ static void add_rule(struct rules *rules, const struct rule *wanted, const json_
         minutes_add_problem(minutes, rule.file, rule.name, NULL, "more than %u thresholds",
                             RULES_MAX);
     } else {
+        struct minutes_share stated;
+        if (is_stated &&
+            (minutes_share(value, &stated) != NULL || !minutes_share_equal(stated, rule.share))) {
+            note_unused(rules, rule.file, rule.name, value);
+        }
+        if (rule.level == RULE_ALL) {
+            minutes->general = rule.share;
+        }
         rules->items[rules->count++] = rule;
     }
     json_decref(said);
@@ -225,6 +252,7 @@ static void read_special(struct rules *rules, const char *file, const json_t *sp
         if (known) {
             add_rule(rules, &rule, value);
         } else if (minutes_skips(rules->minutes, rule.name)) {
+            note_unused(rules, file, rule.name, value);
             minutes_add_problem(rules->minutes, file, rule.name, NULL, "%s is named by --skip",
                                 rule.name);
         } else {
@@ -263,6 +291,9 @@ bool minutes_is_rule(const char *key, const json_t *value)
         "requiredapproval|votesneeded|votesrequired|approvalsneeded|approvalsrequired|decisionrule|"
         "votingrule|castingvote|tiebreak|voterweight|votingweight|voteweight|votingpower";
     bool text = json_is_string(value);
+    if (text && minutes_key_has(key, "reason|rationale")) { /* "threshold_reason": "critical" */
+        return false;
+    }
     return !json_is_null(value) && !is_no_rule(key, value) &&
            (minutes_key_has(key, words) ||
             (json_is_true(value) && strcasecmp(key, "unanimous") == 0) ||
@@ -327,6 +358,9 @@ static void read_unknown(struct rules *rules, const char *file, const char *pref
                 "%s looks like a rule, and only approval_threshold and special_thresholds, "
                 "outside of other objects, are read",
                 name);
+            if (minutes_skips(rules->minutes, name)) {
+                note_unused(rules, file, name, value);
+            }
         }
         scope_clear(&round);
     }
@@ -438,7 +472,7 @@ static void read_object(struct rules *rules, const char *file, const json_t *obj
     json_t *special = minutes_field(object, "special_thresholds|thresholds");
     struct rule rule = {.level = RULE_ALL, .file = file, .name = "approval_threshold"};
     special = json_is_object(special) ? special : NULL; /* read_unknown reports anything else */
-    if (!read_simple_majority(rules, file, rule.name, general)) {
+    if (general != NULL && !read_simple_majority(rules, file, rule.name, general)) {
         add_rule(rules, &rule, general);
     }
     read_special(rules, file, special);
@@ -526,12 +560,6 @@ static void read_published(struct rules *rules)
 
 /* --- Choosing a threshold --- */
 
-static bool is_same_share(struct minutes_share one, struct minutes_share other)
-{
-    return (uint64_t)one.numerator * other.denominator ==
-           (uint64_t)other.numerator * one.denominator;
-}
-
 static bool is_for(const struct rule *rule, const struct minutes_question *question,
                    const char *category)
 {
@@ -550,7 +578,7 @@ static void choose(struct rules *rules, struct minutes_question *question, bool 
             continue;
         }
         if (best != NULL && best->level == rule->level &&
-            !is_same_share(best->share, rule->share) && !asked[i]) {
+            !minutes_share_equal(best->share, rule->share) && !asked[i]) {
             minutes_add_problem(rules->minutes, rule->file, rule->name, NULL,
                                 "%s is %u/%u here and %u/%u in %s: --map '%s=VALUE' says which",
                                 rule->name, rule->share.numerator, rule->share.denominator,
@@ -594,6 +622,10 @@ enum conclave_code minutes_read_rules(struct minutes *minutes)
     }
     read_blocks(&rules);
     read_ballots(&rules);
+    /* --map also counts if no file has a threshold. */
+    add_rule(&rules,
+             &(struct rule){.level = RULE_ALL, .file = "--map", .name = "approval_threshold"},
+             NULL);
     compare_simple(&rules);
     for (uint32_t i = 0; i < minutes->question_count; i++) {
         choose(&rules, &minutes->questions[i], asked);

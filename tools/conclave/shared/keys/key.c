@@ -158,3 +158,18 @@ bool key_answer_is(struct answer owner, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]
     return convert_hex_parse(answer_text(owner, "key"), own, sizeof own) &&
            memcmp(own, key, sizeof own) == 0;
 }
+
+int key_find_imported(struct cli *cli, const char **directory)
+{
+    const char *slash = strrchr(cli->key_path, '/');
+    int length = slash == NULL ? 0 : (int)(slash + 1 - cli->key_path);
+    *directory = args_given(&cli->args, "keys")
+                     ? args_text(&cli->args, "keys")
+                     : scope_format(&cli->scope, "%.*simported", length, cli->key_path);
+    return strlen(*directory) < CLI_PATH_BYTES ? 0 : cli_usage(cli, "--keys: the path is too long");
+}
+
+const char *key_imported_path(struct scope *scope, const char *directory, const char *member)
+{
+    return scope_format(scope, "%s/%s.key", directory, member);
+}

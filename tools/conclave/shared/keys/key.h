@@ -41,6 +41,18 @@ const char *key_answer_text(struct answer owner);
 /* Returns whether the field `key` of an answer is this public key. */
 bool key_answer_is(struct answer owner, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
 
+/* Sets the directory with the keys of imported members: --keys, or imported/ beside the user's key
+ * file. Returns 0, or the exit status. */
+int key_find_imported(struct cli *cli, const char **directory) MUST_USE;
+const char *key_imported_path(struct scope *scope, const char *directory, const char *member);
+
+#define KEY_IMPORTED_OPTION                                                                        \
+    {                                                                                              \
+        .name = "keys", .argument = "DIR",                                                         \
+        .help =                                                                                    \
+            "The directory with the keys of imported members (default: imported/ beside your key)" \
+    }
+
 /* The option --passphrase for commands that use key_create_asking. */
 #define KEY_PASSPHRASE_OPTION                                                                      \
     {                                                                                              \
