@@ -38,6 +38,8 @@ static bool read_members(struct planning *planning, struct source *source)
     pager_foreach (member, &members) {
         if (json_object_del(newcomers.json, answer_text(member, "id")) == 0) {
             (void)json_object_set_new(member.json, "joined", json_true());
+            /* A historic member on the list becomes active by the invitation. */
+            (void)json_object_set_new(member.json, "status", json_string("active"));
         }
         if (!answer_is(member, "id", planning->leaver)) {
             census_add(census, member);

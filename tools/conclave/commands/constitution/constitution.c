@@ -47,6 +47,7 @@ static const struct args_option found_options[] = {
     LINK_SITE_OPTION,
     PEOPLE_FILE_OPTIONS,
     {.name = "again", .help = "Give new links to those who have not joined"},
+    KEY_IMPORTED_OPTION,
     {.name = "wait", .help = "Wait until all voters have joined"},
     {.name = "check", .help = "Check everything and show the plan, without changing anything"},
     YES_OPTION,

@@ -9,6 +9,7 @@
 #include "commands/constitution/adopt.h"
 #include "commands/constitution/offices.h"
 #include "commands/constitution/template.h"
+#include "commands/people/historic.h"
 #include "commands/people/invite.h"
 #include "common/base/state_version.h"
 #include "shared/constitutions/plan_print.h"
@@ -152,9 +153,23 @@ static int prepare(struct cli *cli, struct founding *founding)
     return founding->plan.json != NULL ? 0 : cli->scope.failed ? cli_no_memory(cli) : cli->status;
 }
 
+/* Adds the historic members of the list who have not logged in to `missing`. */
+static int find_historic(struct cli *cli, const struct founding *founding, struct answer missing)
+{
+    struct answer waiting = answer_own(missing.scope, json_object());
+    TRY(historic_find(cli, false, waiting));
+    answer_foreach_field (id, state, waiting, "") {
+        if (answer_is(state, "", "invited") && answer_field(founding->voters, id).json != NULL) {
+            words_add(missing, id);
+        }
+    }
+    return 0;
+}
+
 /* Returns 0 once all voters of the list have joined, or the exit status. */
 static int await_joins(struct cli *cli, const struct founding *founding)
 {
+    bool has_historic = true; /* finding them reads all members, so it ends with the last one */
     for (size_t told = 0;; (void)poll(NULL, 0, PAUSE_MS)) {
         size_t missing = 0;
         struct scope round = {.parent = &cli->scope};
@@ -165,9 +180,20 @@ static int await_joins(struct cli *cli, const struct founding *founding)
         pager_foreach (member, &invited) {
             missing += answer_field(founding->voters, answer_text(member, "id")).json != NULL;
         }
+        struct answer historic = words_list(&round);
+        int status = invited.code == CONCLAVE_OK ? 0 : cli->status;
+        if (status == 0 && has_historic) {
+            status = find_historic(cli, founding, historic);
+            has_historic = answer_count(historic, "") > 0;
+        }
+        missing += answer_count(historic, "");
+        if (missing != told && has_historic) {
+            warnings_now(cli, "historic members who have not logged in: %s",
+                         words_list_join(historic, ", "));
+        }
         scope_clear(&round);
-        if (invited.code != CONCLAVE_OK || missing == 0) {
-            return invited.code == CONCLAVE_OK ? 0 : cli->status;
+        if (status != 0 || missing == 0) {
+            return status;
         }
         if (!args_given(&cli->args, "wait")) {
             return cli_error(

@@ -12,6 +12,7 @@
 #include "common/codec/writer.h"
 #include "shell/frame/cli.h"
 #include "shell/frame/warnings.h"
+#include "commands/people/historic.h"
 #include "commands/people/invite_list.h"
 #include "commands/people/invite_mail.h"
 #include "commands/people/people_file.h"
@@ -72,7 +73,7 @@ static void write_person(struct buffer *pairs, struct answer person)
 static struct answer batch_of(const struct inviting *inviting, size_t i)
 {
     struct answer some = answer_own(&inviting->cli->scope, json_array());
-    size_t count = answer_count(inviting->people, "");
+    size_t count = inviting->newcomers;
     for (size_t j = i * PEOPLE_IN_COMMAND; j < count && j < (i + 1) * PEOPLE_IN_COMMAND; j++) {
         if (json_array_append(some.json, answer_item(inviting->people, j).json) != 0) {
             scope_fail(some.scope);
@@ -125,6 +126,13 @@ static void hand_over(const struct inviting *inviting, struct answer person)
                  cli->args.word_count == 0 ? "" : answer_format(person, "{name}\t"), link);
 }
 
+static int flush_links(struct cli *cli)
+{
+    return fflush(cli->output.file) == 0
+               ? 0
+               : cli_error(cli, CONCLAVE_IO, "--again makes new links", "links were not written");
+}
+
 static int invite_some(struct inviting *inviting, size_t batch)
 {
     struct answer people = batch_of(inviting, batch);
@@ -147,15 +155,37 @@ static int invite_some(struct inviting *inviting, size_t batch)
         hand_over(inviting, person);
         inviting->invited++;
     }
-    return fflush(cli->output.file) == 0
-               ? 0
-               : cli_error(cli, CONCLAVE_IO, "--again makes new links", "links were not written");
+    return flush_links(cli);
+}
+
+static int invite_historic(struct inviting *inviting, struct answer person)
+{
+    struct cli *cli = inviting->cli;
+    struct auth_key key;
+    int status = 0;
+    if (json_object_set_new(person.json, "secret", json_string(link_new(person.scope, &key))) !=
+        0) {
+        status = cli_no_memory(cli);
+    } else if (args_given(&cli->args, "links")) {
+        status = save_link(inviting, person);
+    }
+    if (status == 0) {
+        status = historic_invite(cli, person, &key);
+    }
+    auth_key_wipe(&key);
+    TRY(status);
+    hand_over(inviting, person);
+    inviting->invited++;
+    return flush_links(cli);
 }
 
 int invite_all(struct inviting *inviting)
 {
-    while (inviting->invited < answer_count(inviting->people, "")) {
+    while (inviting->invited < inviting->newcomers) {
         TRY(invite_some(inviting, inviting->invited / PEOPLE_IN_COMMAND));
+    }
+    while (inviting->invited < answer_count(inviting->people, "")) {
+        TRY(invite_historic(inviting, answer_item(inviting->people, inviting->invited)));
     }
     return 0;
 }
@@ -165,7 +195,7 @@ int invite_check(const struct inviting *inviting)
     struct cli *cli = inviting->cli;
     struct inviting trial = *inviting; /* takes the secrets */
     trial.people = answer_own(&cli->scope, json_deep_copy(inviting->people.json));
-    size_t count = (answer_count(trial.people, "") + PEOPLE_IN_COMMAND - 1) / PEOPLE_IN_COMMAND;
+    size_t count = (trial.newcomers + PEOPLE_IN_COMMAND - 1) / PEOPLE_IN_COMMAND;
     return submit_many_check(
         cli, &(struct submit_many){
                  .kind = "member.invite", .count = count, .context = &trial, .write = write_batch});
@@ -186,6 +216,13 @@ int invite_prepare(struct inviting *inviting)
     inviting->has_mailer = inviting->form.site != NULL;
     inviting->people =
         invite_list_read(cli, inviting->form.site, inviting->rows, &inviting->warnings);
+    answer_foreach (person, inviting->people, "") {
+        if (answer_has(person, "historic")) {
+            TRY(historic_check(cli, person));
+        } else {
+            inviting->newcomers++;
+        }
+    }
     return inviting->people.json == NULL ? cli->status : 0;
 }
 
@@ -252,6 +289,7 @@ static const struct args_option options[] = {
      .help = "How long links last (default 30d, at most 90d)"},
     LINK_SITE_OPTION,
     {.name = "again", .help = "Give new links to those who have not joined"},
+    KEY_IMPORTED_OPTION,
     {.name = "check", .help = "Show who would be invited, without inviting anybody"},
     PEOPLE_FILE_OPTIONS,
     ARGS_END};
@@ -262,7 +300,8 @@ static const struct command commands[] = {
      .details = "LIST is a table, vCards, a mail's recipients, YAML or JSON. It has names and "
                 "addresses, and perhaps id, kind, status, model, provider, specialization and "
                 "hours (a week). Members are left out, so a list can be used again. Nothing is "
-                "sent while a row is in doubt. "
+                "sent while a row is in doubt. Before a constitution, historic members on the list "
+                "are invited too, which ends the keys that the import made for them. "
                 "With --site, the mailer there sends the links to those who have an "
                 "address. All other links are printed, only this once. Whoever has a link can join "
                 "as that member.",

@@ -10,6 +10,7 @@ struct inviting {
     struct answer rows; /* as for invite_list_read */
     struct link_form form;
     struct answer people; /* those who get a link */
+    size_t newcomers;     /* how many of them member.invite takes; historic members follow */
     uint64_t until_ms;    /* 0: the cluster's default */
     json_t *warnings;     /* the caller releases them */
     bool has_mailer;      /* false once it has failed */

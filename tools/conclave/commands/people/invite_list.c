@@ -8,6 +8,7 @@
 #include "common/codec/utf8.h"
 #include "common/schema/member.h"
 #include "shell/frame/warnings.h"
+#include "commands/people/historic.h"
 #include "commands/people/letters.h"
 #include "commands/people/people_file.h"
 
@@ -37,6 +38,8 @@ struct reading {
     struct people_file file;
     bool only_registers; /* the author may invite only applicants */
     struct answer people, rows;
+    struct answer waiting;  /* from historic_find */
+    struct answer historic; /* the people among them who get a link */
 };
 
 /* Returns the word of `words` that `text` is in any letter case, or adds a problem. */
@@ -68,6 +71,22 @@ static bool is_renewed(struct reading *reading, const struct listed *person, str
                          : "is a member already");
     }
     return is_again && person->verdict == PEOPLE_MEMBER;
+}
+
+/* Returns whether a voter of imported minutes gets a link. `state` is from historic_find. Members
+ * may be using the importer's keys, so these end only in a founding, or with --again. */
+static bool is_handed_over(struct reading *reading, const char *id, const char *state)
+{
+    bool is_founding = reading->rows.json != NULL;
+    if (strcmp(state, "historic") == 0 || (strcmp(state, "imported") == 0 && is_founding) ||
+        args_given(&reading->cli->args, "again")) {
+        return true;
+    }
+    if (!is_founding) {
+        warnings_add(reading->warnings, "%s has not logged in, and gets a new link with --again",
+                     id);
+    }
+    return false;
 }
 
 static void add_profile(struct reading *reading, unsigned line, const char *const values[FIELDS],
@@ -107,8 +126,10 @@ static void add_person(struct reading *reading, const struct listed *listed,
     const char *id = !is_new                 ? answer_text(member, "id")
                      : listed->id[0] != '\0' ? listed->id
                                              : letters_new_id(scope);
+    const char *state = answer_text(answer_field(reading->waiting, id), "");
+    bool is_historic = listed->verdict == PEOPLE_MEMBER && state[0] != '\0';
     if (reading->rows.json != NULL) {
-        if (!is_new && !answer_is(member, "status", status)) {
+        if (!is_new && strcmp(state, "historic") != 0 && !answer_is(member, "status", status)) {
             problems_add(&reading->problems, line,
                          "%s is %s: change that with `conclave member update`, or remove the row",
                          id, answer_text(member, "status"));
@@ -120,14 +141,20 @@ static void add_person(struct reading *reading, const struct listed *listed,
             scope_fail(scope);
         }
     }
-    if (!is_new && !is_renewed(reading, listed, member)) {
+    if (is_historic ? !is_handed_over(reading, id, state)
+                    : !is_new && !is_renewed(reading, listed, member)) {
         return;
     }
+    if (is_historic && listed->kind[0] == '\0') {
+        kind = "model"; /* as the import has admitted them */
+    }
+    bool is_again = is_historic ? strcmp(state, "invited") == 0 : !is_new;
     json_t *person = json_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "id", id, "name",
                                listed->name[0] != '\0' ? listed->name : id, "address",
-                               listed->address, "kind", kind, "status", status, "again", !is_new);
+                               listed->address, "kind", kind, "status", status, "again", is_again);
     add_profile(reading, line, values, person);
-    if (json_array_append_new(reading->people.json, person) != 0) {
+    if (json_array_append_new(is_historic ? reading->historic.json : reading->people.json,
+                              person) != 0) {
         scope_fail(scope);
     }
 }
@@ -196,6 +223,27 @@ static int read_options(struct people_file *file)
     return 0;
 }
 
+/* Appends the historic members to the people, and says how their invitations differ. */
+static void add_historic(struct reading *reading)
+{
+    answer_foreach (person, reading->historic, "") {
+        if (person_index == 0) {
+            warnings_add(reading->warnings, "the links of historic members last 24 hours, and are "
+                                            "not mailed: --again makes new ones");
+        }
+        if (answer_has(person, "affiliation") && !answer_has(person, "again")) {
+            warnings_add(reading->warnings, "%s",
+                         answer_format(person,
+                                       "{id} must state the provider after the founding: "
+                                       "conclave member describe --affiliation '{affiliation}'"));
+        }
+        if (json_object_set_new(person.json, "historic", json_true()) != 0 ||
+            json_array_append(reading->people.json, person.json) != 0) {
+            scope_fail(person.scope);
+        }
+    }
+}
+
 static int read_people(struct reading *reading, const char *site)
 {
     struct cli *cli = reading->cli;
@@ -222,6 +270,7 @@ static int read_people(struct reading *reading, const char *site)
             add_row(reading, list_row(&file->list, i), &file->people[i]);
         }
     }
+    add_historic(reading);
     TRY(problems_report(cli, &reading->problems, NOTHING_DONE));
     return cli->scope.failed ? cli_no_memory(cli) : 0;
 }
@@ -241,7 +290,14 @@ struct answer invite_list_read(struct cli *cli, const char *site, struct answer 
         .warnings = warnings,
         .file = {.cli = cli, .problems = &reading.problems, .warnings = warnings},
         .rows = rows,
-        .people = answer_own(&cli->scope, json_array())};
+        .people = answer_own(&cli->scope, json_array()),
+        .waiting = answer_own(&cli->scope, json_object()),
+        .historic = answer_own(&cli->scope, json_array())};
+    cli->status = historic_find(cli, answer_has(cluster, "constitution"), reading.waiting);
+    if (cli->status != 0) {
+        return answer_borrow(&cli->scope, NULL);
+    }
+    reading.file.historic = reading.waiting.json;
     people_file_open(&reading.file, fields,
                      rows.json != NULL ? FIELDS
                      : has_profiles    ? OFFICES

@@ -8,6 +8,7 @@
 #include "client/words/words.h"
 #include "services/mailer/signed.h"
 #include "shared/session/session.h"
+#include "common/json/convert.h"
 #include "shell/frame/warnings.h"
 #include "shell/terminal/prompt.h"
 
@@ -365,6 +366,9 @@ int people_file_match(struct people_file *file, const char *site)
         } else if (person->verdict == PEOPLE_OTHER_ADDRESS &&
                    (is_named(file, "accept", person) ||
                     (is_typed && args_given(&cli->args, "again")))) {
+            person->verdict = PEOPLE_MEMBER;
+        } else if (person->verdict == PEOPLE_FORMER && !is_named(file, "new", person) &&
+                   json_object_get(file->historic, convert_text(person->member, "id")) != NULL) {
             person->verdict = PEOPLE_MEMBER;
         } else if (!is_expected(file, i)) {
             settle(file, person, "new");

@@ -21,7 +21,8 @@ struct people_file {
     struct cli *cli;
     struct problems *problems;
     json_t **warnings;
-    bool admits; /* the command checks ids itself, and sends no mail */
+    bool admits;            /* the command checks ids itself, and sends no mail */
+    const json_t *historic; /* the command invites the former members with these ids; or NULL */
     struct list_field fields[LIST_FIELDS_MAX];
     struct list list;
     struct listed *people; /* one for each row of the list */
@@ -30,7 +31,7 @@ struct people_file {
 };
 
 /* Opens the list, which the caller closes. A field with names in `own` replaces or extends
- * people_fields. The caller has set the fields up to `admits`. */
+ * people_fields. The caller has set the fields up to `historic`. */
 void people_file_open(struct people_file *file, const struct list_field *own, size_t field_count);
 
 /* Read the file that problems->file names, or its contents. */
