@@ -115,6 +115,10 @@ static void write_policies(struct draft *draft)
     ONE_OF(draft, "}},'strict':{'method':'yesno',", "'pass':[2,3,'>=']",
            "'pass':[1,2,'>'],'base':'eligible'", "'pass':[1,2,'>'],'quorum':[3,4,'heads']",
            "'pass':[1,2,'>'],'quorum':[1,2,'weight']");
+    if (draft->sim->model->rules >= 7 && draw(draft, 2) == 0) {
+        number(draft, ",'close_when':'missing < 1','early_close':{'min_open_ms':", 0, 600);
+        fputs("}", draft->out);
+    }
     ONE_OF(draft, "},'counted':{'method':'yesno','conditions':['yes > no',", "'yes >= 3'",
            "'yes >= 2 by affiliation'", "'no in panel < 1 else to_revision'",
            "'yes + abstain >= 1/3 of roll by weight else no_quorum'");

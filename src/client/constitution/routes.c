@@ -35,8 +35,8 @@ static uint64_t least_time(struct answer file, struct answer track, const char *
         struct answer policy =
             answer_field(answer_at(file, "policies"), routes_policy_for(step, category));
         uint64_t open_ms = answer_u64(step, "open_for");
-        uint64_t early_ms = answer_u64(policy, "early_close.min_open_ms") +
-                            answer_u64(policy, "min_open_ms");
+        uint64_t early_ms = answer_u64(
+            policy, answer_has(policy, "close_when") ? "min_open_ms" : "early_close.min_open_ms");
         bool is_early = (answer_has(policy, "early_close") || answer_has(policy, "close_when")) &&
                         !answer_has(policy, "hidden") && !answer_has(step, "hidden");
         bool is_delayed = is_opposed &&

@@ -79,6 +79,11 @@
  *    - an election keeps its nominations if an amendment changes only its policy
  *    - a meeting without business can be made up (governance/meeting/make_up.h)
  *    - the trustees of the nodes follow from three nodes to two
+ *    constitutions:
+ *    - a policy can have both `close_when` and `early_close` (governance/policy/policy.h)
+ *    - a review can have `stand_in`
+ *    - missed duties are counted (governance/member/silence.h), and the refusal of a suspension
+ *      names a track that needs no consent of its member (governance/run/remedy.h)
  *    imports:
  *    - imported polls and proposals keep their own dates and authors
  *      (governance/proposal/proposal.h)

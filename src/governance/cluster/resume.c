@@ -42,6 +42,7 @@ static enum conclave_code extend(struct machine_context *context, const struct o
                                    .text = slice_of("", 0),
                                    .to_ms = moved_ms > end_ms ? moved_ms : end_ms};
     poll->closes_at_ms = note.to_ms;
+    poll->was_restored = context->head.state_version >= STATE_VERSION_7;
     if (poll->opened_at_ms + poll->min_open_ms < least_ms) {
         poll->min_open_ms = least_ms - poll->opened_at_ms;
     }

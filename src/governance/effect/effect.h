@@ -51,6 +51,9 @@ enum conclave_code effects_check(struct machine_context *context, const struct e
 enum conclave_code effects_run(struct machine_context *context, const struct enactment *enactment,
                                struct slice author, struct slice packed) MUST_USE;
 
+/* Sets `is_adverse` to whether the effects can take a seat, a key or a status from a member. */
+enum conclave_code effects_are_adverse(struct slice packed, bool *is_adverse) MUST_USE;
+
 /* Sets `named` to whether the effects name the member, or a group that the member holds. */
 enum conclave_code effects_name(struct kv_transaction *transaction, struct slice packed,
                                 const struct member *member, uint64_t now_ms, bool *named) MUST_USE;

@@ -117,3 +117,31 @@ enum conclave_code effects_name(struct kv_transaction *transaction, struct slice
     }
     return *named ? CONCLAVE_OK : groups_include(transaction, &roles, member, now_ms, named);
 }
+
+static bool is_adverse_effect(const struct effect *effect)
+{
+    if (slice_is_text(effect->name, "member.update")) {
+        bool only_activates = effect->body->via.map.size == 2 && /* `id` and `status` */
+                              slice_is_text(effect_text(effect, "status"), "active");
+        return !only_activates;
+    }
+    return slice_is_text(effect->name, "group.remove") ||
+           slice_is_text(effect->name, "group.call-election") ||
+           slice_is_text(effect->name, "member.revoke") ||
+           slice_is_text(effect->name, "member.remove-key") ||
+           slice_is_text(effect->name, "member.replace-keys");
+}
+
+enum conclave_code effects_are_adverse(struct slice packed, bool *is_adverse)
+{
+    struct codec_tree tree;
+    struct effect effect;
+    *is_adverse = false;
+    TRY(effects_parse(packed, &tree));
+    const msgpack_object_array *effects = &tree.root.via.array;
+    for (uint32_t i = 0; i < effects->size && !*is_adverse; i++) {
+        *is_adverse = effect_read(&effects->ptr[i], &effect) && is_adverse_effect(&effect);
+    }
+    codec_tree_close(&tree);
+    return CONCLAVE_OK;
+}

@@ -183,13 +183,14 @@ static enum conclave_code check_roll(struct machine_context *context, const stru
                : CONCLAVE_OK;
 }
 
-/* Takes `close_when` out of the poll's policies, because hidden answers cannot be tested. */
+/* Takes the early ends out of the poll's policies, because hidden answers cannot be tested. */
 static void keep_full_time(struct poll *poll)
 {
     poll->early_close = false;
     poll->min_open_ms = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
         poll->questions[i].policy.close_when = slice_of("", 0);
+        poll->questions[i].policy.early_close = false;
         poll->questions[i].policy.min_open_ms = 0;
     }
 }

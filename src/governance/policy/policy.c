@@ -263,7 +263,9 @@ static enum conclave_code parse_conduct(struct machine_context *context,
     struct early_close_map early = {0};
     TRY(codec_decode_map(map->early_close, fields, POLICY_COUNT_OF(fields), true, &early,
                          &context->error));
-    if (policy->revote_allowed) {
+    bool has_both_ways = map->tests.close_when.data != NULL &&
+                         context->head.state_version >= STATE_VERSION_7;
+    if (policy->revote_allowed && !has_both_ways) {
         return refuse(context, REFUSAL_POLICY_EARLY_REVOTE);
     }
     if (early.min_open_ms > LIMIT_POLL_DURATION_MS) {
@@ -291,7 +293,7 @@ static enum conclave_code refuse_rule(struct machine_context *context,
 const char *policy_excluded(const struct machine_context *context, const struct policy *policy,
                             enum hiding_mode mode)
 {
-    if (mode != HIDING_NONE && policy->early_close) {
+    if (mode != HIDING_NONE && policy->early_close && !policy_closes_both_ways(policy)) {
         return "early_close";
     }
     if (mode != HIDING_NONE && policy->close_when.size > 0 &&

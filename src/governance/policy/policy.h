@@ -47,6 +47,14 @@ static inline bool policy_has_conditions(const struct policy *policy)
     return policy->conditions.count > 0 || policy->close_when.size > 0;
 }
 
+/* Returns whether the policy has both `close_when` and `early_close`, as it can from
+ * STATE_VERSION_7 on. The condition then ends a poll at once. Otherwise the poll ends after
+ * `min_open_ms`, if the missing ballots cannot change its outcome. */
+static inline bool policy_closes_both_ways(const struct policy *policy)
+{
+    return policy->early_close && policy->close_when.size > 0;
+}
+
 /* Returns the key of the policy that a poll in this mode cannot have, or NULL. */
 const char *policy_excluded(const struct machine_context *context, const struct policy *policy,
                             enum hiding_mode mode);

@@ -1,6 +1,8 @@
 /* See policy_conditions.h. */
 #include "governance/policy/policy_conditions.h"
 
+#include "common/base/state_version.h"
+
 /* Parses the condition with this index. `close_when` comes after the others. Returns false at the
  * end. */
 static bool condition_at(const struct policy *policy, uint32_t index, struct condition *condition)
@@ -89,8 +91,14 @@ static enum conclave_code read_close_when(struct machine_context *context,
         return refuse(context, REFUSAL_NUMBER_RANGE, .field = slice_of_text("min_open_ms"),
                       .got = keys->min_open_ms, .limit = LIMIT_POLL_DURATION_MS);
     }
+    if (has_time && policy->early_close) {
+        return refuse_pair(context, REFUSAL_POLICY_KEY_EXCLUDES, "early_close",
+                           "a second min_open outside it");
+    }
     policy->close_when = keys->close_when;
-    policy->min_open_ms = has_time ? keys->min_open_ms : 0;
+    if (has_time) {
+        policy->min_open_ms = keys->min_open_ms;
+    }
     return CONCLAVE_OK;
 }
 
@@ -146,7 +154,8 @@ enum conclave_code policy_read_conditions(struct machine_context *context,
     if (key != NULL && !has_constitution(context)) {
         return refuse(context, REFUSAL_CONDITIONS_UNBOUND, .field = slice_of_text(key));
     }
-    if (key != NULL && policy->early_close) {
+    bool may_have_both = keys->conditions == NULL && context->head.state_version >= STATE_VERSION_7;
+    if (key != NULL && policy->early_close && !may_have_both) {
         return refuse_pair(context, REFUSAL_POLICY_KEY_EXCLUDES, "early_close", key);
     }
     TRY(read_close_when(context, keys, policy));

@@ -124,7 +124,9 @@ static void write_conditions(struct buffer *buffer, const struct policy *policy)
         const struct condition condition = condition_of(policy->close_when, CONDITION_OF_VOTE);
         codec_write_text(buffer, "close_when");
         condition_write(buffer, &condition, NULL);
-        write_number(buffer, "min_open_ms", policy->min_open_ms);
+        if (!policy->early_close) {
+            write_number(buffer, "min_open_ms", policy->min_open_ms);
+        }
     }
 }
 

@@ -148,6 +148,7 @@ struct poll {
     /* From STATE_VERSION_7 on (state/period.h): */
     bool asks_time_back; /* it was opened by hand, but its deadline moves after an outage */
     bool has_lost_time;  /* it has a record PERIOD_VOTE */
+    bool was_restored; /* it was open in a restored backup, so it keeps `min_open_ms` in any case */
 
     /* The roll (the list of voters) and its totals, also frozen when the poll opens. */
     uint32_t roll; /* number of the poll that froze the roll: an earlier poll if it is shared */

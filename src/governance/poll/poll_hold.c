@@ -154,9 +154,36 @@ enum conclave_code poll_hold(struct machine_context *context, struct slice id, s
     return code == CONCLAVE_OK ? poll_hold_number(context, number, poll) : code;
 }
 
+/* Returns whether no missing ballot can change the outcome, if the others stay as they are.
+ *
+ * An expert's approval in an earlier review counts until the expert's ballot replaces it, which
+ * tally_settled does not know. So while missing experts matter, only an outcome that comes before
+ * their rule is settled. */
+static bool is_beyond_missing(const struct poll *poll, uint32_t question)
+{
+    const struct tally_rule *rule = &poll->questions[question].policy.rule;
+    const struct tally *tally = &poll->counts[question].tally;
+    const struct tally_roll roll = poll_question_roll(poll, question);
+    struct tally_outstanding outstanding = poll_question_outstanding(poll, question);
+    struct tally_verdict verdict;
+    tally_decide(tally, rule, &roll, &verdict);
+    bool experts_matter =
+        (verdict.outcome == TALLY_PASSED || verdict.outcome == TALLY_EXPERTS_MISSING) &&
+        tally->objections <= rule->expert_objections;
+    if (outstanding.expert_heads > 0 && experts_matter) {
+        return false;
+    }
+    outstanding.expert_heads = 0;
+    return tally_settled(tally, rule, &roll, &outstanding);
+}
+
 static bool is_settled(const struct poll *poll, uint32_t question)
 {
     const struct poll_question *asked = &poll->questions[question];
+    if (policy_closes_both_ways(&asked->policy)) {
+        return poll_conditions_close(poll, question) ||
+               (asked->option_count == 0 && is_beyond_missing(poll, question));
+    }
     if (!asked->policy.early_close) {
         return poll_conditions_close(poll, question);
     }
@@ -182,6 +209,26 @@ static bool all_settled(const struct poll *poll)
     return true;
 }
 
+/* Returns whether a settled poll need not wait for its minimum open time, because that time is only
+ * meant for `early_close`. After a restore it must wait, so that voters can repeat lost changes. */
+static bool ends_at_once(const struct poll *poll)
+{
+    bool has_both_ways = false;
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        const struct policy *policy = &poll->questions[i].policy;
+        if (!policy_closes_both_ways(policy)) {
+            if (policy->min_open_ms > 0) {
+                return false;
+            }
+        } else if (poll_conditions_close(poll, i)) {
+            has_both_ways = true;
+        } else {
+            return false;
+        }
+    }
+    return has_both_ways && !poll->was_restored;
+}
+
 /* Marks the current poll as settled if it is, and updates its due time. It is then due when its
  * minimum open time has passed, but no later than its deadline. With `early_close` it stays
  * settled, because it has no revotes. With `close_when`, each ballot can change that. */
@@ -197,7 +244,7 @@ static enum conclave_code note_settled(struct machine_context *context, struct p
         return CONCLAVE_OK;
     }
     uint64_t latest_ms = was_settled ? poll_regular_due(poll) : poll->due_ms;
-    uint64_t due_ms = poll->opened_at_ms + poll->min_open_ms;
+    uint64_t due_ms = ends_at_once(poll) ? 0 : poll->opened_at_ms + poll->min_open_ms;
     due_ms = due_ms > context->head.time_ms ? due_ms : context->head.time_ms;
     due_ms = poll->settled && due_ms < latest_ms ? due_ms : latest_ms;
     return due_ms != poll->due_ms ? poll_move_due(context->transaction, poll, due_ms) : CONCLAVE_OK;

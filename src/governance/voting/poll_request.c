@@ -77,6 +77,12 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     poll->call = request->call > 1 ? request->call : 0;
     poll->can_overrule = poll->call > 1 && context->head.state_version >= STATE_VERSION_6;
     poll->early_close = poll->early_close && poll->call == 0;
+    if (request->is_adverse && policy_closes_both_ways(&poll->questions[0].policy)) {
+        /* The member concerned gets the full time to answer, unless `close_when` is met. */
+        poll->questions[0].policy.early_close = false;
+        poll->questions[0].policy.min_open_ms = 0;
+        poll->min_open_ms = 0;
+    }
     if (request->open_ballots) {
         poll->questions[0].policy.hidden = HIDING_NONE;
     }

@@ -34,6 +34,7 @@ struct poll_request {
     const struct sitting_id *sitting; /* its attendees count as present; NULL: none */
     uint32_t call;                    /* 2 or more for a further call (poll/call.h) */
     bool open_ballots;                /* the poll is not hidden, whatever its policy says */
+    bool is_adverse;                  /* the proposal takes something from a member */
     bool rivals_only;                 /* the proposal's own text is not among the options */
     struct hiding hiding;             /* the policy can make it stricter */
     const struct poll_choice *choice; /* NULL: the question has no options */

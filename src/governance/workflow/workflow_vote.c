@@ -1,6 +1,7 @@
 /* The vote step: opens its poll, and keeps the queue of votes that must wait for one. */
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/effect/effect.h"
 #include "governance/state/constitution.h"
 #include "governance/state/timer.h"
 #include "governance/voting/poll_request.h"
@@ -53,6 +54,11 @@ static enum conclave_code make_request(const struct workflow *workflow,
         .open_ballots = run->open_ballots != 0};
     if (!request->open_ballots) {
         request->hiding = step->hiding;
+    }
+    if (run->constitution != 0) {
+        struct slice effects;
+        TRY(effects_load(workflow->context->transaction, run->id, proposal->revision, &effects));
+        TRY(effects_are_adverse(effects, &request->is_adverse));
     }
     if (run->call == 0) {
         return CONCLAVE_OK;

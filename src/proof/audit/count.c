@@ -289,6 +289,22 @@ bool audit_count_settled(const struct audit_roll *roll, const struct audit_rule 
            now == outcome_if(roll, rule, question, AUDIT_REST_AGAINST);
 }
 
+bool audit_count_awaits_experts(const struct audit_roll *roll, const struct audit_rule *rule,
+                                unsigned question)
+{
+    struct audit_figures figures;
+    audit_count(roll, rule, question, &figures);
+    bool is_theirs = figures.outcome == PASSED || figures.outcome == EXPERTS_MISSING;
+    for (size_t i = 0; is_theirs && figures.objections <= rule->objections && i < roll->count;
+         i++) {
+        const struct audit_voter *voter = audit_roll_at(roll, i);
+        if (voter->answers == NULL && (voter->expert >> question & 1u) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* --- Comparing --- */
 
 struct figure {

@@ -120,6 +120,11 @@ void audit_count(const struct audit_roll *roll, const struct audit_rule *rule, u
 bool audit_count_settled(const struct audit_roll *roll, const struct audit_rule *rule,
                          unsigned question);
 
+/* Returns true if the outcome depends on the experts' rule, which no objections have failed yet,
+ * and an expert has no ballot. */
+bool audit_count_awaits_experts(const struct audit_roll *roll, const struct audit_rule *rule,
+                                unsigned question);
+
 /* Returns the outcome that a question would have if every missing voter said no, or gave the lowest
  * score, without a veto. `figures` is the result of audit_count. */
 const char *audit_count_against(const struct audit_roll *roll, const struct audit_rule *rule,

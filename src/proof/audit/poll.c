@@ -434,16 +434,26 @@ static enum conclave_code find_settled(const struct audit_polls *polls,
 {
     struct audit_sheet sheet = {0};
     enum conclave_code code = CONCLAVE_OK;
-    *settled = time_ms >= poll->cast_ms && time_ms >= poll->held_ms;
+    bool has_waited = time_ms >= poll->held_ms;
+    bool has_both_ways = false;
+    bool must_wait = poll->was_restored;
+    *settled = time_ms >= poll->cast_ms;
     for (unsigned q = 0; *settled && q < poll->question_count; q++) {
         const struct audit_rule *rule = &poll->questions[q].rule;
-        *settled = rule->early && (rule->final || rule->close_when != NULL) &&
-                   time_ms >= poll->opened_ms + rule->min_open_ms;
+        *settled = rule->early && (rule->final || rule->close_when != NULL);
         if (*settled) {
             code = audit_sheet_load(&sheet, polls, poll, q);
             *settled = code == CONCLAVE_OK && audit_sheet_settled(&sheet, poll, q);
         }
+        has_waited = has_waited && time_ms >= poll->opened_ms + rule->min_open_ms;
+        if (*settled && rule->both_ways) {
+            has_both_ways = true;
+            must_wait = must_wait || !audit_measures_close(&sheet, poll, q);
+        } else {
+            must_wait = must_wait || rule->min_open_ms > 0;
+        }
     }
+    *settled = *settled && (has_waited || (has_both_ways && !must_wait));
     audit_sheet_close(&sheet);
     return code;
 }

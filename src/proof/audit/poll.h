@@ -69,6 +69,7 @@ struct audit_poll {
     bool waits;                       /* its closing was set aside, so only a chair can end it */
     bool imported;
     bool asks_time_back;
+    bool was_restored;
     uint32_t extensions;                      /* how often poll.extend has moved `closes_ms` */
     uint32_t outages;                         /* to which it has lost time */
     struct audit_period period, least_period; /* of `closes_ms` and of `held_ms` */

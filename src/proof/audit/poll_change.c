@@ -134,6 +134,7 @@ void audit_polls_resume(struct audit_polls *polls, uint64_t from_ms, uint64_t no
             poll->closes_ms = now_ms + (left_ms < least_ms ? least_ms : left_ms);
             poll->held_ms = now_ms + DAY_MS > poll->held_ms ? now_ms + DAY_MS : poll->held_ms;
             poll->cast_ms = now_ms;
+            poll->was_restored = true;
         }
     }
 }

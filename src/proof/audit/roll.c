@@ -524,7 +524,10 @@ bool audit_sheet_settled(const struct audit_sheet *sheet, const struct audit_pol
     const struct audit_rule *rule = &poll->questions[question].rule;
     unsigned place = question - sheet->first;
     if (rule->close_when != NULL) {
-        return audit_measures_close(sheet, poll, question);
+        return audit_measures_close(sheet, poll, question) ||
+               (rule->both_ways && contest.options == 0 &&
+                audit_count_settled(&sheet->roll, rule, place) &&
+                !audit_count_awaits_experts(&sheet->roll, rule, place));
     }
     for (uint32_t i = 0; i < contest.options; i++) {
         if (poll->questions[question].options[i].conditions != NULL) {

@@ -253,7 +253,7 @@ static bool read_conditions(struct audit_rule *rule, const msgpack_object *map)
     rule->conditions = value_get(map, "conditions");
     rule->close_when = value_get(map, "close_when");
     bool valid = value_count(rule->conditions) <= AUDIT_CONDITIONS &&
-                 (!rule->early || (rule->conditions == NULL && rule->close_when == NULL));
+                 (!rule->early || rule->conditions == NULL);
     for (uint32_t i = 0; valid && i < value_count(rule->conditions); i++) {
         valid =
             audit_condition_parse(value_bytes(value_item(rule->conditions, i)), false, &condition);
@@ -262,8 +262,9 @@ static bool read_conditions(struct audit_rule *rule, const msgpack_object *map)
         rule->at_least = true; /* any support above zero is enough */
     }
     if (rule->close_when != NULL) {
+        rule->both_ways = rule->early;
         rule->early = true;
-        rule->min_open_ms = value_u64(value_get(map, "min_open_ms"), 0);
+        rule->min_open_ms = value_u64(value_get(map, "min_open_ms"), rule->min_open_ms);
         valid = valid && audit_condition_parse(value_bytes(rule->close_when), false, &condition);
     }
     return valid;
@@ -340,8 +341,8 @@ bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *oth
            SAME(veto_of_roll) && SAME(veto_score) && same_share(one->reject, other->reject) &&
            same_share(one->revise, other->revise) && SAME(experts) &&
            strcmp(one->domain, other->domain) == 0 && SAME(approvals) && SAME(objections) &&
-           SAME(final) && SAME(early) && SAME(min_open_ms) && SAME(mode) && SAME(most) &&
-           SAME(skips_unranked) && SAME(none) && SAME(listed) &&
+           SAME(final) && SAME(early) && SAME(both_ways) && SAME(min_open_ms) && SAME(mode) &&
+           SAME(most) && SAME(skips_unranked) && SAME(none) && SAME(listed) &&
            value_equal(one->conditions, other->conditions) &&
            value_equal(one->close_when, other->close_when);
 #undef SAME

@@ -74,8 +74,9 @@ struct audit_rule {
     bool experts;
     char domain[LIMIT_LABEL_BYTES + 1];
     uint64_t approvals, objections;
-    bool final; /* revotes are not allowed */
-    bool early; /* the poll closes when it is settled, or by `close_when` */
+    bool final;     /* revotes are not allowed */
+    bool early;     /* the poll closes when it is settled, or by `close_when` */
+    bool both_ways; /* it has `close_when`, which ends it at once, and also `early_close` */
     uint64_t min_open_ms;
     enum audit_mode mode;
     struct audit_rationale rationale;

@@ -63,8 +63,10 @@ enum conclave_code experts_prepare(const void *caller, struct poll *poll)
         return CONCLAVE_OK;
     }
     TRY(bar_authors(context, &workflow->run, poll));
-    /* `early_close` relies on approvals that no later ballot can take back. */
-    return workflow->run.round == 0 || poll->questions[0].policy.early_close
-               ? CONCLAVE_OK
-               : carry_approvals(context, &workflow->run, poll);
+    /* On its own, `early_close` relies on approvals that no later ballot can take back. */
+    const struct policy *policy = &poll->questions[0].policy;
+    if (workflow->run.round == 0 || (policy->early_close && !policy_closes_both_ways(policy))) {
+        return CONCLAVE_OK;
+    }
+    return carry_approvals(context, &workflow->run, poll);
 }

@@ -178,6 +178,27 @@ static const char *object_to_poll(const struct audit *audit,
                : "it is not sealed or secret in the way that the track says";
 }
 
+/* Returns true if an effect removes a holder, a member or a key, calls an election, or changes a
+ * member in any other way than by making them active. */
+static bool harms_member(const msgpack_object *effects)
+{
+    static const char *const kinds[] = {"group.remove", "group.call-election", "member.revoke",
+                                        "member.remove-key", "member.replace-keys"};
+    bool harms = false;
+    for (uint32_t i = 0; i < value_count(effects); i++) {
+        const msgpack_object *effect = value_item(effects, i);
+        const msgpack_object *update = value_get(effect, "member.update");
+        for (size_t j = 0; j < sizeof kinds / sizeof kinds[0]; j++) {
+            harms = harms || value_get(effect, kinds[j]) != NULL;
+        }
+        if (update != NULL && update->type == MSGPACK_OBJECT_MAP) {
+            harms = harms || update->via.map.size > 2 ||
+                    !value_is(value_get(update, "status"), "active");
+        }
+    }
+    return harms;
+}
+
 static enum conclave_code open_vote(struct audit *audit, struct audit_authorship *proposal,
                                     struct slice id, const msgpack_object *shown)
 {
@@ -203,6 +224,11 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
     TRY(audit_record_shown(audit, shown, &electorate));
     run->poll = audit_polls_find(&audit->polls, id);
     run->poll->proposal = proposal;
+    struct audit_rule *rule = &run->poll->questions[0].rule;
+    if (rule->both_ways && harms_member(proposal->effects)) {
+        rule->both_ways = false;
+        rule->min_open_ms = 0;
+    }
     run->poll->keeps_vetoes = audit->links.rules < AUDIT_RULES_LIFE;
     audit_links_find(&audit->links, id, slice_of_text(run->poll->questions[0].id))->opened_index =
         audit->summary.last_index;

@@ -55,6 +55,7 @@ enum conclave_code audit_hidden_begin(struct audit *audit, struct audit_poll *po
     for (unsigned q = 0; poll->rules >= AUDIT_RULES_LIFE && q < poll->question_count; q++) {
         struct audit_rule *rule = &poll->questions[q].rule;
         rule->early = rule->early && rule->close_when == NULL;
+        rule->both_ways = false;
         rule->close_when = NULL;
     }
     struct audit_hidden *hidden = paged_allocate(audit->polls.heap, 1, sizeof *hidden);
