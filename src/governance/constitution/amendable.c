@@ -142,6 +142,10 @@ static enum conclave_code check_step(struct machine_context *context, struct fil
         file_place_step(file, step, NULL);
         return refuse(context, REFUSAL_AMENDING_KEY, .field = slice_of_text(key));
     }
+    if (step->stand_in.size > 0) {
+        file_place_step(file, step, NULL);
+        return refuse(context, REFUSAL_AMENDING_KEY, .field = slice_of_text("stand_in"));
+    }
     TRY(require_way_on(context, file, track, index,
                        step->kind == STEP_VOTE ? ROUTE_PASSED : ROUTE_DONE));
     switch (step->kind) {

@@ -12,7 +12,7 @@
 /* The keys of a step. track_parse_step has already refused a key that does not fit its kind. */
 struct step_keys {
     const msgpack_object *routes, *conditions, *concerns, *takes, *meeting;
-    const msgpack_object *late, *approvals, *objections;
+    const msgpack_object *late, *approvals, *objections, *stand_in;
     uint64_t attempts, quiet_ms, notice_ms;
     struct slice meeting_name;
     bool self_review, ready;
@@ -121,6 +121,24 @@ static enum conclave_code read_review(struct reading *reading)
                : CONCLAVE_OK;
 }
 
+/* Reads `stand_in`. It is only for a review that either owner could have ended for the other, so
+ * that it lets no smaller set of members pass a proposal. */
+static enum conclave_code read_stand_in(struct reading *reading)
+{
+    struct track_step *step = reading->step;
+    msgpack_object name = *reading->keys.stand_in;
+    const msgpack_object list = {.type = MSGPACK_OBJECT_ARRAY, .via.array = {1, &name}};
+    struct labels groups;
+    file_place_step(reading->file, step, "stand_in");
+    TRY(file_read_groups(reading->context, reading->file, "stand_in", &list, NULL, &groups));
+    step->stand_in = groups.items[0];
+    if (step->approvals != 1 || step->at_least_ms > 0 || step->self_review ||
+        step->classes.count == 0 || slice_is_text(step->stand_in, GROUP_MEMBERS)) {
+        return refuse(reading->context, REFUSAL_FILE_STAND_IN, .step = step->name);
+    }
+    return CONCLAVE_OK;
+}
+
 /* --- Discussions --- */
 
 static enum conclave_code read_discussion(struct reading *reading)
@@ -208,6 +226,7 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
         FIELD("attempts", U64, attempts, 1, LIMIT_ATTEMPTS),
         FIELD("conditions", ARRAY, conditions, 1, LIMIT_TRACK_CONDITIONS),
         FIELD("self_review", BOOL, self_review, 0, 0),
+        FIELD("stand_in", ANY, stand_in, 0, 0),
         FIELD("ready", BOOL, ready, 0, 0),
         FIELD("concerns", ARRAY, concerns, 1, 0),
         FIELD("quiet", U64, quiet_ms, 1, LIMIT_STEP_MS),
@@ -234,6 +253,9 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
     step->attempts = (uint32_t)reading.keys.attempts;
     if (step->kind == STEP_REVIEW) {
         TRY(read_review(&reading));
+    }
+    if (reading.keys.stand_in != NULL) {
+        TRY(read_stand_in(&reading));
     }
     if (step->kind == STEP_DISCUSSION) {
         TRY(read_discussion(&reading));

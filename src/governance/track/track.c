@@ -164,6 +164,7 @@ static const struct codec_field file_review_fields[] = {
     OTHER("conditions"),
     OTHER("self_review"),
     ROUTE_FIELDS,
+    OTHER("stand_in"), /* comes last, and exists from STATE_VERSION_7 on */
 };
 static const struct codec_field file_discussion_fields[] = {
     NAME_AND_KIND,
@@ -482,7 +483,10 @@ static enum conclave_code decode_step(struct machine_context *context, const msg
     bool lacks_hiding = *kind == STEP_VOTE && context->head.state_version < STATE_VERSION_5;
     bool lacks_ready = track->of_constitution && (*kind == STEP_DISCUSSION || *kind == STEP_WORK) &&
                        context->head.state_version < STATE_VERSION_6;
-    size_t count = form->count - (lacks_hiding ? HIDING_FIELD_COUNT : 0) - (lacks_ready ? 1 : 0);
+    bool lacks_stand_in = track->of_constitution && *kind == STEP_REVIEW &&
+                          context->head.state_version < STATE_VERSION_7;
+    size_t count = form->count - (lacks_hiding ? HIDING_FIELD_COUNT : 0) -
+                   (lacks_ready || lacks_stand_in ? 1 : 0);
     return decode_fields(context, object, form->fields, count, true, number, map);
 }
 

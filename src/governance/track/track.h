@@ -102,6 +102,7 @@ struct track_step {
     uint32_t objections; /* objections allowed; one more returns the proposal to its author */
     bool keep_reviews;   /* reviews count for later revisions too */
 
+    struct slice stand_in;    /* the group that reviews if both owners are reviewers; empty: none */
     bool self_review;         /* the author can approve */
     uint32_t condition_count; /* if there are any, `approvals` and `objections` are 0 */
     struct slice conditions[LIMIT_TRACK_CONDITIONS];

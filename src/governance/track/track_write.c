@@ -135,6 +135,9 @@ static void write_file_pairs(struct buffer *buffer, const struct track *track,
     if (step->self_review) {
         pair_bool(buffer, "self_review", true);
     }
+    if (step->stand_in.size > 0) {
+        pair_string(buffer, "stand_in", step->stand_in);
+    }
     if (step->ready) {
         pair_bool(buffer, "ready", true);
     }
@@ -371,13 +374,15 @@ static uint32_t decode_conditions(struct decoder *decoder, struct slice *texts)
 #define STEP_AT_MEETING    4
 #define STEP_READY         8
 #define STEP_NAMES_MEETING 16
+#define STEP_HAS_STAND_IN  32
 
 static void encode_file_step(struct buffer *buffer, const struct track_step *step)
 {
     encode_u8(buffer,
               (step->sponsors ? STEP_SPONSORS : 0) | (step->self_review ? STEP_SELF_REVIEW : 0) |
                   (step->at_meeting ? STEP_AT_MEETING : 0) | (step->ready ? STEP_READY : 0) |
-                  (step->meeting_name.size > 0 ? STEP_NAMES_MEETING : 0));
+                  (step->meeting_name.size > 0 ? STEP_NAMES_MEETING : 0) |
+                  (step->stand_in.size > 0 ? STEP_HAS_STAND_IN : 0));
     encode_u64(buffer, step->extend_ms);
     encode_u64(buffer, step->quiet_ms);
     encode_u64(buffer, step->meeting_notice_ms);
@@ -388,6 +393,9 @@ static void encode_file_step(struct buffer *buffer, const struct track_step *ste
     labels_encode(buffer, &step->takes);
     if (step->meeting_name.size > 0) {
         encode_slice(buffer, step->meeting_name);
+    }
+    if (step->stand_in.size > 0) {
+        encode_slice(buffer, step->stand_in);
     }
 }
 
@@ -413,6 +421,9 @@ static void decode_file_step(struct decoder *decoder, uint32_t step_count, struc
     labels_decode(decoder, &step->takes);
     if ((flags & STEP_NAMES_MEETING) != 0) {
         step->meeting_name = decode_slice(decoder);
+    }
+    if ((flags & STEP_HAS_STAND_IN) != 0) {
+        step->stand_in = decode_slice(decoder);
     }
 }
 

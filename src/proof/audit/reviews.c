@@ -114,12 +114,27 @@ static enum conclave_code set_review(struct audit *audit, struct audit_authorshi
 
 /* --- Reviewers --- */
 
-/* Returns true if the person holds one of the step's groups that can review now. */
-static bool holds_group(const struct audit *audit, const struct audit_step *step,
+/* Returns the groups of the present step, or its `stand_in` if both owners belong to them. */
+static const msgpack_object *groups_of(const struct audit *audit,
+                                       const struct audit_authorship *proposal)
+{
+    const struct audit_groups *groups = &audit->constitution.groups;
+    const msgpack_object *by = audit_file_by(&proposal->run.step);
+    const msgpack_object *stand_in = value_get(proposal->run.step.map, "stand_in");
+    if (stand_in != NULL && proposal->co_owner != NULL &&
+        audit_groups_include_any(groups, by, proposal->co_owner, audit->times.now_ms) &&
+        audit_groups_include_any(groups, by, audit->people.all[proposal->author],
+                                 audit->times.now_ms)) {
+        return stand_in;
+    }
+    return by;
+}
+
+/* Returns true if the person holds one of the groups in `by` that can review or vote now. */
+static bool holds_group(const struct audit *audit, const msgpack_object *by,
                         const struct audit_person *person)
 {
     const struct audit_groups *groups = &audit->constitution.groups;
-    const msgpack_object *by = audit_file_by(step);
     for (uint32_t i = 0; i < value_names(by); i++) {
         if (audit_groups_include(groups, value_name(by, i), person, audit->times.now_ms) &&
             audit_groups_vote_in(groups, value_name(by, i), by, audit->times.now_ms)) {
@@ -143,7 +158,7 @@ static bool is_asked(const struct audit *audit, const struct audit_authorship *p
     const struct audit_workflow_run *run = &proposal->run;
     struct slice by = slice_of_text(run->step.by);
     if (run->file != NULL) {
-        return all ? person->active : holds_group(audit, &run->step, person);
+        return all ? person->active : holds_group(audit, groups_of(audit, proposal), person);
     }
     /* A track from before the constitution still asks a class or role, which may now be a group. */
     if (audit_groups_find(&audit->constitution.groups, by) != NULL) {
@@ -272,7 +287,7 @@ enum conclave_code audit_reviews_all_ready(const struct audit *audit,
         if (votes_next(audit, proposal, person)) {
             uint8_t verdict = VERDICT_NONE;
             TRY(read_verdict(audit, &proposal->run, person->number, &verdict));
-            *ready = verdict == VERDICT_APPROVE && holds_group(audit, &vote, person);
+            *ready = verdict == VERDICT_APPROVE && holds_group(audit, audit_file_by(&vote), person);
         }
     }
     return CONCLAVE_OK;

@@ -116,6 +116,7 @@ const struct shape shapes_of_constitutions[] = {
         MAY("attempts", NUMBER, "1 to 20; default 3"),
         MAY("conditions", LIST(TEXT), "Of a review, in place of its numbers"),
         MAY("self_review", FLAG, ""),
+        MAY("stand_in", TEXT, "The group that reviews if both owners are in `by`"),
         MAY("concerns", LIST(TEXT), ""),
         MAY("ready", FLAG, ""),
         MAY("quiet", NUMBER, ""),

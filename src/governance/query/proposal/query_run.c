@@ -105,6 +105,9 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
                                                 : slice_is_text(run->by, GROUP_MEMBERS);
     struct labels groups = step->classes;
     groups.count = is_everybody ? 0 : groups.count;
+    if (step->stand_in.size > 0 && slice_equal(run->by, step->stand_in)) {
+        groups = (struct labels){.count = 1, .items = {step->stand_in}};
+    }
     if (groups.count == 0 && (step->kind == STEP_REVIEW || step->kind == STEP_VOTE)) {
         groups.items[groups.count++] = slice_of_text(GROUP_MEMBERS);
     }

@@ -31,6 +31,8 @@ static enum conclave_code check_reviewers_remain(const struct sharing *sharing)
     struct machine_context *context = sharing->workflow.context;
     const struct track *track = &sharing->workflow.version.track;
     struct workflow_run run = sharing->workflow.run;
+    run.partner = sharing->partner.number; /* a group may then stand in */
+    run.partner_owns = 1;
     for (run.step = 0; run.step < run.of; run.step++) {
         const struct track_step *step = &track->steps[run.step];
         struct reviewers reviewers;

@@ -271,8 +271,10 @@ static enum conclave_code check_group(const struct workflow *workflow,
         return refuse(context, REFUSAL_REVIEW_BY_OTHER, .member = member.id, .label = run->by,
                       .step = run->name);
     }
-    TRY(groups_include(context->transaction, &workflow->version.track.steps[run->step].classes,
-                       &member, context->head.time_ms, &included));
+    if (!slice_equal(reviewers.by, step_of(workflow)->stand_in)) {
+        TRY(groups_include(context->transaction, &step_of(workflow)->classes, &member,
+                           context->head.time_ms, &included));
+    }
     return refuse(context, included ? REFUSAL_REVIEW_SEATS : REFUSAL_REVIEW_GROUP,
                   .member = member.id, .group = reviewers.by, .step = run->name);
 }

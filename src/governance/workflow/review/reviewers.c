@@ -31,11 +31,31 @@ static enum conclave_code are_voters_replaced(const struct reviewers *reviewers,
     return code;
 }
 
-static enum conclave_code find_groups(const struct track *track, const struct track_step *step,
+/* Sets `stands_in` if the step has a group that stands in, and both owners are its reviewers. */
+static enum conclave_code needs_stand_in(const struct reviewers *reviewers,
+                                         const struct workflow_run *run,
+                                         const struct track_step *step, bool *stands_in)
+{
+    const uint32_t owners[] = {run->author, run->partner};
+    *stands_in = step->stand_in.size > 0 && run->partner_owns != 0;
+    for (size_t i = 0; i < sizeof owners / sizeof owners[0] && *stands_in; i++) {
+        struct member owner;
+        TRY(member_load(reviewers->transaction, owners[i], &owner));
+        TRY(groups_include(reviewers->transaction, &step->classes, &owner, reviewers->now_ms,
+                           stands_in));
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code find_groups(const struct workflow_run *run, const struct track *track,
                                       struct reviewers *reviewers)
 {
+    const struct track_step *step = &track->steps[run->step];
+    const struct labels stand_in = {.count = 1, .items = {step->stand_in}};
+    bool stands_in = false;
     bool replaced = false;
-    reviewers->by = step->by;
+    TRY(needs_stand_in(reviewers, run, step, &stands_in));
+    reviewers->by = stands_in ? step->stand_in : step->by;
     reviewers->approvals = step->approvals;
     reviewers->sponsors = step->sponsors;
     reviewers->self_review = step->self_review;
@@ -46,8 +66,8 @@ static enum conclave_code find_groups(const struct track *track, const struct tr
         code = are_voters_replaced(reviewers, track, &replaced);
     }
     if (code == CONCLAVE_OK && step->classes.count > 0 && !replaced) {
-        return groups_voting(reviewers->transaction, &step->classes, reviewers->now_ms,
-                             reviewers->state_version, &reviewers->groups);
+        return groups_voting(reviewers->transaction, stands_in ? &stand_in : &step->classes,
+                             reviewers->now_ms, reviewers->state_version, &reviewers->groups);
     }
     reviewers->by = slice_of_text(GROUP_MEMBERS);
     reviewers->groups = (struct labels){.count = 1, .items = {reviewers->by}};
@@ -76,8 +96,7 @@ enum conclave_code reviewers_find(struct kv_transaction *transaction, uint64_t n
         }
         track = &version.track;
     }
-    return run->step < track->step_count ? find_groups(track, &track->steps[run->step], reviewers)
-                                         : CONCLAVE_CORRUPT;
+    return run->step < track->step_count ? find_groups(run, track, reviewers) : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code reviewers_include(const struct reviewers *reviewers, const struct member *member,

@@ -86,6 +86,9 @@ static const char *object_to_step(const struct audit_file *file,
     if (value_get(step->map, "meeting") != NULL) {
         return "the amending track waits for a meeting";
     }
+    if (value_get(step->map, "stand_in") != NULL) {
+        return "another group can review in place of the voters of the amending track";
+    }
     if (!leads_on(steps, place, votes ? "passed" : "done") ||
         (votes && audit_route(steps, place, "no_quorum") != AUDIT_TO_NOWHERE)) {
         return "a route can stop every amendment";
@@ -212,6 +215,7 @@ static const char *object_to_track(const struct audit_file *file, const msgpack_
         const struct audit_step *step = &steps->all[i];
         exist = exist && has_groups(file, audit_file_by(step), false) &&
                 has_groups(file, value_get(step->map, "concerns"), false) &&
+                has_groups(file, value_get(step->map, "stand_in"), false) &&
                 (step->kind != AUDIT_STEP_VOTE || has_policies(file, step));
     }
     for (uint32_t i = 0; i < value_names(repeal); i++) {

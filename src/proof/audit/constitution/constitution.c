@@ -251,6 +251,9 @@ static enum conclave_code check_file(struct audit *audit, const struct audit_fil
             file->version);
     }
     const char *objection = audit_file_object(file, &name);
+    if (objection == NULL) {
+        objection = audit_file_object_to_keys(file, audit->links.rules, &name);
+    }
     return objection == NULL ? CONCLAVE_OK
                              : audit_break(audit, AUDIT_INVARIANT_AMENDABLE,
                                            "version %u of the constitution, at \"%.*s\": %s",

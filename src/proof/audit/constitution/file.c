@@ -5,6 +5,7 @@
 
 #include "proof/audit/constitution/copy.h"
 #include "common/auth/auth.h"
+#include "proof/audit/links.h"
 
 #define SECOND_CALL_MS (90 * UINT64_C(86400000))
 
@@ -137,4 +138,39 @@ bool audit_file_amends(const msgpack_object *track)
 bool audit_file_fixes_effects(const msgpack_object *track)
 {
     return value_true(value_get(track, "admits")) || value_count(value_get(track, "effects")) > 0;
+}
+
+static bool may_have_stand_in(const msgpack_object *step)
+{
+    return value_u64(value_get(step, "approvals"), 0) == 1 &&
+           value_u64(value_get(step, "at_least"), 0) == 0 &&
+           !value_true(value_get(step, "self_review")) &&
+           !value_is(value_get(step, "stand_in"), "members");
+}
+
+const char *audit_file_object_to_keys(const struct audit_file *file, uint64_t rules,
+                                      struct slice *name)
+{
+    const msgpack_object *policies = value_get(file->map, "policies");
+    const msgpack_object *tracks = value_get(file->map, "tracks");
+    const bool is_early = rules < AUDIT_RULES_FAILURES;
+    for (uint32_t i = 0; i < value_pairs(policies); i++) {
+        const msgpack_object *policy = value_at(policies, i);
+        *name = value_key(policies, i);
+        if (value_get(policy, "early_close") != NULL && value_get(policy, "close_when") != NULL &&
+            (is_early || value_get(policy, "min_open_ms") != NULL)) {
+            return "a policy has both early_close and close_when, but may not";
+        }
+    }
+    for (uint32_t i = 0; i < value_pairs(tracks); i++) {
+        const msgpack_object *steps = value_get(value_at(tracks, i), "steps");
+        *name = value_key(tracks, i);
+        for (uint32_t j = 0; j < value_count(steps); j++) {
+            const msgpack_object *step = value_item(steps, j);
+            if (value_get(step, "stand_in") != NULL && (is_early || !may_have_stand_in(step))) {
+                return "a review has stand_in, but may not";
+            }
+        }
+    }
+    return NULL;
 }

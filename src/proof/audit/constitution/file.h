@@ -59,4 +59,9 @@ bool audit_file_fixes_effects(const msgpack_object *track);
  * the three rules for amending (amendable.c). `name` gets the track, power or policy at fault. */
 const char *audit_file_object(const struct audit_file *file, struct slice *name) MUST_USE;
 
+/* Likewise returns why `stand_in`, or `early_close` beside `close_when`, is not allowed as the file
+ * has it, or under this state machine version. */
+const char *audit_file_object_to_keys(const struct audit_file *file, uint64_t rules,
+                                      struct slice *name) MUST_USE;
+
 #endif

@@ -45,7 +45,7 @@ static const struct form step = MAP("",
     KEY("second", DURATION),
     NESTED("routes", NAMED, &text), KEY("attempts", NUMBER), TEXTS("conditions"),
     KEY("self_review", FLAG), TEXTS("concerns"), KEY("quiet", DURATION), TEXTS("takes"),
-    KEY("ready", FLAG),
+    KEY("ready", FLAG), KEY("stand_in", TEXT),
     MAP("meeting", KEY("notice", DURATION), KEY("name", TEXT)));
 
 static const struct form track = MAP("",

@@ -211,6 +211,22 @@ static int check_version(struct cli *cli, const char *key, const char *typed)
     return 0;
 }
 
+/* Likewise for what state machine version 7 has added. */
+static int check_version_7(struct cli *cli, struct answer file, struct answer refusal,
+                           const char *key)
+{
+    struct answer policy =
+        answer_field(answer_at(file, "policies"), answer_text(refusal, "place.1"));
+    if (answer_has(policy, "close_when") && answer_at(policy, "early_close").json != NULL) {
+        return cli_check_rules(cli, "`early_close` beside `close_when` in this file",
+                               STATE_VERSION_7);
+    }
+    if (strcmp(key, "stand_in") == 0) {
+        return cli_check_rules(cli, "`stand_in` in this file", STATE_VERSION_7);
+    }
+    return 0;
+}
+
 static int refuse(struct cli *cli, const struct rules_file *draft, struct answer refusal)
 {
     struct scope *scope = &cli->scope;
@@ -223,6 +239,7 @@ static int refuse(struct cli *cli, const struct rules_file *draft, struct answer
         key = answer_text(answer_item(place, answer_count(place, "") - 2), "");
     }
     TRY(check_version(cli, key, suggestion.typed));
+    TRY(check_version_7(cli, draft->file, refusal, key));
     const char *message = message_of(refusal, key, suggestion.typed);
     bool has_place = answer_count(place, "") > 0;
     if (has_place) {
