@@ -50,6 +50,7 @@
 #include "governance/cluster/restore.h"
 #include "governance/group/power.h"
 #include "governance/member/author.h"
+#include "governance/member/silence.h"
 #include "governance/member/member.h"
 #include "governance/member_signature.h"
 #include "governance/notice/notice.h"
@@ -321,6 +322,9 @@ static enum conclave_code decide_and_store(struct machine_context *context, stru
                           (context->has_resigned && context->head.state_version >= STATE_VERSION_6);
         if (decided == CONCLAVE_OK && is_noticed) {
             decided = notice_add_act(context, command->envelope);
+        }
+        if (decided == CONCLAVE_OK && command->named_key == NULL) {
+            decided = silence_end(context, command->author);
         }
     } else if (decided == CONCLAVE_SET_ASIDE) {
         decided = refuse(context, REFUSAL_COMMAND_SET_ASIDE, .entry = context->index);

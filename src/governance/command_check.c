@@ -11,9 +11,9 @@
 /* Every reader can ask in any member's name. So a kind belongs here only if its refusals reveal
  * nothing that other queries hide, and its handler does not look at the signature. */
 static const char KINDS[] =
-    "ballot.cast, cluster.time, comment.hide, constitution.apply, delegation.end, delegation.set, "
-    "departure.record, member.add-key, member.admit, member.invite, member.leave, poll.cancel, "
-    "poll.close, proposal.reject, proposal.review, proposal.revise, proposal.submit, "
+    "ballot.cast, cluster.time, comment.hide, comment.resolve, constitution.apply, delegation.end, "
+    "delegation.set, departure.record, member.add-key, member.admit, member.invite, member.leave, "
+    "poll.cancel, poll.close, proposal.reject, proposal.review, proposal.revise, proposal.submit, "
     "proposal.withdraw, task.update or text.withhold";
 
 static void write_place(struct buffer *buffer, const struct place *place)

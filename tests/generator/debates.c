@@ -45,7 +45,11 @@ static const struct entry {
      RESTRICTED,
      {"{'requires':['guests']}", "{'excludes':['elected']}", "{'member_for':3600000}",
       "{'seats':2,'term':7200000,'max_terms':1,'initial':[{'id':'@'}]}"}},
-    {"file policies", "simple", {"{'method':'yesno','pass':[1,2,'>']}"}},
+    {"file policies",
+     "simple",
+     {"{'method':'yesno','pass':[1,2,'>']}",
+      "{'method':'yesno','pass':[1,2,'>'],'close_when':'missing < 1',"
+      "'early_close':{'min_open_ms':600000}}"}},
     {"file policies",
      "counted",
      {"{'method':'yesno','conditions':['yes > no'],'close_when':'yes > 1/2 of roll'}",
@@ -143,6 +147,9 @@ uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
         }
         if (same(entry->key, "election") && draft->history->version < STATE_VERSION_6) {
             variant = 0; /* without `vacancy` */
+        }
+        if (same(entry->key, "simple") && draft->history->version < STATE_VERSION_7) {
+            variant = 0; /* without `early_close` beside `close_when` */
         }
         if (same(entry->owner, draft->owner) &&
             (draft->history->version >= STATE_VERSION_6 ||

@@ -519,7 +519,7 @@ bool bound_slice(struct draft *draft, const struct schema_field *field, struct b
     if (same(field->name, "group") && same(draft->owner, "group.call-election") &&
         debates_are_held(draft->history)) {
         buffer_append(text, "elected", strlen("elected"));
-    } else if (same(field->name, "group")) {
+    } else if (same(field->name, "group") || same(field->name, "stand_in")) {
         append_named_group(draft, text);
     } else if (draft->place.in_file) {
         return append_in_file(draft, field, text);

@@ -61,10 +61,14 @@ bool conditions_presence(struct draft *draft, const struct schema_field *field, 
             return true;
         }
     }
+    if (in_policy && same(field->name, "early_close") &&
+        (form & (HAS_CONDITIONS | CLOSES_EARLY)) == CLOSES_EARLY) {
+        *percent = 40;
+        return true;
+    }
     bool needs_veto = same(field->name, "veto") && (form & COUNTS_VETOES) != 0;
-    bool is_excluded =
-        (same(field->name, "early_close") && (form & (HAS_CONDITIONS | CLOSES_EARLY)) != 0) ||
-        (same(field->name, "base") && (form & HAS_CONDITIONS) != 0);
+    bool is_excluded = (same(field->name, "early_close") && (form & HAS_CONDITIONS) != 0) ||
+                       (same(field->name, "base") && (form & HAS_CONDITIONS) != 0);
     *percent = needs_veto ? 100 : 3;
     return in_policy && (needs_veto || is_excluded);
 }

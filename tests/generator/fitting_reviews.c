@@ -25,11 +25,9 @@ bool reviewing_presence(struct draft *draft, const struct schema_field *field, u
     static const struct {
         const char *field;
         unsigned percents[REVIEW_FORMS];
-    } table[] = {{"approvals", {100, 100, 0}},
-                 {"conditions", {0, 0, 100}},
-                 {"at_least", {0, 100, 20}},
-                 {"within", {100, 50, 100}},
-                 {"keep_reviews", {35, 0, 15}}};
+    } table[] = {{"approvals", {100, 100, 0}},  {"conditions", {0, 0, 100}},
+                 {"at_least", {0, 100, 20}},    {"within", {100, 50, 100}},
+                 {"keep_reviews", {35, 0, 15}}, {"stand_in", {3, 0, 0}}};
     if (same(draft->owner, "file_track") && same(field->name, "min_weight")) {
         *percent = draft->place.entry == 0 ? 1 : 8;
         return true;

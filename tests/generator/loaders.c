@@ -14,6 +14,7 @@
 #include "governance/member/affiliation.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
+#include "governance/member/silence.h"
 #include "governance/open_link/open_link.h"
 #include "governance/poll/meter_store.h"
 #include "governance/poll/roll_change.h"
@@ -457,6 +458,12 @@ static enum conclave_code load_affiliation(const struct record *record)
                             ~load_be64(record->rest.data + sizeof(uint32_t)), &affiliation);
 }
 
+static enum conclave_code load_silence(const struct record *record)
+{
+    struct silence silence;
+    return silence_read(record->value, &silence);
+}
+
 static enum conclave_code load_absence(const struct record *record)
 {
     struct group group;
@@ -563,6 +570,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_SWEEP] = load_sweep,
         [KEY_AFFILIATION] = load_affiliation,
         [KEY_AFFILIATION_NAME] = load_number,
+        [KEY_SILENCE] = load_silence,
         [KEY_ABSENCE] = load_absence,
         [KEY_ELIGIBILITY] = load_eligibility,
         [KEY_CAP] = load_cap,

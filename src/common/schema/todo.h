@@ -13,12 +13,13 @@
       "vote, quorum, question, answered, mention, concern, task, reassign, review, discuss, " \
       "revise, plan, report, repeat, stuck, apply, applicant, notices, join, recovery, recover, " \
       "asks, moved, cancelled, meeting, reconsider, nominated, postponed, restored, restorer, " \
-      "offered, ready, departure or depart") \
+      "offered, ready, departure, depart, silent, vacancy, agenda or minutes") \
     F(id, TEXT, REQUIRED, 0, 0, \
-      "What to act on: the poll, proposal, meeting or member, or the number of the comment, " \
-      "task or latest notice") \
+      "What to act on: the poll, proposal, meeting, member or group, or the number of the " \
+      "comment, task or latest notice") \
     F(on, TEXT, REQUIRED, 0, 0, \
-      "Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID") \
+      "Its subject, such as proposal/P-001, or empty. For `apply` under a constitution, " \
+      "`silent` and `vacancy`: track/ID") \
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \
     F(detail, TEXT, REQUIRED, 0, 0, "More about it in a few words, or empty") \
     F(since, TIME, REQUIRED, 0, 0, "Since when it waits") \

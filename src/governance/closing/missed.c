@@ -1,9 +1,11 @@
 /* See missed.h. */
 #include "governance/closing/missed.h"
 
+#include "common/base/state_version.h"
 #include "governance/group/absence.h"
 #include "governance/group/group.h"
 #include "governance/poll/roll.h"
+#include "governance/run/duty.h"
 #include "governance/state/timer.h"
 
 /* A poll that closes later than this suggests that the cluster was down, so nobody could vote. */
@@ -65,10 +67,41 @@ static enum conclave_code count_holder(struct machine_context *context, const st
                : CONCLAVE_OK;
 }
 
+/* Counts the poll as a missed duty of each voter without a ballot. It is no duty if it could end
+ * before they had seen it, or if their delegates could vote for them. */
+static enum conclave_code count_silent(struct machine_context *context, const struct poll *poll)
+{
+    struct duty duty;
+    struct roll_voter voter = {0};
+    bool has_waited = poll->min_open_ms > 0 &&
+                      poll_close_time(poll) >= poll->opened_at_ms + poll->min_open_ms;
+    bool gave_time = poll->closed_by == POLL_BY_DEADLINE || has_waited;
+    if (!gave_time || poll->delegation_steps > 0 || poll->cast_heads == poll->roll_heads ||
+        poll->roll_heads > DUTY_MEMBERS_MAX) {
+        return CONCLAVE_OK;
+    }
+    TRY(duty_end(context, poll->opened_at_ms, &duty));
+    enum conclave_code code;
+    while ((code = roll_next(context->transaction, poll->roll, voter.member, &voter)) ==
+           CONCLAVE_OK) {
+        bool voted = false;
+        TRY(has_voted(context->transaction, poll, voter.member, &voted));
+        if (voter.elector && !voted) {
+            TRY(duty_missed(&duty, voter.member));
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 enum conclave_code missed_count(struct machine_context *context, const struct poll *poll)
 {
-    if (poll->constitution == 0 || poll_is_straw(poll) ||
-        labels_have(&poll->electorate, slice_of_text(GROUP_MEMBERS))) {
+    if (poll->constitution == 0 || poll_is_straw(poll)) {
+        return CONCLAVE_OK;
+    }
+    if (context->head.state_version >= STATE_VERSION_7) {
+        TRY(count_silent(context, poll));
+    }
+    if (labels_have(&poll->electorate, slice_of_text(GROUP_MEMBERS))) {
         return CONCLAVE_OK;
     }
     for (uint32_t i = 0; i < poll->electorate.count; i++) {

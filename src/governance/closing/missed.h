@@ -1,4 +1,5 @@
-/* Makes holders inactive who have missed too many votes in a row (the key `inactive_after`).
+/* Counts missed votes: for the silence of members (run/duty.h), and to make holders inactive who
+ * have missed too many in a row (the key `inactive_after`).
  *
  * The closing of a poll counts the missed votes. A timer then changes the holders, because that can
  * be too much work for one log entry. */

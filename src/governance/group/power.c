@@ -267,6 +267,15 @@ enum conclave_code power_allows(struct machine_context *context, const struct co
     return power_holds(context->transaction, &author, power, group, context->head.time_ms, allowed);
 }
 
+enum conclave_code power_track(struct kv_transaction *transaction, enum power power,
+                               struct slice *track)
+{
+    struct grant grant;
+    TRY(grant_load(transaction, slice_of_text(NAMES[power]), &grant));
+    *track = grant.track;
+    return CONCLAVE_OK;
+}
+
 /* Joins the names of groups with " or ". Ends with "others" if they do not fit into a refusal. */
 static struct slice join_groups(char text[REFUSAL_TEXT_BYTES], const struct labels *groups)
 {

@@ -55,6 +55,11 @@ enum conclave_code power_allows(struct machine_context *context, const struct co
 enum conclave_code power_note_track(struct machine_context *context, struct slice name,
                                     struct slice track) MUST_USE;
 
+/* Finds the track that power_note_track has recorded for a power. `track` points into the store,
+ * or is empty. */
+enum conclave_code power_track(struct kv_transaction *transaction, enum power power,
+                               struct slice *track) MUST_USE;
+
 /* Writes the names of the powers that the member holds, or that the file gives to the group, as a
  * packed array. */
 enum conclave_code powers_write_held(struct kv_transaction *transaction,

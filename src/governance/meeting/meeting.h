@@ -64,6 +64,11 @@ struct meeting {
     uint64_t movable_ms; /* how far the file lets them move one */
 };
 
+static inline bool meeting_has_agenda(const struct meeting *meeting)
+{
+    return meeting->agenda.size > 1; /* an empty array takes one byte */
+}
+
 /* Convert between an enum meeting_repeat and its name, such as "weekly" or "never". An unknown name
  * gives 0. */
 const char *meeting_repeat_name(uint8_t repeat);

@@ -10,6 +10,7 @@
 #include "governance/roster/member_change.h"
 #include "governance/run/review_sweep.h"
 #include "governance/run/workflow_run.h"
+#include "governance/run/remedy.h"
 #include "governance/state/daily.h"
 #include "governance/trial/trial.h"
 
@@ -200,6 +201,30 @@ static enum conclave_code check_not_applied(struct machine_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Refuses to suspend or retire a member by hand, if only a vote can do that. power_require could
+ * name the amending track, which may need the consent of that very member. */
+static enum conclave_code advise_on_removal(struct machine_context *context,
+                                            const struct member_change *change)
+{
+    const struct command *command = change->command;
+    const struct slice all = slice_of("", 0);
+    const struct remedy_goal goal = {.leaver = change->before, .group = all};
+    struct labels holders;
+    struct member author;
+    struct remedy remedy;
+    if (context->head.state_version < STATE_VERSION_7 || command->enactment != NULL) {
+        return CONCLAVE_OK;
+    }
+    TRY(power_groups(context->transaction, POWER_MEMBERSHIP, all, &holders));
+    TRY(member_load(context->transaction, command->author, &author));
+    TRY(remedy_find(context->transaction, &author, &goal, context->head.time_ms, &remedy));
+    if (holders.count > 0 || remedy.track.size == 0) {
+        return CONCLAVE_OK;
+    }
+    return refuse(context, REFUSAL_POWER_ONLY_BY_EFFECT, .power = slice_of_text("membership"),
+                  .track = remedy.track);
+}
+
 /* Requires `membership`, or else `register` if that is enough. Sets `registers` in the latter
  * case. */
 static enum conclave_code require_membership(struct machine_context *context,
@@ -209,6 +234,11 @@ static enum conclave_code require_membership(struct machine_context *context,
     bool allowed;
     TRY(power_allows(context, change->command, POWER_MEMBERSHIP, all, &allowed));
     *registers = !allowed && concerns_register(change);
+    bool removes = change->before != NULL && change->before->status == MEMBER_ACTIVE &&
+                   change->after.status != MEMBER_ACTIVE;
+    if (removes && !allowed && !*registers) {
+        TRY(advise_on_removal(context, change));
+    }
     TRY(power_require(context, change->command, *registers ? POWER_REGISTER : POWER_MEMBERSHIP,
                       all));
     if (!*registers) {

@@ -6,6 +6,7 @@
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
 #include "governance/member/out.h"
+#include "governance/member/silence.h"
 #include "governance/notice/notice.h"
 #include "governance/poll/roll_change.h"
 #include "governance/recovery/departure.h"
@@ -105,6 +106,7 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
     if (before->status != after->status) {
         TRY(task_update_abandoned(context, after->number));
         TRY(departure_end(context, after->id, "lapsed"));
+        TRY(silence_end(context, after->number));
     }
     if (before->status != after->status &&
         (member_contributes(after) || after->status == MEMBER_REVOKED)) {

@@ -153,6 +153,7 @@
  *   IN_FILE         key space u8, id            empty; a policy or track of it   in_file.c
  *   GROUP           see group_record.c          groups, counters, holders        group_record.c
  *   SEATS           group u32                   its seats that have a term       seats.c
+ *   SILENCE         member u32                  missed duties                    silence.c
  *   ABSENCE         group u32, member u32       missed votes, or inactivity      absence.c
  *   ELIGIBILITY     group u32                   who may hold its seats      eligibility_record.c
  *   ELIGIBILITY     the same, member u32, u64   the member's time in it     eligibility_record.c
@@ -355,6 +356,7 @@ enum key_space {
     KEY_DEPARTURE = 0xb9,
     KEY_EXPERT = 0xba,
     KEY_READY = 0xbb,
+    KEY_SILENCE = 0xbc,
     KEY_LEFT_TRACK = 0x9a
 };
 

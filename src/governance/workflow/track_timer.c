@@ -45,6 +45,9 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
     }
     run->late = 1;
     TRY(event_emit(workflow->context, "proposal.late", &event));
+    if (step->kind == STEP_REVIEW) {
+        TRY(review_note_missed(workflow));
+    }
     if (workflow_target(workflow, ROUTE_LATE) == ROUTE_DEFAULT ||
         (MUTANT(late_step_stays) && step->late == LATE_NEXT)) {
         return step->late == LATE_ESCALATE ? workflow_stuck(workflow, STUCK_LATE) : CONCLAVE_OK;

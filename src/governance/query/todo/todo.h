@@ -29,8 +29,11 @@
     S(todo_departures)      /* likewise for departures */                                  \
     S(todo_restorer)        /* for officers: nobody could restore a backup */              \
     S(todo_notices)         /* one item for all unread notices, one for a restore */       \
+    S(todo_silent)          /* members who no longer take part */                          \
+    S(todo_vacancies)       /* groups that have too few holders to review */               \
     S(todo_meetings)        /* meetings that are near, new or changed */
 
+struct meeting;
 struct member;
 struct outage;
 struct poll;
@@ -72,6 +75,11 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
 /* Returns false if the list is so full that it would drop an item that the member `from` caused,
  * with these times. A source can then skip loading the item. `due_ms` is 0 for no deadline. */
 bool todo_has_room(const struct todo *todo, uint32_t from, uint64_t due_ms, uint64_t since_ms);
+
+/* Adds the agenda and the minutes of a regular meeting, if they wait for the member. `next_ms` is
+ * the beginning of its running or next occurrence, which `is_prepared` if it has an agenda. */
+enum conclave_code todo_hold_meeting(const struct todo *todo, const struct meeting *meeting,
+                                     uint64_t next_ms, bool is_prepared) MUST_USE;
 
 #define DECLARE_SOURCE(function_) enum conclave_code function_(const struct todo *todo) MUST_USE;
 TODO_SOURCES(DECLARE_SOURCE)

@@ -134,8 +134,8 @@ static bool is_first(const struct meeting *meeting, uint64_t at_ms)
  * change, and has an agenda or is none of the constitution's regular meetings. */
 static bool is_prepared(const struct meeting *meeting, uint64_t at_ms)
 {
-    bool has_agenda = meeting->agenda.size > 1; /* an empty array takes one byte */
-    return (has_agenda || meeting->origin != MEETING_BY_CONSTITUTION) && is_first(meeting, at_ms);
+    return (meeting_has_agenda(meeting) || meeting->origin != MEETING_BY_CONSTITUTION) &&
+           is_first(meeting, at_ms);
 }
 
 /* Sets the state of a running meeting, which expects the member if it is prepared or has motions.
@@ -162,6 +162,7 @@ static enum conclave_code add_coming(const struct todo *todo, uint64_t notice_ms
     const char *state = NULL;
     uint64_t later_ms[LATER_MAX];
     TRY(load(todo, coming->id, &meeting));
+    TRY(todo_hold_meeting(todo, &meeting, coming->next_ms, is_prepared(&meeting, coming->next_ms)));
     uint64_t near_ms = near_from(todo, &meeting, notice_ms, coming->next_ms);
     /* Neither the item of add_missed nor the end of an occurrence makes a distant one news. */
     if (near_ms > todo->now_ms &&

@@ -18,7 +18,9 @@
 #include "governance/workflow/review/reviewers.h"
 #include "governance/workflow/step_counts.h"
 
-#define DETAIL_BYTES (LIMIT_NAME_BYTES + 64u) /* space for a step's name and a reason */
+#define DETAIL_BYTES                                                             \
+    (2 * LIMIT_NAME_BYTES + 64u) /* space for a step's name, a reason and groups \
+                                  */
 /* How long a postponed proposal stays on its author's list. */
 #define POSTPONED_MS (UINT64_C(14) * 24 * 3600 * 1000)
 
@@ -247,6 +249,11 @@ static enum conclave_code add_stuck(const struct todo *todo, struct reviewers_kn
     }
     snprintf(detail, sizeof detail, "%.*s: %s", (int)run->name.size, (const char *)run->name.data,
              reason_of(run));
+    if (run->stuck == STUCK_NO_REVIEWERS && run->constitution != 0) {
+        size_t size = strlen(detail);
+        snprintf(detail + size, sizeof detail - size, ", so %.*s needs another holder",
+                 TEXT_ARGUMENTS(run->by));
+    }
     return add(todo, kind, run, proposal.title, detail);
 }
 

@@ -56,4 +56,8 @@ enum conclave_code review_timer(struct workflow *workflow) MUST_USE;
 enum conclave_code review_given(struct kv_transaction *transaction, uint32_t proposal,
                                 uint32_t member, bool *given) MUST_USE;
 
+/* Counts the present step, which has just become late, as a missed duty of the holders who have not
+ * reviewed (run/duty.h). A review by `members` is nobody's duty. */
+enum conclave_code review_note_missed(const struct workflow *workflow) MUST_USE;
+
 #endif

@@ -99,7 +99,8 @@ static uint32_t open_us(size_t bytes, const struct machine_times *times)
 }
 
 /* Returns the time to count the missed votes of one poll. Each group of its electorate can have
- * `inactive_after`, and then at most LIMIT_SEATS holders. */
+ * `inactive_after`, and then at most LIMIT_SEATS holders. That also covers the missed duties of as
+ * many voters (governance/run/duty.h). */
 static uint32_t missed_us(const struct machine_times *times)
 {
     uint32_t holders = times->members < LIMIT_SEATS ? times->members : LIMIT_SEATS;

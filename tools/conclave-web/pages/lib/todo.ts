@@ -15,6 +15,10 @@ const NEWS = ['discuss', 'answered', 'meeting', 'moved', 'cancelled', 'nominated
 export const needsAction = ({ kind, id }: Pick<Api.TodoItem, 'kind' | 'id'>, member: string) =>
   kind === 'recovery' || kind === 'departure' ? id === member : !NEWS.includes(kind);
 
+/** Returns the form for a proposal on the track that a subject such as "track/join" names. */
+const submitPage = (subject: string) =>
+  `/submit?${new URLSearchParams({ track: subject.slice('track/'.length) })}`;
+
 /** Returns the page on which the member can settle a to-do item. */
 export function todoPage({ kind, id, on }: Api.TodoItem) {
   switch (kind) {
@@ -38,9 +42,11 @@ export function todoPage({ kind, id, on }: Api.TodoItem) {
     case 'restorer':
       return '/account';
     case 'apply':
-      return on
-        ? `/submit?${new URLSearchParams({ track: on.slice('track/'.length) })}`
-        : '/submit';
+      return on ? submitPage(on) : '/submit';
+    case 'silent':
+      return on ? submitPage(on) : `/${pathOf('members', id)}`;
+    case 'vacancy':
+      return on ? submitPage(on) : `/${pathOf('groups', id)}`;
     case 'applicant':
     case 'join':
     case 'departure':

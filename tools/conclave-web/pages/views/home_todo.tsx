@@ -46,6 +46,10 @@ const ICONS: Record<string, IconName> = {
   moved: 'calendar',
   cancelled: 'calendar',
   answered: 'comment',
+  silent: 'people',
+  vacancy: 'people',
+  agenda: 'calendar',
+  minutes: 'pencil',
 };
 
 /** The kinds of items that a comment causes. */

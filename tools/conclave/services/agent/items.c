@@ -34,6 +34,9 @@ static bool is_wanted(const struct items_source *source, struct answer item)
 {
     const struct agent limits = {.polls = source->polls};
     bool is_poll = todo_is_vote(item) || answer_is(item, "kind", "quorum");
+    if (todo_way(item, source->member)->needs_office && !source->has_office) {
+        return false;
+    }
     return (source->kinds == NULL || arguments_has(source->kinds, answer_text(item, "kind"))) &&
            reading_sees_subject(&limits, answer_format(item, is_poll ? "poll/{id}" : "{on}"));
 }

@@ -9,6 +9,7 @@
 struct items_source {
     const char *member;
     bool is_read_only; /* the agent can settle nothing, so it has no duties */
+    bool has_office;   /* without --office, the items that need it are left out */
     const char *polls; /* the pattern of --polls; NULL: all */
     const char *kinds; /* the list of --kinds; NULL: all */
     /* {PROPOSAL: {since, revision}, "poll/ID": {straw} once it takes ballots}. NULL: empty */

@@ -108,6 +108,7 @@ const char *lean_task(struct cli *cli, const struct wake_settings *settings, str
     struct scope *scope = items.scope;
     struct task task = {.agent = {.cli = cli,
                                   .polls = settings->polls,
+                                  .has_office = args_given(&cli->args, "office"),
                                   .is_read_only = args_given(&cli->args, "read-only")},
                         .todo = todo,
                         .text = builder_begin(scope),

@@ -496,6 +496,7 @@ int wake_serve(struct cli *cli, const struct wake_settings *settings)
                         .cause = UNDONE,
                         .source = {.member = settings->member,
                                    .is_read_only = args_given(&cli->args, "read-only"),
+                                   .has_office = args_given(&cli->args, "office"),
                                    .polls = settings->polls,
                                    .kinds = settings->kinds}};
     const struct service_hooks hooks = {.context = &wake,

@@ -25,6 +25,9 @@
 #define APPLY(id_) \
     "proposal submit " id_ " --track {track} --title Application --file application.md", \
     .settle = {"proposal_submit", {{"track", "{track}"}}}
+#define REMOVE(how_)  "proposal submit remove-{id} --title TITLE --body TEXT " how_
+#define APPOINT(how_) "proposal submit NEW-ID --title TITLE --body TEXT " how_
+#define CANDIDATES    .read = {.tool = "member_list"}, .also = "applicant_invite"
 #define ACKNOWLEDGE "notice acknowledge {id}", NOTICES, \
     .settle = {"notice_acknowledge", {{"through", "{number}"}}}
 
@@ -81,8 +84,29 @@ static const struct todo_way ways[] = {
     {"meeting/*", TODO_NEWS, "meeting show {id}", THREAD},
     {"moved/*", TODO_NEWS, "meeting show {id}", THREAD},
     {"cancelled/*", TODO_NEWS, "meeting show {id}", THREAD},
+    {"agenda/*", TODO_DUTY, "meeting agenda {id} --set",
+     .settle = {"meeting_agenda", {{"id", "{id}"}}}, .also = "meeting_update meeting_manage",
+     .needs_office = true},
+    {"minutes/*", TODO_DUTY, "meeting write-minutes {id}",
+     .read = {"meeting_get", {{"id", "{id}"}, {"minutes", "{true}"}}},
+     .settle = {"meeting_minutes", {{"id", "{id}"}}}, .needs_office = true},
     {"notices/*", TODO_NEWS, ACKNOWLEDGE},
     {"restored/*", TODO_DUTY, ACKNOWLEDGE, .also = "poll_list ballot_get"},
+
+    /* Many agents get these at once. The same id lets only the first submit its proposal. */
+    {"silent/track/*", TODO_CHANCE, REMOVE("--track {track} --member {id}"),
+     .settle = {"proposal_submit",
+                {{"id", "remove-{once}"}, {"track", "{track}"}, {"member", "{id}"}}}},
+    {"silent/effect/*", TODO_CHANCE, REMOVE("--revoke {id}"),
+     .settle = {"proposal_submit", {{"id", "remove-{once}"}, {"effects", "{removal}"}}}},
+    {"silent/*", TODO_OWNER, .command = "member update {id} --status retired"},
+    {"vacancy/track/*", TODO_DUTY, APPOINT("--track {track} --member MEMBER"), CANDIDATES,
+     .settle = {"proposal_submit",
+                {{"id", "fill-{once}"}, {"track", "{track}"}, {"member", "MEMBER"}}}},
+    {"vacancy/effect/*", TODO_DUTY, APPOINT("--add {id}=MEMBER"), CANDIDATES,
+     .settle = {"proposal_submit", {{"id", "fill-{once}"}, {"effects", "{appointment}"}}}},
+    {"vacancy/*", TODO_DUTY, "group add {id} MEMBER", CANDIDATES,
+     .settle = {"group_change", {{"group", "{id}"}, {"action", "add"}}}},
 
     {"apply//", TODO_CHANCE, APPLY("{id}")},
     {"apply/*", TODO_NEWS, APPLY("NEW-ID")}, /* the first application has used up the id */

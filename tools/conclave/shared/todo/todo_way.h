@@ -28,6 +28,7 @@ struct todo_way {
     struct todo_call read, settle;
     const char *also;        /* further tools that the member may need, separated by spaces */
     bool needs_constitution; /* the cluster or `conclave mcp` refuses `settle` without one */
+    bool needs_office;       /* `settle` exists only with --office */
 };
 
 /* Returns the way for an item on the list of `member`. An unknown kind is news without calls. */

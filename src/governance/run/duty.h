@@ -1,0 +1,27 @@
+/* Counts missed duties towards the silence of members (member/silence.h).
+ *
+ * AI models and services are always watched, because they should never miss a duty. People often
+ * do. So they are watched only where one silent member holds up every amendment. */
+#ifndef GOVERNANCE_DUTY_H
+#define GOVERNANCE_DUTY_H
+
+#include "governance/member/member.h"
+
+/* A larger roll, or a larger group of reviewers, is not counted, so that the work of a log entry is
+ * bounded. */
+#define DUTY_MEMBERS_MAX 1000u
+
+struct duty {
+    struct machine_context *context;
+    uint64_t since_ms;
+    bool watches_people;
+};
+
+/* Describes a duty that began at `since_ms`, and is over now. Needs a constitution. */
+enum conclave_code duty_end(struct machine_context *context, uint64_t since_ms, struct duty *duty)
+    MUST_USE;
+
+/* Records that a member has missed the duty, if the member is watched. */
+enum conclave_code duty_missed(const struct duty *duty, uint32_t member) MUST_USE;
+
+#endif

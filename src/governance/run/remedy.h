@@ -1,0 +1,38 @@
+/* Finds the shortest way that the constitution has to remove a member, or to fill a seat. A way
+ * that the member at fault could block does not count. */
+#ifndef GOVERNANCE_REMEDY_H
+#define GOVERNANCE_REMEDY_H
+
+#include "governance/member/member.h"
+
+struct remedy {
+    enum remedy_way {
+        REMEDY_NONE,
+        REMEDY_POWER,  /* the member can do it alone */
+        REMEDY_FIXED,  /* a track has it as its fixed effect on `$member` */
+        REMEDY_WRITTEN /* a track lets its authors write the effect */
+    } way;
+    struct slice track; /* points into the store */
+    uint64_t time_ms;   /* how long the track takes if no step ends early */
+};
+
+/* What is to be done: a member is to be removed, or else a group needs another holder. */
+struct remedy_goal {
+    const struct member *leaver; /* NULL: none */
+    bool is_silent;              /* the leaver will cast no ballot, and so not a no either */
+    struct slice group;          /* empty if there is a leaver */
+};
+
+/* Finds a way to the goal that is open to `member`. */
+enum conclave_code remedy_find(struct kv_transaction *transaction, const struct member *member,
+                               const struct remedy_goal *goal, uint64_t now_ms,
+                               struct remedy *remedy) MUST_USE;
+
+/* Sets `reach` if one of the packed effects of a proposal would reach the goal. */
+enum conclave_code remedy_effects_reach(struct slice packed, const struct remedy_goal *goal,
+                                        bool *reach) MUST_USE;
+
+/* Sets `blocks` to whether the silence of a single member holds up every amendment. */
+enum conclave_code remedy_silence_blocks(struct kv_transaction *transaction, bool *blocks) MUST_USE;
+
+#endif
