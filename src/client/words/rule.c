@@ -284,6 +284,8 @@ static const char *models(const struct rule *rule)
 
 static const char *early_close(const struct rule *rule)
 {
+    const char *length =
+        words_length(rule->scope, answer_u64(rule->policy, "early_close.min_open_ms"));
     if (answer_has(rule->policy, "close_when") && !answer_has(rule->policy, "hidden")) {
         uint64_t least_ms = answer_u64(rule->policy, "min_open_ms");
         return words_sentences(
@@ -291,13 +293,13 @@ static const char *early_close(const struct rule *rule)
             words_say(rule->scope, least_ms > 0 ? "rule.close_when_after" : "rule.close_when",
                       "rule", words_condition_rule(answer_at(rule->policy, "close_when")), "length",
                       words_length(rule->scope, least_ms)),
-            words_say(rule->scope, "rule.close_safely"));
+            answer_has(rule->policy, "early_close")
+                ? words_say(rule->scope, "rule.close_settled", "length", length)
+                : words_say(rule->scope, "rule.close_safely"));
     }
-    if (!answer_has(rule->policy, "early_close")) {
+    if (!answer_has(rule->policy, "early_close") || answer_has(rule->policy, "hidden")) {
         return "";
     }
-    const char *length =
-        words_length(rule->scope, answer_u64(rule->policy, "early_close.min_open_ms"));
     return words_sentence(rule->scope,
                           words_say(rule->scope, "rule.early_close", "length", length));
 }

@@ -439,6 +439,16 @@ const char *words_step_rule(struct answer step)
                       answer_is(step, "late", "escalate") ? late_sentence(step, true) : "");
 }
 
+static const char *stand_in(struct answer step)
+{
+    struct answer groups = words_list(step.scope);
+    if (!answer_has(step, "stand_in")) {
+        return "";
+    }
+    words_add(groups, answer_text(step, "stand_in"));
+    return words_say(step.scope, "track.stand_in", "holders", words_holders(groups));
+}
+
 const char *words_step_terms(struct answer step)
 {
     struct scope *scope = step.scope;
@@ -460,6 +470,7 @@ const char *words_step_terms(struct answer step)
             : "",
         is_timed ? words_with_length(step, "at_least", "track.review_least") : "",
         answer_has(step, "self_review") ? words_say(scope, "track.self_review") : "",
+        stand_in(step),
         answer_has(step, "concerns") ? words_say(scope, "track.concerns", "holders",
                                                  words_holders(answer_at(step, "concerns")))
                                      : "",

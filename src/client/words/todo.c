@@ -1,11 +1,14 @@
 /* See todo.h. */
 #include "client/words/todo.h"
 
+#include <string.h>
+
 #include "client/words/restore.h"
 #include "client/words/time.h"
 
-#define BEGUN       "has begun"
-#define NOMINATIONS "takes nominations"
+#define BEGUN        "has begun"
+#define NOMINATIONS  "takes nominations"
+#define NO_REVIEWERS "too few members may review it"
 
 /* The details that have messages of their own. */
 static const struct worded_detail {
@@ -86,6 +89,10 @@ const char *words_todo_advice(struct answer item)
 {
     if (answer_is(item, "detail", NOMINATIONS)) {
         return words_sentences(item.scope, words_todo(item), words_say(item.scope, "todo.stand"));
+    }
+    if (strstr(answer_text(item, "detail"), NO_REVIEWERS) != NULL) {
+        return words_sentences(item.scope, words_todo(item),
+                               words_say(item.scope, "todo.needs_reviewer"));
     }
     return words_sentences(item.scope, words_todo(item),
                            find_detail(item).text != NULL ? words_todo_detailed(item)
