@@ -1,11 +1,13 @@
 /* conclave group: shows groups, and adds and removes their holders. */
 #include "client/answer/pager.h"
+#include "client/constitution/removal.h"
 #include "client/report/compose.h"
 #include "client/words/election.h"
 #include "client/words/group.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "commands/people/member_words.h"
+#include "shell/frame/warnings.h"
 
 static const char *size_cell(struct answer group, void *context)
 {
@@ -131,10 +133,21 @@ static struct answer change(struct cli *cli, const char *verb, struct answer mem
     if (!answer_has(cluster, "constitution")) {
         return cluster.json == NULL ? cluster : change_labels(cli, verb, members);
     }
-    return cli_submit(cli, scope_format(&cli->scope, "group.%s", verb),
-                      PARAMS(param_text("group", args_word(&cli->args, 0)),
-                             is_all ? param_flag("all", true) : param_json("members", members.json),
-                             param_text("reason", args_text(&cli->args, "reason"))));
+    const char *kind = scope_format(&cli->scope, "group.%s", verb);
+    const char *group = args_word(&cli->args, 0);
+    struct answer warnings =
+        removal_warnings_of(cli_source(cli), kind,
+                            json_pack("{s:s, s:b, s:O}", "group", scope_safe(&cli->scope, group),
+                                      "all", is_all, "members", members.json));
+    struct answer reply =
+        cli_submit(cli, kind,
+                   PARAMS(param_text("group", group),
+                          is_all ? param_flag("all", true) : param_json("members", members.json),
+                          param_text("reason", args_text(&cli->args, "reason"))));
+    if (reply.json != NULL && answer_count(warnings, "") > 0) {
+        warnings_now(cli, "%s", words_list_join(warnings, " "));
+    }
+    return reply;
 }
 
 /* Returns the members that follow the group on the command line. Sets cli->status. */

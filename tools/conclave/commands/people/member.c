@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "client/constitution/effect_preview.h"
+#include "client/constitution/removal.h"
 #include "client/words/group.h"
 #include "common/base/state_version.h"
 #include "common/json/convert.h"
@@ -290,8 +291,16 @@ static int run_update(struct cli *cli)
     TRY(member_id_resolve_to_sign(cli, &id));
     body_text(change.body, "id", id);
     body_text(change.body, "reason", args_text(&cli->args, "reason"));
-    return cli_done(cli, submit(cli, "member.update", &change),
-                    scope_format(&cli->scope, "updated %s", id));
+    const char *status = args_given(&cli->args, "status") ? args_text(&cli->args, "status") : "";
+    struct answer warnings =
+        removal_warnings_of(cli_source(cli), "member.update",
+                            json_pack("{s:s, s:s}", "id", scope_safe(&cli->scope, id), "status",
+                                      scope_safe(&cli->scope, status)));
+    struct answer reply = submit(cli, "member.update", &change);
+    if (reply.json != NULL && answer_count(warnings, "") > 0) {
+        warnings_now(cli, "%s", words_list_join(warnings, " "));
+    }
+    return cli_done(cli, reply, scope_format(&cli->scope, "updated %s", id));
 }
 
 /* The officer types the letters that the invitee reads out. No command shows those of the waiting
@@ -323,7 +332,9 @@ static int run_confirm(struct cli *cli)
 static int print_leaving(struct cli *cli, const struct output *output, struct answer lines)
 {
     (void)cli;
-    output_words(output, 0, answer_text(lines, "0"));
+    answer_foreach (line, lines, "") {
+        output_words(output, 0, answer_text(line, ""));
+    }
     return 0;
 }
 
@@ -339,6 +350,8 @@ static int run_leave(struct cli *cli)
     words_add(consent.subject, words_say(&cli->scope, "leave.warning", "member", cli->author));
     const struct param *fields = PARAMS(param_text("reason", args_text(&cli->args, "reason")));
     TRY(consent_check(cli, "member.leave", fields));
+    words_add_all(consent.subject, removal_warnings_of(cli_source(cli), "member.revoke",
+                                                       json_pack("{s:s}", "id", cli->author)));
     TRY(consent_obtain(cli, &consent));
     struct answer reply = cli_submit(cli, "member.leave", fields);
     return cli_done(cli, reply, "you have left the group");
@@ -604,12 +617,16 @@ static const struct command member_commands[] = {
     {.verb = "clean-up",
      .summary = "Remove what a member has added to everybody's lists (chair, or manager)",
      .usage = "ID --since TIME (--reason TEXT | --check)",
-     .details = "Withdraws the undecided proposals that the member has submitted since TIME, and "
-                "cancels the polls that their tracks opened. Drops the unfinished tasks that the "
-                "member has added since then, and hides their comments. Nothing is erased from the "
-                "log. Suspend the member first. If the command is interrupted, run it again. Under "
-                "a constitution, the command rejects the proposals that you manage, and needs the "
-                "power moderate for the rest.",
+     .details =
+         "Withdraws the undecided proposals that the member has submitted since TIME, and "
+         "cancels the polls that their tracks opened. Drops the unfinished tasks that the "
+         "member has added since then, and hides their comments. Nothing is erased from the "
+         "log. If the command is interrupted, run it again. Under a constitution, it rejects "
+         "the proposals that you manage, resolves the concerns that you may resolve, and "
+         "needs the power moderate for the rest.\n\n"
+         "The member can still add more. A chair, or a holder of the power membership, stops "
+         "that by suspending them. Otherwise ask the member's owner, or propose the removal: "
+         "`conclave track list` shows the track.",
      .examples = "conclave member clean-up bob --since 2h --check\n"
                  "conclave member clean-up bob --since 2h --reason 'A script ran wild'\n",
      .options = member_clean_up_options,

@@ -11,7 +11,8 @@
 
 const char *effect_options_given(const struct cli *cli)
 {
-    static const char *const names[] = {"remove", "add", "effects", "no-effects", "member"};
+    static const char *const names[] = {"remove",  "add",        "revoke",
+                                        "effects", "no-effects", "member"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         if (args_given(&cli->args, names[i])) {
             return names[i];
@@ -63,6 +64,19 @@ static int add_group_effects(struct cli *cli, const char *option, struct answer 
     return 0;
 }
 
+static int add_revocations(struct cli *cli, struct answer effects)
+{
+    for (size_t i = 0; i < args_count(&cli->args, "revoke"); i++) {
+        const char *id = args_nth(&cli->args, "revoke", i);
+        TRY(member_id_resolve_to_sign(cli, &id));
+        json_t *effect = json_pack("{s:{s:s}}", "member.revoke", "id", scope_safe(&cli->scope, id));
+        if (json_array_append_new(effects.json, effect) != 0) {
+            return cli_no_memory(cli);
+        }
+    }
+    return 0;
+}
+
 /* Writes the effects of options, and then those of `file`, which may be empty. */
 static int write_effects(struct cli *cli, struct answer effects, const struct rules_file *file,
                          struct body *body)
@@ -98,6 +112,7 @@ int effect_options_write(struct cli *cli, struct body *body)
     if (effects.json == NULL) {
         return cli_no_memory(cli);
     }
+    TRY(add_revocations(cli, effects));
     TRY(add_group_effects(cli, "remove", effects));
     TRY(add_group_effects(cli, "add", effects));
     if (member != NULL) {
@@ -105,7 +120,7 @@ int effect_options_write(struct cli *cli, struct body *body)
     }
     bool has_effects = path != NULL || answer_count(effects, "") > 0;
     if (removes_all && has_effects) {
-        return cli_usage(cli, "--no-effects excludes --add, --remove and --effects");
+        return cli_usage(cli, "--no-effects excludes --add, --remove, --revoke and --effects");
     }
     body_text(body, "member", member);
     if (!has_effects && !removes_all) {

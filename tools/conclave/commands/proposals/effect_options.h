@@ -11,6 +11,8 @@
          "If enacted, remove members from a group: leader=ada, council=ada,bob or council=all"}, \
     {.name = "add", .argument = "GROUP=MEMBER", .repeatable = true,                              \
      .help = "If enacted, add members to a group, after those of --remove have left"},           \
+    {.name = "revoke", .argument = "MEMBER", .repeatable = true,                                 \
+     .help = "If enacted, end a membership and its keys for good"},                              \
     {.name = "effects", .argument = "FILE",                                                      \
      .help = "If enacted, run the commands in this YAML or JSON list, such as "                  \
              "[{member.update: {id: bob, weight: 2}}], after --remove and --add"}

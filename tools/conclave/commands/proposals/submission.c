@@ -4,12 +4,14 @@
 #include <string.h>
 
 #include "client/constitution/effect_preview.h"
+#include "client/constitution/removal.h"
 #include "common/codec/utf8.h"
 #include "shared/session/session.h"
 #include "shared/proposals/consent.h"
 #include "commands/proposals/effect_options.h"
 #include "commands/proposals/replaces.h"
 #include "shell/files/editor.h"
+#include "shell/frame/warnings.h"
 
 /* Returns whether a file needs no conversion to be the proposal's body. The proposal then has the
  * file's SHA-256. */
@@ -96,6 +98,10 @@ static int confirm(struct cli *cli, const struct submission *submission, const s
     if (answer_count(effects, "") > 0) {
         TRY(consent_check(cli, submission->is_new ? "proposal.submit" : "proposal.revise",
                           PARAMS(param_text("id", submission->id), param_body(body))));
+    }
+    const char *advice = removal_advice(file, answer_at(command, "effects"));
+    if (advice[0] != '\0') {
+        warnings_now(cli, "%s", advice);
     }
     return consent_ask(cli, effects, submission->is_new ? "Submit it?" : "Revise it?", "--yes");
 }

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "client/constitution/planner.h"
+#include "client/constitution/removal.h"
 #include "client/words/effect.h"
 #include "client/words/option.h"
 #include "shared/session/session.h"
@@ -137,12 +138,14 @@ int consent_obtain(struct cli *cli, const struct consent *consent)
 static int print_proposal(struct cli *cli, const struct output *output, struct answer effects)
 {
     consent_print_effects(output, "If the proposal is enacted, it", effects);
+    print_lines(output, "Warning:", removal_warnings(cli_source(cli), effects));
     return print_plan(cli, output, effects);
 }
 
 static struct answer proposal_lines(struct cli *cli, struct answer effects)
 {
     struct answer lines = words_effects(effects);
+    words_add_all(lines, removal_warnings(cli_source(cli), effects));
     words_add_all(lines, amendment_lines(cli, effects));
     return lines;
 }
