@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "services/mcp/quote.h"
+#include "services/mcp/reading.h"
 #include "client/answer/fields.h"
 #include "client/constitution/planner.h"
+#include "client/constitution/removal.h"
 #include "client/words/effect.h"
 #include "common/base/state_version.h"
 #include "common/codec/writer.h"
@@ -124,6 +126,10 @@ bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effect
         (void)json_object_set(shown, "effects", lines.json);
         agent_effects_add_texts(shown, texts, QUOTE_SOMEBODY);
     }
+    if (is_undecided) {
+        struct answer warnings = removal_warnings(agent_source(agent, NULL), effects);
+        reading_add_words(shown, "warning", words_list_join(warnings, " "));
+    }
     struct answer plan = is_undecided ? agent_effects_plan(agent, effects, false, result)
                                       : answer_borrow(effects.scope, NULL);
     if (plan.json != NULL) {
@@ -194,6 +200,10 @@ bool agent_effects_check_seen(struct agent *agent, const struct outbox_call *cal
     if (!outbox_try(agent, call, result) ||
         !agent_effects_show(agent, shown, effects, true, result)) {
         return false;
+    }
+    if (answer_has(call->expected, "effects")) {
+        struct answer file = answer_at(agent_ask(agent, NULL, "constitution.get"), "file");
+        reading_add_words(shown, "advice", removal_advice(file, effects));
     }
     agent_effects_add_seen(shown, effects);
     agent_effects_add_seen(call->expected.json, effects);

@@ -59,10 +59,10 @@ void reading_add_secrecy(struct agent *agent, json_t *shown, const char *id, uin
 void reading_add_step(struct agent *agent, const char *proposal, json_t *shown);
 
 /* Adds the size of the discussion of a subject, such as "poll/lunch", to the result `shown`: {on,
- * comments, open_questions, open_concerns}. On failure returns false and sets `result`, which may
- * be NULL. */
+ * comments, open_questions, open_concerns}, and if asked for, a few of these `concerns`. On failure
+ * returns false and sets `result`, which may be NULL. */
 bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, uint64_t index,
-                            struct mcp_result *result);
+                            bool quotes_concerns, struct mcp_result *result);
 
 /* Sets the result to the agent's to-do list, and remembers its items. With `only_new`, leaves out
  * those that an earlier result had. */

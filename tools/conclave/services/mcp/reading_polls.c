@@ -226,7 +226,10 @@ static void add_count(json_t *shown, struct answer question, struct answer poll)
  * a voter could overlook open concerns. */
 static void add_discussion(struct agent *agent, struct answer poll, json_t *shown, const char *on)
 {
-    if (reading_add_discussion(agent, shown, on, answer_u64(poll, "applied"), NULL) &&
+    /* The concerns about many proposals could make the result too long. */
+    bool is_single = answer_count(poll, "questions") == 1 &&
+                     answer_count(poll, "questions.0.options") == 0;
+    if (reading_add_discussion(agent, shown, on, answer_u64(poll, "applied"), is_single, NULL) &&
         answer_u64(answer_borrow(poll.scope, shown), "discussion.comments") == 0) {
         (void)json_object_del(shown, "discussion");
     }

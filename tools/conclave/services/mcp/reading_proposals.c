@@ -126,8 +126,40 @@ void reading_add_piece(struct scope *scope, json_t *shown, const char *name, str
     }
 }
 
+#define CONCERNS_READ   100u
+#define CONCERNS_QUOTED 5u
+#define CONCERN_BYTES   400u
+
+/* Returns the start of each member's first open concern, so that nobody can crowd out the others.
+ */
+static json_t *quote_concerns(struct answer open)
+{
+    struct answer quoted = answer_own(open.scope, json_object());
+    json_t *quotes = json_array();
+    answer_foreach (comment, open, "items") {
+        const char *author = answer_text(comment, "author");
+        struct slice text = slice_of_text(answer_text(comment, "body"));
+        if (!answer_is(comment, "kind", "concern") || text.size == 0 ||
+            answer_field(quoted, author).json != NULL ||
+            json_array_size(quotes) == CONCERNS_QUOTED) {
+            continue;
+        }
+        size_t size = text.size < CONCERN_BYTES ? text.size : CONCERN_BYTES;
+        while (size < text.size && (text.data[size] & 0xc0) == 0x80) {
+            size--;
+        }
+        (void)json_object_set_new(quoted.json, author, json_true());
+        (void)json_array_append_new(
+            quotes, quote_text(open.scope,
+                               scope_format(open.scope, "%.*s%s", (int)size,
+                                            (const char *)text.data, size < text.size ? "..." : ""),
+                               author));
+    }
+    return quotes;
+}
+
 bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, uint64_t index,
-                            struct mcp_result *result)
+                            bool quotes_concerns, struct mcp_result *result)
 {
     struct answer counts = agent_ask(agent, result, "comment.count", PARAMS(param_text("on", on)),
                                      .since_index = index);
@@ -139,7 +171,15 @@ bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, 
     (void)json_object_set_new(discussion, "open_questions", quote_integer(counts, "questions"));
     (void)json_object_set_new(discussion, "open_concerns", quote_integer(counts, "concerns"));
     (void)json_object_set_new(shown, "discussion", discussion);
-    return true;
+    if (!quotes_concerns || answer_u64(counts, "concerns") == 0) {
+        return true;
+    }
+    struct answer open = agent_ask(agent, result, "comment.list",
+                                   PARAMS(param_text("on", on), param_flag("open", true),
+                                          param_number("limit", CONCERNS_READ)),
+                                   .since_index = index);
+    (void)json_object_set_new(discussion, "concerns", quote_concerns(open));
+    return open.json != NULL;
 }
 
 /* Adds the reviews of a proposal with their reasons. On failure returns false and sets `result`. */
@@ -212,7 +252,7 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     if (agent_effects_show(agent, shown, answer_at(proposal, "effects"),
                            words_is_undecided(proposal) && !is_whole, result) &&
         reading_add_discussion(agent, shown, answer_format(proposal, "proposal/{id}"),
-                               answer_u64(proposal, "applied"), result) &&
+                               answer_u64(proposal, "applied"), true, result) &&
         (!convert_bool(call->arguments, "reviews") ||
          add_reviews(agent, shown, proposal, result))) {
         result->value = json_incref(shown);

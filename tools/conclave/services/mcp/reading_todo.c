@@ -3,6 +3,7 @@
 
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
+#include "client/constitution/planning.h"
 #include "client/words/account.h"
 #include "client/words/todo.h"
 #include "shared/session/own_clock.h"
@@ -12,8 +13,10 @@
 #include "shared/session/session.h"
 
 #define TODO_ITEMS_MAX 20u /* most items shown besides votes, which are all shown */
+#define ID_PART_BYTES  40u /* leaves room in an id for a word and a day */
 
-/* Returns whether the agent has a tool. --read-only removes the tools that sign commands. */
+/* Returns whether the agent has a tool. --read-only removes the tools that sign commands. Any other
+ * name is that of an office's tool, whose power the member holds, or the item would not exist. */
 static bool has_tool(const struct agent *agent, const char *name)
 {
     const struct {
@@ -31,22 +34,48 @@ static bool has_tool(const struct agent *agent, const char *name)
             }
         }
     }
-    return false;
+    return agent->has_office && !agent->is_read_only;
+}
+
+/* Returns the proposal of an item whose calls depend on it. It is missing for other items. */
+static struct answer find_proposal(struct agent *agent, struct answer item, uint64_t index)
+{
+    if (!answer_is(item, "kind", "review") && !answer_is(item, "detail", "takes nominations")) {
+        return answer_borrow(item.scope, NULL);
+    }
+    return agent_ask(agent, NULL, "proposal.get",
+                     PARAMS(param_text("id", answer_text(item, "id")), param_flag("brief", true)),
+                     .since_index = index);
+}
+
+/* Returns whether the item is about a member or a group, and its subject is the track to use. */
+static bool names_remedy(struct answer item)
+{
+    return answer_is(item, "kind", "silent") || answer_is(item, "kind", "vacancy");
+}
+
+/* Returns a part of an id that is the same for all agents who settle this item today. */
+static const char *id_for_today(const struct agent *agent, struct answer item)
+{
+    struct builder id = builder_begin(item.scope);
+    const char *name = quote_word(item, "id");
+    for (size_t i = 0; name[i] != '\0' && i < ID_PART_BYTES; i++) {
+        builder_format(&id, "%c", name[i] == ':' ? '-' : name[i]);
+    }
+    builder_format(&id, "-%.*s", (int)strlen("2027-01-04"),
+                   scope_time(item.scope, own_clock_cluster_ms(agent->cli)));
+    return id.text;
 }
 
 /* Returns the values for the templates of an item's calls: its `id` and `on`, the `step` of a
- * review, the `track` on which to apply or stand, and `you` if that track needs a member. */
-static struct answer find_values(struct agent *agent, struct answer item, uint64_t index)
+ * review, the `track` on which to submit, `you` if that track needs a candidate, and `once` for
+ * the id of a remedy. */
+static struct answer find_values(const struct agent *agent, struct answer item,
+                                 struct answer proposal)
 {
-    const char *track = answer_is(item, "kind", "apply") ? todo_track(item) : "";
+    const char *track = answer_is(item, "kind", "apply") || names_remedy(item) ? todo_track(item)
+                                                                               : "";
     const char *you = "";
-    struct answer proposal = answer_borrow(item.scope, NULL);
-    if (answer_is(item, "kind", "review") || answer_is(item, "detail", "takes nominations")) {
-        proposal =
-            agent_ask(agent, NULL, "proposal.get",
-                      PARAMS(param_text("id", answer_text(item, "id")), param_flag("brief", true)),
-                      .since_index = index);
-    }
     answer_foreach (taken, proposal, "debate.takes") {
         bool names_member = answer_is(taken, "kind", "nomination");
         if (answer_is(taken, "kind", "candidacy") || (names_member && track[0] == '\0')) {
@@ -55,15 +84,24 @@ static struct answer find_values(struct agent *agent, struct answer item, uint64
         }
     }
     return answer_own(item.scope,
-                      json_pack("{s:s, s:s, s:s, s:s, s:s}", "id", quote_word(item, "id"), "on",
-                                quote_word(item, "on"), "step", quote_word(proposal, "step.name"),
-                                "track", track, "you", you));
+                      json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", quote_word(item, "id"),
+                                "on", quote_word(item, "on"), "step",
+                                quote_word(proposal, "step.name"), "track", track, "you", you,
+                                "once", names_remedy(item) ? id_for_today(agent, item) : ""));
 }
 
 /* Returns the value of an argument, or NULL if it is empty. `{number}` is the id as a number, and
- * `{before}` the cursor that makes a list begin with that comment. */
+ * `{before}` the cursor that makes a list begin with that comment. `{removal}` and `{appointment}`
+ * are the effects that remove that member, and that fill that group. */
 static json_t *argument_value(struct answer values, const char *template)
 {
+    const char *id = answer_text(values, "id");
+    if (strcmp(template, "{removal}") == 0) {
+        return json_pack("[{s:{s:s}}]", "member.revoke", "id", id);
+    }
+    if (strcmp(template, "{appointment}") == 0) {
+        return json_pack("[{s:{s:s, s:[s]}}]", "group.add", "group", id, "members", "MEMBER");
+    }
     const char *text = answer_format(values, template);
     json_int_t before = (json_int_t)answer_u64(values, "id") - 1;
     return strcmp(template, "{number}") == 0   ? quote_integer(values, "id")
@@ -108,7 +146,7 @@ static void add_title(struct agent *agent, json_t *shown, struct answer item, ui
     bool is_task = answer_is(item, "kind", "task") || answer_is(item, "kind", "reassign");
     const char *subject = is_task ? answer_format(item, "task/{id}") : subject_of(item);
     if (subject[0] != '\0' && !answer_is(item, "kind", "lost") &&
-        !answer_is(item, "kind", "apply")) {
+        !answer_is(item, "kind", "apply") && !names_remedy(item)) {
         reading_add_title(agent, shown, item, subject, index);
     }
 }
@@ -135,13 +173,57 @@ static const char *advice_on(struct agent *agent, struct answer item, uint64_t i
     return words_todo_advice(item);
 }
 
+/* Tells a reviewer that the author has chosen the voting rule by the category, which only a review
+ * can check. Returns "" if all categories of the track have the same rule. */
+static const char *judge_category(struct answer track, const char *category)
+{
+    struct builder others = builder_begin(track.scope);
+    const char *own = "";
+    answer_foreach (step, track, "steps") {
+        if (answer_count(step, "policies") == 0 || others.size > 0) {
+            continue;
+        }
+        own = routes_policy_for(step, category);
+        answer_foreach (other, track, "categories") {
+            const char *policy = routes_policy_for(step, answer_text(other, ""));
+            if (strcmp(policy, own) != 0) {
+                builder_add_item(
+                    &others, ", ",
+                    scope_format(track.scope, "%s (%s)", quote_word(other, ""), policy));
+            }
+        }
+    }
+    return others.size == 0
+               ? ""
+               : scope_format(track.scope,
+                              "The author's category chooses the voting rule, here %s. Object if "
+                              "the text belongs to another category: %s.",
+                              own, others.text);
+}
+
+static const char *what_to_judge(struct agent *agent, struct answer proposal, uint64_t index)
+{
+    if (answer_is(proposal, "about", answer_text(proposal, "author"))) {
+        return scope_format(proposal.scope,
+                            "The author applies for membership. Judge the applicant by what this "
+                            "step is named after: %s.",
+                            quote_word(proposal, "step.name"));
+    }
+    struct answer found =
+        agent_ask(agent, NULL, "track.get",
+                  PARAMS(param_text("id", answer_text(proposal, "track")),
+                         param_number("version", answer_u64(proposal, "step.version"))),
+                  .since_index = index);
+    return judge_category(answer_at(found, "track"), answer_text(proposal, "category"));
+}
+
 json_t *reading_todo_item(struct agent *agent, struct answer item, uint64_t index)
 {
     struct scope *scope = item.scope;
     const struct todo_way *way = todo_way(item, agent->cli->author);
     bool settles = way->settle.tool != NULL &&
                    !(way->needs_constitution && lacks_constitution(agent, index));
-    bool is_owners = way->demand == TODO_OWNER ||
+    bool is_owners = way->demand == TODO_OWNER || (way->needs_office && !agent->has_office) ||
                      (way->needs_constitution && !settles && way->demand != TODO_NEWS);
     const char *advice =
         is_owners || (settles && words_todo_has_begun(item))
@@ -157,7 +239,15 @@ json_t *reading_todo_item(struct agent *agent, struct answer item, uint64_t inde
     if (todo_is_vote(item)) {
         reading_add_secrecy(agent, shown, answer_text(item, "id"), index);
     }
-    struct answer values = find_values(agent, item, index);
+    if (names_remedy(item)) {
+        reading_add_words(shown, answer_is(item, "kind", "silent") ? "member" : "group",
+                          quote_word(item, "id"));
+    }
+    struct answer proposal = find_proposal(agent, item, index);
+    if (answer_is(item, "kind", "review") && proposal.json != NULL) {
+        reading_add_words(shown, "judge", what_to_judge(agent, proposal, index));
+    }
+    struct answer values = find_values(agent, item, proposal);
     add_call(agent, shown, "read", values, &way->read);
     if (settles) {
         add_call(agent, shown, "settle", values, &way->settle);
