@@ -6,8 +6,10 @@
 #include "shared/session/member_id.h"
 #include "shared/session/past.h"
 #include "shared/session/submit_many.h"
+#include "common/codec/writer.h"
 #include "common/json/convert.h"
 #include "shared/session/session.h"
+#include "shell/frame/warnings.h"
 
 const struct args_option member_clean_up_options[] = {
     {.name = "since", .argument = "TIME", .help = "The start of the period, such as 2h or monday"},
@@ -16,12 +18,14 @@ const struct args_option member_clean_up_options[] = {
     ARGS_END};
 
 /* The steps, in their order. A proposal can only be withdrawn after its poll has ended. Dropping a
- * task or hiding a concern could advance a proposal to its vote, so these steps come last. */
+ * task, or hiding or resolving a concern, could advance a proposal to its vote, so these steps come
+ * last. */
 enum step {
     POLLS,
     PROPOSALS,
     TASKS,
     COMMENTS,
+    CONCERNS, /* only under a constitution, where a hidden concern stays open */
     STEPS
 };
 
@@ -34,6 +38,7 @@ static const struct {
     [PROPOSALS] = {"proposals", "withdrawn", "proposal.withdraw", "id", "reason"},
     [TASKS] = {"tasks", "dropped", "task.update", "task", "note"},
     [COMMENTS] = {"comments", "hidden", "comment.hide", "comment", "reason"},
+    [CONCERNS] = {"concerns", "resolved", "comment.resolve", "comment", NULL},
 };
 
 struct clean_up {
@@ -42,6 +47,7 @@ struct clean_up {
     uint64_t since_ms;
     struct answer found;  /* maps each step's name to the ids (or numbers, as texts) to act on */
     struct answer signer; /* under a constitution, the member who cleans up; otherwise missing */
+    size_t concerns_left; /* those that the signer may not resolve */
     enum step step;       /* the step whose commands are being sent */
 };
 
@@ -180,6 +186,76 @@ static int find_comments(struct clean_up *work)
     return 0;
 }
 
+/* Asks the cluster whether the signer may resolve a concern. That is the same for all concerns of
+ * one member about one proposal. Returns 0 or the exit status. */
+static int may_resolve(struct clean_up *work, struct answer concern, bool *may)
+{
+    struct buffer *body = scope_buffer(concern.scope, LIMIT_COMMAND_BYTES);
+    if (body == NULL) {
+        return cli_no_memory(work->cli);
+    }
+    codec_write_map(body, 1);
+    codec_write_text(body, "comment");
+    codec_write_u64(body, answer_u64(concern, "comment"));
+    struct answer check = cli_ask(work->cli, "command.check",
+                                  PARAMS(param_text("author", work->cli->author),
+                                         param_text("kind", steps[CONCERNS].kind),
+                                         param_bytes("body", buffer_slice(body))),
+                                  .scope = concern.scope, .is_fresh = true, .is_quiet = true);
+    enum conclave_code code = cli_source(work->cli)->code;
+    *may = check.json != NULL && !answer_has(check, "refusal");
+    /* Nodes of earlier releases cannot check this kind. */
+    return check.json != NULL || code == CONCLAVE_BAD_REQUEST ? 0
+                                                              : cli_query_failure(work->cli, code);
+}
+
+/* Adds the member's open concerns about one subject, also those that are hidden already. */
+static int check_thread(struct clean_up *work, struct answer thread)
+{
+    bool is_checked = false;
+    bool may = false;
+    if (answer_u64(thread, "concerns") == 0) {
+        return 0;
+    }
+    struct pager open =
+        pager_open(cli_source(work->cli), "comment", "comment.list",
+                   PARAMS(param_text("on", answer_text(thread, "on")), param_flag("open", true)));
+    pager_foreach (comment, &open) {
+        if (!is_by_member(work, comment) || !answer_is(comment, "kind", "concern") ||
+            answer_u64(comment, "time") < work->since_ms) {
+            continue;
+        }
+        if (!is_checked) {
+            TRY(may_resolve(work, comment, &may));
+            is_checked = true;
+        }
+        if (may) {
+            TRY(add_found(work, CONCERNS, answer_text(comment, "comment")));
+        } else {
+            work->concerns_left++;
+        }
+    }
+    return open.code == CONCLAVE_OK ? 0 : work->cli->status;
+}
+
+static int find_concerns(struct clean_up *work)
+{
+    struct pager threads = pager_open(cli_source(work->cli), "on", "comment.threads");
+    pager_foreach (thread, &threads) {
+        TRY(check_thread(work, thread));
+    }
+    if (threads.code != CONCLAVE_OK) {
+        return work->cli->status;
+    }
+    if (work->concerns_left > 0) {
+        warnings_now(work->cli,
+                     "concerns that you may not resolve stay open: %zu. The managers of a proposal "
+                     "can resolve them, and anybody once %s is removed",
+                     work->concerns_left, work->member);
+    }
+    return 0;
+}
+
 static int find_signer(struct clean_up *work)
 {
     TRY(session_load_key(work->cli));
@@ -195,6 +271,7 @@ static int find(struct clean_up *work)
     }
     if (answer_has(member, "powers")) {
         TRY(find_signer(work));
+        TRY(find_concerns(work));
     }
     TRY(find_in_list(work, "proposal.list", "underway", "id", check_proposal));
     TRY(find_in_list(work, "task.list", "unfinished", "place", check_task));
@@ -219,7 +296,9 @@ static void write_command(const void *context, size_t i, struct body *body)
                  convert_item_u64(found_for(work, work->step), i));
     }
     body_text(body, "status", work->step == TASKS ? "dropped" : NULL);
-    body_text(body, steps[work->step].reason_field, work->reason);
+    if (steps[work->step].reason_field != NULL) {
+        body_text(body, steps[work->step].reason_field, work->reason);
+    }
 }
 
 static int report_changed(void *context, size_t i)
@@ -266,7 +345,8 @@ static void report(const struct clean_up *work, bool checks)
         output_json(output, "clean_up", json_incref(work->found.json));
         return;
     }
-    for (enum step step = POLLS; step < STEPS && (checks || !output->quiet); step++) {
+    const enum step end = work->signer.json != NULL ? STEPS : CONCERNS;
+    for (enum step step = POLLS; step < end && (checks || !output->quiet); step++) {
         output_print(output, OUTPUT_PLAIN, "%s %s%s: %zu\n", steps[step].name,
                      checks ? "that would be " : "",
                      rejects(work, step) ? "rejected" : steps[step].done,
@@ -286,9 +366,10 @@ int member_clean_up(struct cli *cli)
     }
     TRY(past_read_option(cli, "since", true, &work.since_ms));
     TRY(member_id_resolve(cli, &work.member));
-    work.found = answer_own(&cli->scope, json_pack("{s:[], s:[], s:[], s:[]}", steps[POLLS].name,
-                                                   steps[PROPOSALS].name, steps[TASKS].name,
-                                                   steps[COMMENTS].name));
+    work.found =
+        answer_own(&cli->scope, json_pack("{s:[], s:[], s:[], s:[], s:[]}", steps[POLLS].name,
+                                          steps[PROPOSALS].name, steps[TASKS].name,
+                                          steps[COMMENTS].name, steps[CONCERNS].name));
     if (work.found.json == NULL) {
         return cli_no_memory(cli);
     }
