@@ -116,12 +116,26 @@ static struct answer make_activity(const struct facts *facts)
     return activity;
 }
 
-/* Adds the people who took part to a long list, with their names. They are sorted by id, like
- * member.list. Returns false if a query failed. */
-static bool add_people(struct facts *facts, struct answer list)
+/* Adds a member who did nothing in the period, unless they could not have done anything. */
+static void add_silent(struct counts *counts, struct answer member, struct answer list)
 {
-    struct people *people = &facts->periods[PERIOD_NOW].people;
-    if (people_count(people) == 0) {
+    const struct person *voter = people_find(&counts->silent, answer_text(member, "id"));
+    bool was_member = answer_is(member, "status", "active") && !answer_has(member, "invitation") &&
+                      answer_u64(member, "time") < counts->since_ms;
+    if (counts->has_all_events && (voter != NULL || was_member)) {
+        compose_add_long(list, PARAMS(compose_text_at("id", member, "id"),
+                                      compose_text_at("name", member, "name"),
+                                      param_number("of", voter == NULL ? 0 : voter->of)));
+    }
+}
+
+/* Adds the people who took part to the long list `list`, and the others to `silent`, with their
+ * names. They are sorted by id, like member.list. Returns false if a query failed. */
+static bool add_people(struct facts *facts, struct answer list, struct answer silent)
+{
+    struct counts *counts = &facts->periods[PERIOD_NOW];
+    struct people *people = &counts->people;
+    if (people_count(people) + people_count(&counts->silent) == 0) {
         return true;
     }
     struct scope pages = {.parent = facts->scope};
@@ -138,6 +152,8 @@ static bool add_people(struct facts *facts, struct answer list)
                        param_number("reviews", person->reviews),
                        param_number("proposals", person->proposals),
                        param_number("tasks", person->tasks)));
+        } else {
+            add_silent(counts, member, silent);
         }
     }
     scope_clear(&pages);
@@ -177,12 +193,13 @@ static bool add_body(struct facts *facts, struct answer report)
     struct answer unvoted = compose_array(facts->scope);
     struct answer superseded = compose_array(facts->scope);
     struct answer people = compose_array(facts->scope);
+    struct answer silent = compose_array(facts->scope);
     struct answer polls = lists_polls(facts);
     if (!ballots_count(facts, &facts->periods[PERIOD_BEFORE]) ||
         !ballots_measure(facts, &facts->periods[PERIOD_NOW], &rationales, &insight) ||
         !lists_add_decided(facts, decided) || !lists_add_unvoted(facts, unvoted) ||
         !lists_add_superseded(facts, superseded) || !forecast_add(polls, facts->source) ||
-        !add_people(facts, people)) {
+        !add_people(facts, people, silent)) {
         return false;
     }
     struct answer process = process_make(facts);
@@ -197,8 +214,9 @@ static bool add_body(struct facts *facts, struct answer report)
                        compose_value("open", open), compose_value("tasks", lists_tasks(facts)),
                        compose_value("measures", make_measures(facts)),
                        compose_value("activity", make_activity(facts)),
-                       compose_value("people", people), compose_value("rationales", rationales),
-                       compose_value("insight", insight), compose_value("process", process)));
+                       compose_value("people", people), compose_value("silent", silent),
+                       compose_value("rationales", rationales), compose_value("insight", insight),
+                       compose_value("process", process)));
     if (answer_count(unvoted, "") > 0) {
         compose_set(report, PARAMS(compose_value("unvoted", unvoted)));
     }

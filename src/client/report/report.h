@@ -5,8 +5,8 @@
  * same struct report_period give the same report, byte for byte, because nothing reads a clock.
  *
  * common/schema/answers/reports.c describes the object. Texts of users in it are not escaped.
- * Its arrays `decided`, `people`, `rationales.copies`, `insight.majority.items`, `process.lines`
- * and `process.acts` are long lists (client/answer/long_list.h).
+ * Its arrays `decided`, `people`, `silent`, `rationales.copies`, `insight.majority.items`,
+ * `process.lines` and `process.acts` are long lists (client/answer/long_list.h).
  */
 #ifndef REPORT_REPORT_H
 #define REPORT_REPORT_H

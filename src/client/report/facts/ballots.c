@@ -108,16 +108,18 @@ static const char *roll_key(struct answer poll)
 }
 
 /* Adds `polls` to the poll count of each person on the roll of `poll`. */
-static bool count_roll(const struct facts *facts, struct people *people, struct answer poll,
+static bool count_roll(const struct facts *facts, struct counts *counts, struct answer poll,
                        uint32_t polls)
 {
     struct scope pages = {.parent = facts->scope};
     struct pager roll = open_roll(facts, &pages, poll);
     pager_foreach (voter, &roll) {
-        struct person *person = people_find(people, answer_text(voter, "member"));
-        if (person != NULL) {
-            person->of += polls;
+        const char *id = answer_text(voter, "member");
+        struct person *person = people_find(&counts->people, id);
+        if (person == NULL) {
+            person = people_get(&counts->silent, id);
         }
+        person->of += polls;
     }
     scope_clear(&pages);
     return roll.code == CONCLAVE_OK;
@@ -125,7 +127,7 @@ static bool count_roll(const struct facts *facts, struct people *people, struct 
 
 /* Counts for how many polls each person was on the roll. A roll that several polls use is read only
  * once. */
-static bool read_rolls(const struct facts *facts, struct people *people, struct answer polls)
+static bool read_rolls(const struct facts *facts, struct counts *counts, struct answer polls)
 {
     struct names *rolls = names_new(facts->scope);
     struct spill *uses = spill_new(facts->scope); /* for each roll, the number of its polls */
@@ -136,7 +138,7 @@ static bool read_rolls(const struct facts *facts, struct people *people, struct 
     long_list_foreach (poll, polls, "") {
         size_t roll = names_add(rolls, roll_key(poll));
         uint32_t count = spill_u32(uses, roll);
-        if (facts->scope->failed || (count > 0 && !count_roll(facts, people, poll, count))) {
+        if (facts->scope->failed || (count > 0 && !count_roll(facts, counts, poll, count))) {
             return false;
         }
         spill_set_u32(uses, roll, 0);
@@ -156,8 +158,7 @@ bool ballots_measure(struct facts *facts, struct counts *counts, struct answer *
         }
     }
     period_votes_open(&measured.votes, readable);
-    bool good = read_polls(facts, counts, polls, &measured) &&
-                read_rolls(facts, &counts->people, polls);
+    bool good = read_polls(facts, counts, polls, &measured) && read_rolls(facts, counts, polls);
     if (good) {
         *insight = period_votes_write(&measured.votes, counts->since_ms);
         *rationales = rationales_write(&measured.rationales, counts);

@@ -57,6 +57,7 @@ void counts_open(struct counts *counts, struct scope *scope, const char *zone, u
     *counts = (struct counts){.since_ms = since_ms,
                               .until_ms = until_ms,
                               .people = people_open(scope),
+                              .silent = people_open(scope),
                               .open_ballots = names_new(scope),
                               .finished = compose_object(scope, NULL)};
     if (zone != NULL && until_ms - since_ms > PARTS_MAX * HOUR_MS) {

@@ -17,6 +17,7 @@ struct counts {
     bool exists;         /* the cluster existed in the period */
     bool has_all_events; /* false: some events of the period were not stored */
     struct people people;
+    struct people silent; /* those on a roll who did nothing; only their `of` is set */
     /* Set of "POLL/MEMBER" for the ballots in polls still open at the period's end. */
     struct names *open_ballots;
     struct answer finished; /* maps the number of each finished task to its owner */

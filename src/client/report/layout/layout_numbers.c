@@ -127,18 +127,49 @@ static uint64_t contributions_of(struct answer person)
            answer_u64(person, "proposals") + answer_u64(person, "tasks");
 }
 
+static const char *name_of(const struct layout *layout, struct answer person)
+{
+    const char *id = answer_text(person, "id");
+    if (answer_is(person, "name", id)) {
+        return id;
+    }
+    return answer_format(person, layout->form->is_letter && answer_has(person, "name")
+                                     ? "{name}"
+                                     : "{id}[ ({name})]");
+}
+
+static uint64_t missed_by(struct answer person)
+{
+    return answer_u64(person, "of");
+}
+
+static void write_silent(struct layout *layout)
+{
+    static const struct layout_column columns[] = {{"Member", 31}, {"Polls missed", 13}};
+    struct answer silent = answer_at(layout->report, "silent");
+    struct layout_choice choice = layout_choose(silent, missed_by);
+    if (choice.count == 0) {
+        return;
+    }
+    layout_paragraph(layout, "%s did nothing: no ballot, comment, review, proposal or task.",
+                     phrase_count(layout->scope, long_list_count(silent, ""), "member", "members"));
+    layout->form->table(layout, "Members who did nothing", columns, COUNT(columns));
+    for (size_t i = 0; i < choice.count; i++) {
+        struct answer person = long_list_item(silent, choice.items[i], layout->scope);
+        const char *cells[] = {name_of(layout, person),
+                               phrase_number(layout->scope, missed_by(person))};
+        layout->form->row(layout, cells);
+    }
+    layout->form->table_end(layout);
+    layout_write_rest(layout, &choice, "who missed the most polls");
+}
+
 static void write_person(struct layout *layout, struct answer person)
 {
     static const char *const names[] = {"open",    "reasons",   "comments",
                                         "reviews", "proposals", "tasks"};
-    const char *id = answer_text(person, "id");
     const char *cells[COUNT(names) + 2] = {
-        answer_is(person, "name", id)
-            ? id
-            : answer_format(person, layout->form->is_letter && answer_has(person, "name")
-                                        ? "{name}"
-                                        : "{id}[ ({name})]"),
-        answer_format(person, "{ballots:number} of {of:number}")};
+        name_of(layout, person), answer_format(person, "{ballots:number} of {of:number}")};
     for (size_t i = 0; i < COUNT(names); i++) {
         cells[i + 2] = phrase_number(layout->scope, answer_u64(person, names[i]));
     }
@@ -155,6 +186,7 @@ void layout_write_people(struct layout *layout)
     struct layout_choice choice = layout_choose(people, contributions_of);
     if (choice.count == 0) {
         layout_paragraph(layout, "Nobody took part in this period.");
+        write_silent(layout);
         layout->form->section_end(layout);
         return;
     }
@@ -168,6 +200,7 @@ void layout_write_people(struct layout *layout)
     }
     layout->form->table_end(layout);
     layout_write_rest(layout, &choice, "most active members");
+    write_silent(layout);
     layout->form->section_end(layout);
 }
 

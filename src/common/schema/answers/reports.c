@@ -51,6 +51,9 @@ const struct shape shapes_of_reports[] = {
         F("people", LIST(NAMED("report_person")), "The members who took part, by id"),
         MAY("more_people", JSON_NUMBER,
             "With `brief`: how many are left out. The 100 with the most contributions stay"),
+        F("silent", LIST(OBJECT(F("id", ID, ""), F("name", TEXT, ""), N("of", "Polls missed"))),
+          "The members who did nothing while others did, or while a poll closed, by id"),
+        MAY("more_silent", JSON_NUMBER, "With `brief`: how many follow the first 100"),
         F("rationales", OBJECT(
             N("ballots", ""),
             N("reasons", ""),

@@ -252,6 +252,22 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
   );
 }
 
+function Silent({ report: { silent, more_silent: more = 0 } }: { report: Api.Report }) {
+  if (silent.length === 0) return null;
+  const shown = [...silent].sort((a, b) => b.of - a.of).slice(0, SHOWN_MAX);
+  const rest = silent.length + more - shown.length;
+  return (
+    <Section title={t('Who did not take part')}>
+      <Table
+        caption={t('Who did not take part')}
+        columns={[t('Member'), { name: t('Votes missed'), number: true }]}
+        rows={shown.map(({ id, of }) => [<Name id={id} link />, of])}
+      />
+      {rest > 0 && <p class="soft">{t('and {count} more', { count: rest })}</p>}
+    </Section>
+  );
+}
+
 function People({ report: { people, more_people: more = 0 } }: { report: Api.Report }) {
   const contributions = (person: Api.ReportPerson) =>
     person.ballots +
@@ -344,6 +360,7 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
       </Section>
       <div class="columns">
         <People report={report} />
+        <Silent report={report} />
         <Open open={open} late={tasks.items} />
       </div>
       <Downloads report={report} period={period} />

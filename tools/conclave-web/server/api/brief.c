@@ -63,6 +63,19 @@ static void keep_most_active(struct answer report)
                 PARAMS(compose_value("people", active), param_number("more_people", count - kept)));
 }
 
+static void keep_first_silent(struct answer report)
+{
+    struct answer silent = answer_at(report, "silent");
+    struct answer first = compose_array(report.scope);
+    size_t count = long_list_count(silent, "");
+    size_t kept = count < PEOPLE_MAX ? count : PEOPLE_MAX;
+    for (size_t i = 0; i < kept; i++) {
+        compose_add_value(first, long_list_item(silent, i, report.scope));
+    }
+    compose_set(report,
+                PARAMS(compose_value("silent", first), param_number("more_silent", count - kept)));
+}
+
 /* Returns whether a poll stands for this item of `open`. */
 static bool is_under_vote(struct answer item)
 {
@@ -91,6 +104,7 @@ void brief_report(struct answer report)
     size_t more = keep_soonest(open, "polls") + keep_soonest(open, "proposals");
     compose_set(open, PARAMS(param_number("more", more)));
     keep_most_active(report);
+    keep_first_silent(report);
     compose_set(answer_at(report, "process"), PARAMS(compose_value("acts", compose_array(scope))));
     compose_set(answer_at(report, "rationales"),
                 PARAMS(compose_value("copies", compose_array(scope))));

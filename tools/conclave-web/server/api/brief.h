@@ -6,8 +6,9 @@
 #include "client/answer/answer.h"
 
 /* Empties `process.acts` and `rationales.copies`, keeps the most active of `people` in their order,
- * and adds `more_people`. Keeps the soonest of `open`, without proposals that a poll stands for,
- * and adds `open.more`. Sets `failed` in the report's scope if memory runs out. */
+ * and adds `more_people`. Likewise keeps the first of `silent`. Keeps the soonest of `open`,
+ * without proposals that a poll stands for, and adds `open.more`. Sets `failed` in the report's
+ * scope if memory runs out. */
 void brief_report(struct answer report);
 
 #endif
