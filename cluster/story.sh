@@ -80,7 +80,7 @@ edit_constitution() { # PATTERN REPLACEMENT
 # Shortens the template's waits. Nobody can close a vote by hand, so votes end as soon as no further ballot can change their outcome. That
 # requires final ballots.
 shorten_constitution() {
-    edit_constitution 'at_least: 3d' 'at_least: 1s'
+    edit_constitution 'at_least: 1d' 'at_least: 1s'
     edit_constitution 'close_when: missing < 1\}' 'revote: final, early_close: {min_open: 0s}}'
 }
 

@@ -2591,6 +2591,15 @@ export type Report = {
   people: Array<ReportPerson>;
   /** With `brief`: how many are left out. The 100 with the most contributions stay */
   more_people?: number;
+  /** The members who did nothing while others did, or while a poll closed, by id */
+  silent: Array<{
+    id: string;
+    name: string;
+    /** Polls missed */
+    of: number;
+  }>;
+  /** With `brief`: how many follow the first 100 */
+  more_silent?: number;
   rationales: {
     ballots: number;
     reasons: number;
@@ -3961,6 +3970,8 @@ export type FileStepInput = {
   /** Of a review, in place of its numbers */
   conditions?: Array<string>;
   self_review?: boolean;
+  /** The group that reviews if both owners are in `by` */
+  stand_in?: string;
   concerns?: Array<string>;
   ready?: boolean;
   quiet?: number;
@@ -4858,6 +4869,8 @@ export type ReviewStepInput = {
   conditions?: Array<string>;
   /** Likewise: the author can approve */
   self_review?: boolean;
+  /** Likewise: the group that reviews if both owners are in `by` */
+  stand_in?: string;
   /** Likewise: it never ends sooner */
   at_least?: number;
 };
@@ -5726,6 +5739,8 @@ export type FileStep = {
   /** Of a review, in place of its numbers */
   conditions?: Array<string>;
   self_review?: boolean;
+  /** The group that reviews if both owners are in `by` */
+  stand_in?: string;
   concerns?: Array<string>;
   ready?: boolean;
   quiet?: Integer;
@@ -9289,10 +9304,14 @@ export type TodoItem = {
     | 'offered'
     | 'ready'
     | 'departure'
-    | 'depart';
-  /** What to act on: the poll, proposal, meeting or member, or the number of the comment, task or latest notice */
+    | 'depart'
+    | 'silent'
+    | 'vacancy'
+    | 'agenda'
+    | 'minutes';
+  /** What to act on: the poll, proposal, meeting, member or group, or the number of the comment, task or latest notice */
   id: string;
-  /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID */
+  /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution, `silent` and `vacancy`: track/ID */
   on: string;
   /** Its title */
   title: string;
@@ -9302,7 +9321,7 @@ export type TodoItem = {
   since: Time;
   /** Its deadline, or 0 */
   due: Time;
-  /** For `meeting`: expected or attended. For `task`: doing, unless it is late. For `stuck`: author, or for a manager repeatable or orphaned */
+  /** For `meeting`: expected or attended. For `task`: doing, unless it is late. For `stuck`: author, or for a manager repeatable or orphaned. For `silent` and `vacancy`, the shortest way: power, track (its fixed effect), or effect (a written one) */
   state?: string;
   /** For `meeting`: further occurrences whose notice is due */
   later?: Array<Time>;
@@ -9428,6 +9447,8 @@ export type ReviewStep = {
   conditions?: Array<string>;
   /** Likewise: the author can approve */
   self_review?: boolean;
+  /** Likewise: the group that reviews if both owners are in `by` */
+  stand_in?: string;
   /** Likewise: it never ends sooner */
   at_least?: Integer;
 };

@@ -302,10 +302,10 @@ FileStep = TypedDict("FileStep", {"name": str, "kind": Literal["review", "discus
     "hidden": NotRequired[Literal["sealed", "secret"]], "open_within": NotRequired[Integer],
     "least": NotRequired[Integer], "second": NotRequired[Integer], "routes": NotRequired[dict[str,
     str]], "attempts": NotRequired[Integer], "conditions": NotRequired[list[str]],
-    "self_review": NotRequired[bool], "concerns": NotRequired[list[str]],
-    "ready": NotRequired[bool], "quiet": NotRequired[Integer], "takes": NotRequired[list[str]],
-    "meeting": NotRequired[FileStep_Meeting], "after": NotRequired[Integer],
-    "report_every": NotRequired[Integer]})
+    "self_review": NotRequired[bool], "stand_in": NotRequired[str],
+    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[Integer],
+    "takes": NotRequired[list[str]], "meeting": NotRequired[FileStep_Meeting],
+    "after": NotRequired[Integer], "report_every": NotRequired[Integer]})
 FileTrack = TypedDict("FileTrack", {"title": NotRequired[str], "for": NotRequired[str],
     "categories": NotRequired[list[str]], "from": NotRequired[list[str]],
     "managers": NotRequired[list[str]], "may": NotRequired[list[str]],
@@ -1219,10 +1219,10 @@ TodoItem = TypedDict("TodoItem", {"kind": Literal["vote", "quorum", "question", 
     "mention", "concern", "task", "reassign", "review", "discuss", "revise", "plan", "report",
     "repeat", "stuck", "apply", "applicant", "notices", "join", "recovery", "recover", "asks",
     "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed", "restored", "restorer",
-    "offered", "ready", "departure", "depart"], "id": str, "on": str, "title": str, "detail": str,
-    "since": Time, "due": Time, "state": NotRequired[str], "later": NotRequired[list[Time]],
-    "straw": NotRequired[bool], "amended": NotRequired[bool], "about": NotRequired[str],
-    "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
+    "offered", "ready", "departure", "depart", "silent", "vacancy", "agenda", "minutes"], "id": str,
+    "on": str, "title": str, "detail": str, "since": Time, "due": Time, "state": NotRequired[str],
+    "later": NotRequired[list[Time]], "straw": NotRequired[bool], "amended": NotRequired[bool],
+    "about": NotRequired[str], "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
     "words": NotRequired[TodoWords]})
 TodoAnswer = TypedDict("TodoAnswer", {"items": list[TodoItem], "index": Integer, "more": bool,
     "next": NotRequired[str], "recent": NotRequired[bool]})
@@ -1250,7 +1250,8 @@ ReviewStep = TypedDict("ReviewStep", {"name": str, "kind": Literal["review"], "b
     "objections": Integer, "within": Integer, "keep_reviews": bool, "late": Literal["remind",
     "escalate", "return", "next", "reject"], "routes": NotRequired[dict[str, str]],
     "attempts": NotRequired[Integer], "conditions": NotRequired[list[str]],
-    "self_review": NotRequired[bool], "at_least": NotRequired[Integer]})
+    "self_review": NotRequired[bool], "stand_in": NotRequired[str],
+    "at_least": NotRequired[Integer]})
 DiscussionStep_Meeting = TypedDict("DiscussionStep_Meeting", {"notice": Integer,
     "name": NotRequired[str]})
 DiscussionStep = TypedDict("DiscussionStep", {"name": str, "kind": Literal["discussion"],
@@ -1330,6 +1331,7 @@ Report_Activity = TypedDict("Report_Activity", {"since": int, "ballots": Optiona
     "comments": int, "proposals": int, "decisions": int})
 ReportPerson = TypedDict("ReportPerson", {"id": str, "name": str, "ballots": int, "of": int,
     "reasons": int, "open": int, "comments": int, "reviews": int, "proposals": int, "tasks": int})
+Report_Silent = TypedDict("Report_Silent", {"id": str, "name": str, "of": int})
 Report_Rationales_Copies = TypedDict("Report_Rationales_Copies", {"poll": str, "question": str,
     "member": str, "of": str, "percent": int})
 Report_Rationales = TypedDict("Report_Rationales", {"ballots": int, "reasons": int, "complete": int,
@@ -1376,7 +1378,8 @@ Report = TypedDict("Report", {"period": Report_Period, "before": Report_Before, 
     "unvoted": NotRequired[list[Report_Unvoted]], "superseded": list[Report_Superseded],
     "open": Report_Open, "tasks": Report_Tasks, "roadmap": list[ReportGoal], "more_goals": bool,
     "measures": list[Report_Measures], "activity": list[Report_Activity],
-    "people": list[ReportPerson], "more_people": NotRequired[int], "rationales": Report_Rationales,
+    "people": list[ReportPerson], "more_people": NotRequired[int], "silent": list[Report_Silent],
+    "more_silent": NotRequired[int], "rationales": Report_Rationales,
     "insight": Optional[Report_Insight], "process": ReportProcess, "alerts": list[Report_Alerts],
     "operations": Optional[Report_Operations]})
 Insight_Hidden = TypedDict("Insight_Hidden", {"mode": Literal["sealed", "secret"],
@@ -1638,9 +1641,10 @@ FileStepInput = TypedDict("FileStepInput", {"name": str, "kind": Literal["review
     "secret"]], "open_within": NotRequired[int], "least": NotRequired[int],
     "second": NotRequired[int], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
     "conditions": NotRequired[list[str]], "self_review": NotRequired[bool],
-    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[int],
-    "takes": NotRequired[list[str]], "meeting": NotRequired[FileStepInput_Meeting],
-    "after": NotRequired[int], "report_every": NotRequired[int]})
+    "stand_in": NotRequired[str], "concerns": NotRequired[list[str]], "ready": NotRequired[bool],
+    "quiet": NotRequired[int], "takes": NotRequired[list[str]],
+    "meeting": NotRequired[FileStepInput_Meeting], "after": NotRequired[int],
+    "report_every": NotRequired[int]})
 FileTrackInput = TypedDict("FileTrackInput", {"title": NotRequired[str], "for": NotRequired[str],
     "categories": NotRequired[list[str]], "from": NotRequired[list[str]],
     "managers": NotRequired[list[str]], "may": NotRequired[list[str]],
@@ -1825,7 +1829,7 @@ ReviewStepInput = TypedDict("ReviewStepInput", {"name": str, "kind": Literal["re
     "late": NotRequired[Literal["remind", "escalate", "return", "next", "reject"]],
     "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
     "conditions": NotRequired[list[str]], "self_review": NotRequired[bool],
-    "at_least": NotRequired[int]})
+    "stand_in": NotRequired[str], "at_least": NotRequired[int]})
 DiscussionStepInput_Meeting = TypedDict("DiscussionStepInput_Meeting", {"notice": int,
     "name": NotRequired[str]})
 DiscussionStepInput = TypedDict("DiscussionStepInput", {"name": str, "kind": Literal["discussion"],

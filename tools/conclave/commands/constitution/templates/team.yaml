@@ -48,14 +48,15 @@ powers:
 # A policy says how a vote is counted. `pass: [1, 2, ">"]` needs more than 1/2 of the yes and no
 # votes. `quorum: [1, 2, heads]` needs a ballot from at least 1/2 of the voters. `rationale` makes
 # each voter give a reason. `close_when: missing < 1` ends a vote when all have voted, unless it is
-# sealed or a second call.
+# sealed or a second call. With `early_close`, it also ends after a day if no missing ballot could
+# change the outcome. Hidden votes, recalls and removals ignore that key.
 policies:
   majority:
     {method: yesno, pass: [1, 2, ">"], quorum: [1, 2, heads], rationale: {mode: required},
-     close_when: missing < 1}
+     close_when: missing < 1, early_close: {min_open: 1d}}
   four-fifths:
     {method: yesno, pass: [4, 5, ">="], quorum: [1, 2, heads], rationale: {mode: required},
-     close_when: missing < 1}
+     close_when: missing < 1, early_close: {min_open: 1d}}
   unanimous: # `base: eligible` counts abstentions and absent members against the proposal
     {method: yesno, base: eligible, pass: [1, 1, ">="], rationale: {mode: required},
      close_when: missing < 1}
@@ -66,12 +67,13 @@ policies:
     experts: {domain: technical, approvals: 2, objections: 0} # the technical review counts
     rationale: {mode: required}
     close_when: missing < 1
+    early_close: {min_open: 1d} # a missing expert could object, so a won vote waits for each
   appointment: # `base: cast` counts abstentions against, so that one yes among them is not enough
     {method: yesno, base: cast, pass: [1, 2, ">"], quorum: [1, 2, heads],
-     rationale: {mode: required}, close_when: missing < 1}
+     rationale: {mode: required}, close_when: missing < 1, early_close: {min_open: 1d}}
   expert-appointment:
     {method: yesno, base: cast, pass: [4, 5, ">="], quorum: [1, 2, heads],
-     rationale: {mode: required}, close_when: missing < 1}
+     rationale: {mode: required}, close_when: missing < 1, early_close: {min_open: 1d}}
   # An expulsion keeps its full time, so that the member concerned can answer.
   expulsion: # nobody votes no, and more than half of all voters (the `roll`) vote yes
     method: yesno
@@ -104,10 +106,10 @@ tracks:
     managers: [leader, reviewer]
     steps: # the reviewers must object to a wrong category, because the cluster cannot judge a text
       - {name: initial-review, kind: review, by: [leader, reviewer], approvals: 1, within: 3d,
-         late: escalate}
+         late: escalate, stand_in: "expert:technical"} # only if these two own the proposal together
       - {name: technical-review, kind: review, by: ["expert:technical"], approvals: 2, within: 5d,
          late: escalate}
-      - {name: discussion, kind: discussion, at_least: 3d, at_most: 14d, late: next, ready: true}
+      - {name: discussion, kind: discussion, at_least: 1d, at_most: 14d, late: next, ready: true}
       - name: vote
         kind: vote
         by: [members]
@@ -146,10 +148,11 @@ tracks:
     may: ["group:expert:technical"]
     steps: [{name: vote, kind: vote, by: [members], policy: expert-appointment, open_for: 7d}]
 
-  # Expels the member whom the author names with `--member`. One no defeats this, because a
-  # majority could otherwise bypass the policy `unanimous` by expelling its opponents.
+  # Removes the member whom the author names with `--member`, such as a model that has fallen
+  # silent or loops. One no defeats this, because a majority could otherwise bypass the policy
+  # `unanimous` by expelling its opponents.
   remove-member:
-    title: Expel a member
+    title: Remove a member
     effects: [{member.revoke: {id: $member}}]
     recuse: true # the member concerned does not vote
     steps: [{name: vote, kind: vote, by: [members], policy: expulsion, open_for: 7d}]
