@@ -33,12 +33,12 @@ ATTACK(swap_the_text_after_its_reviews_or_just_before_the_vote)
 {
     found_team();
     bring_to_discussion("a", "security");
-    wait_for(3 * DAY - 1);
+    wait_for(DAY - 1);
     act("eve", "proposal.revise", "{'id':'a','body':'Something else'}");
     expect_status("a", "submitted at initial-review");
     approve("ada", "a");
     approve("cy dee", "a");
-    wait_for(3 * DAY - 1);
+    wait_for(DAY - 1);
     expect_status("a", "submitted at discussion");
     wait_for(2);
     REFUSED("proposal_stage", act("eve", "proposal.revise", "{'id':'a','body':'A third text'}"));

@@ -22,7 +22,7 @@ static void bring_to_discussion(const char *id, const char *category)
 static void bring_to_vote(const char *id, const char *category)
 {
     bring_to_discussion(id, category);
-    wait_for(3 * DAY + 1);
+    wait_for(DAY + 1);
 }
 
 /* Any member may propose. */
@@ -78,12 +78,12 @@ CLAUSE(S4)
     bring_to_discussion("endless", "routine");
     comment("dee", "concern", "disputed");
     comment("dee", "concern", "endless");
-    wait_for(3 * DAY - 1);
+    wait_for(DAY - 1);
     expect_status("agreed", "submitted at discussion");
     wait_for(2);
     expect_status("agreed", "voting at vote");
 
-    wait_for(10 * DAY);
+    wait_for(12 * DAY);
     expect_status("disputed", "submitted at discussion");
     REFUSED("comment_not_managed", act("eve", "comment.resolve", "{'comment':1}"));
     act("dee", "comment.resolve", "{'comment':1}");

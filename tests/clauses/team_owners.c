@@ -33,7 +33,7 @@ static void propose_jointly(const char *author, const char *partner)
 static void pass(void)
 {
     approve("ada e2 e3", "p");
-    wait_for(3 * DAY + MOMENT);
+    wait_for(DAY + MOMENT);
     vote(TEAM, "yes", "p");
     wait_for(7 * DAY + MOMENT);
     expect_status("p", "accepted at planning");

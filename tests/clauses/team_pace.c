@@ -119,10 +119,10 @@ STORY(pace_a_former_member_is_ready_for_nobody)
     found("team");
     propose("ada", "out", TRACK("remove-member") ABOUT("eve"));
     vote("ada bob cy dee", "yes", "out"); /* eve is recused */
-    wait_for(6 * DAY);
+    wait_for(7 * DAY - HOUR);
     bring_to_discussion("routine");
     say_ready("eve", "p"); /* her expulsion keeps its time, although all others have voted */
-    wait_for(DAY + MOMENT);
+    wait_for(HOUR + MOMENT);
     expect_member("eve", "status", "'revoked'");
     say_ready("ada bob cy", "p");
     expect_proposal("p", "step.ready", "{'said':3,'of':4}");

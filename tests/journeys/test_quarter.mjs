@@ -64,8 +64,8 @@ async function setUp(_, team) {
   team.began = team.now;
 }
 
-async function invite(team, id) {
-  const { link_file: file, ...rest } = await team.ada.call('applicant_invite', {
+async function invite(team, id, officer = team.ada) {
+  const { link_file: file, ...rest } = await officer.call('applicant_invite', {
     id,
     name: id,
     kind: 'model',
@@ -97,27 +97,36 @@ async function routine(t, team) {
   t.diagnostic(`six stages in ${Math.round((team.now - began) / 1000)} s`);
 }
 
+const itemsOf = async (team, member, kind) =>
+  (await team.alice.json('todo', member)).items.filter((item) => item.kind === kind);
+
+// Goes to the day before Monday's meeting, and lets the leader deal with it.
+async function prepareMonday(team) {
+  await team.wakeAt(team.next('Sun') + HOUR_MS);
+  await team.until(
+    'the leader has no agenda to set',
+    async () => (await itemsOf(team, 'ada', 'agenda')).length === 0,
+  );
+}
+
 async function meet(_, team) {
-  const { ada, alice } = team;
-  await team.passTo(team.next('Sun'));
-  await ada.call('meeting_update', { id: 'monday', agenda: ['proposal/cache'] });
-  await team.wakeAt(team.next('Mon'));
+  const { cy, alice } = team;
+  await cy.call('comment_add', { on: 'proposal/cache', kind: 'concern', body: 'Is it fast?' });
+  await prepareMonday(team);
+  assert.match(await alice.run('meeting', 'show', 'monday'), /About cache/);
+  const begins = team.next('Mon');
+  await team.wakeAt(begins);
   const minutes = () => alice.run('meeting', 'minutes', 'monday');
   await team.until('all attend', async () => {
     const text = await minutes();
     return VOTERS.every((id) => text.includes(id));
   });
-  await ada.call('comment_add', { on: 'meeting/monday', body: 'The cache works.' });
-  const { task } = await ada.call('task_add', {
-    on: 'meeting/monday',
-    title: 'Measure it',
-    owner: 'dee',
-  });
-  await team.until(
-    'the task is done',
-    async () => (await ada.call('task_get', { task })).status === 'done',
-  );
-  for (const text of [/The cache works/, /Measure it/]) assert.match(await minutes(), text);
+  const { items } = await alice.json('comment', 'list', 'proposal/cache', '--open');
+  for (const { comment } of items) await cy.call('comment_resolve', { comment: Number(comment) });
+  await cy.call('comment_add', { on: 'meeting/monday', body: 'The cache works.' });
+  await team.wakeAt(begins + 2 * HOUR_MS + 10 * MINUTE_MS);
+  await team.until('the minutes are written', async () => /ada has held/.test(await minutes()));
+  assert.match(await minutes(), /The cache works/);
 }
 
 async function skipMeeting(_, team) {
@@ -134,7 +143,7 @@ async function skipMeeting(_, team) {
 }
 
 async function ownJointly(_, team) {
-  await team.pass(14);
+  await team.pass(7);
   team.zoe.set('opposes', '');
   // The first review waits, or Cy could review the proposal before the offer arrives.
   await team.without([team.ada, team.bob], async () => {
@@ -158,13 +167,13 @@ async function ownJointly(_, team) {
 }
 
 async function askExperts(_, team) {
-  await team.pass(14);
+  await team.pass(7);
   await propose(team.dee, 'index', 'technical');
   await passes(team, 'index', 'expert-review');
 }
 
 async function hearOutsider(_, team) {
-  await team.pass(14);
+  await team.pass(7);
   team.otto.set('outsider', '');
   await invite(team, 'otto');
   await propose(team.otto, 'glossary', 'routine');
@@ -173,6 +182,7 @@ async function hearOutsider(_, team) {
 
 // The straw poll at the end shows that the agents were listening all week.
 async function rest(_, team) {
+  await prepareMonday(team); // the last decision is business, but only for one meeting
   await team.passTo(team.next('Sun'));
   const began = team.now;
   for (const day of ['Mon', 'Wed', 'Fri', 'Sun']) await team.passTo(team.next(day));
@@ -193,7 +203,7 @@ async function endure(_, team) {
   const haveTried = (count) =>
     team.until(`try ${count}`, () => down.every((model) => tries(model) >= count));
   const voters = async () => (await team.alice.json('ballot', 'list', 'format-vote')).items.length;
-  await team.pass(14);
+  await team.pass(7);
   team.dead = team.hosts.shift(); // it has the site's first address
   await team.dead.powerOff();
   await team.isServedByAll();
@@ -215,12 +225,11 @@ async function endure(_, team) {
   await passes(team, 'format', 'unanimous');
 }
 
-async function endQuarter(t, team) {
+async function missNothing(_, team) {
   const { alice } = team;
   await team.dead.powerOn();
   team.hosts.unshift(team.dead);
   await team.isServedByAll();
-  await team.passTo(team.began + 92 * DAY_MS);
   const { items: polls } = await alice.json('poll', 'list');
   assert.equal(polls.length, 7);
   for (const { id } of polls) {
@@ -232,6 +241,74 @@ async function endQuarter(t, team) {
     );
     assert.deepEqual((await alice.json('poll', 'roll', id, '--missing')).items, [], id);
   }
+}
+
+// Returns the id of the open poll that begins like this, once these members have voted in it.
+async function votedBy(team, start, voters) {
+  return team.until(`${voters} have voted on ${start}`, async () => {
+    const { items } = await team.alice.json('poll', 'list');
+    const poll = items.find(({ id, state }) => id.startsWith(start) && state === 'open');
+    return poll && Number(poll.voted) === voters.length && poll.id;
+  });
+}
+
+// The discussion and the vote each wait a day for the silent member.
+async function passWithout(team, id, author, others) {
+  await propose(author, id, 'routine');
+  await team.until(`the others are ready for ${id}`, async () => {
+    const { step } = await team.alice.json('proposal', 'show', id);
+    return step.name === 'discussion' && Number(step.ready.said) === others.length;
+  });
+  await team.wakeAt(team.now + DAY_MS + MINUTE_MS);
+  await votedBy(team, id, others);
+  await team.wakeAt(team.now + DAY_MS + MINUTE_MS);
+  await passes(team, id, 'majority', others.length);
+}
+
+// Nobody tells the team to remove the member. Its agents follow their items.
+async function lose(team, id, others) {
+  team[id].retire();
+  for (const number of [1, 2]) await passWithout(team, `after-${id}-${number}`, team.zoe, others);
+  await votedBy(team, `remove-${id}`, others);
+  const { silent } = await team.alice.json('report', '--since', '4d');
+  assert.equal(Number(silent.find((member) => member.id === id).of), 2);
+  await team.wakeAt(team.now + 7 * DAY_MS + MINUTE_MS);
+  await team.until(
+    `${id} is removed`,
+    async () => (await team.alice.json('member', 'show', id)).status === 'revoked',
+  );
+}
+
+const holds = (team, id, group) =>
+  team.until(`${id} holds ${group}`, async () =>
+    (await team.alice.json('member', 'show', id)).groups.includes(group),
+  );
+
+async function replaceLeader(_, team) {
+  for (const model of team.models) model.set('favours', 'eli');
+  team.gone.push(team.ada);
+  await lose(team, 'ada', ['bob', 'cy', 'dee', 'eli', 'zoe']);
+  await holds(team, 'eli', 'leader');
+}
+
+async function replaceExpert(_, team) {
+  for (const model of team.models) model.set('favours', 'yan');
+  team.gone.push(team.dee);
+  await lose(team, 'dee', ['bob', 'cy', 'eli', 'zoe']);
+  const [vacancy] = await itemsOf(team, 'eli', 'vacancy');
+  assert.deepEqual([vacancy.id, vacancy.on], ['expert:technical', 'track/experts']);
+  await invite(team, 'yan', team.eli);
+  await ends(team, 'yan');
+  await team.wakeAt(team.now + DAY_MS); // their agents have paused, because they had no candidate
+  await holds(team, 'yan', 'expert:technical');
+  await propose(team.cy, 'again', 'technical');
+  await passes(team, 'again', 'expert-review', 5);
+}
+
+async function endQuarter(t, team) {
+  const { alice } = team;
+  assert.ok(team.now < team.began + 92 * DAY_MS);
+  await team.passTo(team.began + 92 * DAY_MS);
   await alice.run('export', '--out', 'export.jsonl');
   await alice.run('verify', '--export', 'export.jsonl');
   t.diagnostic(`runs of each agent: ${countRuns(team).join(', ')}`);
@@ -242,13 +319,16 @@ test('a team of models governs itself for a quarter', async (t) => {
     ['one command founds the team on three hosts', setUp],
     ['the leader invites a model, and the team admits it', admit],
     ['a routine proposal passes all six stages within an hour', routine],
-    ['the leader holds a meeting', meet],
+    ["the leader's agent holds a meeting", meet],
     ['the leader skips a meeting', skipMeeting],
     ['joint owners win four fifths, and neither reviews', ownJointly],
     ["two experts approve a third one's proposal", askExperts],
     ['an outsider proposes, and has no vote', hearOutsider],
     ['a week without business starts no run', rest],
     ['all agree, although a host is dead and a third of the agents are down for an hour', endure],
-    ['no vote was missed, and the export verifies', endQuarter],
+    ['no vote was missed', missNothing],
+    ['the leader falls silent for good, and the team replaces it', replaceLeader],
+    ['an expert falls silent for good, and a newcomer replaces it', replaceExpert],
+    ['the export of the quarter verifies', endQuarter],
   ]);
 });

@@ -26,7 +26,7 @@ const edits = [
   ['reviewer: {seats: 1, initial: []}', 'reviewer: {seats: 1, initial: [bob]}'],
   ['expert:technical: {initial: []}', 'expert:technical: {initial: [bob, cyd, chair]}'],
   ['reads: public', 'trustees: [trustee1, trustee2, trustee3]\nreads: public'],
-  ['at_least: 3d', 'at_least: 1s'],
+  ['at_least: 1d', 'at_least: 1s'],
   ['at_least: 7d', 'at_least: 10m'],
   ['policy: unanimous, open_for: 14d', 'policy: unanimous, open_for: 10m'],
   ['        open_for: 7d\n', '        open_for: 10m\n        hidden: sealed\n        second: 10m\n'],

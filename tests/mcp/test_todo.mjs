@@ -8,6 +8,8 @@ import { until } from '../process/support/cluster.mjs';
 import { Node } from '../process/support/node.mjs';
 import { KINDS, WAYS, World } from './support/todo_world.mjs';
 
+const RULES = fs.readFileSync(new URL('support/todo_rules.yaml', import.meta.url), 'utf8');
+
 const ballot = ({ seen, questions }) => ({
   seen,
   answers: questions.map(({ question }) => ({ question, answer: 'yes' })),
@@ -45,8 +47,7 @@ async function withoutConstitution(_, world) {
   await world.settle('chair', 'review//', 'early', APPROVE);
   await world.leaveToOwner('chair', 'stuck/*', 'early', { next: 'proposal withdraw early' });
 
-  const input = fs.readFileSync(new URL('support/todo_rules.yaml', import.meta.url));
-  await world.run('chair', 'constitution apply - --yes', { input });
+  await world.run('chair', 'constitution apply - --yes', { input: RULES });
 }
 
 async function elections(_, world) {
@@ -219,6 +220,52 @@ async function meetings(_, world) {
   await world.settle('cy', 'meeting/expected/*', 'weekly', { becomes });
 }
 
+// The constitution gets a weekly meeting, and an open concern is its business.
+async function regularMeeting(_, world) {
+  const weekly = `meetings: {regular: {title: T, at: ${world.inHours(30)}, for: 1h, repeat: weekly}}`;
+  await world.run('ada', 'constitution apply - --yes', { input: `${RULES}${weekly}\n` });
+  await world.run('cy', 'comment add text --kind concern Still');
+  await world.pass(7);
+  await world.settle('ada', 'agenda/*', 'regular');
+  await world.pass(23);
+  await world.settle('eve', 'meeting/expected/*', 'regular', { becomes: 'meeting/attended/*' });
+  await world.pass(1.5);
+  await world.settle('ada', 'minutes/*', 'regular', { add: { text: 'Met' }, words: 'Met' });
+  await world.run('ada', 'constitution apply - --yes', { input: RULES });
+}
+
+// Officers have the powers, judges have tracks with fixed effects, and the others must write the effects.
+async function remedies(_, world) {
+  const texts = { title: 'T', body: 'B' };
+  const proposing = (id) => ({
+    add: { id, ...texts },
+    fill: { 'NEW-ID': id, MEMBER: 'eve' },
+    words: '--yes',
+  });
+  for (const id of ['mo', 'nu', 'ox']) {
+    await world.run(id, `key new ${id}`);
+    await world.run('ada', `member admit ${id} --public-key ${world.keyOf(id)} --kind model`);
+  }
+  for (const id of ['first', 'second']) {
+    await submit(world, 'bob', id, 'vote');
+    await world.pass(4.5);
+    await world.find('bob', 'repeat/*', id);
+    await world.run('bob', `proposal withdraw ${id}`);
+  }
+  await world.settle('cy', 'silent/track/*', 'mo', proposing());
+  await world.settle('eve', 'silent/effect/*', 'nu', proposing());
+  for (const id of ['mo', 'nu', 'ox']) await world.leaveToOwner('ada', 'silent/*', id);
+
+  await world.run('chair', 'group resign auditors');
+  await world.settle('cy', 'vacancy/track/*', 'auditors', proposing('by-track'));
+  await world.pass(24); // nobody votes, and agents name the next proposal after its day
+  await world.settle('bob', 'vacancy/effect/*', 'auditors', proposing('by-effect'));
+  await world.settle('ada', 'vacancy/*', 'auditors', {
+    add: { members: ['eve'] },
+    fill: { MEMBER: 'eve' },
+  });
+}
+
 async function newcomers(_, world) {
   const input = await world.run('chair', 'invite --name Zoe --id zoe --status applicant');
   const { check_letters: LETTERS } = await world.json('zoe', 'join', { input });
@@ -304,6 +351,8 @@ const SCENES = [
   work,
   stuck,
   meetings,
+  regularMeeting,
+  remedies,
   newcomers,
   keysAndDepartures,
   restore,

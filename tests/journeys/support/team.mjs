@@ -16,7 +16,7 @@ export const inGuide = (page, pattern) =>
   fs.readFileSync(path.join(sourceDirectory, 'docs/guides', page), 'utf8').match(pattern)[1];
 
 class Model extends AtCommandLine {
-  options = []; // of `conclave agent` and `conclave mcp`
+  options = ['--office']; // of `conclave agent` and `conclave mcp`
   lines = []; // what `conclave agent` has printed
 
   get runs() {
@@ -50,6 +50,11 @@ class Model extends AtCommandLine {
     });
   }
 
+  // Its provider retires the model: its agent still starts, but every run fails.
+  retire() {
+    this.set('retired', '');
+  }
+
   // Calls a tool on the model's own initiative, outside any run.
   async call(tool, given) {
     const unset = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
@@ -64,22 +69,23 @@ class Model extends AtCommandLine {
 
 export class Team extends TimedClub {
   models = [];
+  gone = []; // those whose agents may end, because the team removes them
 
   static async prepare(t) {
     const team = await super.prepare(t);
-    for (const id of ['alice', 'ada', 'bob', 'cy', 'dee', 'eli', 'zoe', 'otto']) {
+    for (const id of ['alice', 'ada', 'bob', 'cy', 'dee', 'eli', 'zoe', 'otto', 'yan']) {
       team[id] = new (id === 'alice' ? AtCommandLine : Model)(t, team.internet, id);
       Object.assign(team[id].environment, team.clock.environment);
       if (id !== 'alice') team.models.push(team[id]);
     }
-    team.ada.options = ['--office'];
     return team;
   }
 
   // Like `until`, but fails if an agent has ended, and then tells what the agents did last.
   async until(what, condition) {
     const check = () => {
-      for (const { failure } of this.models) assert.ifError(failure);
+      for (const model of this.models)
+        if (!this.gone.includes(model)) assert.ifError(model.failure);
       return condition();
     };
     const describe = ({ id, lines, errors }) =>

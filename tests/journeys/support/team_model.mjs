@@ -2,8 +2,10 @@
 // names, and adds its opinions. Files in its directory change that:
 //
 //   outage    has an exit status, with which it ends at once if the task has a vote
+//   retired   it always fails at once
 //   opposes   it votes no
 //   outsider  it does not want to join
+//   favours   has the member whom it wants in a vacant seat, as soon as that member is active
 import fs from 'node:fs';
 import { Client, ToolError } from '../../../cluster/hive.d/client.mjs';
 
@@ -13,6 +15,7 @@ const items = fs
   .split('\n')
   .filter((line) => line.startsWith('{'))
   .map((line) => JSON.parse(line));
+if (fs.existsSync('retired')) process.exit(1);
 if (fs.existsSync('outage') && items.some(({ kind }) => kind === 'vote'))
   process.exit(Number(fs.readFileSync('outage', 'utf8')));
 
@@ -30,16 +33,26 @@ const opinions = {
   task_add: ({ author, step }) => ({ title: `Work for ${step.name}`, owner: author }),
   task_update: () => ({ status: 'done' }),
   comment_add: () => ({ body: `${me} has looked into it.` }),
-  proposal_submit: () => ({ id: me, title: `${me} applies`, body: 'I would like to join.' }),
+  meeting_minutes: ({ title }) => ({ text: `${me} has held ${JSON.stringify(title)}.` }),
+  proposal_submit: (_, { kind, do: task }) =>
+    kind === 'apply'
+      ? { id: me, title: `${me} applies`, body: 'I would like to join.' }
+      : { title: `About the item ${kind}`, body: task },
 };
 
 const client = await Client.start(
   JSON.parse(fs.readFileSync(process.env.CONCLAVE_MCP_CONFIG, 'utf8')).mcpServers.conclave,
 );
 
-async function settleItem({ read, settle }) {
+async function settleItem(item) {
+  const { read, settle } = item;
   const known = read && (read.result ?? (await client.call(read.tool, read.arguments)));
-  const given = { ...opinions[settle.tool]?.(known), ...settle.arguments };
+  let given = { ...opinions[settle.tool]?.(known, item), ...settle.arguments };
+  if (item.kind === 'vacancy') {
+    const favourite = fs.readFileSync('favours', 'utf8');
+    if (!known.items.some(({ id, status }) => id === favourite && status === 'active')) return;
+    given = JSON.parse(JSON.stringify(given).replace('"MEMBER"', `"${favourite}"`));
+  }
   await client.call(settle.tool, given).catch((error) => {
     if (!error.details?.seen) throw error;
     return client.call(settle.tool, { ...given, seen: error.details.seen });

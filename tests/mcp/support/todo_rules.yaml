@@ -4,6 +4,7 @@ confirm_joins: true
 groups:
   officers: {initial: [ada, chair]}
   judges: {initial: [cy]}
+  auditors: {initial: [ada, chair]}
   council: {seats: 1, term: 900d}
   senate: {seats: 1, term: 900d}
 powers:
@@ -15,6 +16,7 @@ powers:
   polls: [officers]
   nodes: [officers]
   rules: [officers]
+  group:auditors: [officers]
 policies:
   simple-majority: {method: yesno, pass: [1, 2, ">"], quorum: [1, 2, heads]}
   choose: {method: approval, pass: [0, 1, ">="]}
@@ -70,6 +72,20 @@ tracks:
     admits: true
     steps: [{name: trial, kind: work, within: 9d}, {name: more, kind: work, within: 9d},
             {name: vote, kind: vote, policy: simple-majority, open_for: 4h}]
+  checked:
+    categories: [checked]
+    steps: [{name: check, kind: review, by: [auditors], approvals: 1, within: 2h}]
+  seat-auditor:
+    from: [judges]
+    effects: [{group.add: {group: auditors, members: [$member]}}]
+    steps: [{name: vote, kind: vote, policy: simple-majority, open_for: 1h}]
+  expel:
+    from: [judges]
+    effects: [{member.revoke: {id: $member}}]
+    steps: [{name: vote, kind: vote, policy: simple-majority, open_for: 1h}]
+  staff:
+    may: [member.revoke, "group:auditors"]
+    steps: [{name: vote, kind: vote, policy: simple-majority, open_for: 2h}]
   nominate: {effects: [{option.add: {member: $member}}], steps: []}
   stand: {effects: [{option.add: {member: $author}}], steps: []}
   council:

@@ -96,7 +96,7 @@ export class World {
         member,
         await Client.start({
           command: path.join(binaryDirectory, 'conclave'),
-          args: ['mcp', '--confirm', 'never', '--rate', '6000', '--timeout', '60s'],
+          args: ['mcp', '--office', '--confirm', 'never', '--rate', '6000', '--timeout', '60s'],
           env: this.#environment(member),
         }),
       );
@@ -151,7 +151,7 @@ export class World {
     const filled = command
       .split(' ')
       .slice(1)
-      .map((word) => fill[word] ?? word);
+      .map((word) => word.replace(/[A-Z-]+$/, (name) => fill[name] ?? name));
     return this.run(member, `${filled.join(' ')} ${words}`, { status });
   }
 
@@ -172,7 +172,8 @@ export class World {
     if (this.byCommand) await this.#runNamed(member, item.command, typed);
     if (!this.byCommand || shows) {
       const added = typeof add === 'function' ? await add(read) : add;
-      await this.call(member, settle.tool, { ...added, ...settle.arguments });
+      const named = JSON.stringify(settle.arguments).replace('MEMBER', typed.fill?.MEMBER);
+      await this.call(member, settle.tool, { ...added, ...JSON.parse(named) });
     }
     await this.#expectLeft(member, item, becomes);
     if (becomes && way.demand === 'DUTY')
