@@ -470,6 +470,7 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
     layout_write_measures(&layout);
     if (!layout.is_translated) {
         layout_write_people(&layout);
+        layout_write_silent(&layout);
         layout_write_rationales(&layout);
         layout_write_insight(&layout);
         write_alerts(&layout);

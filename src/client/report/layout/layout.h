@@ -86,6 +86,7 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
  * layout_insight.c). */
 void layout_write_measures(struct layout *layout);
 void layout_write_people(struct layout *layout);
+void layout_write_silent(struct layout *layout);
 void layout_write_rationales(struct layout *layout);
 void layout_write_insight(struct layout *layout);
 void layout_write_operations(struct layout *layout);

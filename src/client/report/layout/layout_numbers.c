@@ -138,32 +138,6 @@ static const char *name_of(const struct layout *layout, struct answer person)
                                      : "{id}[ ({name})]");
 }
 
-static uint64_t missed_by(struct answer person)
-{
-    return answer_u64(person, "of");
-}
-
-static void write_silent(struct layout *layout)
-{
-    static const struct layout_column columns[] = {{"Member", 31}, {"Polls missed", 13}};
-    struct answer silent = answer_at(layout->report, "silent");
-    struct layout_choice choice = layout_choose(silent, missed_by);
-    if (choice.count == 0) {
-        return;
-    }
-    layout_paragraph(layout, "%s did nothing: no ballot, comment, review, proposal or task.",
-                     phrase_count(layout->scope, long_list_count(silent, ""), "member", "members"));
-    layout->form->table(layout, "Members who did nothing", columns, COUNT(columns));
-    for (size_t i = 0; i < choice.count; i++) {
-        struct answer person = long_list_item(silent, choice.items[i], layout->scope);
-        const char *cells[] = {name_of(layout, person),
-                               phrase_number(layout->scope, missed_by(person))};
-        layout->form->row(layout, cells);
-    }
-    layout->form->table_end(layout);
-    layout_write_rest(layout, &choice, "who missed the most polls");
-}
-
 static void write_person(struct layout *layout, struct answer person)
 {
     static const char *const names[] = {"open",    "reasons",   "comments",
@@ -186,7 +160,6 @@ void layout_write_people(struct layout *layout)
     struct layout_choice choice = layout_choose(people, contributions_of);
     if (choice.count == 0) {
         layout_paragraph(layout, "Nobody took part in this period.");
-        write_silent(layout);
         layout->form->section_end(layout);
         return;
     }
@@ -200,7 +173,34 @@ void layout_write_people(struct layout *layout)
     }
     layout->form->table_end(layout);
     layout_write_rest(layout, &choice, "most active members");
-    write_silent(layout);
+    layout->form->section_end(layout);
+}
+
+static uint64_t missed_by(struct answer person)
+{
+    return answer_u64(person, "of");
+}
+
+void layout_write_silent(struct layout *layout)
+{
+    static const struct layout_column columns[] = {{"Member", 31}, {"Polls missed", 13}};
+    struct answer silent = answer_at(layout->report, "silent");
+    struct layout_choice choice = layout_choose(silent, missed_by);
+    if (choice.count == 0) {
+        return;
+    }
+    layout->form->section(layout, "silent", "Who did nothing");
+    layout_paragraph(layout, "%s had no ballot, comment, review, proposal or finished task.",
+                     phrase_count(layout->scope, long_list_count(silent, ""), "member", "members"));
+    layout->form->table(layout, "Members who did nothing", columns, COUNT(columns));
+    for (size_t i = 0; i < choice.count; i++) {
+        struct answer person = long_list_item(silent, choice.items[i], layout->scope);
+        const char *cells[] = {name_of(layout, person),
+                               phrase_number(layout->scope, missed_by(person))};
+        layout->form->row(layout, cells);
+    }
+    layout->form->table_end(layout);
+    layout_write_rest(layout, &choice, "who missed the most polls");
     layout->form->section_end(layout);
 }
 
