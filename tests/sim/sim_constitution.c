@@ -106,7 +106,8 @@ static void follow_opening(struct sim *sim, const msgpack_object *event)
     poll->question_count = 1;
     poll->rules[0] = sim_policy_read(rule);
     poll->has_slate = unpack_size(unpack_get(question, "options")) > 0;
-    poll->is_audited = poll->has_slate || unpack_size(unpack_get(rule, "conditions")) > 0;
+    poll->is_audited = poll->has_slate || unpack_size(unpack_get(rule, "conditions")) > 0 ||
+                       unpack_get(rule, "close_when") != NULL;
     poll->by_cluster = unpack_is(unpack_get(map, "author"), "");
     poll->is_bound = true;
     poll->call = unpack_u64(unpack_get(map, "call"), 0);
