@@ -31,6 +31,7 @@ test('imported records have their own dates and authors', { timeout: 300_000 }, 
     await page.goto(new URL(address, site).href);
     await sees(page, `Imported as ${date}`);
     await sees(page, 'Imported as written by Owl 2 (Acme)');
+    if (name === 'decision') await sees(page, 'Imported by chair');
     assert.deepEqual(await inspect(page), [], name);
     if (pictures) await page.screenshot({ path: path.join(pictures, `imported-${name}.png`) });
   }

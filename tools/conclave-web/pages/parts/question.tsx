@@ -39,6 +39,7 @@ function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; i
     <Loaded from={proposal}>
       {(found) => {
         const { body, author } = found;
+        const name = <Name id={author} />;
         const text = body && <Markdown text={body} level={isWhole ? 3 : 2} isProse />;
         return (
           <div class="stack tight">
@@ -57,7 +58,14 @@ function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; i
             <div class="row">
               {author && <Face id={author} size="s" />}
               <p class="small">
-                {author && <>{tx('Proposed by {name}', { name: <Name id={author} /> })} · </>}
+                {author && (
+                  <>
+                    {found.imported
+                      ? tx('Imported by {name}', { name })
+                      : tx('Proposed by {name}', { name })}{' '}
+                    ·{' '}
+                  </>
+                )}
                 <a href={`/${pathOf('proposals', id)}`}>{t('Its history and discussion')}</a>
               </p>
             </div>

@@ -81,14 +81,21 @@ function Standing({ decision }: { decision: Api.Decision }) {
 
 function Circumstances({ decision, poll }: Props) {
   const { constitution: version, roll_changes: changes, words } = decision;
+  const opened = fullTime(Number(poll.opened_at));
   return (
     <Facts>
       {!isSubsidiary(decision.tally) && <Standing decision={decision} />}
       <Fact icon="calendar" title={t('When')}>
-        <small>{t('The vote opened on {time}.', { time: fullTime(Number(poll.opened_at)) })}</small>
-        <small>
-          <Ended poll={poll} />
-        </small>
+        {poll.imported ? (
+          <small>{t('Imported on {date}', { date: opened })}</small>
+        ) : (
+          <>
+            <small>{t('The vote opened on {time}.', { time: opened })}</small>
+            <small>
+              <Ended poll={poll} />
+            </small>
+          </>
+        )}
         <Extend poll={poll} />
       </Fact>
       {poll.hidden && (
