@@ -138,22 +138,22 @@ static void expect_tools(const char *owners)
     fake_node_stop(node);
 }
 
-/* No tool admits a member or changes keys. */
-#define ABOUT_KEYS "applicant join recover asks restorer depart"
+/* No tool admits a member, removes one by hand, or changes keys. Meetings need --office. */
+#define FOR_OWNERS "applicant join recover asks restorer depart silent agenda minutes"
 
 /* Chairs settle their own kinds at the command line. */
 static void every_kind_leads_to_a_tool(void **state)
 {
     (void)state;
     has_constitution = false;
-    expect_tools("quorum stuck " ABOUT_KEYS);
+    expect_tools("quorum stuck " FOR_OWNERS);
 }
 
 static void authors_and_managers_see_more_under_a_constitution(void **state)
 {
     (void)state;
     has_constitution = true;
-    expect_tools(ABOUT_KEYS);
+    expect_tools(FOR_OWNERS);
 }
 
 int main(void)
