@@ -91,15 +91,15 @@ static struct answer find_values(const struct agent *agent, struct answer item,
 }
 
 /* Returns the value of an argument, or NULL if it is empty. `{number}` is the id as a number, and
- * `{before}` the cursor that makes a list begin with that comment. `{removal}` and `{appointment}`
+ * `{before}` the cursor that makes a list begin with that comment. `$removal` and `$appointment`
  * are the effects that remove that member, and that fill that group. */
 static json_t *argument_value(struct answer values, const char *template)
 {
     const char *id = answer_text(values, "id");
-    if (strcmp(template, "{removal}") == 0) {
+    if (strcmp(template, "$removal") == 0) {
         return json_pack("[{s:{s:s}}]", "member.revoke", "id", id);
     }
-    if (strcmp(template, "{appointment}") == 0) {
+    if (strcmp(template, "$appointment") == 0) {
         return json_pack("[{s:{s:s, s:[s]}}]", "group.add", "group", id, "members", "MEMBER");
     }
     const char *text = answer_format(values, template);
