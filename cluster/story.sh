@@ -81,7 +81,7 @@ edit_constitution() { # PATTERN REPLACEMENT
 # requires final ballots.
 shorten_constitution() {
     edit_constitution 'at_least: 1d' 'at_least: 1s'
-    edit_constitution 'close_when: missing < 1\}' 'revote: final, early_close: {min_open: 0s}}'
+    edit_constitution 'close_when: missing < 1(, early_close: \{min_open: 1d\})?\}' 'revote: final, early_close: {min_open: 0s}}'
 }
 
 story_begin() { # NAME PORT: makes the directory of the cluster `NAME`
