@@ -324,7 +324,7 @@ set(GENERATOR_MUTANTS
     "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=75"
     "audit_ends_endless_meeting|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over|--seed=45"
     "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category|--seed=26"
-    "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on|--seed=2"
+    "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on|--seed=3"
     "amendment_needs_voters|governance/workflow/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=105"
     "absent_vote_forgotten|governance/workflow/workflow.c|is on no to-do list|an amendment that lacked voters is on no to-do list|--bound"
 )

@@ -64,7 +64,7 @@ test('health and metrics of a real cluster', { timeout: 1_500_000 }, async (t) =
     assert.equal(more('conclave_ballots_total{outcome="refused"}'), 1);
     assert.equal(more('conclave_request_duration_seconds_count{kind="command"}'), 3);
     assert.equal(more('conclave_request_stage_duration_seconds_count{stage="decide"}'), 3);
-    assert.equal(more('conclave_refusals_total{code="unknown_poll"}'), 3); // of a stale and a linearizable query, and of the ballot
+    assert.equal(more('conclave_refusals_total{code="unknown_poll"}'), 5); // of a stale and a linearizable query for the id, likewise for the poll, and of the ballot
     assert.ok(more('conclave_log_write_duration_seconds_count') >= 2);
     assert.equal(valueOf(after, 'conclave_polls_open'), 1);
     assert.equal(valueOf(after, 'conclave_members'), 2);
