@@ -24,7 +24,9 @@ enum conclave_code silence_note(struct machine_context *context, uint32_t member
     struct slice value;
     key_of_u32(&key, KEY_SILENCE, member);
     enum conclave_code code = store_get(context->transaction, &key, &value);
-    if (code != CONCLAVE_NOT_FOUND) {
+    if (code == CONCLAVE_NOT_FOUND) {
+        context->head.silences++;
+    } else {
         TRY(code);
         TRY(silence_read(value, &silence));
     }
@@ -40,11 +42,17 @@ enum conclave_code silence_note(struct machine_context *context, uint32_t member
 enum conclave_code silence_end(struct machine_context *context, uint32_t member)
 {
     struct key key;
-    if (context->head.state_version < STATE_VERSION_7 || !has_constitution(context)) {
-        return CONCLAVE_OK;
+    bool exists = false;
+    if (context->head.silences == 0) {
+        return CONCLAVE_OK; /* every command comes here, so the usual case reads nothing */
     }
     key_of_u32(&key, KEY_SILENCE, member);
-    return store_remove_if_present(context->transaction, &key);
+    TRY(store_has(context->transaction, &key, &exists));
+    if (!exists) {
+        return CONCLAVE_OK;
+    }
+    context->head.silences--;
+    return store_remove(context->transaction, &key);
 }
 
 void silence_scan(struct scan *scan)

@@ -56,6 +56,7 @@ struct machine_head {
     uint32_t constitution; /* the version of the constitution in force; 0: there is none */
     /* From STATE_VERSION_7 on: log time was set back, and no pulse has followed (pulse.h). */
     bool awaits_pulse;
+    uint32_t silences; /* members who have missed a duty (member/silence.h) */
 };
 
 struct enactment;
