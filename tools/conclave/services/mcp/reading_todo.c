@@ -59,7 +59,7 @@ static const char *id_for_today(const struct agent *agent, struct answer item)
 {
     struct builder id = builder_begin(item.scope);
     const char *name = quote_word(item, "id");
-    for (size_t i = 0; name[i] != '\0' && i < ID_PART_BYTES; i++) {
+    for (size_t i = 0; i < ID_PART_BYTES && name[i] != '\0'; i++) {
         builder_format(&id, "%c", name[i] == ':' ? '-' : name[i]);
     }
     builder_format(&id, "-%.*s", (int)strlen("2027-01-04"),
