@@ -221,11 +221,22 @@ STORY(silence_of_an_expert_shows_in_late_reviews)
     expect_todo("eve", "silent", "dee");
     propose("eve", "remove-dee", TRACK("remove-member") ABOUT("dee"));
     settle("remove-dee", "ada bob cy eve", "");
-    expect_way("eve", "vacancy", "expert:technical effect track/experts");
+    expect_way("ada", "vacancy", "expert:technical effect track/experts");
+    expect_todo("eve", "vacancy", ""); /* she holds no group */
     propose("ada", "appoint", EFFECTS(ADD("expert:technical", "eve")));
     settle("appoint", "ada bob cy eve", "");
     approve("eve", "p");
     expect_status("p", "submitted at discussion");
+}
+
+STORY(a_vacancy_asks_a_member_whose_proposal_lacks_reviewers)
+{
+    found();
+    resign("ada", "leader");
+    resign("bob", "reviewer");
+    expect_todo("eve", "vacancy", "");
+    propose("eve", "p", CATEGORY("routine"));
+    expect_todo("eve", "vacancy", "leader reviewer");
 }
 
 STORY(silence_ends_with_any_command)

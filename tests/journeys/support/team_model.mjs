@@ -50,7 +50,8 @@ async function settleItem(item) {
   let given = { ...opinions[settle.tool]?.(known, item), ...settle.arguments };
   if (item.kind === 'vacancy') {
     const favourite = fs.readFileSync('favours', 'utf8');
-    if (!known.items.some(({ id, status }) => id === favourite && status === 'active')) return;
+    const { items: members } = await client.call('member_list');
+    if (!members.some(({ id, status }) => id === favourite && status === 'active')) return;
     given = JSON.parse(JSON.stringify(given).replace('"MEMBER"', `"${favourite}"`));
   }
   await client.call(settle.tool, given).catch((error) => {

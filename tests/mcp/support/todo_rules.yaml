@@ -4,6 +4,7 @@ confirm_joins: true
 groups:
   officers: {initial: [ada, chair]}
   judges: {initial: [cy]}
+  helpers: {initial: [bob]}
   auditors: {initial: [ada, chair]}
   council: {seats: 1, term: 900d}
   senate: {seats: 1, term: 900d}

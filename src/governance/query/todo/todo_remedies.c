@@ -6,6 +6,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/effect/effect_store.h"
+#include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/member/silence.h"
 #include "governance/query/todo/todo.h"
@@ -138,8 +139,47 @@ static uint32_t holders_needed(const struct track *track, const struct track_ste
     return step->approvals + (has_author && !step->self_review ? 1 : 0);
 }
 
-/* Adds each group of a review that has room, if the review lacks holders. `seen` has the groups
- * that need no second item. */
+/* Sets `is_asked` if the member holds any group, or has a proposal that lacks reviewers. Asking
+ * everybody would wake a whole hive for one seat. */
+static enum conclave_code is_asked_to_fill(const struct todo *todo, bool *is_asked)
+{
+    struct kv_transaction *transaction = todo->query->transaction;
+    const struct labels *lists[] = {&todo->member->classes, &todo->member->roles};
+    struct scan scan;
+    struct workflow_run run;
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        for (uint32_t j = 0; j < lists[i]->count && !*is_asked; j++) {
+            TRY(group_exists(transaction, lists[i]->items[j], is_asked));
+        }
+    }
+    workflow_run_scan(&scan, LIST_AUTHOR, todo->member->number);
+    while (!*is_asked && (code = workflow_run_next(transaction, &scan, &run)) == CONCLAVE_OK) {
+        *is_asked = run.stuck == STUCK_NO_REVIEWERS;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Sets `is_open` if the group has room, and no election will fill it. */
+static enum conclave_code is_open_to_appointment(const struct todo *todo, struct slice name,
+                                                 bool *is_open)
+{
+    struct kv_transaction *transaction = todo->query->transaction;
+    struct group group;
+    struct group_size size;
+    struct election_plan plan;
+    enum conclave_code code = group_load(transaction, name, &group);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* such as `members` */
+    }
+    TRY(group_size(transaction, name, todo->now_ms, &size));
+    code = election_plan_load(transaction, group.number, &plan);
+    *is_open = plan.track[0] == '\0' && (size.seats == 0 || size.holders < size.seats);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Adds the open groups of a review that lacks holders. `seen` has the groups that need no second
+ * item. */
 static enum conclave_code add_vacancies(const struct todo *todo,
                                         const struct track_version *version,
                                         const struct track_step *step, struct labels *seen,
@@ -152,10 +192,9 @@ static enum conclave_code add_vacancies(const struct todo *todo,
     TRY(groups_count(transaction, &step->classes, todo->now_ms, needed, &holders));
     for (uint32_t i = 0; holders < needed && i < step->classes.count; i++) {
         const struct slice name = step->classes.items[i];
-        struct group_size size;
-        TRY(group_size(transaction, name, todo->now_ms, &size));
-        if (labels_have(seen, name) || seen->count == LABELS_MAX ||
-            (size.seats > 0 && size.holders >= size.seats)) {
+        bool is_open = false;
+        TRY(is_open_to_appointment(todo, name, &is_open));
+        if (!is_open || labels_have(seen, name) || seen->count == LABELS_MAX) {
             continue;
         }
         seen->items[seen->count++] = name;
@@ -174,11 +213,15 @@ static enum conclave_code add_vacancies(const struct todo *todo,
 enum conclave_code todo_vacancies(const struct todo *todo)
 {
     struct kv_transaction *transaction = todo->query->transaction;
-    struct labels seen = {.count = 1, .items = {slice_of_text(GROUP_MEMBERS)}};
+    struct labels seen = {.count = 0};
     struct underway underway = {.is_read = false};
     struct scan scan;
     struct slice id;
-    if (!can_act(todo) || todo->state_version < STATE_VERSION_7) {
+    bool is_asked = false;
+    if (can_act(todo) && todo->state_version >= STATE_VERSION_7) {
+        TRY(is_asked_to_fill(todo, &is_asked));
+    }
+    if (!is_asked) {
         return CONCLAVE_OK;
     }
     TRY(in_file_scan(transaction, KEY_TRACK_ID, &scan));

@@ -27,7 +27,7 @@
     .settle = {"proposal_submit", {{"track", "{track}"}}}
 #define REMOVE(how_)  "proposal submit remove-{id} --title TITLE --body TEXT " how_
 #define APPOINT(how_) "proposal submit NEW-ID --title TITLE --body TEXT " how_
-#define CANDIDATES    .read = {.tool = "member_list"}, .also = "applicant_invite"
+#define CANDIDATES    .also = "member_list applicant_invite"
 #define ACKNOWLEDGE "notice acknowledge {id}", NOTICES, \
     .settle = {"notice_acknowledge", {{"through", "{number}"}}}
 
