@@ -290,6 +290,22 @@ STORY(silence_is_cured_on_no_track_that_needs_the_silent)
     expect_way("eve", "silent", "");
 }
 
+STORY(silence_of_most_is_cured_on_the_track_that_needs_few)
+{
+    found();
+    for (unsigned i = 1; i <= 2; i++) {
+        propose("bob", TEXT("p%u", i), EFFECTS(ADD("expert:technical", "eve")));
+        vote("bob cy", "yes", TEXT("p%u", i));
+        wait_for(7 * DAY + MINUTE);
+    }
+    /* `remove-member` would need three of the other four. */
+    expect_todo("bob", "silent", "ada dee eve");
+    expect_way("bob", "silent", "eve effect track/absent");
+    propose("bob", "gone", EFFECTS("{'member.revoke':{'id':'eve'}}"));
+    settle("gone", "bob cy", "");
+    expect_way("bob", "silent", "dee track track/remove-member"); /* two of three */
+}
+
 STORY(silence_in_straw_polls_is_no_missed_duty)
 {
     found();

@@ -21,6 +21,8 @@ _Static_assert(CONTEST_OPTIONS_MAX == LIMIT_OPTIONS, "polls have no wide contest
 #define POLL_NO_LABEL    0xffu
 #define POLL_CHANGES_ALL UINT32_MAX
 
+#define VOTERS_BESIDE_RECUSED 2u /* so that nobody decides alone about the recused member */
+
 enum poll_state {
     POLL_STATE_OPEN = 1,
     POLL_STATE_CLOSED = 2,

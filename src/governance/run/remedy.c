@@ -6,6 +6,7 @@
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/policy/policy_store.h"
+#include "governance/poll/poll.h"
 #include "governance/state/in_file.h"
 #include "governance/state/query.h"
 #include "governance/track/track_store.h"
@@ -33,6 +34,72 @@ static bool one_blocks(const struct policy *policy, bool is_silent)
         blocks = (is_whole(condition.fraction) || allows_none) && (counts_absent || counts_no);
     }
     return blocks;
+}
+
+/* A vote in which all who still answer say yes. */
+struct turnout {
+    uint32_t roll;
+    uint32_t yes;
+};
+
+static uint64_t measure_turnout(const void *context, const struct condition_term *term,
+                                enum condition_unit unit)
+{
+    const struct turnout *turnout = context;
+    (void)unit;
+    return term->measure == MEASURE_YES       ? turnout->yes
+           : term->measure == MEASURE_ROLL    ? turnout->roll
+           : term->measure == MEASURE_MISSING ? turnout->roll - turnout->yes
+                                              : 0;
+}
+
+/* Returns whether the vote fails even so. Rules that count anything but heads are taken as met. */
+static bool falls_short(const struct policy *policy, const struct turnout *turnout)
+{
+    const struct tally_rule *rule = &policy->rule;
+    const uint32_t known = 1u << MEASURE_YES | 1u << MEASURE_NO | 1u << MEASURE_ABSTAIN |
+                           1u << MEASURE_MISSING | 1u << MEASURE_ROLL;
+    if (rule->quorum == TALLY_QUORUM_HEADS &&
+        !condition_compare(turnout->yes, CONDITION_AT_LEAST, rule->quorum_share, turnout->roll)) {
+        return true;
+    }
+    for (uint32_t i = 0; i < policy->conditions.count; i++) {
+        const struct condition condition =
+            condition_of(policy->conditions.texts[i], CONDITION_OF_VOTE);
+        struct condition_figures figures = {.met = true};
+        if (condition.unit == CONDITION_HEADS && !condition_names_group(&condition) &&
+            (condition_measures(&condition) & ~known) == 0) {
+            condition_test(&condition, measure_turnout, turnout, &figures);
+        }
+        if (!figures.met) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Sets `lacks` if a vote of all members on the track has too few voters without the leaver and the
+ * silent. */
+static enum conclave_code lacks_voters(struct kv_transaction *transaction,
+                                       const struct track *track, const struct remedy_goal *goal,
+                                       uint64_t now_ms, bool *lacks)
+{
+    struct group_size members;
+    TRY(group_size(transaction, slice_of_text(GROUP_MEMBERS), now_ms, &members));
+    uint32_t absent = goal->others_silent + 1;
+    const struct turnout turnout = {
+        .roll = track->recuse && members.holders > 0 ? members.holders - 1 : members.holders,
+        .yes = members.holders > absent ? members.holders - absent : 0};
+    for (uint32_t i = 0; i < track->step_count && !*lacks; i++) {
+        const struct track_step *step = &track->steps[i];
+        struct policy_version version;
+        if (step->kind == STEP_VOTE && step->classes.count == 0) {
+            TRY(policy_load(transaction, step->policy, 0, &version));
+            *lacks = (track->recuse && turnout.roll < VOTERS_BESIDE_RECUSED) ||
+                     falls_short(&version.policy, &turnout);
+        }
+    }
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code one_blocks_vote(struct kv_transaction *transaction,
@@ -167,6 +234,7 @@ static enum conclave_code try_track(struct search *search, struct slice id,
     }
     if (goal->leaver != NULL) {
         TRY(blocks_review(search->transaction, track, goal->leaver, search->now_ms, &is_blocked));
+        TRY(lacks_voters(search->transaction, track, goal, search->now_ms, &is_blocked));
     }
     const struct remedy way = {is_fixed ? REMEDY_FIXED : REMEDY_WRITTEN, id, time_of(track)};
     if (!is_blocked && (search->best->way == REMEDY_NONE || way.time_ms < search->best->time_ms)) {

@@ -20,6 +20,7 @@ struct remedy {
 struct remedy_goal {
     const struct member *leaver; /* NULL: none */
     bool is_silent;              /* the leaver will cast no ballot, and so not a no either */
+    uint32_t others_silent;      /* further members who will cast none */
     struct slice group;          /* empty if there is a leaver */
 };
 

@@ -18,8 +18,7 @@
 #include "governance/state/events.h"
 #include "governance/voting/draft_options.h"
 
-#define AFFILIATION_ROLL_MAX  10000u /* voters of a poll whose conditions count affiliations */
-#define VOTERS_BESIDE_RECUSED 2u     /* so that nobody decides alone about the recused member */
+#define AFFILIATION_ROLL_MAX 10000u /* voters of a poll whose conditions count affiliations */
 
 /* --- Checking --- */
 

@@ -90,11 +90,14 @@ static bool can_act(const struct todo *todo)
 #define SILENT_LISTED 20u /* the others follow when these are gone */
 
 static enum conclave_code add_silent(const struct todo *todo, struct underway *underway,
-                                     uint32_t number, const struct silence *silence)
+                                     uint32_t number, const struct silence *silence,
+                                     uint32_t others_silent)
 {
     struct member member;
-    const struct remedy_goal goal = {
-        .leaver = &member, .is_silent = true, .group = slice_of("", 0)};
+    const struct remedy_goal goal = {.leaver = &member,
+                                     .is_silent = true,
+                                     .others_silent = others_silent,
+                                     .group = slice_of("", 0)};
     char detail[DETAIL_BYTES];
     TRY(member_load(todo->query->transaction, number, &member));
     (void)snprintf(detail, sizeof detail, "has missed %" PRIu32 " votes or reviews in a row",
@@ -107,6 +110,21 @@ static enum conclave_code add_silent(const struct todo *todo, struct underway *u
                                      .since_ms = silence->found_ms});
 }
 
+/* Counts the silent, except the member who asks and so can vote. */
+static enum conclave_code count_silent(const struct todo *todo, uint32_t *count)
+{
+    struct scan scan;
+    struct silence silence;
+    uint32_t number;
+    enum conclave_code code;
+    silence_scan(&scan);
+    while ((code = silence_next(todo->query->transaction, &scan, &number, &silence)) ==
+           CONCLAVE_OK) {
+        *count += silence.found_ms != 0 && number != todo->member->number;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 enum conclave_code todo_silent(const struct todo *todo)
 {
     struct kv_transaction *transaction = todo->query->transaction;
@@ -115,15 +133,19 @@ enum conclave_code todo_silent(const struct todo *todo)
     struct underway underway = {.is_read = false};
     uint32_t number;
     uint32_t listed = 0;
+    uint32_t count = 0;
     enum conclave_code code = CONCLAVE_OK;
+    if (can_act(todo)) {
+        TRY(count_silent(todo, &count));
+    }
     silence_scan(&scan);
-    while (can_act(todo) && listed < SILENT_LISTED &&
+    while (listed < count && listed < SILENT_LISTED &&
            (code = silence_next(transaction, &scan, &number, &silence)) == CONCLAVE_OK) {
         if (silence.found_ms == 0 || number == todo->member->number) {
             continue;
         }
         listed++;
-        TRY(add_silent(todo, &underway, number, &silence));
+        TRY(add_silent(todo, &underway, number, &silence, count - 1));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
