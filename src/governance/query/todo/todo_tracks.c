@@ -332,21 +332,23 @@ static enum conclave_code add_postponed(const struct todo *todo, const struct wo
     return add_due(todo, "postponed", run, proposal.title, NULL, last.until_ms, 0);
 }
 
+static enum conclave_code add_late(const struct todo *todo, const struct workflow_run *run,
+                                   struct slice title)
+{
+    char detail[DETAIL_BYTES];
+    snprintf(detail, sizeof detail, "%.*s: it is late", TEXT_ARGUMENTS(run->name));
+    return add(todo, "stuck", run, title, detail);
+}
+
 /* Adds the member's proposal if its late review has conditions. They can stay unmet although every
  * reviewer has approved, and then no reviewer is reminded. */
 static enum conclave_code add_late_review(const struct todo *todo, const struct workflow_run *run,
                                           struct slice title)
 {
     struct reviewers reviewers;
-    char detail[DETAIL_BYTES];
     TRY(reviewers_find(todo->query->transaction, todo->now_ms, todo->state_version, run, NULL,
                        &reviewers));
-    if (!reviewers.rule.written) {
-        return CONCLAVE_OK;
-    }
-    snprintf(detail, sizeof detail, "%.*s: it is late", (int)run->name.size,
-             (const char *)run->name.data);
-    return add(todo, "stuck", run, title, detail);
+    return reviewers.rule.written ? add_late(todo, run, title) : CONCLAVE_OK;
 }
 
 /* Adds the member's own proposal if it was returned for revision, or is stuck, or needs a report or
@@ -375,8 +377,13 @@ static enum conclave_code add_own(const struct todo *todo, const struct workflow
     }
     bool is_newcomer = false;
     TRY(manager_plans(todo->query->transaction, run->number, &is_newcomer));
-    return todo->member->status == MEMBER_ACTIVE && !is_newcomer ? add_plan(todo, run, NULL)
-                                                                 : CONCLAVE_OK;
+    if (todo->member->status == MEMBER_ACTIVE && !is_newcomer) {
+        return add_plan(todo, run, NULL);
+    }
+    /* The managers plan it. If their groups are empty, it is on no other list. */
+    return run->constitution != 0 && run->late != 0 && run->stuck == STUCK_NOT
+               ? add_late(todo, run, proposal.title)
+               : CONCLAVE_OK;
 }
 
 enum conclave_code todo_own_proposals(const struct todo *todo)
