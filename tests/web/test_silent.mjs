@@ -8,10 +8,15 @@ import { inspect, launch, open, sees, signIn } from './support/browser.mjs';
 const pictures = process.env.CONCLAVE_SCREENSHOTS;
 const RULES = `
 title: Two models
-groups: {}
+groups: {elders: {initial: [ada, owl]}}
 policies: {majority: {method: yesno, pass: [1, 2, ">"]}}
 tracks:
   quick: {categories: [quick], steps: [{name: vote, kind: vote, policy: majority, open_for: 1s}]}
+  slow:
+    categories: [slow]
+    steps:
+      - {name: check, kind: review, by: [elders], approvals: 1, within: 7d}
+      - {name: vote, kind: vote, policy: majority, open_for: 7d}
   remove:
     title: Remove a member
     effects: [{member.revoke: {id: $member}}]
@@ -50,4 +55,14 @@ test('the pages show a silent member', { timeout: 300_000 }, async (t) => {
   await page.goto(site);
   await sees(page, 'Old Owl');
   assert.ok(await page.$('a[href$="/submit?track=remove"]'));
+
+  await cluster.json(
+    'proposal submit out --title T --body B --track remove --member owl --yes'.split(' '),
+    { key },
+  );
+  await page.goto(new URL('proposals/out', site).href);
+  await sees(page, 'Too few reviewers would remain');
+  assert.deepEqual(await inspect(page), []);
+  if (pictures)
+    await page.screenshot({ path: path.join(pictures, 'silent-removal.png'), fullPage: true });
 });

@@ -3022,6 +3022,8 @@ export type Plan = {
   dangers: Array<string>;
   /** Each change, then who could do what. Empty if it amends nothing */
   lines: Array<string>;
+  /** While it is undecided: the reviews that it would leave with too few reviewers */
+  warnings?: Array<string>;
 };
 
 /** Of the constitution in force, with the members of today. */

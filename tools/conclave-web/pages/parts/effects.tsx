@@ -86,6 +86,23 @@ function Plan({ proposal, revision }: { proposal: string; revision: string }) {
   );
 }
 
+const removes = (effect: Api.Effect) =>
+  effect['member.revoke'] ??
+  effect['group.remove'] ??
+  (effect['member.update']?.status ?? 'active') !== 'active';
+
+/** Warns if the effects would leave a review with too few reviewers. */
+function RemovalWarnings({ proposal, revision }: { proposal: string; revision: string }) {
+  const plan = usePlan(proposal, revision);
+  return (
+    <>
+      {plan.value?.warnings?.map((warning) => (
+        <p class="note warn">{warning}</p>
+      ))}
+    </>
+  );
+}
+
 /** Offers the keys that effects name, which their words leave out, for voters to compare. */
 const Keys = ({ effects = [] }: { effects?: Api.Effect[] }) => (
   <>
@@ -131,6 +148,9 @@ const Effects = ({
       <EffectLines lines={lines} />
       <Keys effects={effects} />
       {showsPlan && amends(effects) && <Plan proposal={proposal} revision={revision} />}
+      {showsPlan && !isEnacted && effects.some(removes) && (
+        <RemovalWarnings proposal={proposal} revision={revision} />
+      )}
     </div>
   );
 

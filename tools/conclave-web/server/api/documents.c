@@ -5,6 +5,7 @@
 
 #include "client/calendar/calendar.h"
 #include "client/constitution/planner.h"
+#include "client/constitution/removal.h"
 #include "client/report/insight/insight.h"
 #include "client/report/minutes/minutes.h"
 #include "client/report/period.h"
@@ -175,8 +176,13 @@ static void make_plan(struct api_job *job, struct conclave_client *client)
     if (proposal.json == NULL) {
         return;
     }
-    struct answer amendment = words_amendment(answer_at(proposal, "effects"));
-    job_answer_json(job, planner_amendment(source, amendment, words_is_undecided(proposal)));
+    struct answer effects = answer_at(proposal, "effects");
+    bool is_undecided = words_is_undecided(proposal);
+    struct answer plan = planner_amendment(source, words_amendment(effects), is_undecided);
+    if (plan.json != NULL && is_undecided) {
+        (void)json_object_set(plan.json, "warnings", removal_warnings(source, effects).json);
+    }
+    job_answer_json(job, plan);
 }
 
 /* --- dangers --- */

@@ -1438,7 +1438,7 @@ Minutes = TypedDict("Minutes", {"meeting": str, "at": int, "final": bool, "langu
     "sections": list[MinutesSection], "foot": str})
 Plan_Rules = TypedDict("Plan_Rules", {"place": str, "old": str, "new": str})
 Plan = TypedDict("Plan", {"rules": list[Plan_Rules], "changes": list[str], "dangers": list[str],
-    "lines": list[str]})
+    "lines": list[str], "warnings": NotRequired[list[str]]})
 Dangers = TypedDict("Dangers", {"dangers": list[str], "warnings": list[str], "times": list[str]})
 CalendarItem = TypedDict("CalendarItem", {"uid": str, "title": str, "text": str, "place": str,
     "at": Time, "for_ms": Integer, "busy": bool, "cancelled": bool})
