@@ -78,13 +78,20 @@ void schedule_remove(struct schedule *schedule, struct served *member)
     deadlines_set(&schedule->read, &member->refresh, DEADLINE_NEVER);
 }
 
+static uint64_t refresh_ms(const struct schedule *schedule)
+{
+    return schedule->refresh_ms > 0 ? schedule->refresh_ms : REFRESH_MS;
+}
+
 static struct served *next_refresh(struct schedule *schedule, uint64_t now_ms)
 {
     const struct deadline *oldest = deadlines_before(&schedule->read, DEADLINE_NEVER);
-    uint64_t refresh_ms = schedule->refresh_ms > 0 ? schedule->refresh_ms : REFRESH_MS;
-    if (oldest == NULL || now_ms < schedule->refresh_next_ms ||
-        now_ms < oldest->time_ms + refresh_ms ||
-        !deliver_is_possible(schedule->delivery, oldest->owner)) {
+    if (oldest == NULL || now_ms < schedule->refresh_next_ms) {
+        return NULL;
+    }
+    bool is_old = now_ms >= oldest->time_ms + refresh_ms(schedule) ||
+                  oldest->time_ms < schedule->jumped_ms;
+    if (!is_old || !deliver_is_possible(schedule->delivery, oldest->owner)) {
         return NULL;
     }
     schedule->refresh_next_ms = now_ms + REFRESH_GAP_MS;
@@ -93,10 +100,14 @@ static struct served *next_refresh(struct schedule *schedule, uint64_t now_ms)
 
 struct served *schedule_next(struct schedule *schedule)
 {
-    if (duration_size(cluster_ahead_ms(schedule) - schedule->cluster_ahead_ms) > DRIFT_MS) {
+    uint64_t drift_ms = duration_size(cluster_ahead_ms(schedule) - schedule->cluster_ahead_ms);
+    if (drift_ms > DRIFT_MS) {
         schedule_update_all(schedule);
     }
     uint64_t now_ms = clock_ms();
+    if (drift_ms > refresh_ms(schedule)) {
+        schedule->jumped_ms = now_ms; /* the monotonic clock stands still while a laptop sleeps */
+    }
     /* A deadline can be too early, because deliver.c also postpones other members. */
     for (struct deadline *first; (first = deadlines_before(&schedule->due, now_ms + 1)) != NULL;) {
         uint64_t at_ms = due_ms(schedule, first->owner, now_ms);

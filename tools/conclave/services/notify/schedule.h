@@ -20,6 +20,7 @@ struct schedule {
     struct deadlines due, read;
     int64_t cluster_ahead_ms; /* the cluster's time minus monotonic time, when `due` was made */
     uint64_t refresh_next_ms; /* no list is refreshed before this time */
+    uint64_t jumped_ms;       /* when the clock last jumped; lists that were read before are old */
 };
 
 /* Makes room for `count` members. Returns false if memory runs out. */
