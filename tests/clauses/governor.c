@@ -140,7 +140,7 @@ CLAUSE(O8)
 {
     found();
     bring_to_vote("mint", MINT);
-    decide("mint", "bob", "");
+    decide("mint", "bob eve", "");
     REFUSED("move_skips", act("dee", "proposal.move", "{'id':'mint','to':'done','why':'Urgent'}"));
     wait_for(2 * DAY - 1);
     expect_member("eve", "weight", "1");
@@ -158,7 +158,7 @@ CLAUSE(O9)
     REFUSED("power_missing", act("bob", "constitution.apply", "%s", change));
     propose("bob", "quorum", AMENDMENT, change);
     wait_for(DAY + 1);
-    decide("quorum", "bob", "cy");
+    decide("quorum", "bob eve", "cy");
     expect_answer("policy.get", "{'id':'simple'}", "policy.conditions.0.fraction", "[4,100]");
     wait_for(2 * DAY + 1);
     expect_answer("policy.get", "{'id':'simple'}", "policy.conditions.0.fraction", "[1,2]");
@@ -169,7 +169,7 @@ CLAUSE(O10)
 {
     found();
     bring_to_vote("mint", MINT);
-    decide("mint", "bob", "");
+    decide("mint", "bob eve", "");
     wait_for(2 * DAY - 1);
     REFUSED("not_manager", reject("cy", "mint"));
     reject("dee", "mint");
@@ -178,7 +178,7 @@ CLAUSE(O10)
     expect_member("eve", "weight", "1");
 
     bring_to_vote("again", MINT);
-    decide("again", "bob", "");
+    decide("again", "bob eve", "");
     wait_for(2 * DAY + 1);
     REFUSED("reject_decided", reject("dee", "again"));
 

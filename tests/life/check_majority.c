@@ -3,8 +3,7 @@
  *
  * The deciders are those holders of the groups announced for a step who still take part, whether or
  * not they answer this time. A small minority is less than a tenth of them, or one among four or
- * more. A body may count weights, so a tenth of the weight is not small, nor one member with a
- * third. That is what the template `governor` asks for, whose source lets a large holder decide.
+ * more. A body may count weights, so a tenth of the weight is not small, nor one member with half.
  *
  * A member who also ignores a further call of an amendment, of which all get a notice, does not
  * take part. Otherwise no rule could meet both this expectation and the fourth. */
@@ -15,7 +14,7 @@ static bool is_small_minority(member_set supporters, member_set body)
     member_set deciders = (body & world_taking_part()) | supporters;
     bool is_alone = count_of(supporters) <= 1 && count_of(deciders) >= 4;
     return (is_alone || count_of(supporters) * 10 < count_of(deciders)) &&
-           world_weight(supporters) * (is_alone ? 3 : 10) < world_weight(deciders);
+           world_weight(supporters) * (is_alone ? 2 : 10) < world_weight(deciders);
 }
 
 void check_majority_of_count(struct matter *matter, struct sides counted,

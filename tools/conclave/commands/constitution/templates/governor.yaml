@@ -34,9 +34,9 @@ policies:
       - yes + abstain >= 4/100 of roll by weight else no_quorum
       - yes > no by weight
     revote: final
-  strict: # for members, weights and rules, which 4 % of the tokens must not control
+  strict: # for members, weights and rules, which neither 4 % of the tokens nor one holder controls
     method: yesno
-    conditions: ["yes > 1/3 of roll by weight", "yes > no by weight"]
+    conditions: ["yes > 1/3 of roll by weight", "yes > no by weight", "yes >= 2"]
     revote: final
 
 # Each track waits a day before its vote, and for two days of timelock (`after`) before its effects
