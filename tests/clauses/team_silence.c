@@ -306,6 +306,16 @@ STORY(silence_of_most_is_cured_on_the_track_that_needs_few)
     expect_way("bob", "silent", "dee track track/remove-member"); /* two of three */
 }
 
+STORY(a_refused_suspension_names_no_way_that_its_member_can_block)
+{
+    const char *suspension = "{'id':'bob','status':'suspended'}";
+    found();
+    REFUSED("power_only_by_effect", act("ada", "member.update", "%s", suspension));
+    act("cy dee eve", "member.leave", "{}");
+    /* Nobody is removed by one vote, and Bob's no would defeat `absent` and `amend`. */
+    REFUSED("removal_needs_consent", act("ada", "member.update", "%s", suspension));
+}
+
 STORY(silence_in_straw_polls_is_no_missed_duty)
 {
     found();

@@ -212,17 +212,25 @@ static enum conclave_code advise_on_removal(struct machine_context *context,
     struct labels holders;
     struct member author;
     struct remedy remedy;
-    if (context->head.state_version < STATE_VERSION_7 || command->enactment != NULL) {
+    if (context->head.state_version < STATE_VERSION_7 || !has_constitution(context) ||
+        command->enactment != NULL) {
         return CONCLAVE_OK;
     }
     TRY(power_groups(context->transaction, POWER_MEMBERSHIP, all, &holders));
-    TRY(member_load(context->transaction, command->author, &author));
-    TRY(remedy_find(context->transaction, &author, &goal, context->head.time_ms, &remedy));
-    if (holders.count > 0 || remedy.track.size == 0) {
+    if (holders.count > 0) {
         return CONCLAVE_OK;
     }
-    return refuse(context, REFUSAL_POWER_ONLY_BY_EFFECT, .power = slice_of_text("membership"),
-                  .track = remedy.track);
+    TRY(member_load(context->transaction, command->author, &author));
+    TRY(remedy_find(context->transaction, &author, &goal, context->head.time_ms, &remedy));
+    if (remedy.track.size > 0) {
+        return refuse(context, REFUSAL_POWER_ONLY_BY_EFFECT, .power = slice_of_text("membership"),
+                      .track = remedy.track);
+    }
+    bool needs_consent = false;
+    TRY(remedy_one_blocks(context->transaction, POWER_MEMBERSHIP, false, &needs_consent));
+    return needs_consent
+               ? refuse(context, REFUSAL_REMOVAL_NEEDS_CONSENT, .member = change->before->id)
+               : CONCLAVE_OK;
 }
 
 /* Requires `membership`, or else `register` if that is enough. Sets `registers` in the latter

@@ -8,7 +8,7 @@ enum conclave_code duty_end(struct machine_context *context, uint64_t since_ms, 
 {
     ASSERT(has_constitution(context));
     *duty = (struct duty){.context = context, .since_ms = since_ms};
-    return remedy_silence_blocks(context->transaction, &duty->watches_people);
+    return remedy_one_blocks(context->transaction, POWER_RULES, true, &duty->watches_people);
 }
 
 enum conclave_code duty_missed(const struct duty *duty, uint32_t member)

@@ -267,11 +267,15 @@ enum conclave_code remedy_find(struct kv_transaction *transaction, const struct 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code remedy_silence_blocks(struct kv_transaction *transaction, bool *blocks)
+enum conclave_code remedy_one_blocks(struct kv_transaction *transaction, enum power power,
+                                     bool is_silent, bool *blocks)
 {
     struct slice id;
     struct track_version version;
-    TRY(power_track(transaction, POWER_RULES, &id));
+    TRY(power_track(transaction, power, &id));
+    if (id.size == 0) {
+        TRY(power_track(transaction, POWER_RULES, &id));
+    }
     TRY(track_load(transaction, id, 0, NULL, &version));
-    return one_blocks_vote(transaction, &version.track, true, blocks);
+    return one_blocks_vote(transaction, &version.track, is_silent, blocks);
 }

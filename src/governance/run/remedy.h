@@ -3,6 +3,7 @@
 #ifndef GOVERNANCE_REMEDY_H
 #define GOVERNANCE_REMEDY_H
 
+#include "governance/group/power.h"
 #include "governance/member/member.h"
 
 struct remedy {
@@ -33,7 +34,9 @@ enum conclave_code remedy_find(struct kv_transaction *transaction, const struct 
 enum conclave_code remedy_effects_reach(struct slice packed, const struct remedy_goal *goal,
                                         bool *reach) MUST_USE;
 
-/* Sets `blocks` to whether the silence of a single member holds up every amendment. */
-enum conclave_code remedy_silence_blocks(struct kv_transaction *transaction, bool *blocks) MUST_USE;
+/* Sets `blocks` to whether one voter can fail a vote on the track that may use this power, or else
+ * on the amending track: by not voting if `is_silent`, and otherwise also by a no. */
+enum conclave_code remedy_one_blocks(struct kv_transaction *transaction, enum power power,
+                                     bool is_silent, bool *blocks) MUST_USE;
 
 #endif
