@@ -25,8 +25,7 @@
 #define APPLY(id_) \
     "proposal submit " id_ " --track {track} --title Application --file application.md", \
     .settle = {"proposal_submit", {{"track", "{track}"}}}
-#define REMOVE(how_)  "proposal submit remove-{id} --title TITLE --body TEXT " how_
-#define APPOINT(how_) "proposal submit NEW-ID --title TITLE --body TEXT " how_
+#define PROPOSE(how_) "proposal submit NEW-ID --title TITLE --body TEXT " how_
 #define CANDIDATES    .also = "member_list applicant_invite"
 #define ACKNOWLEDGE "notice acknowledge {id}", NOTICES, \
     .settle = {"notice_acknowledge", {{"through", "{number}"}}}
@@ -94,16 +93,16 @@ static const struct todo_way ways[] = {
     {"restored/*", TODO_DUTY, ACKNOWLEDGE, .also = "poll_list ballot_get"},
 
     /* Many agents get these at once. The same id lets only the first submit its proposal. */
-    {"silent/track/*", TODO_CHANCE, REMOVE("--track {track} --member {id}"),
+    {"silent/track/*", TODO_CHANCE, PROPOSE("--track {track} --member {id}"),
      .settle = {"proposal_submit",
                 {{"id", "remove-{once}"}, {"track", "{track}"}, {"member", "{id}"}}}},
-    {"silent/effect/*", TODO_CHANCE, REMOVE("--revoke {id}"),
+    {"silent/effect/*", TODO_CHANCE, PROPOSE("--revoke {id}"),
      .settle = {"proposal_submit", {{"id", "remove-{once}"}, {"effects", "$removal"}}}},
     {"silent/*", TODO_OWNER, .command = "member update {id} --status retired"},
-    {"vacancy/track/*", TODO_DUTY, APPOINT("--track {track} --member MEMBER"), CANDIDATES,
+    {"vacancy/track/*", TODO_DUTY, PROPOSE("--track {track} --member MEMBER"), CANDIDATES,
      .settle = {"proposal_submit",
                 {{"id", "fill-{once}"}, {"track", "{track}"}, {"member", "MEMBER"}}}},
-    {"vacancy/effect/*", TODO_DUTY, APPOINT("--add {id}=MEMBER"), CANDIDATES,
+    {"vacancy/effect/*", TODO_DUTY, PROPOSE("--add {id}=MEMBER"), CANDIDATES,
      .settle = {"proposal_submit", {{"id", "fill-{once}"}, {"effects", "$appointment"}}}},
     {"vacancy/*", TODO_DUTY, "group add {id} MEMBER", CANDIDATES,
      .settle = {"group_change", {{"group", "{id}"}, {"action", "add"}}}},
