@@ -5,6 +5,7 @@
 
 #include "commands/commands.h"
 #include "commands/synonyms.h"
+#include "services/mcp/arguments.h"
 #include "shell/arguments/nearest.h"
 #include "shell/terminal/shell_word.h"
 
@@ -41,8 +42,8 @@ static const char *take_word(struct scope *scope, const char **list)
 static bool row_fits(const struct synonym *row, enum synonym_kind kind, const char *noun,
                      const char *word)
 {
-    return row->kind == kind && synonyms_contain(row->typed, word) &&
-           (row->nouns == NULL || synonyms_contain(row->nouns, noun));
+    return row->kind == kind && arguments_has(row->typed, word) &&
+           (row->nouns == NULL || arguments_has(row->nouns, noun));
 }
 
 static void remove_word(struct guess_line *line, size_t at)
@@ -91,8 +92,8 @@ static const char *translate_verb(struct scope *scope, const char *noun, const c
         if (group == NULL || group->commands[0].verb == NULL) {
             /* `logs show` is `log`, but `logs delete` is not. */
             const char *meant = row->meant;
-            bool reads = synonyms_contain(READING, take_word(scope, &meant));
-            return reads || !synonyms_contain(READING, noun) ? noun : NULL;
+            bool reads = arguments_has(READING, take_word(scope, &meant));
+            return reads || !arguments_has(READING, noun) ? noun : NULL;
         }
         for (const char *meant = row->meant; *meant != '\0';) {
             const char *own = take_word(scope, &meant);
@@ -181,8 +182,8 @@ static bool translate_option(struct guess *guess, size_t at,
         value = word[size] == '=' ? word + size + 1 : word + size;
     }
     const char *meant = find_option(guess, typed, tables);
-    bool is_plain = synonyms_contain(PLAIN_FORMATS, value);
-    bool is_format = synonyms_contain(FORMAT_OPTIONS, typed) && value[0] != '\0' &&
+    bool is_plain = arguments_has(PLAIN_FORMATS, value);
+    bool is_format = arguments_has(FORMAT_OPTIONS, typed) && value[0] != '\0' &&
                      (meant == NULL || is_plain || strcmp(value, "json") == 0);
     if (!is_format && meant == NULL) {
         return false;
@@ -238,7 +239,7 @@ static const char *offer_nouns(struct guess *guess, const char *verb)
 static const char *conclude(struct guess *guess, struct guess_line *line)
 {
     const char *verb = guess->command->verb == NULL ? guess->group->name : guess->command->verb;
-    bool is_harmless = synonyms_contain(READING, verb) && !guess->is_loose;
+    bool is_harmless = arguments_has(READING, verb) && !guess->is_loose;
     char **words = scope_allocate(guess->scope, guess->rest.count + ADDED_WORDS, sizeof *words);
     if (!is_harmless || words == NULL) {
         return scope_format(guess->scope, "did you mean %s?",

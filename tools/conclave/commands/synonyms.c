@@ -1,7 +1,7 @@
 /* See synonyms.h. Plurals of nouns need no rows. */
 #include "commands/synonyms.h"
 
-#include <string.h>
+#include <stddef.h>
 
 #define LIST   "list ls ps all index"
 #define SHOW   "show view get describe inspect info details display cat read print status"
@@ -137,15 +137,3 @@ const struct synonym synonyms[] = {
     {SYNONYM_OPTION, NULL, "--monthly", "--period=month"},
     {SYNONYM_END, NULL, NULL, NULL},
 };
-
-bool synonyms_contain(const char *list, const char *word)
-{
-    while (*list != '\0') {
-        size_t size = strcspn(list, " ");
-        if (size == strlen(word) && strncmp(list, word, size) == 0) {
-            return true;
-        }
-        list += size + strspn(list + size, " ");
-    }
-    return false;
-}

@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_SYNONYMS_H
 #define CONCLAVE_SYNONYMS_H
 
-#include <stdbool.h>
-
 enum synonym_kind {
     SYNONYM_END,
     SYNONYM_NOUN,    /* `meant` replaces the first word: a group, or a whole command */
@@ -23,8 +21,5 @@ struct synonym {
 };
 
 extern const struct synonym synonyms[];
-
-/* Returns whether a list of words has `word`. */
-bool synonyms_contain(const char *list, const char *word);
 
 #endif

@@ -13,6 +13,7 @@
 #include "client/words/step.h"
 #include "common/json/convert.h"
 #include "shared/proposals/way.h"
+#include "common/codec/utf8.h"
 
 #define REVIEWS_MAX 100u
 #define CHANGES_MAX 50u
@@ -144,10 +145,9 @@ static json_t *quote_concerns(struct answer open)
             json_array_size(quotes) == CONCERNS_QUOTED) {
             continue;
         }
-        size_t size = text.size < CONCERN_BYTES ? text.size : CONCERN_BYTES;
-        while (size < text.size && (text.data[size] & 0xc0) == 0x80) {
-            size--;
-        }
+        size_t size = text.size <= CONCERN_BYTES
+                          ? text.size
+                          : codec_utf8_whole(slice_of(text.data, CONCERN_BYTES)).size;
         (void)json_object_set_new(quoted.json, author, json_true());
         (void)json_array_append_new(
             quotes, quote_text(open.scope,
