@@ -47,9 +47,9 @@ static inline bool policy_has_conditions(const struct policy *policy)
     return policy->conditions.count > 0 || policy->close_when.size > 0;
 }
 
-/* Returns whether the policy has both `close_when` and `early_close`, as it can from
- * STATE_VERSION_7 on. The condition then ends a poll at once. Otherwise the poll ends after
- * `min_open_ms`, if the missing ballots cannot change its outcome. */
+/* Returns whether the policy has both `close_when` and `early_close`, which needs
+ * STATE_VERSION_7. Such a poll closes early in two cases: as soon as `close_when` is true, or after
+ * `min_open_ms` if the missing ballots cannot change the outcome. */
 static inline bool policy_closes_both_ways(const struct policy *policy)
 {
     return policy->early_close && policy->close_when.size > 0;

@@ -1,7 +1,7 @@
 /* Counts missed duties towards the silence of members (member/silence.h).
  *
- * AI models and services are always watched, because they should never miss a duty. People often
- * do. So they are watched only where one silent member holds up every amendment. */
+ * A duty is a binding vote or a review. Those of AI models and services always count, because they
+ * should never miss one. People often do, so theirs count only if amendments need every member. */
 #ifndef GOVERNANCE_DUTY_H
 #define GOVERNANCE_DUTY_H
 
@@ -14,14 +14,14 @@
 struct duty {
     struct machine_context *context;
     uint64_t since_ms;
-    bool watches_people;
+    bool counts_people;
 };
 
 /* Describes a duty that began at `since_ms`, and is over now. Needs a constitution. */
 enum conclave_code duty_end(struct machine_context *context, uint64_t since_ms, struct duty *duty)
     MUST_USE;
 
-/* Records that a member has missed the duty, if the member is watched. */
+/* Records that an active member has missed the duty. Ignores people unless `counts_people`. */
 enum conclave_code duty_missed(const struct duty *duty, uint32_t member) MUST_USE;
 
 #endif

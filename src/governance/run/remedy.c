@@ -53,7 +53,7 @@ static uint64_t measure_turnout(const void *context, const struct condition_term
                                               : 0;
 }
 
-/* Returns whether the vote fails even so. Rules that count anything but heads are taken as met. */
+/* Returns whether the turnout is too low to pass. Ignores rules that count weights or groups. */
 static bool falls_short(const struct policy *policy, const struct turnout *turnout)
 {
     const struct tally_rule *rule = &policy->rule;
@@ -146,8 +146,8 @@ static uint64_t time_of(const struct track *track)
     return time_ms;
 }
 
-/* Returns whether the effect adds anybody to the group, or without a group removes the member `id`.
- */
+/* Returns whether the effect adds a holder to `group`. If `group` is empty, returns whether it
+ * removes the member `id`. */
 static bool is_wanted(const struct effect *effect, struct slice group, struct slice id)
 {
     if (group.size > 0) {

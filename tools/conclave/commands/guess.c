@@ -15,7 +15,7 @@
     "log report help version"
 /* The groups that are tried for a verb without a noun, as in `conclave show P-001`. */
 #define EVERYDAY_NOUNS "proposal poll member meeting task"
-/* These choose the form of the output in other tools. */
+/* The options with which other tools select an output format, as in `-o json`. */
 #define FORMAT_OPTIONS "-o -w --output --format --write-out"
 #define PLAIN_FORMATS  "table wide text simple plain"
 #define ADDED_WORDS    8u /* room for the words that the table adds to a line */
@@ -265,7 +265,8 @@ static void prefer_list(struct guess *guess, const char *last)
     }
 }
 
-/* Takes the command's names out of `rest`. Returns a hint if they mean no single command. */
+/* Finds the command by its noun and verb, and removes these two words from `guess->rest`. Returns a
+ * hint if the command is unknown or ambiguous, and otherwise "". */
 static const char *take_names(struct guess *guess, const struct args_option *const *tables,
                               size_t table_count)
 {
@@ -316,8 +317,7 @@ const char *guess_translate(struct cli *cli, struct guess_line *line,
         return "";
     }
     memcpy(rest->words, line->words, line->count * sizeof *rest->words);
-    /* Translate the options before the command first, or the value in `-o json` would be its name.
-     */
+    /* Translate leading options first. Otherwise "json" in `-o json ls` would be the command. */
     size_t at;
     do {
         at = args_find_unknown(rest->words, rest->count, tables, table_count);

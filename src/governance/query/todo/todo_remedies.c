@@ -51,8 +51,8 @@ static enum conclave_code read_underway(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Adds the item with the member's way to the goal, unless there is none, or only a track although a
- * proposal is going there already. */
+/* Adds the item, with the member's shortest way to the goal. Adds nothing if the member has no way,
+ * or if that way needs a proposal and somebody has already submitted one. */
 static enum conclave_code add(const struct todo *todo, const struct remedy_goal *goal,
                               struct underway *underway, struct todo_waiting item)
 {

@@ -18,9 +18,8 @@
 #include "governance/workflow/review/reviewers.h"
 #include "governance/workflow/step_counts.h"
 
-#define DETAIL_BYTES                                                             \
-    (2 * LIMIT_NAME_BYTES + 64u) /* space for a step's name, a reason and groups \
-                                  */
+/* Space for a step's name, a reason and the reviewers' groups. */
+#define DETAIL_BYTES (2 * LIMIT_NAME_BYTES + 64u)
 /* How long a postponed proposal stays on its author's list. */
 #define POSTPONED_MS (UINT64_C(14) * 24 * 3600 * 1000)
 

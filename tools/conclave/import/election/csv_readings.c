@@ -157,8 +157,7 @@ static bool check_candidate(struct csv_table *table, const struct csv_column *co
             "column \"%s\" has the number %u, but there %s only %zu candidate%s: if it is no "
             "candidate, leave it out with --without \"%s\". If the number is a score, give --best "
             "highest, or each its rank, as in --map %u=1. If it is a sum, write \"Total\" into the "
-            "first cell of its "
-            "row. "
+            "first cell of its row. "
             "If it is a rank, name the columns with --candidates",
             column->shown, column->highest, count == 1 ? "is" : "are", count, count == 1 ? "" : "s",
             column->handle, column->highest);
@@ -223,8 +222,7 @@ static bool check_cells(struct csv_table *table)
                table,
                "the numbers of \"%s\" may be scores, of which the highest is the best: "
                "give --best highest, or each its rank, as in --map %u=1. If 1 is the best, name "
-               "the "
-               "columns with --candidates",
+               "the columns with --candidates",
                first->shown, highest);
 }
 

@@ -104,8 +104,8 @@ struct csv_table {
     struct csv_contest *contests; /* at most three for each column, including discarded ones */
     size_t contest_count;
     struct csv_contest *chosen;
-    bool has_scores; /* with --best highest: the numbers exceed the ranks, so only their order
-                        counts */
+    /* With --best highest: the numbers are too high for ranks, so they are scores. */
+    bool has_scores;
     /* Numbers of ballots, in the order of the fields: with any mark; with two marks at one rank;
      * with two marks at the first rank; without a first rank; with a candidate marked twice. */
     uint64_t marked, tied, tied_first, without_first, repeating;

@@ -48,13 +48,15 @@ static struct answer find_proposal(struct agent *agent, struct answer item, uint
                      .since_index = index);
 }
 
-/* Returns whether the item is about a member or a group, and its subject is the track to use. */
+/* Returns whether the item asks to remove a member or to fill a seat. Its `id` is then the member
+ * or the group, and its `on` is the track for the proposal. */
 static bool names_remedy(struct answer item)
 {
     return answer_is(item, "kind", "silent") || answer_is(item, "kind", "vacancy");
 }
 
-/* Returns a part of an id that is the same for all agents who settle this item today. */
+/* Returns "NAME-DATE" for the id of a proposal. All agents get the same id today, so the cluster
+ * accepts only the first of their proposals. */
 static const char *id_for_today(const struct agent *agent, struct answer item)
 {
     struct builder id = builder_begin(item.scope);

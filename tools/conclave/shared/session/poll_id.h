@@ -12,8 +12,10 @@
 enum poll_id_meaning {
     /* The proposal's latest poll. For commands that need an open poll, because no other can be. */
     POLL_ID_LATEST,
-    POLL_ID_ONLY,    /* the proposal's only poll */
-    POLL_ID_DECISION /* POLL/QUESTION: the only decision of the proposal, or of the poll */
+    /* The proposal's poll. It is an error if the proposal has had several. */
+    POLL_ID_ONLY,
+    /* A decision, named POLL/QUESTION. It is an error if the proposal or the poll has several. */
+    POLL_ID_DECISION
 };
 
 /* Points `*id` to what it means, which is valid as long as `cli`. Sets `warning` to a text if both
