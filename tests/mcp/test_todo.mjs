@@ -252,8 +252,8 @@ async function remedies(_, world) {
     await world.find('bob', 'repeat/*', id);
     await world.run('bob', `proposal withdraw ${id}`);
   }
-  await world.settle('cy', 'silent/track/*', 'mo', proposing());
-  await world.settle('eve', 'silent/effect/*', 'nu', proposing());
+  await world.settle('cy', 'silent/track/*', 'mo', proposing('remove-mo'));
+  await world.settle('eve', 'silent/effect/*', 'nu', proposing('remove-nu'));
   for (const id of ['mo', 'nu', 'ox']) await world.leaveToOwner('ada', 'silent/*', id);
 
   await world.run('chair', 'group resign auditors');
