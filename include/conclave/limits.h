@@ -138,7 +138,8 @@
 #define LIMIT_STV_PAPERS 400000u
 /* Total weight of the roll of a poll with `stv`: 10^13, so that counts stay below 2^63. */
 #define LIMIT_STV_WEIGHT       10000000000000u
-#define LIMIT_DELEGATION_STEPS 5u /* longest chain of delegations from a voter to a ballot */
+#define LIMIT_DELEGATION_STEPS 5u    /* longest chain of delegations from a voter to a ballot */
+#define LIMIT_DELEGATION_MOST  1000u /* largest cap on the votes that one delegate carries */
 /* Delegations of one member at the same time, without expired ones. */
 #define LIMIT_DELEGATIONS      100u
 #define LIMIT_MODEL_BYTES      128u     /* name or version of a model */
@@ -164,7 +165,10 @@
 #define LIMIT_MEETING_AHEAD_MS (36525ull * 24u * 3600u * 1000u)
 /* How long before a meeting a member can arrive, and how often in 24 hours at all meetings. */
 #define LIMIT_ARRIVAL_EARLY_MS (30ull * 60u * 1000u)
-#define LIMIT_ARRIVALS_A_DAY   32u
+
+/* The most for `early_close`, `extend` and `overtime` in the key `room` of a constitution. */
+#define LIMIT_ROOM_MS        (24ull * 3600u * 1000u)
+#define LIMIT_ARRIVALS_A_DAY 32u
 /* Occurrences of one meeting that are cancelled or moved. At the limit, the oldest past exception
  * is dropped. */
 #define LIMIT_MEETING_EXCEPTIONS 64u

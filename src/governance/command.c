@@ -54,6 +54,7 @@
 #include "governance/member/member.h"
 #include "governance/member_signature.h"
 #include "governance/notice/notice.h"
+#include "governance/recovery/departure.h"
 #include "governance/set_aside.h"
 #include "governance/state/body.h"
 #include "governance/state/parts.h"
@@ -325,6 +326,9 @@ static enum conclave_code decide_and_store(struct machine_context *context, stru
         }
         if (decided == CONCLAVE_OK && command->named_key == NULL) {
             decided = silence_end(context, command->author);
+        }
+        if (decided == CONCLAVE_OK) {
+            decided = departure_note_act(context, command);
         }
     } else if (decided == CONCLAVE_SET_ASIDE) {
         decided = refuse(context, REFUSAL_COMMAND_SET_ASIDE, .entry = context->index);

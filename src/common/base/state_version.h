@@ -84,6 +84,11 @@
  *    - a review can have `stand_in`
  *    - missed duties are counted (governance/member/silence.h), and the refusal of a suspension
  *      names a track that needs no consent of its member (governance/run/remedy.h)
+ *    - the keys `room` and `leavers_read` (governance/state/constitution.h), `ends_with_required`
+ *      of a group, `notice`, `meeting.group` and `delegation.most` of a step, and the routes
+ *      `runoff` and `no_meeting` (governance/track/track.h)
+ *    - a member's own act objects to their departure, which never retires a candidate
+ *    - a running meeting keeps its place, and its debate waits only for amendments that are left
  *    imports:
  *    - imported polls and proposals keep their own dates and authors
  *      (governance/proposal/proposal.h)

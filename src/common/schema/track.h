@@ -91,13 +91,15 @@
     F(until, TIME, REQUIRED, 0, 0, "When it ended, or 0") \
     F(end, TEXT, REQUIRED, 0, 0, \
       "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, " \
-      "repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route " \
-      "for that led to a step; or empty") \
+      "repeated, restarted, postponed; objected, unopposed, runoff, no_meeting or the outcome of " \
+      "a " \
+      "poll if a route for that led to a step; or empty") \
     F(by, ID, REQUIRED, 0, 0, "The member who ended it by hand, or empty") \
     F(why, TEXT, REQUIRED, 0, 0, "That member's reason, or empty") \
     F(outcome, TEXT, REQUIRED, 0, 0, \
-      "Under a constitution, the end whose route it took: done, objected, late, unopposed or the " \
-      "outcome of its poll; or empty") \
+      "Under a constitution, the end whose route it took: done, objected, late, unopposed, " \
+      "runoff, " \
+      "no_meeting or the outcome of its poll; or empty") \
     F(next, ID, REQUIRED, 0, 0, "The step to which that route or a move led, or empty") \
     F(exhausted, FLAG, REQUIRED, 0, 0, "Whether that route led to a step without an attempt left")
 
@@ -158,8 +160,10 @@
     F(from, ID, REQUIRED, 0, 0, "The step that ended, or empty") \
     F(end, TEXT, REQUIRED, 0, 0, \
       "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, " \
-      "repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route " \
-      "for that led to a step; convened if a discussion had waited for a meeting; or empty") \
+      "repeated, restarted, postponed; objected, unopposed, runoff, no_meeting or the outcome of " \
+      "a " \
+      "poll if a route for that led to a step; convened if a discussion had waited for a " \
+      "meeting; or empty") \
     F(step, ID, REQUIRED, 0, 0, "The step that began; empty: none") \
     F(kind, TEXT, REQUIRED, 0, 0, "Its kind: review, discussion, vote, work, enact; or empty") \
     F(by, TEXT, REQUIRED, 0, 0, "The group that reviews, or empty") \

@@ -214,6 +214,11 @@ static enum conclave_code follow_lines(struct machine_context *context, struct p
             continue;
         }
         code = follow_line(context, poll, closing, lines, i);
+        /* The voters are in the order of their admission, so the oldest members come first. */
+        if (line->result == CARRY_DONE && poll->delegation_most > 0 &&
+            closing->lines[line->delegate].heads == poll->delegation_most) {
+            line->result = CARRY_TOO_MANY;
+        }
         if (line->result != CARRY_DONE) {
             carried->lost[line->result]++;
             continue;

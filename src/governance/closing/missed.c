@@ -73,7 +73,7 @@ static enum conclave_code count_silent(struct machine_context *context, const st
 {
     struct duty duty;
     struct roll_voter voter = {0};
-    bool has_waited = poll->min_open_ms > 0 &&
+    bool has_waited = poll->min_open_ms > 0 && !poll->ends_with_room &&
                       poll_close_time(poll) >= poll->opened_at_ms + poll->min_open_ms;
     bool gave_time = poll->closed_by == POLL_BY_DEADLINE || has_waited;
     if (!gave_time || poll->delegation_steps > 0 || poll->cast_heads == poll->roll_heads ||

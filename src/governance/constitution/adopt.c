@@ -250,6 +250,8 @@ static enum conclave_code publish(struct machine_context *context, struct adopti
     constitution->second_call_ms = adoption->file.second_call_ms;
     constitution->recovery_officers = (uint32_t)adoption->file.recovery_officers;
     constitution->recovery_wait_ms = adoption->file.recovery_wait_ms;
+    constitution->room = adoption->file.room;
+    constitution->revokes_leavers = !adoption->file.leavers_read;
     constitution->by = enactment == NULL ? adoption->author : none;
     constitution->proposal = enactment != NULL ? enactment->proposal : none;
     constitution->decision = enactment != NULL ? enactment->decision : none;

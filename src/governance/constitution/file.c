@@ -1,6 +1,7 @@
 /* See file.h. */
 #include "governance/constitution/file.h"
 
+#include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "common/schema/recovery.h"
 
@@ -159,6 +160,24 @@ static enum conclave_code read_recovery(struct machine_context *context, struct 
     return CONCLAVE_OK;
 }
 
+static enum conclave_code read_room(struct machine_context *context, struct file *file)
+{
+    static const struct codec_field fields[] = {
+        {"early_close", CODEC_U64, false, offsetof(struct room_rules, early_close_ms), 1,
+         LIMIT_ROOM_MS},
+        {"extend", CODEC_U64, false, offsetof(struct room_rules, extend_ms), 1, LIMIT_ROOM_MS},
+        {"overtime", CODEC_U64, false, offsetof(struct room_rules, overtime_ms), 1, LIMIT_ROOM_MS},
+        {"special_meeting", CODEC_U64, false, offsetof(struct room_rules, special_ms), 1,
+         LIMIT_MEETING_MS},
+    };
+    if (file->room_map == NULL) {
+        return CONCLAVE_OK;
+    }
+    place_text(&file->place, 0, "room");
+    return codec_decode_map(file->room_map, fields, COUNT_OF(fields), true, &file->room,
+                            &context->error);
+}
+
 enum conclave_code file_read(struct machine_context *context, const msgpack_object *map,
                              struct file *file)
 {
@@ -176,9 +195,14 @@ enum conclave_code file_read(struct machine_context *context, const msgpack_obje
         FIELD("policies", MAP, false, policies),
         FIELD("tracks", MAP, false, tracks),
         FIELD("meetings", MAP, false, meetings),
+        /* The last two exist from STATE_VERSION_7 on. */
+        FIELD("room", MAP, false, room_map),
+        FIELD("leavers_read", BOOL, false, leavers_read),
     };
-    *file = (struct file){.map = map, .second_call_ms = DEFAULT_SECOND_CALL_MS};
-    TRY(codec_decode_map(map, fields, COUNT_OF(fields), true, file, &context->error));
+    size_t known = COUNT_OF(fields) - (context->head.state_version < STATE_VERSION_7 ? 2 : 0);
+    *file =
+        (struct file){.map = map, .second_call_ms = DEFAULT_SECOND_CALL_MS, .leavers_read = true};
+    TRY(codec_decode_map(map, fields, known, true, file, &context->error));
     TRY(check_text(context, "title", file->title, 1, LIMIT_TITLE_BYTES));
     if (file->second_call_ms < LIMIT_SECOND_CALL_LEAST_MS ||
         file->second_call_ms > LIMIT_SECOND_CALL_MOST_MS) {
@@ -186,6 +210,7 @@ enum conclave_code file_read(struct machine_context *context, const msgpack_obje
         return refuse(context, REFUSAL_FILE_SECOND_CALL, .got_ms = file->second_call_ms);
     }
     TRY(read_recovery(context, file));
+    TRY(read_room(context, file));
     return check_sections(context, file);
 }
 

@@ -2,6 +2,7 @@
 #ifndef GOVERNANCE_FILE_H
 #define GOVERNANCE_FILE_H
 
+#include "governance/state/constitution.h"
 #include "governance/track/track.h"
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
@@ -38,6 +39,9 @@ struct file {
     uint64_t second_call_ms;
     const msgpack_object *recovery; /* a map with the next two fields, or NULL */
     uint64_t recovery_officers, recovery_wait_ms;
+    const msgpack_object *room_map; /* a map with the fields of `room`, or NULL */
+    struct room_rules room;
+    bool leavers_read;
     /* The sections: maps whose keys are distinct texts, or NULL. */
     const msgpack_object *groups, *powers, *policies, *tracks, *meetings;
     struct place place;

@@ -14,7 +14,7 @@ struct step_keys {
     const msgpack_object *routes, *conditions, *concerns, *takes, *meeting;
     const msgpack_object *late, *approvals, *objections, *stand_in;
     uint64_t attempts, quiet_ms, notice_ms;
-    struct slice meeting_name;
+    struct slice meeting_name, meeting_group;
     bool self_review, ready;
 };
 
@@ -36,11 +36,17 @@ struct reading {
 static enum conclave_code read_end(struct reading *reading, struct slice name, enum route_end *end)
 {
     const struct track_step *step = reading->step;
-    const struct track_step of_kind = {.kind = step->kind}; /* ways_check_routes checks the rest */
-    for (*end = 0; *end < ROUTE_ENDS; (*end)++) {
+    /* Only the kind counts here, because ways_check_routes checks the rest. */
+    const struct track_step of_kind = {.kind = step->kind, .at_meeting = step->at_meeting};
+    bool has_later = reading->context->head.state_version >= STATE_VERSION_7;
+    for (*end = 0; *end < (has_later ? ROUTE_ENDS : ROUTE_ENDS_BEFORE_7); (*end)++) {
         if (slice_is_text(name, route_end_name(*end)) && ways_has_end(&of_kind, *end)) {
             return CONCLAVE_OK;
         }
+    }
+    if (has_later && slice_is_text(name, route_end_name(ROUTE_NO_MEETING))) {
+        return refuse(reading->context, REFUSAL_FILE_ROUTE_NEVER, .step = step->name, .value = name,
+                      .state = slice_of_text("the key `meeting`"));
     }
     if (step->kind == STEP_VOTE) {
         return refuse(reading->context, REFUSAL_FILE_ROUTE_OUTCOME, .step = step->name,
@@ -182,8 +188,7 @@ static enum conclave_code check_ready(struct reading *reading, uint32_t index)
 
 /* --- The step --- */
 
-/* Returns whether the file has the meeting that the step names, and the step's voters meet in it.
- */
+/* Returns whether the file has the meeting that the step names, and the step's body meets in it. */
 static bool has_named_meeting(const struct reading *reading, uint32_t index)
 {
     const struct meeting_need need = meeting_need_of(reading->track, index);
@@ -202,16 +207,23 @@ static enum conclave_code read_meeting(struct reading *reading, uint32_t index)
 {
     static const struct codec_field fields[] = {
         FIELD("notice", U64, notice_ms, 0, LIMIT_STEP_MS),
-        FIELD("name", STRING, meeting_name, 1, LIMIT_ID_BYTES)};
+        FIELD("name", STRING, meeting_name, 1, LIMIT_ID_BYTES),       /* from STATE_VERSION_6 on */
+        FIELD("group", STRING, meeting_group, 1, LIMIT_LABEL_BYTES)}; /* from STATE_VERSION_7 on */
     struct machine_context *context = reading->context;
     struct track_step *step = reading->step;
-    size_t known = context->head.state_version >= STATE_VERSION_6 ? COUNT_OF(fields) : 1;
+    size_t known = COUNT_OF(fields) - (context->head.state_version < STATE_VERSION_6 ? 1u : 0u) -
+                   (context->head.state_version < STATE_VERSION_7 ? 1u : 0u);
     file_place_step(reading->file, step, "meeting");
     TRY(codec_decode_map(reading->keys.meeting, fields, known, true, &reading->keys,
                          &context->error));
     step->at_meeting = true;
     step->meeting_notice_ms = reading->keys.notice_ms;
     step->meeting_name = reading->keys.meeting_name;
+    step->meeting_group = reading->keys.meeting_group;
+    if (step->meeting_group.size > 0 && !slice_is_text(step->meeting_group, GROUP_MEMBERS) &&
+        file_find(reading->file->groups, step->meeting_group) == NULL) {
+        return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = step->meeting_group);
+    }
     return step->meeting_name.size == 0 || has_named_meeting(reading, index)
                ? CONCLAVE_OK
                : refuse(context, REFUSAL_FILE_STEP_MEETING, .step = step->name,
@@ -221,8 +233,9 @@ static enum conclave_code read_meeting(struct reading *reading, uint32_t index)
 enum conclave_code file_step_read(struct machine_context *context, struct file *file,
                                   const msgpack_object *map, struct track *track, uint32_t index)
 {
-    static const struct codec_field fields[] = {
-        FIELD("routes", MAP, routes, 0, ROUTE_ENDS),
+    const bool has_later_ends = context->head.state_version >= STATE_VERSION_7;
+    const struct codec_field fields[] = {
+        FIELD("routes", MAP, routes, 0, has_later_ends ? ROUTE_ENDS : ROUTE_ENDS_BEFORE_7),
         FIELD("attempts", U64, attempts, 1, LIMIT_ATTEMPTS),
         FIELD("conditions", ARRAY, conditions, 1, LIMIT_TRACK_CONDITIONS),
         FIELD("self_review", BOOL, self_review, 0, 0),

@@ -35,6 +35,11 @@ static enum conclave_code check_route(struct machine_context *context, const str
                       .value = slice_of_text(route_end_name(end)),
                       .state = slice_of_text("a review that counts objections"));
     }
+    if (end >= ROUTE_ENDS_BEFORE_7 && track->elects_group.size == 0) {
+        return refuse(context, REFUSAL_FILE_ROUTE_NEVER, .step = step->name,
+                      .value = slice_of_text(route_end_name(end)),
+                      .state = slice_of_text("a track with `elects`"));
+    }
     if (index < enact && is_step && target > enact) {
         return refuse(context, REFUSAL_FILE_ROUTE_PAST_ENACT, .step = step->name,
                       .other = route_target_name(track, target));
@@ -112,6 +117,7 @@ static enum support support_after(const struct track *track, const struct track_
     case ROUTE_LATE:
     case ROUTE_NO_QUORUM:
     case ROUTE_NOT_OPENED:
+    case ROUTE_NO_MEETING:
         /* A step that ends undecided does not undo a passed vote. But an earlier review is not
          * enough, because it may only have collected sponsors. */
         return before == SUPPORT_VOTE ? SUPPORT_VOTE : SUPPORT_NONE;
@@ -199,7 +205,7 @@ static enum conclave_code refuse_way(struct machine_context *context, struct fil
 
 /* Refuses a policy whose method does not fit the ballot, or that needs more voters than their
  * groups have seats. The method `score` fits a ballot with or without options. */
-static enum conclave_code check_policy(struct machine_context *context, const struct file *file,
+static enum conclave_code check_policy(struct machine_context *context, struct file *file,
                                        const struct track_step *step, struct slice id,
                                        bool has_options)
 {
@@ -208,6 +214,13 @@ static enum conclave_code check_policy(struct machine_context *context, const st
     TRY(policy_load(context->transaction, id, 0, &found));
     if (has_options && policy->rule.method == TALLY_YESNO) {
         return refuse(context, REFUSAL_FILE_POLICY_SINGLE, .step = step->name, .policy = id);
+    }
+    if (step_route_written(step, ROUTE_RUNOFF) != ROUTE_DEFAULT &&
+        policy->rule.method != TALLY_APPROVAL) {
+        ways_place_end(file, step, ROUTE_RUNOFF);
+        return refuse(context, REFUSAL_FILE_ROUTE_NEVER, .step = step->name,
+                      .value = slice_of_text(route_end_name(ROUTE_RUNOFF)),
+                      .state = slice_of_text("the method `approval`"));
     }
     if (!has_options && policy->rule.method > TALLY_SCORE) {
         return refuse(context, REFUSAL_FILE_POLICY_OPTIONS, .step = step->name, .policy = id);
@@ -218,7 +231,7 @@ static enum conclave_code check_policy(struct machine_context *context, const st
 static enum conclave_code check_vote(struct machine_context *context, struct file *file,
                                      const struct track_step *step, bool has_options)
 {
-    static const enum route_end ends[] = {ROUTE_TIED, ROUTE_UNOPPOSED};
+    static const enum route_end ends[] = {ROUTE_TIED, ROUTE_UNOPPOSED, ROUTE_RUNOFF};
     for (size_t i = 0; !has_options && i < COUNT_OF(ends); i++) {
         if (step_route_written(step, ends[i]) != ROUTE_DEFAULT) {
             ways_place_end(file, step, ends[i]);

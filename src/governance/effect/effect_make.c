@@ -8,6 +8,7 @@
 #include "governance/state/body.h"
 #include "governance/state/labels.h"
 #include "governance/state/query.h"
+#include "governance/state/constitution.h"
 
 #define VARIABLE_AUTHOR slice_of_text("$author")
 #define VARIABLE_MEMBER slice_of_text("$member")
@@ -155,10 +156,16 @@ static enum conclave_code read_list(struct machine_context *context, const msgpa
         return refuse(context, REFUSAL_EFFECTS_TOO_MANY, .got = list->via.array.size,
                       .limit = LIMIT_EFFECTS);
     }
+    struct room_rules room = {0};
+    if (!fixed) {
+        TRY(constitution_load_room(context->transaction, &room));
+    }
     for (; *count < list->via.array.size; (*count)++) {
         struct effect *effect = &effects[*count];
         TRY(check_effect(context, &list->via.array.ptr[*count], *count, fixed, effect));
-        if ((effect->kind->flags & EFFECT_HEAVY) != 0 && has_kind(effects, *count, effect->kind)) {
+        bool is_single = (effect->kind->flags & EFFECT_HEAVY) != 0 ||
+                         (room.special_ms > 0 && slice_is_text(effect->name, "meeting.call"));
+        if (is_single && has_kind(effects, *count, effect->kind)) {
             return refuse(context, REFUSAL_EFFECT_TWICE, .kind = effect->name);
         }
         members += effect_count_members(effect);

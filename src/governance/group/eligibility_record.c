@@ -1,6 +1,8 @@
 /* See eligibility_record.h. */
 #include "governance/group/eligibility_record.h"
 
+#include "governance/state/timer.h"
+
 #define ELIGIBILITY_VERSION 1u
 #define WHOLE_CLUSTER       0u /* in place of a group's number */
 
@@ -12,6 +14,11 @@
     FIELD(U64, member_for_ms) \
     FIELD(U8, waived)
 RECORD_FUNCTIONS(eligibility, ELIGIBILITY)
+
+/* The flags that share the stored byte of `waived`. */
+#define WAIVED             1u
+#define ENDS_WITH_REQUIRED 2u
+#define HAS_DEPENDENTS     4u
 
 /* A member's past in a group, or in the cluster. */
 struct tenure {
@@ -33,6 +40,9 @@ enum conclave_code eligibility_load(struct kv_transaction *transaction, uint32_t
     *rules = (struct eligibility){0};
     enum conclave_code code = store_get(transaction, &key, &value);
     code = code == CONCLAVE_OK ? eligibility_unpack(value, ELIGIBILITY_VERSION, rules) : code;
+    rules->ends_with_required = (rules->waived & ENDS_WITH_REQUIRED) != 0;
+    rules->has_dependents = (rules->waived & HAS_DEPENDENTS) != 0;
+    rules->waived &= WAIVED;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
@@ -42,10 +52,13 @@ enum conclave_code eligibility_save(struct machine_context *context, uint32_t gr
     struct key key;
     key_of_u32(&key, KEY_ELIGIBILITY, group);
     if (rules->required.count == 0 && rules->excluded.count == 0 && rules->max_terms == 0 &&
-        rules->member_for_ms == 0) {
+        rules->member_for_ms == 0 && !rules->has_dependents) {
         return store_remove_if_present(context->transaction, &key);
     }
-    eligibility_encode(record_begin(context, ELIGIBILITY_VERSION), rules);
+    struct eligibility stored = *rules;
+    stored.waived |= (uint8_t)((rules->ends_with_required ? ENDS_WITH_REQUIRED : 0) |
+                               (rules->has_dependents ? HAS_DEPENDENTS : 0));
+    eligibility_encode(record_begin(context, ELIGIBILITY_VERSION), &stored);
     return store_put(context->transaction, &key, &context->record);
 }
 
@@ -98,6 +111,9 @@ enum conclave_code eligibility_follow_holder(struct machine_context *context,
     struct eligibility rules;
     uint64_t served_ms;
     TRY(eligibility_load(context->transaction, group->number, &rules));
+    if (!joined && rules.has_dependents) {
+        TRY(timer_set(context, context->head.time_ms, TIMER_REQUIRED, member));
+    }
     if (joined && rules.waived) {
         rules.waived = 0;
         TRY(eligibility_save(context, group->number, &rules));

@@ -13,6 +13,9 @@ struct eligibility {
     uint64_t terms_from_ms; /* when the group got a limit on terms */
     uint64_t member_for_ms;
     uint8_t waived; /* 1: only `excluded` applies to candidates, until somebody takes a seat */
+    /* From STATE_VERSION_7 on. */
+    bool ends_with_required; /* a holder who loses a required seat loses this one too */
+    bool has_dependents;     /* a group with that key requires this one */
 };
 
 /* Load and store the rules of a group. A group without rules has no record, and loads as zeros. */

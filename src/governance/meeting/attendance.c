@@ -85,14 +85,12 @@ static enum conclave_code count_in_polls(struct machine_context *context,
 
 /* --- meeting.attend --- */
 
-/* Finds the occurrence that is running or about to begin. */
-static enum conclave_code find_sitting(struct machine_context *context,
-                                       const struct meeting *meeting, struct sitting_id *id)
+/* Refuses an occurrence that is closed, or not about to begin. */
+static enum conclave_code check_sitting(struct machine_context *context,
+                                        const struct meeting *meeting, const struct sitting_id *id)
 {
     uint64_t now_ms = context->head.time_ms;
-    uint64_t at_ms = 0;
-    (void)meeting_next(&meeting->times, now_ms, &at_ms);
-    *id = sitting_id_of(meeting->id, at_ms);
+    uint64_t at_ms = id->at_ms;
     bool closed = false;
     TRY(sitting_is_closed(context->transaction, id, &closed));
     if (closed) {
@@ -152,8 +150,8 @@ static enum conclave_code attend(struct machine_context *context, const struct c
     struct meeting meeting;
     struct sitting_id id;
     struct sitting_member member = {0};
-    TRY(meeting_load_coming(context, body->id, copy, &meeting));
-    TRY(find_sitting(context, &meeting, &id));
+    TRY(meeting_load_current(context, body->id, copy, &meeting, &id));
+    TRY(check_sitting(context, &meeting, &id));
     enum conclave_code code =
         sitting_load_member(context->transaction, &id, command->author, &member);
     if (store_failed(code)) {

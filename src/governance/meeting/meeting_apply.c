@@ -1,10 +1,12 @@
 /* meeting.call, meeting.update and meeting.cancel. */
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "common/codec/reader.h"
 #include "governance/group/group.h"
 #include "governance/meeting/meeting_change.h"
 #include "governance/meeting/meeting_notice.h"
 #include "governance/state/body.h"
+#include "governance/state/constitution.h"
 #include "governance/state/events.h"
 #include "governance/state/subject.h"
 
@@ -225,6 +227,28 @@ static enum conclave_code check_count(struct machine_context *context,
     return coming >= most ? refuse(context, REFUSAL_MEETINGS_FULL, .limit = most) : CONCLAVE_OK;
 }
 
+/* Applies `special_meeting` of the file's key `room` to a meeting that a proposal calls. Without
+ * enough notice the meeting could take no item, and nobody could move it. */
+static enum conclave_code check_special(struct machine_context *context,
+                                        const struct meeting *meeting)
+{
+    struct room_rules room;
+    uint64_t notice_ms = 0;
+    TRY(constitution_load_room(context->transaction, &room));
+    if (room.special_ms == 0 || meeting->origin != MEETING_BY_EFFECT) {
+        return CONCLAVE_OK;
+    }
+    if (meeting->times.repeat != MEETING_ONCE || meeting->times.for_ms > room.special_ms) {
+        return refuse(context, REFUSAL_SPECIAL_MEETING_LONG, .limit_ms = room.special_ms);
+    }
+    TRY(meeting_notice_needed(context->transaction, meeting, &notice_ms));
+    if (meeting->times.at_ms < context->head.time_ms + notice_ms) {
+        return refuse(context, REFUSAL_SPECIAL_MEETING_EARLY, .meeting = meeting->id,
+                      .limit_ms = notice_ms, .time = context->head.time_ms + notice_ms);
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code call(struct machine_context *context, const struct command *command,
                                const struct meeting_call_body *body, struct meeting_draft *draft)
 {
@@ -241,6 +265,7 @@ static enum conclave_code call(struct machine_context *context, const struct com
     }
     TRY(code);
     TRY(meeting_from_call(context, body, draft, &meeting));
+    TRY(check_special(context, &meeting));
     return meeting_call(context, exists ? &was : NULL, &meeting);
 }
 
@@ -305,6 +330,28 @@ enum conclave_code meeting_load_coming(struct machine_context *context, struct s
         return refuse(context, REFUSAL_MEETING_ENDED, .meeting = id,
                       .state = slice_of_text(cancelled ? "cancelled" : "over"));
     }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code meeting_load_current(struct machine_context *context, struct slice meeting_id,
+                                        struct buffer *copy, struct meeting *meeting,
+                                        struct sitting_id *id)
+{
+    const uint64_t now_ms = context->head.time_ms;
+    uint64_t at_ms = 0;
+    uint64_t end_ms = 0;
+    enum conclave_code code = meeting_load_copy(context->transaction, meeting_id, copy, meeting);
+    if (code == CONCLAVE_OK) {
+        code = meeting_find_overtime(context->transaction, meeting, now_ms, &at_ms, &end_ms);
+    }
+    if (code == CONCLAVE_NOT_FOUND) {
+        buffer_clear(copy);
+        TRY(meeting_load_coming(context, meeting_id, copy, meeting));
+        (void)meeting_next(&meeting->times, now_ms, &at_ms);
+    } else {
+        TRY(code);
+    }
+    *id = sitting_id_of(meeting->id, at_ms);
     return CONCLAVE_OK;
 }
 
@@ -450,15 +497,45 @@ static bool changes_title_or_times(const struct meeting_update_body *body)
            body->repeat.data != NULL || body->zone != NULL;
 }
 
+/* Sets `may` to whether officers can set the place of a meeting that they cannot change otherwise.
+ * They book the room for a meeting of the file. But a vote may have called one against them, so
+ * there it takes `special_meeting`. */
+static enum conclave_code officers_may_place(const struct machine_context *context,
+                                             const struct meeting *meeting, bool *may)
+{
+    struct room_rules room;
+    TRY(constitution_load_room(context->transaction, &room));
+    if (meeting->origin == MEETING_BY_EFFECT) {
+        *may = room.special_ms > 0;
+    } else {
+        *may = meeting->origin == MEETING_BY_CONSTITUTION &&
+               context->head.state_version >= STATE_VERSION_6;
+    }
+    return CONCLAVE_OK;
+}
+
+/* Refuses another place for a meeting that has begun, because its minutes would name it. */
+static enum conclave_code check_place(struct machine_context *context, const struct meeting *was,
+                                      struct slice place)
+{
+    uint64_t at_ms = 0;
+    (void)meeting_next(&was->times, context->head.time_ms, &at_ms);
+    if (has_constitution(context) && context->head.state_version >= STATE_VERSION_7 &&
+        at_ms <= context->head.time_ms && was->times.for_ms != MEETING_ENDLESS_MS &&
+        was->place.size > 0 && !slice_equal(was->place, place)) {
+        return refuse(context, REFUSAL_MEETING_PLACE_FIXED, .meeting = was->id);
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code update(struct machine_context *context, const struct command *command,
                                  const struct meeting_update_body *body,
                                  struct meeting_draft *draft)
 {
     struct meeting was;
     TRY(meeting_load_coming(context, body->id, &draft->copy, &was));
-    /* Officers book the room for a meeting of the file. A vote may have called one against them. */
-    bool may_place = was.origin == MEETING_BY_CONSTITUTION &&
-                     context->head.state_version >= STATE_VERSION_6;
+    bool may_place = false;
+    TRY(officers_may_place(context, &was, &may_place));
     bool is_more = changes_title_or_times(body) || (body->place.data != NULL && !may_place);
     TRY(is_more ? meeting_check_change(context, command, &was)
                 : meeting_check_power(context, command, was.group));
@@ -466,6 +543,7 @@ static enum conclave_code update(struct machine_context *context, const struct c
     meeting.origin = is_more ? meeting_origin_of(command) : was.origin;
     meeting.title = body->title.data == NULL ? was.title : body->title;
     meeting.place = body->place.data == NULL ? was.place : body->place;
+    TRY(check_place(context, &was, meeting.place));
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
     TRY(change_times(context, body, draft, &meeting));

@@ -3,7 +3,7 @@
 #define GOVERNANCE_MEETING_CHANGE_H
 
 #include "common/schema/meeting.h"
-#include "governance/meeting/meeting.h"
+#include "governance/meeting/sitting.h"
 
 /* The buffers into which the slices of a new or changed meeting point. */
 struct meeting_draft {
@@ -73,5 +73,11 @@ enum conclave_code meeting_load_coming(struct machine_context *context, struct s
 /* Refuses a start time that is not after the current log time, or is too far ahead. */
 enum conclave_code meeting_check_beginning(struct machine_context *context, uint64_t at_ms)
     MUST_USE;
+
+/* Like meeting_load_coming, but accepts a meeting in overtime. Sets `id` to that occurrence, or
+ * else to the one that is running or comes next. */
+enum conclave_code meeting_load_current(struct machine_context *context, struct slice meeting_id,
+                                        struct buffer *copy, struct meeting *meeting,
+                                        struct sitting_id *id) MUST_USE;
 
 #endif

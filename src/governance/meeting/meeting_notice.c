@@ -3,6 +3,9 @@
 
 #include "common/base/mutant.h"
 #include "common/base/slice_order.h"
+#include "governance/group/group.h"
+#include "governance/meeting/meeting_queue.h"
+#include "governance/state/constitution.h"
 #include "governance/state/in_file.h"
 #include "governance/track/track_store.h"
 
@@ -68,10 +71,46 @@ enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
     return CONCLAVE_OK;
 }
 
+enum conclave_code meeting_find_overtime(struct kv_transaction *transaction,
+                                         const struct meeting *meeting, uint64_t now_ms,
+                                         uint64_t *at_ms, uint64_t *end_ms)
+{
+    struct constitution constitution;
+    uint64_t next_ms = 0;
+    uint64_t notice_ms = 0;
+    bool has_business = false;
+    TRY(constitution_load(transaction, 0, &constitution));
+    const uint64_t overtime_ms = constitution.room.overtime_ms;
+    if (overtime_ms == 0 || meeting->status != MEETING_CALLED || now_ms < overtime_ms ||
+        !meeting_next(&meeting->times, now_ms - overtime_ms, at_ms) ||
+        !meeting_has_ended(&meeting->times, *at_ms, now_ms) ||
+        meeting_has_ended(&meeting->times, *at_ms, constitution.time_ms)) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    *end_ms = meeting_until(&meeting->times, *at_ms) + overtime_ms;
+    if (meeting_next(&meeting->times, now_ms, &next_ms) &&
+        next_ms < *end_ms + LIMIT_ARRIVAL_EARLY_MS) {
+        *end_ms = next_ms > LIMIT_ARRIVAL_EARLY_MS ? next_ms - LIMIT_ARRIVAL_EARLY_MS : 0;
+    }
+    const struct sitting_id id = sitting_id_of(meeting->id, *at_ms);
+    struct key key;
+    meeting_queue_sitting_key(&key, &id);
+    TRY(store_has(transaction, &key, &has_business));
+    if (!has_business || now_ms >= *end_ms) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    return meeting_notice_of(transaction, meeting, *at_ms, &notice_ms);
+}
+
 struct meeting_need meeting_need_of(const struct track *track, uint32_t step)
 {
     struct meeting_need need = {.notice_ms = track->steps[step].meeting_notice_ms,
                                 .name = track->steps[step].meeting_name};
+    const struct slice named = track->steps[step].meeting_group;
+    if (named.size > 0) {
+        need.group = slice_is_text(named, GROUP_MEMBERS) ? (struct slice){0} : named;
+        return need;
+    }
     for (uint32_t i = 0; i < track->step_count; i++) {
         const struct labels *voters = &track->steps[i].classes;
         if (track->steps[i].kind != STEP_VOTE) {

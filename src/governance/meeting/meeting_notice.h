@@ -38,9 +38,17 @@ enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
                                      const struct meeting *meeting, uint64_t at_ms,
                                      uint64_t *notice_ms) MUST_USE;
 
-/* Returns the meeting that the step with this index needs. It is a meeting of a group if that group
- * alone votes, and otherwise one of all members. A discussion has the voters of the next vote, or
- * of the last one if none follows. The group points into the track. */
+/* Finds the occurrence that is in overtime: it has ended, but the file lets it finish the item on
+ * its floor. Sets `at_ms` to its beginning and `end_ms` to the end of the overtime, or returns
+ * NOT_FOUND. Overtime ends when members can arrive for the next occurrence, or another file
+ * comes into force. */
+enum conclave_code meeting_find_overtime(struct kv_transaction *transaction,
+                                         const struct meeting *meeting, uint64_t now_ms,
+                                         uint64_t *at_ms, uint64_t *end_ms) MUST_USE;
+
+/* Returns the meeting that the step with this index needs. Unless the step names the body that
+ * meets, that is a group which alone votes, or else all members. A discussion has the voters of the
+ * next vote, or of the last one if none follows. The group points into the track. */
 struct meeting_need meeting_need_of(const struct track *track, uint32_t step);
 
 /* Raises `notice_ms` to the longest notice of the constitution's steps for this meeting's group.

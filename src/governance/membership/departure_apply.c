@@ -1,5 +1,6 @@
 /* Ends a membership without a vote: member.leave, and the commands and the timer of a departure
  * (recovery/departure.h). */
+#include "common/base/state_version.h"
 #include "common/schema/departure.h"
 #include "governance/group/group.h"
 #include "governance/group/group_record.h"
@@ -7,8 +8,10 @@
 #include "governance/membership/member_key_apply.h"
 #include "governance/notice/notice.h"
 #include "governance/recovery/departure.h"
+#include "governance/roster/eligibility.h"
 #include "governance/roster/member_change.h"
 #include "governance/state/body.h"
+#include "governance/state/constitution.h"
 #include "governance/state/daily.h"
 #include "governance/state/timer.h"
 
@@ -54,10 +57,16 @@ static enum conclave_code leave(struct machine_context *context, const struct co
     if (member->status != MEMBER_ACTIVE) {
         return member_revoke(context, member, reason);
     }
+    struct constitution constitution = {0};
     if (has_constitution(context)) {
         TRY(check_not_last(context));
+        TRY(constitution_load(context->transaction, 0, &constitution));
     }
-    TRY(retire(context, member));
+    if (constitution.revokes_leavers != 0) {
+        TRY(member_revoke(context, member, reason));
+    } else {
+        TRY(retire(context, member));
+    }
     return notice_add_act(context, command->envelope);
 }
 
@@ -183,6 +192,14 @@ static enum conclave_code follow_wait(struct machine_context *context, const str
     TRY(officer_counts(context, departure.second, &counts[1]));
     if (!counts[0] || !counts[1]) {
         return departure_end(context, member->id, "lapsed");
+    }
+    /* Otherwise two officers could strike a candidate off the ballot, or void their win. */
+    bool stands = false;
+    if (context->head.state_version >= STATE_VERSION_7) {
+        TRY(eligibility_is_candidate(context->transaction, member, &stands));
+    }
+    if (stands) {
+        return departure_enter(context, member->id, &departure, DEPARTURE_WAITING);
     }
     TRY(departure_end(context, member->id, "departed"));
     return retire(context, member);

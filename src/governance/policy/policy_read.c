@@ -75,23 +75,30 @@ enum conclave_code policy_read_label(struct machine_context *context, const char
 struct delegation_body {
     uint64_t steps;
     bool quorum;
+    uint64_t most;
 };
 
 enum conclave_code policy_read_delegation(struct machine_context *context,
-                                          const msgpack_object *map, uint32_t *steps, bool *quorum)
+                                          const msgpack_object *map, uint32_t *steps, bool *quorum,
+                                          uint32_t *most)
 {
     static const struct codec_field fields[] = {
         {"steps", CODEC_U64, false, offsetof(struct delegation_body, steps), 0, 0},
         {"quorum", CODEC_BOOL, false, offsetof(struct delegation_body, quorum), 0, 0},
+        {"most", CODEC_U64, false, offsetof(struct delegation_body, most), 1,
+         LIMIT_DELEGATION_MOST},
     };
+    size_t known = sizeof fields / sizeof fields[0] - (most == NULL ? 1 : 0);
     struct delegation_body body = {.steps = 1};
-    enum conclave_code code = codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true,
-                                               &body, &context->error);
+    enum conclave_code code = codec_decode_map(map, fields, known, true, &body, &context->error);
     if (code == CONCLAVE_OK && (body.steps < 1 || body.steps > LIMIT_DELEGATION_STEPS)) {
         return refuse(context, REFUSAL_DELEGATION_STEPS, .got = body.steps,
                       .limit = LIMIT_DELEGATION_STEPS);
     }
     *steps = (uint32_t)body.steps;
     *quorum = body.quorum;
+    if (most != NULL) {
+        *most = (uint32_t)body.most;
+    }
     return code;
 }

@@ -42,9 +42,10 @@ enum conclave_code policy_read_named_fraction(struct machine_context *context, c
 enum conclave_code policy_read_label(struct machine_context *context, const char *field,
                                      struct slice label) MUST_USE;
 
-/* Reads a map {steps?, quorum?}, which says how delegated votes count. */
+/* Reads a map {steps?, quorum?}, which says how delegated votes count. Unless `most` is NULL, the
+ * map can have that key too. */
 enum conclave_code policy_read_delegation(struct machine_context *context,
-                                          const msgpack_object *map, uint32_t *steps, bool *quorum)
-    MUST_USE;
+                                          const msgpack_object *map, uint32_t *steps, bool *quorum,
+                                          uint32_t *most) MUST_USE;
 
 #endif

@@ -216,7 +216,8 @@ void poll_encode(struct buffer *buffer, const struct poll *poll)
     labels_encode(buffer, &poll->electorate);
     encode_u8(buffer, (poll->early_close ? 1 : 0) | (poll->ends_when_complete ? 2 : 0) |
                           (poll->asks_time_back ? 4 : 0) | (poll->has_lost_time ? 8 : 0) |
-                          (poll->was_restored ? 16 : 0));
+                          (poll->was_restored ? 16 : 0) | (poll->ends_with_room ? 32 : 0) |
+                          (poll->presider_extends ? 64 : 0));
     encode_u64(buffer, poll->min_open_ms);
     encode_u64(buffer, poll->roll_heads);
     encode_u64(buffer, poll->roll_weight);
@@ -283,6 +284,8 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     poll->asks_time_back = (closing & 4u) != 0;
     poll->has_lost_time = (closing & 8u) != 0;
     poll->was_restored = (closing & 16u) != 0;
+    poll->ends_with_room = (closing & 32u) != 0;
+    poll->presider_extends = (closing & 64u) != 0;
     poll->min_open_ms = decode_u64(&decoder);
     poll->roll_heads = decode_u64(&decoder);
     poll->roll_weight = decode_u64(&decoder);

@@ -130,7 +130,8 @@ struct poll {
     struct slice category;  /* selects the delegations by category that apply; empty: none */
     /* Longest chain of delegates that counts; 0: delegations do not count. */
     uint32_t delegation_steps;
-    bool delegation_quorum; /* votes by delegates count for the quorum */
+    bool delegation_quorum;   /* votes by delegates count for the quorum */
+    uint32_t delegation_most; /* the most votes that one delegate carries; 0: no limit */
     /* `asked` is set; false if the poll opened under state machine version 2 or 3. */
     bool has_asked;
     uint8_t asked[POLL_SHA256_BYTES]; /* hash of the questions (poll_text_hash.c) */
@@ -151,6 +152,9 @@ struct poll {
     bool asks_time_back; /* it was opened by hand, but its deadline moves after an outage */
     bool has_lost_time;  /* it has a record PERIOD_VOTE */
     bool was_restored; /* it was open in a restored backup, so it keeps `min_open_ms` in any case */
+    /* From STATE_VERSION_7 on, for a vote at a meeting (struct room_rules): */
+    bool ends_with_room;   /* it is settled once all who are present have voted */
+    bool presider_extends; /* `extend_ms` is for the presiding member, and not for a manager */
 
     /* The roll (the list of voters) and its totals, also frozen when the poll opens. */
     uint32_t roll; /* number of the poll that froze the roll: an earlier poll if it is shared */
@@ -254,6 +258,12 @@ static inline uint64_t poll_close_time(const struct poll *poll)
 static inline uint64_t poll_equal_weight(const struct poll *poll)
 {
     return poll->roll_weight / poll->roll_heads;
+}
+
+/* Returns how many values of enum carry_result the poll can have. */
+static inline uint32_t poll_carry_results(const struct poll *poll)
+{
+    return poll->delegation_most > 0 ? CARRY_RESULTS : CARRY_TOO_MANY;
 }
 
 /* Returns the latest deadline that poll.extend can give the poll. */

@@ -99,6 +99,7 @@ void poll_clear_options(struct poll *poll)
     poll->category = slice_of("", 0);
     poll->delegation_steps = 0;
     poll->delegation_quorum = false;
+    poll->delegation_most = 0;
     poll->has_asked = false;
     memset(poll->asked, 0, sizeof poll->asked); /* an extension stores it */
     for (uint32_t i = 0; i < poll->question_count; i++) {
@@ -108,11 +109,19 @@ void poll_clear_options(struct poll *poll)
     }
 }
 
+/* The flags of a poll's delegations. */
+#define DELEGATION_IN_QUORUM 1u
+#define DELEGATION_HAS_MOST  2u /* `delegation_most` follows */
+
 void poll_encode_options(struct buffer *buffer, const struct poll *poll)
 {
     encode_slice(buffer, poll->category);
     encode_u8(buffer, (uint8_t)poll->delegation_steps);
-    encode_u8(buffer, poll->delegation_quorum ? 1 : 0);
+    encode_u8(buffer, (uint8_t)((poll->delegation_quorum ? DELEGATION_IN_QUORUM : 0) |
+                                (poll->delegation_most > 0 ? DELEGATION_HAS_MOST : 0)));
+    if (poll->delegation_most > 0) {
+        encode_u32(buffer, poll->delegation_most);
+    }
     encode_bytes(buffer, poll->asked, sizeof poll->asked);
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
@@ -162,7 +171,11 @@ void poll_decode_options(struct decoder *decoder, struct poll *poll)
     poll_clear_options(poll);
     poll->category = decode_slice(decoder);
     poll->delegation_steps = decode_u8(decoder);
-    poll->delegation_quorum = decode_u8(decoder) != 0;
+    uint8_t flags = decode_u8(decoder);
+    poll->delegation_quorum = (flags & DELEGATION_IN_QUORUM) != 0;
+    if ((flags & DELEGATION_HAS_MOST) != 0) {
+        poll->delegation_most = decode_u32(decoder);
+    }
     decode_bytes(decoder, poll->asked, sizeof poll->asked);
     poll->has_asked = true;
     if (poll->delegation_steps > LIMIT_DELEGATION_STEPS) {
@@ -295,7 +308,7 @@ enum conclave_code poll_save_carried(struct machine_context *context, const stru
     struct buffer *record = record_begin(context, CARRIED_VERSION);
     encode_u64(record, carried->heads);
     encode_u64(record, carried->weight);
-    for (uint32_t i = 0; i < CARRY_RESULTS; i++) {
+    for (uint32_t i = 0; i < poll_carry_results(poll); i++) {
         encode_u64(record, carried->lost[i]);
     }
     for (uint32_t i = 0; i < poll->question_count; i++) {
@@ -323,7 +336,7 @@ static enum conclave_code load_carried(struct kv_transaction *transaction, struc
     uint8_t version = decode_u8(&decoder);
     carried->heads = decode_u64(&decoder);
     carried->weight = decode_u64(&decoder);
-    for (uint32_t i = 0; i < CARRY_RESULTS; i++) {
+    for (uint32_t i = 0; i < poll_carry_results(poll); i++) {
         carried->lost[i] = decode_u64(&decoder);
     }
     for (uint32_t i = 0; i < poll->question_count; i++) {

@@ -6,6 +6,7 @@
 #include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_record.h"
+#include "governance/tally/meter.h"
 
 enum conclave_code poll_put_state(struct kv_transaction *transaction, const struct poll *poll)
 {
@@ -177,9 +178,24 @@ static bool is_beyond_missing(const struct poll *poll, uint32_t question)
     return tally_settled(tally, rule, &roll, &outstanding);
 }
 
+/* Returns whether all who attend the poll's meeting have voted, and the quorum is met. */
+static bool has_room_voted(const struct poll *poll, uint32_t question)
+{
+    const struct meter_cell *all = &poll->meters[question].cast[0];
+    struct tally_verdict verdict;
+    if (poll->cast_heads == 0 || all->of[MEASURE_PRESENT][CONDITION_HEADS] > poll->cast_heads) {
+        return false;
+    }
+    poll_verdict_now(poll, question, &verdict, NULL);
+    return verdict.outcome != TALLY_NO_QUORUM;
+}
+
 static bool is_settled(const struct poll *poll, uint32_t question)
 {
     const struct poll_question *asked = &poll->questions[question];
+    if (poll->ends_with_room) {
+        return has_room_voted(poll, question);
+    }
     if (policy_closes_both_ways(&asked->policy)) {
         return poll_conditions_close(poll, question) ||
                (asked->option_count == 0 && is_beyond_missing(poll, question));

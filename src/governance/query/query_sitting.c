@@ -54,9 +54,20 @@ static enum conclave_code load_occurrence(const struct query *query, uint64_t at
     uint64_t next_ms = 0;
     bool comes = meeting_next(&meeting->times, named->now_ms, &next_ms);
     comes = comes && meeting->status == MEETING_CALLED;
+    uint64_t last_ms = 0;
+    uint64_t end_ms = 0;
+    enum conclave_code code =
+        meeting_find_overtime(query->transaction, meeting, named->now_ms, &last_ms, &end_ms);
+    if (store_failed(code)) {
+        return code;
+    }
+    if (code == CONCLAVE_OK && (at_ms == 0 || at_ms == last_ms)) {
+        comes = true;
+        next_ms = last_ms;
+    }
     named->is_current = comes && (at_ms == 0 || at_ms == next_ms);
     named->id = sitting_id_of(meeting->id, at_ms == 0 ? next_ms : at_ms);
-    enum conclave_code code = CONCLAVE_NOT_FOUND;
+    code = CONCLAVE_NOT_FOUND;
     if (!named->is_current && at_ms == 0) {
         code = find_before(query->transaction, meeting->id, UINT64_MAX, &named->id.at_ms,
                            &named->sitting);

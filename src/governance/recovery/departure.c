@@ -1,7 +1,10 @@
 /* See departure.h. */
 #include "governance/recovery/departure.h"
 
+#include "common/base/state_version.h"
+#include "common/codec/object.h"
 #include "common/schema/departure.h"
+#include "governance/notice/notice.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
 
@@ -87,6 +90,36 @@ enum conclave_code departure_enter(struct machine_context *context, struct slice
     departure->until_ms = context->head.time_ms + STATES[state].length_ms;
     TRY(departure_save(context, id, departure));
     return emit(context, id, STATES[state].name, departure->until_ms);
+}
+
+static bool is_sign_of_life(struct slice kind)
+{
+    return slice_is_text(kind, "ballot.cast") || slice_is_text(kind, "proposal.submit") ||
+           slice_is_text(kind, "comment.add");
+}
+
+enum conclave_code departure_note_act(struct machine_context *context,
+                                      const struct command *command)
+{
+    const struct slice id = command->envelope->author;
+    struct departure_record departure;
+    if (!has_constitution(context) || context->head.state_version < STATE_VERSION_7 ||
+        !is_sign_of_life(command->envelope->kind)) {
+        return CONCLAVE_OK;
+    }
+    TRY(departure_load(context->transaction, id, context->head.time_ms, &departure));
+    if (!departure_is_under_way(&departure)) {
+        return CONCLAVE_OK;
+    }
+    departure.objector = command->author;
+    TRY(departure_enter(context, id, &departure, DEPARTURE_OBJECTED));
+    /* The notice is that of an objection, because the command itself may be a ballot. */
+    msgpack_object_kv field = {codec_text_object(slice_of_text("id")), codec_text_object(id)};
+    const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {1, &field}};
+    return notice_add(context, &(struct notice){.kind = NOTICE_ACT,
+                                                .by = id,
+                                                .command = slice_of_text("departure.object"),
+                                                .body = &body});
 }
 
 enum conclave_code departure_end(struct machine_context *context, struct slice id,

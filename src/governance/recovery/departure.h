@@ -47,6 +47,11 @@ enum conclave_code departure_enter(struct machine_context *context, struct slice
                                    struct departure_record *departure, enum departure_state state)
     MUST_USE;
 
+/* Call this after each accepted command. From STATE_VERSION_7 on, a member's own ballot, proposal
+ * or comment shows that they have not left, and so objects to their departure. */
+enum conclave_code departure_note_act(struct machine_context *context,
+                                      const struct command *command) MUST_USE;
+
 /* Removes the member's departure if it is under way. The end of a wait sends the event `change`. */
 enum conclave_code departure_end(struct machine_context *context, struct slice id,
                                  const char *change) MUST_USE;

@@ -27,6 +27,24 @@ static enum conclave_code find_candidacy(struct kv_transaction *transaction,
     return is_running && nomination.nominee == member->number ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
 }
 
+enum conclave_code eligibility_is_candidate(struct kv_transaction *transaction,
+                                            const struct member *member, bool *is_candidate)
+{
+    struct scan scan;
+    struct group group;
+    enum conclave_code code = CONCLAVE_OK;
+    *is_candidate = false;
+    group_scan(&scan);
+    while (!*is_candidate && (code = group_next(transaction, &scan, &group)) == CONCLAVE_OK) {
+        code = find_candidacy(transaction, &group, member);
+        if (store_failed(code)) {
+            return code;
+        }
+        *is_candidate = code == CONCLAVE_OK;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code check_excluded(struct machine_context *context, const struct group *group,
                                          const struct member *member, struct slice name)
 {

@@ -37,4 +37,9 @@ enum conclave_code eligibility_check_candidate(struct machine_context *context, 
 enum conclave_code eligibility_nobody_stands(struct machine_context *context, uint32_t proposal)
     MUST_USE;
 
+/* Sets `is_candidate` to whether the member stands in any running election. */
+enum conclave_code eligibility_is_candidate(struct kv_transaction *transaction,
+                                            const struct member *member, bool *is_candidate)
+    MUST_USE;
+
 #endif

@@ -32,7 +32,11 @@ enum conclave_code eligibility_define(struct machine_context *context, struct sl
         return refuse(context, REFUSAL_GROUP_NEEDS_TERM, .group = name,
                       .field = slice_of_text("max_terms"));
     }
-    struct eligibility rules = {.max_terms = (uint32_t)keys->max_terms,
+    if (keys->ends_with_required && keys->required == NULL) {
+        return refuse(context, REFUSAL_FIELD_MISSING, .field = slice_of_text("requires"));
+    }
+    struct eligibility rules = {.ends_with_required = keys->ends_with_required,
+                                .max_terms = (uint32_t)keys->max_terms,
                                 .terms_from_ms = old.max_terms > 0 ? old.terms_from_ms
                                                                    : context->head.time_ms,
                                 .member_for_ms = keys->member_for_ms};
@@ -52,6 +56,21 @@ static enum conclave_code add_once(struct machine_context *context, struct slice
         return refuse(context, REFUSAL_SEAT_RULES_MANY, .group = owner, .limit = LABELS_MAX);
     }
     list->items[list->count++] = name;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code mark_required(struct machine_context *context,
+                                        const struct eligibility_keys *keys)
+{
+    struct labels required;
+    TRY(read_groups(context, "requires", keys->required, &required));
+    for (uint32_t i = 0; i < required.count; i++) {
+        struct group group;
+        struct eligibility rules;
+        TRY(load(context, required.items[i], &group, &rules));
+        rules.has_dependents = true;
+        TRY(eligibility_save(context, group.number, &rules));
+    }
     return CONCLAVE_OK;
 }
 
@@ -81,5 +100,5 @@ enum conclave_code eligibility_link(struct machine_context *context, struct slic
         TRY(add_once(context, excluded.items[i], &rules.excluded, name));
         TRY(eligibility_save(context, group.number, &rules));
     }
-    return CONCLAVE_OK;
+    return keys->ends_with_required ? mark_required(context, keys) : CONCLAVE_OK;
 }

@@ -9,13 +9,15 @@
 struct eligibility_keys {
     const msgpack_object *required, *excluded;
     uint64_t max_terms, member_for_ms;
+    bool ends_with_required;
 };
 
 /* Stores the rules of a group. */
 enum conclave_code eligibility_define(struct machine_context *context, struct slice name,
                                       const struct eligibility_keys *keys) MUST_USE;
 
-/* Refuses rules that nobody can meet, and makes the group's exclusions mutual. */
+/* Refuses rules that nobody can meet, makes the group's exclusions mutual, and tells the groups
+ * with whose seats its own end. */
 enum conclave_code eligibility_link(struct machine_context *context, struct slice name,
                                     const struct eligibility_keys *keys) MUST_USE;
 

@@ -87,18 +87,21 @@ static enum conclave_code read_fields(struct machine_context *context, const msg
         {"inactive_after", CODEC_U64, false, offsetof(struct written, inactive_after), 1,
          LIMIT_INACTIVE_AFTER},
         {"initial", CODEC_ARRAY, false, offsetof(struct written, initial), 0, 0},
-        /* The last four exist from STATE_VERSION_6 on. */
+        /* The next four exist from STATE_VERSION_6 on, and the last from STATE_VERSION_7. */
         {"requires", CODEC_ARRAY, false, offsetof(struct written, eligibility.required), 0, 0},
         {"excludes", CODEC_ARRAY, false, offsetof(struct written, eligibility.excluded), 0, 0},
         {"max_terms", CODEC_U64, false, offsetof(struct written, eligibility.max_terms), 1,
          LIMIT_MAX_TERMS},
         {"member_for", CODEC_U64, false, offsetof(struct written, eligibility.member_for_ms), 1,
          LIMIT_TERM_MS},
+        {"ends_with_required", CODEC_BOOL, false,
+         offsetof(struct written, eligibility.ends_with_required), 0, 0},
     };
     if (map->type != MSGPACK_OBJECT_MAP) {
         return refuse(context, REFUSAL_FIELD_NOT_MAP, .field = group->name);
     }
-    size_t unknown = context->head.state_version < STATE_VERSION_6 ? 4 : 0;
+    size_t unknown = (context->head.state_version < STATE_VERSION_6 ? 4u : 0u) +
+                     (context->head.state_version < STATE_VERSION_7 ? 1u : 0u);
     TRY(codec_decode_map(map, fields, sizeof fields / sizeof fields[0] - unknown, true, group,
                          &context->error));
     /* A group that exists ignores `initial`, but the file is stored and shown with it. */

@@ -1,4 +1,4 @@
-/* See group_term.h. Also has the timer that ends terms. */
+/* See group_term.h. Also has the timers that end terms, and seats whose required seat has ended. */
 #include "governance/roster/group_term.h"
 
 #include "common/base/state_version.h"
@@ -344,4 +344,64 @@ enum conclave_code group_timer_term(struct machine_context *context, uint32_t nu
         code = offer_vacant_seats(&holders, left);
     }
     return holders_end(&holders, code);
+}
+
+/* --- Seats that end with a required one --- */
+
+/* Sets `lacks` if the group has `ends_with_required`, and the member lacks a required seat. An
+ * inactive holder still has the seat. */
+static enum conclave_code lacks_required(struct kv_transaction *transaction,
+                                         const struct group *group, const struct member *member,
+                                         bool *lacks)
+{
+    struct eligibility rules;
+    *lacks = false;
+    TRY(eligibility_load(transaction, group->number, &rules));
+    for (uint32_t i = 0; rules.ends_with_required && !*lacks && i < rules.required.count; i++) {
+        struct group required;
+        bool has_place;
+        TRY(group_load(transaction, rules.required.items[i], &required));
+        TRY(group_has_place(transaction, &required, member, &has_place));
+        *lacks = !has_place;
+    }
+    return CONCLAVE_OK;
+}
+
+/* Takes the member's seat, and a next term to which the member was elected. */
+static enum conclave_code end_dependent(struct holders *holders, uint32_t number)
+{
+    struct member member;
+    bool has_place;
+    TRY(holders_load(holders, number, &member));
+    TRY(group_has_place(holders->context->transaction, &holders->group, &member, &has_place));
+    struct seat *promised = seats_promised_to(&holders->seats, number);
+    if (promised != NULL) {
+        promised->successor = 0;
+    }
+    if (has_place) {
+        return end_term(holders, number);
+    }
+    return promised != NULL ? holder_changed(holders, member.id, "ended", 0) : CONCLAVE_OK;
+}
+
+enum conclave_code group_timer_required(struct machine_context *context, uint32_t number)
+{
+    struct scan scan;
+    struct group group;
+    enum conclave_code code;
+    group_scan(&scan);
+    while ((code = group_next(context->transaction, &scan, &group)) == CONCLAVE_OK) {
+        struct member member;
+        struct holders holders;
+        bool lacks;
+        TRY(member_load(context->transaction, number, &member));
+        TRY(lacks_required(context->transaction, &group, &member, &lacks));
+        if (lacks) {
+            timer_add_load(context, 2);
+            code = holders_begin(&holders, context, group_name(&group));
+            TRY(holders_end(&holders,
+                            code == CONCLAVE_OK ? end_dependent(&holders, number) : code));
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

@@ -3,6 +3,8 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/member/member.h"
+#include "governance/run/workflow_run.h"
 
 #define SLATE_VERSION 1u
 
@@ -50,6 +52,9 @@ enum conclave_code slate_load(struct kv_transaction *transaction, uint32_t propo
     if (!decoder_done(&decoder)) {
         decode_id(&decoder, slate->won_in);
     }
+    if (!decoder_done(&decoder)) {
+        slate->runoff_after = decode_u32(&decoder);
+    }
     return decoder_done(&decoder) && version == SLATE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -64,8 +69,11 @@ enum conclave_code slate_save(struct machine_context *context, uint32_t proposal
         encode_slice(record, slice_of_text(slate->options[i].proposal));
         encode_slice(record, slice_of_text(slate->options[i].candidate));
     }
-    if (slate->won_in[0] != '\0') {
+    if (slate->won_in[0] != '\0' || slate->runoff_after != 0) {
         encode_slice(record, slice_of_text(slate->won_in));
+    }
+    if (slate->runoff_after != 0) {
+        encode_u32(record, slate->runoff_after);
     }
     key_of_u32(&key, KEY_SLATE, proposal);
     return store_put(context->transaction, &key, record);
@@ -109,6 +117,7 @@ void slate_decide(struct slate *slate, uint32_t winners)
     slate->to = slate->seats = (uint8_t)(slate->from + winners);
     slate->from = 0;
     slate->casting = 0;
+    slate->runoff_after = 0;
     slate->decided = 1;
     slate->chosen = UINT32_MAX >> (32u - slate->to);
 }
@@ -182,7 +191,7 @@ static void apply_count(struct slate *slate, const struct counted *counted)
     const struct contest_result *result = counted->result;
     sort_ballot(slate, counted);
     if (slate->casting == 0) { /* all options of a casting vote passed in an earlier vote */
-        slate->ranked = (uint8_t)contest_set_count(&result->passes);
+        slate->ranked = (uint8_t)(slate->from + contest_set_count(&result->passes));
     }
     if (result->verdict.outcome == TALLY_PASSED) {
         slate_decide(slate, result->leader_count);
@@ -195,18 +204,124 @@ static void apply_count(struct slate *slate, const struct counted *counted)
                     : (uint8_t)(slate->from + contest_set_count(&tie->options));
     slate->seats = tie->seats;
     slate->casting = 1;
+    slate->runoff_after = 0;
+}
+
+/* --- A runoff --- */
+
+#define RUNOFF_CANDIDATES_A_SEAT 2u
+
+static uint64_t votes_of(const struct poll *poll, uint32_t option)
+{
+    uint64_t votes = poll->sums[0].cast.votes[option];
+    return poll->carried.heads > 0 ? votes + poll->sums[0].carried.votes[option] : votes;
+}
+
+/* Finds the candidates on the ballot who have neither won nor left. */
+static enum conclave_code find_contenders(struct kv_transaction *transaction,
+                                          const struct slate *slate, const struct counted *counted,
+                                          contest_set *contenders)
+{
+    *contenders = CONTEST_SET_EMPTY;
+    for (uint32_t i = 0; slate->from + i < slate->to; i++) {
+        struct member member;
+        uint32_t number;
+        bool key_ended;
+        TRY(member_find(transaction, slice_of_text(slate->options[slate->from + i].candidate),
+                        &number, &key_ended));
+        TRY(member_load(transaction, number, &member));
+        if (!contest_set_has(&counted->result->passes, i) && member.status != MEMBER_RETIRED &&
+            member.status != MEMBER_REVOKED) {
+            contest_set_add(contenders, i);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Returns the contenders with the most votes for these seats, and all who equal the last of them.
+ */
+static contest_set choose_finalists(const struct poll *poll, contest_set contenders, uint32_t seats)
+{
+    contest_set finalists = CONTEST_SET_EMPTY;
+    CONTEST_SET_EACH (i, &contenders) {
+        uint32_t ahead = 0;
+        CONTEST_SET_EACH (other, &contenders) {
+            ahead += votes_of(poll, other) > votes_of(poll, i);
+        }
+        if (ahead < RUNOFF_CANDIDATES_A_SEAT * seats) {
+            contest_set_add(&finalists, i);
+        }
+    }
+    return finalists;
+}
+
+/* Narrows the ballot to a runoff if seats stay open, and more candidates than that are left. With
+ * no more candidates than seats, the voters have refused them. Sets `is_runoff` to whether it has.
+ */
+static enum conclave_code draw_runoff(struct kv_transaction *transaction, struct slate *slate,
+                                      const struct counted *counted, bool *is_runoff)
+{
+    const struct contest_result *result = counted->result;
+    const uint32_t seats = slate->seats - result->leader_count;
+    contest_set contenders;
+    TRY(find_contenders(transaction, slate, counted, &contenders));
+    *is_runoff = seats > 0 && contest_set_count(&contenders) > seats;
+    if (!*is_runoff) {
+        return CONCLAVE_OK;
+    }
+    const struct slate before = *slate;
+    const contest_set finalists = choose_finalists(counted->poll, contenders, seats);
+    uint8_t place = before.from;
+    for (uint32_t i = 0; i < result->leader_count; i++) {
+        slate->options[place++] = before.options[before.from + result->leaders[i]];
+    }
+    slate->from = place;
+    CONTEST_SET_EACH (i, &finalists) {
+        slate->options[place++] = before.options[before.from + i];
+    }
+    slate->ranked = slate->to = place;
+    for (uint32_t i = 0; before.from + i < before.to; i++) {
+        if (!contest_set_has(&result->passes, i) && !contest_set_has(&finalists, i)) {
+            slate->options[place++] = before.options[before.from + i];
+        }
+    }
+    ASSERT(place == before.to);
+    slate->seats = (uint8_t)seats;
+    slate->casting = 0;
+    slate->runoff_after = counted->poll->number;
+    return CONCLAVE_OK;
+}
+
+/* Sets `may` to whether the count of the proposal's present vote can lead to a runoff. */
+static enum conclave_code may_run_off(struct kv_transaction *transaction, uint32_t proposal,
+                                      const struct counted *counted, bool *may)
+{
+    const enum tally_outcome outcome = counted->result->verdict.outcome;
+    struct workflow_view view;
+    TRY(workflow_view_load(transaction, proposal, &view));
+    *may = (outcome == TALLY_PASSED || outcome == TALLY_FAILED) && counted->poll->cast_heads > 0 &&
+           view.run.state == RUN_ACTIVE &&
+           step_route_written(&view.version.track.steps[view.run.step], ROUTE_RUNOFF) !=
+               ROUTE_DEFAULT;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code slate_counted(struct machine_context *context, const struct poll *poll,
                                  const struct contest_result *result)
 {
+    const struct counted counted = {.poll = poll, .result = result};
+    const enum tally_outcome outcome = result->verdict.outcome;
     struct proposal proposal;
     struct slate slate;
-    if (result->verdict.outcome != TALLY_PASSED && result->verdict.outcome != TALLY_TIED) {
-        return CONCLAVE_OK;
-    }
+    bool is_runoff = false;
     enum conclave_code code =
         proposal_load(context->transaction, poll->questions[0].proposal, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = may_run_off(context->transaction, proposal.number, &counted, &is_runoff);
+    }
+    if (code == CONCLAVE_OK && !is_runoff && outcome != TALLY_PASSED && outcome != TALLY_TIED) {
+        return CONCLAVE_OK;
+    }
     if (code == CONCLAVE_OK) {
         code = slate_load(context->transaction, proposal.number, &slate);
     }
@@ -214,8 +329,18 @@ enum conclave_code slate_counted(struct machine_context *context, const struct p
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
     ASSERT(poll->questions[0].option_count == (uint32_t)(slate.to - slate.from));
-    apply_count(&slate, &(struct counted){.poll = poll, .result = result});
-    if (slate.casting != 0 && result->leader_count > 0 &&
+    if (is_runoff && slate.decided == 0) {
+        TRY(draw_runoff(context->transaction, &slate, &counted, &is_runoff));
+    } else {
+        is_runoff = false;
+    }
+    if (!is_runoff && outcome == TALLY_FAILED) {
+        return CONCLAVE_OK;
+    }
+    if (!is_runoff) {
+        apply_count(&slate, &counted);
+    }
+    if ((slate.casting != 0 || is_runoff) && result->leader_count > 0 &&
         context->head.state_version >= STATE_VERSION_6) {
         ASSERT(poll->id.size < sizeof slate.won_in);
         memcpy(slate.won_in, poll->id.data, poll->id.size);

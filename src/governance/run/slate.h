@@ -9,7 +9,8 @@
  *     | have won | on the next ballot | passed, too  | did not pass   |
  *
  * After a tie, the next ballot has the tied options and the seats that they tied for. After a vote
- * that passed, it has the winners. After any other outcome, it is the same again.
+ * that passed, it has the winners. After any other outcome, it is the same again. But if the step
+ * has a route for `runoff` and seats stay open, it has the best two candidates for each of them.
  *
  * This is the record, and how a count changes it. workflow/attached/slate_vote.h uses it. */
 #ifndef GOVERNANCE_SLATE_H
@@ -36,7 +37,8 @@ struct slate {
     uint8_t decided;    /* 1: the options before `to` have won, whatever later votes say */
     contest_set chosen; /* the options that are accepted if the proposal is enacted */
     struct slate_option options[LIMIT_OPTIONS];
-    char won_in[LIMIT_ID_BYTES + 1]; /* from STATE_VERSION_6 on: the last tied poll with winners */
+    char won_in[LIMIT_ID_BYTES + 1]; /* from STATE_VERSION_6 on: the last poll with clear winners */
+    uint32_t runoff_after; /* if the next ballot is a runoff: the number of the poll before it */
 };
 
 /* Loads the slate of a proposal. Returns NOT_FOUND if it has none, and then empties `slate`. */

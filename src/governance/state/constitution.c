@@ -18,6 +18,32 @@
     FIELD(U64, time_ms)
 RECORD_FUNCTIONS(constitution, CONSTITUTION_FIELDS)
 
+/* These follow only if one of them is set. */
+#define LATER_FIELDS(FIELD)         \
+    FIELD(U64, room.early_close_ms) \
+    FIELD(U64, room.extend_ms)      \
+    FIELD(U64, room.overtime_ms)    \
+    FIELD(U64, room.special_ms)     \
+    FIELD(U8, revokes_leavers)
+
+static void encode_later(struct buffer *buffer, const struct constitution *record)
+{
+    const struct room_rules *room = &record->room;
+    if (room->early_close_ms > 0 || room->extend_ms > 0 || room->overtime_ms > 0 ||
+        room->special_ms > 0 || record->revokes_leavers != 0) {
+        LATER_FIELDS(RECORD_ENCODE)
+    }
+}
+
+static void decode_later(struct decoder *decoder, struct constitution *record)
+{
+    record->room = (struct room_rules){0};
+    record->revokes_leavers = 0;
+    if (!decoder_done(decoder)) {
+        LATER_FIELDS(RECORD_DECODE)
+    }
+}
+
 static void part_key(struct key *key, uint32_t version, enum constitution_part part)
 {
     key_of_u32(key, KEY_CONSTITUTION, version);
@@ -39,8 +65,18 @@ enum conclave_code constitution_load(struct kv_transaction *transaction, uint32_
     uint8_t record_version = decode_u8(&decoder);
     constitution->version = version;
     constitution_decode(&decoder, constitution);
+    decode_later(&decoder, constitution);
     bool whole = decoder_done(&decoder) && record_version == CONSTITUTION_VERSION;
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code constitution_load_room(struct kv_transaction *transaction,
+                                          struct room_rules *rules)
+{
+    struct constitution constitution = {0};
+    enum conclave_code code = constitution_load(transaction, 0, &constitution);
+    *rules = constitution.room;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code constitution_load_part(struct kv_transaction *transaction, uint32_t version,
@@ -76,6 +112,7 @@ enum conclave_code constitution_save(struct machine_context *context,
     key_begin(&key, KEY_CONSTITUTION);
     TRY(store_put_u32(context->transaction, &key, constitution->version));
     constitution_encode(record_begin(context, CONSTITUTION_VERSION), constitution);
+    encode_later(&context->record, constitution);
     key_of_u32(&key, KEY_CONSTITUTION, constitution->version);
     TRY(store_put(context->transaction, &key, &context->record));
     TRY(save_part(context, constitution->version, CONSTITUTION_FILE, file));

@@ -28,6 +28,8 @@ enum timer_kind {
     TIMER_MEETINGS, /* steps that wait for a meeting may be able to begin; `number` is 0 */
     TIMER_LAPSE,    /* the proposal with this number has been idle for too long */
     TIMER_DEPART,   /* the wait of the departure of the member with this number */
+    TIMER_REQUIRED, /* the member with this number has lost a seat that another seat requires */
+    TIMER_AWAITED,  /* the meeting may have failed for which the proposal with this number waits */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -53,6 +55,8 @@ enum timer_kind {
     H(TIMER_ELECTION, election_timer)       \
     H(TIMER_RECOVERY, recovery_timer)       \
     H(TIMER_DEPART, departure_timer)        \
+    H(TIMER_REQUIRED, group_timer_required) \
+    H(TIMER_AWAITED, track_timer_awaited)   \
     H(TIMER_CEREMONY, ceremony_timer)       \
     H(TIMER_UNSEAL, unseal_timer)
 

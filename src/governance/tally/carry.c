@@ -51,7 +51,7 @@ enum carry_result carry_follow(const struct carry_voter *voters, uint32_t from, 
 const char *carry_result_name(enum carry_result result)
 {
     static const char *const names[] = {NULL,     NULL,      "no_ballot", "not_on_roll",
-                                        "circle", "too_far", "revoked"};
-    ASSERT(result >= CARRY_NO_BALLOT && result <= CARRY_REVOKED);
+                                        "circle", "too_far", "revoked",   "too_many"};
+    ASSERT(result >= CARRY_NO_BALLOT && result < CARRY_RESULTS);
     return names[result];
 }

@@ -24,9 +24,11 @@ enum carry_result {
     CARRY_NOT_ON_ROLL, /* a delegate in the chain may not vote in this poll */
     CARRY_CYCLE,       /* the chain of delegates has a cycle */
     CARRY_TOO_FAR,     /* the chain is longer than the poll allows */
-    CARRY_REVOKED /* the keys of the delegate were revoked. Set by the caller of carry_follow */
+    /* The caller of carry_follow sets these two. */
+    CARRY_REVOKED, /* the keys of the delegate were revoked */
+    CARRY_TOO_MANY /* the delegate carries as many votes as the poll allows */
 };
-#define CARRY_RESULTS (CARRY_REVOKED + 1u)
+#define CARRY_RESULTS (CARRY_TOO_MANY + 1u)
 
 /* Follows the chain of delegates from a voter without a ballot, over at most `steps` delegates (1
  * to LIMIT_DELEGATION_STEPS). With CARRY_DONE, sets `delegate` to the index of the voter whose
@@ -34,7 +36,7 @@ enum carry_result {
 enum carry_result carry_follow(const struct carry_voter *voters, uint32_t from, uint32_t steps,
                                uint32_t *delegate);
 
-/* Returns "no_ballot", "not_on_roll", "circle", "too_far" or "revoked". */
+/* Returns "no_ballot", "not_on_roll", "circle", "too_far", "revoked" or "too_many". */
 const char *carry_result_name(enum carry_result result);
 
 #endif

@@ -4,10 +4,10 @@
 
 const char *route_end_name(enum route_end end)
 {
-    static const char *const names[ROUTE_ENDS] = {[ROUTE_DONE] = "done",
-                                                  [ROUTE_OBJECTED] = "objected",
-                                                  [ROUTE_LATE] = "late",
-                                                  [ROUTE_UNOPPOSED] = "unopposed"};
+    static const char *const names[ROUTE_ENDS] = {
+        [ROUTE_DONE] = "done",     [ROUTE_OBJECTED] = "objected",
+        [ROUTE_LATE] = "late",     [ROUTE_UNOPPOSED] = "unopposed",
+        [ROUTE_RUNOFF] = "runoff", [ROUTE_NO_MEETING] = "no_meeting"};
     ASSERT(end < ROUTE_ENDS);
     return names[end] != NULL ? names[end] : tally_outcome_name((enum tally_outcome)end);
 }
@@ -121,6 +121,8 @@ bool ways_has_end(const struct track_step *step, enum route_end end)
         return step->kind != STEP_VOTE && step->kind != STEP_ENACT;
     case ROUTE_OBJECTED:
         return step->kind == STEP_REVIEW && counts_objections(step);
+    case ROUTE_NO_MEETING:
+        return step->at_meeting;
     case ROUTE_CANCELLED: /* a manager who cancels a poll must not choose the next step */
         return false;
     default:

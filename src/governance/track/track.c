@@ -92,6 +92,7 @@ struct step_map {
     uint64_t report_ms;
     uint64_t extend_ms;
     bool keep_reviews;
+    bool is_notice;
     struct slice policy;
     const msgpack_object *policies;
     const msgpack_object *classes;
@@ -178,6 +179,13 @@ static const struct codec_field file_discussion_fields[] = {
     ROUTE_FIELDS,
     READY_FIELD,
 };
+/* A discussion with `notice`, from STATE_VERSION_7 on. It lasts exactly that long. */
+static const struct codec_field file_notice_fields[] = {
+    NAME_AND_KIND,
+    FIELD("notice", U64, true, within_ms),
+    OTHER("takes"),
+    ROUTE_FIELDS,
+};
 static const struct codec_field file_work_fields[] = {
     NAME_AND_KIND,
     FIELD("within", U64, true, within_ms),
@@ -225,8 +233,15 @@ static const struct step_form file_forms[] = {
     {enact_fields, COUNT_OF(enact_fields), NULL},
 };
 
-static const struct step_form *form_of(const struct track *track, int kind)
+static const struct step_form notice_form = {file_notice_fields, COUNT_OF(file_notice_fields),
+                                             "notice"};
+
+static const struct step_form *form_of(const struct track *track, const struct step_map *map,
+                                       int kind)
 {
+    if (map->is_notice) {
+        return &notice_form;
+    }
     return track->of_constitution ? &file_forms[kind - 1] : &put_forms[kind - 1];
 }
 
@@ -302,6 +317,12 @@ static enum conclave_code parse_review(struct machine_context *context, const st
 static enum conclave_code parse_discussion(struct machine_context *context,
                                            const struct step_map *map, struct track_step *step)
 {
+    if (map->is_notice) {
+        step->is_notice = true;
+        step->at_least_ms = map->within_ms;
+        step->late = LATE_NEXT;
+        return CONCLAVE_OK;
+    }
     step->at_least_ms = map->at_least_ms;
     if (map->at_least_ms > map->within_ms) {
         return refuse(context, REFUSAL_STEP_TIMES, .step = step->name, .got_ms = map->at_least_ms,
@@ -381,8 +402,8 @@ static enum conclave_code parse_hiding(struct machine_context *context, const st
     return read_optional(context, step, "second", 1, LIMIT_STEP_MS, &hiding->second_for_ms);
 }
 
-static enum conclave_code parse_vote(struct machine_context *context, const struct step_map *map,
-                                     struct track_step *step)
+static enum conclave_code parse_vote(struct machine_context *context, const struct track *track,
+                                     const struct step_map *map, struct track_step *step)
 {
     if (map->groups != NULL && map->classes != NULL) {
         return refuse(context, REFUSAL_FILE_VOTERS_TWICE, .field = slice_of_text("classes"),
@@ -404,10 +425,13 @@ static enum conclave_code parse_vote(struct machine_context *context, const stru
             return refuse(context, REFUSAL_CLASSES_EMPTY);
         }
     }
-    return map->delegation != NULL
-               ? policy_read_delegation(context, map->delegation, &step->delegation_steps,
-                                        &step->delegation_quorum)
-               : CONCLAVE_OK;
+    if (map->delegation == NULL) {
+        return CONCLAVE_OK;
+    }
+    bool has_most = track->of_constitution && context->head.state_version >= STATE_VERSION_7;
+    return policy_read_delegation(context, map->delegation, &step->delegation_steps,
+                                  &step->delegation_quorum,
+                                  has_most ? &step->delegation_most : NULL);
 }
 
 static enum conclave_code parse_work(struct machine_context *context, const struct step_map *map,
@@ -479,7 +503,10 @@ static enum conclave_code decode_step(struct machine_context *context, const msg
     if (*kind == 0 || (*kind == STEP_ENACT && !track->of_constitution)) {
         return refuse(context, REFUSAL_STEP_KIND, .step = map->name, .value = map->kind);
     }
-    const struct step_form *form = form_of(track, *kind);
+    map->is_notice = track->of_constitution && *kind == STEP_DISCUSSION &&
+                     context->head.state_version >= STATE_VERSION_7 &&
+                     query_map_value(object, "notice") != NULL;
+    const struct step_form *form = form_of(track, map, *kind);
     bool lacks_hiding = *kind == STEP_VOTE && context->head.state_version < STATE_VERSION_5;
     bool lacks_ready = track->of_constitution && (*kind == STEP_DISCUSSION || *kind == STEP_WORK) &&
                        context->head.state_version < STATE_VERSION_6;
@@ -519,8 +546,9 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
                                 .kind = (enum step_kind)kind,
                                 .within_ms = map.within_ms,
                                 .late = (enum step_late)late};
-    if (form_of(track, kind)->within != NULL) {
-        TRY(check_time(context, step, form_of(track, kind)->within, map.within_ms));
+    const char *within = form_of(track, &map, kind)->within;
+    if (within != NULL) {
+        TRY(check_time(context, step, within, map.within_ms));
     }
     if (map.groups != NULL) {
         TRY(parse_groups(context, map.groups, step));
@@ -534,7 +562,7 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
         if (!track->of_constitution && track_find_vote(track) < track->step_count) {
             return refuse(context, REFUSAL_STEP_SECOND_VOTE, .step = step->name);
         }
-        return parse_vote(context, &map, step);
+        return parse_vote(context, track, &map, step);
     case STEP_WORK:
         return parse_work(context, &map, step);
     case STEP_ENACT:

@@ -63,8 +63,13 @@ enum route_end {
     ROUTE_OBJECTED,
     ROUTE_LATE,
     ROUTE_UNOPPOSED, /* a vote has no more candidates than seats, and is not held */
+    /* Only in an election, from STATE_VERSION_7 on. */
+    ROUTE_RUNOFF,     /* seats stay open, because too few candidates had enough votes */
+    ROUTE_NO_MEETING, /* no meeting comes in time for a step that needs one */
     ROUTE_ENDS
 };
+
+#define ROUTE_ENDS_BEFORE_7 ROUTE_RUNOFF
 
 /* The target of a route is the index of a step, step_count for the end of the track, or one of
  * these. */
@@ -111,13 +116,15 @@ struct track_step {
     struct labels concerns; /* the groups whose concerns count, or `members`; empty: everybody */
     uint64_t quiet_ms;      /* 0: a revision restarts the discussion */
     struct labels takes;    /* the tracks whose proposals can be attached */
+    bool is_notice;         /* key `notice`: an amendment that passes later does not repeat it */
 
     /* Only under a constitution. */
     uint8_t routes[ROUTE_ENDS]; /* for each end: its target plus 1, or 0 if none is written */
     uint32_t attempts;          /* how often the step can begin for one revision */
     bool at_meeting;            /* a discussion or vote begins only during a meeting */
     uint64_t meeting_notice_ms;
-    struct slice meeting_name; /* the only meeting that takes the step; empty: any */
+    struct slice meeting_name;  /* the only meeting that takes the step; empty: any */
+    struct slice meeting_group; /* the group that meets, or `members`; empty: the step's voters */
     bool ready; /* members end a discussion or work by their word (workflow/ready.h) */
 
     /* The minimum duration of a discussion or review, or `after` of an `enact` step. */
@@ -134,8 +141,9 @@ struct track_step {
     /* Longest chain of delegates that counts; 0: delegations do not count. */
     uint32_t delegation_steps;
     bool delegation_quorum;
-    uint64_t extend_ms;   /* under a constitution: what a manager may add to the vote, once */
-    struct hiding hiding; /* from STATE_VERSION_5 on, as written: the policy may hide more */
+    uint32_t delegation_most; /* the most votes that one delegate carries; 0: no limit */
+    uint64_t extend_ms;       /* under a constitution: what a manager may add to the vote, once */
+    struct hiding hiding;     /* from STATE_VERSION_5 on, as written: the policy may hide more */
 };
 
 /* The slices point into the map or record from which the track was read. */

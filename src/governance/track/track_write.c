@@ -72,6 +72,9 @@ static void write_vote(struct buffer *buffer, const struct track_step *step)
         struct codec_map map = codec_map_begin(buffer);
         pair_u64(buffer, "steps", step->delegation_steps);
         pair_bool(buffer, "quorum", step->delegation_quorum);
+        if (step->delegation_most > 0) {
+            pair_u64(buffer, "most", step->delegation_most);
+        }
         codec_map_end(map);
     }
     write_hiding(buffer, &step->hiding);
@@ -144,6 +147,9 @@ static void write_file_pairs(struct buffer *buffer, const struct track *track,
     if (is_timed_review(step)) {
         pair_u64(buffer, "at_least", step->at_least_ms);
     }
+    if (step->is_notice) {
+        pair_u64(buffer, "notice", step->at_least_ms);
+    }
     if (step->concerns.count > 0) {
         pair_labels(buffer, "concerns", &step->concerns);
     }
@@ -159,6 +165,9 @@ static void write_file_pairs(struct buffer *buffer, const struct track *track,
         pair_u64(buffer, "notice", step->meeting_notice_ms);
         if (step->meeting_name.size > 0) {
             pair_string(buffer, "name", step->meeting_name);
+        }
+        if (step->meeting_group.size > 0) {
+            pair_string(buffer, "group", step->meeting_group);
         }
         codec_map_end(map);
     }
@@ -375,6 +384,15 @@ static uint32_t decode_conditions(struct decoder *decoder, struct slice *texts)
 #define STEP_READY         8
 #define STEP_NAMES_MEETING 16
 #define STEP_HAS_STAND_IN  32
+#define STEP_IS_NOTICE     64
+#define STEP_HAS_MORE      128 /* the later routes, `meeting_group` and `delegation_most` follow */
+
+static bool has_more(const struct track_step *step)
+{
+    return step_route_written(step, ROUTE_RUNOFF) != ROUTE_DEFAULT ||
+           step_route_written(step, ROUTE_NO_MEETING) != ROUTE_DEFAULT ||
+           step->meeting_group.size > 0 || step->delegation_most > 0;
+}
 
 static void encode_file_step(struct buffer *buffer, const struct track_step *step)
 {
@@ -382,12 +400,13 @@ static void encode_file_step(struct buffer *buffer, const struct track_step *ste
               (step->sponsors ? STEP_SPONSORS : 0) | (step->self_review ? STEP_SELF_REVIEW : 0) |
                   (step->at_meeting ? STEP_AT_MEETING : 0) | (step->ready ? STEP_READY : 0) |
                   (step->meeting_name.size > 0 ? STEP_NAMES_MEETING : 0) |
-                  (step->stand_in.size > 0 ? STEP_HAS_STAND_IN : 0));
+                  (step->stand_in.size > 0 ? STEP_HAS_STAND_IN : 0) |
+                  (step->is_notice ? STEP_IS_NOTICE : 0) | (has_more(step) ? STEP_HAS_MORE : 0));
     encode_u64(buffer, step->extend_ms);
     encode_u64(buffer, step->quiet_ms);
     encode_u64(buffer, step->meeting_notice_ms);
     encode_u8(buffer, (uint8_t)step->attempts);
-    encode_bytes(buffer, step->routes, sizeof step->routes);
+    encode_bytes(buffer, step->routes, ROUTE_ENDS_BEFORE_7);
     encode_conditions(buffer, step->conditions, step->condition_count);
     labels_encode(buffer, &step->concerns);
     labels_encode(buffer, &step->takes);
@@ -396,6 +415,22 @@ static void encode_file_step(struct buffer *buffer, const struct track_step *ste
     }
     if (step->stand_in.size > 0) {
         encode_slice(buffer, step->stand_in);
+    }
+    if (has_more(step)) {
+        encode_bytes(buffer, &step->routes[ROUTE_ENDS_BEFORE_7], ROUTE_ENDS - ROUTE_ENDS_BEFORE_7);
+        encode_slice(buffer, step->meeting_group);
+        encode_u32(buffer, step->delegation_most);
+    }
+}
+
+static void decode_routes(struct decoder *decoder, uint32_t step_count, enum route_end first,
+                          enum route_end until, struct track_step *step)
+{
+    for (enum route_end end = first; end < until; end++) {
+        step->routes[end] = decode_u8(decoder);
+        uint32_t target = step_route_written(step, end);
+        decoder->failed |= target >= step_count &&
+                           (target < ROUTE_AUTHOR || target > ROUTE_DEFAULT);
     }
 }
 
@@ -406,16 +441,12 @@ static void decode_file_step(struct decoder *decoder, uint32_t step_count, struc
     step->self_review = (flags & STEP_SELF_REVIEW) != 0;
     step->at_meeting = (flags & STEP_AT_MEETING) != 0;
     step->ready = (flags & STEP_READY) != 0;
+    step->is_notice = (flags & STEP_IS_NOTICE) != 0;
     step->extend_ms = decode_u64(decoder);
     step->quiet_ms = decode_u64(decoder);
     step->meeting_notice_ms = decode_u64(decoder);
     step->attempts = decode_u8(decoder);
-    for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
-        step->routes[end] = decode_u8(decoder);
-        uint32_t target = step_route_written(step, end);
-        decoder->failed |= target >= step_count &&
-                           (target < ROUTE_AUTHOR || target > ROUTE_DEFAULT);
-    }
+    decode_routes(decoder, step_count, ROUTE_DONE, ROUTE_ENDS_BEFORE_7, step);
     step->condition_count = decode_conditions(decoder, step->conditions);
     labels_decode(decoder, &step->concerns);
     labels_decode(decoder, &step->takes);
@@ -424,6 +455,11 @@ static void decode_file_step(struct decoder *decoder, uint32_t step_count, struc
     }
     if ((flags & STEP_HAS_STAND_IN) != 0) {
         step->stand_in = decode_slice(decoder);
+    }
+    if ((flags & STEP_HAS_MORE) != 0) {
+        decode_routes(decoder, step_count, ROUTE_ENDS_BEFORE_7, ROUTE_ENDS, step);
+        step->meeting_group = decode_slice(decoder);
+        step->delegation_most = decode_u32(decoder);
     }
 }
 

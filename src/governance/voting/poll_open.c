@@ -145,7 +145,7 @@ static enum conclave_code parse_delegation(struct machine_context *context,
         return CONCLAVE_OK;
     }
     TRY(policy_read_delegation(context, body->delegation, &poll->delegation_steps,
-                               &poll->delegation_quorum));
+                               &poll->delegation_quorum, NULL));
     return poll->imported ? refuse(context, REFUSAL_DELEGATION_IMPORTED) : CONCLAVE_OK;
 }
 

@@ -9,8 +9,10 @@
 #include "governance/hidden/hidden.h"
 #include "governance/meeting/attendance.h"
 #include "governance/policy/policy_store.h"
+#include "governance/poll/poll_meter.h"
 #include "governance/poll/poll_note.h"
 #include "governance/poll/poll_pool.h"
+#include "governance/state/constitution.h"
 #include "governance/state/outage.h"
 #include "governance/state/timer.h"
 #include "governance/voting/poll_draft.h"
@@ -44,6 +46,25 @@ static enum conclave_code choose_id(struct machine_context *context, struct slic
     return code;
 }
 
+/* Applies the file's key `room` to a vote at a meeting. A step or a policy with a rule of its own
+ * keeps that. A hidden vote keeps its full time, or the last ballot before an early end could be
+ * singled out. */
+static enum conclave_code draft_room(struct machine_context *context, struct poll *poll)
+{
+    struct room_rules room;
+    TRY(constitution_load_room(context->transaction, &room));
+    if (room.early_close_ms > 0 && !poll->early_close && !poll_is_hidden(poll) &&
+        poll_meter_counts_present(poll)) {
+        poll->early_close = poll->ends_with_room = true;
+        poll->min_open_ms = room.early_close_ms;
+    }
+    if (room.extend_ms > 0 && poll->extend_ms == 0) {
+        poll->presider_extends = true;
+        poll->extend_ms = room.extend_ms;
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code draft(struct machine_context *context, const struct poll_request *request,
                                 struct slice id, struct poll *poll, struct roll_draft *roll)
 {
@@ -71,6 +92,7 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     }
     poll->delegation_steps = request->delegation_steps;
     poll->delegation_quorum = request->delegation_quorum && !MUTANT(carried_never_in_track_quorum);
+    poll->delegation_most = request->delegation_most;
     poll->pool = request->pool;
     poll->recused = request->recused;
     poll->extend_ms = request->extend_ms;
@@ -90,6 +112,9 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     poll->title = poll->questions[0].title;
     TRY(poll_draft_roll(context, poll, roll));
     TRY(hidden_draft(context, poll, roll, &request->hiding));
+    if (request->sitting != NULL) {
+        TRY(draft_room(context, poll));
+    }
     return poll_check_feasibility(context, poll);
 }
 

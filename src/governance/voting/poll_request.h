@@ -26,6 +26,7 @@ struct poll_request {
     struct slice category;        /* category of the poll; ignored unless it is a valid label */
     uint32_t delegation_steps;    /* 0: delegations do not count */
     bool delegation_quorum;
+    uint32_t delegation_most;
     bool by_chair; /* requested by a chair: may use a poll slot that is reserved for chairs */
     /* Only under a constitution, where `classes` are groups (poll/roll_voting.h): */
     enum poll_pool pool;

@@ -46,10 +46,10 @@ enum conclave_code floor_find(struct workflow *workflow, uint32_t step, struct s
     }
     /* A motion is carried over with its main proposal, and then waits for its turn again. */
     if (follows_main && is_vote &&
-        (holder.floor != FLOOR_NONE ? !room.takes_items : holder.awaits_meeting != 0)) {
+        (holder.floor != FLOOR_NONE ? !room_holds_floor(&room) : holder.awaits_meeting != 0)) {
         workflow->vote.waits_turn = true;
     }
-    bool begins = room.takes_items && meeting_need_is_met(&need, &room.given) &&
+    bool begins = room_holds_floor(&room) && meeting_need_is_met(&need, &room.given) &&
                   (follows_main || !is_vote || run->floor == FLOOR_VOTING);
     *id = begins ? room.id : (struct sitting_id){.at_ms = workflow->context->head.time_ms};
     return CONCLAVE_OK;
@@ -70,7 +70,7 @@ enum conclave_code floor_is_in_room(struct workflow *workflow, bool *is_in_room)
     if (holds_floor(&holder)) {
         TRY(load_room(workflow->context, &holder.sitting, &room));
     }
-    *is_in_room = room.takes_items;
+    *is_in_room = room_holds_floor(&room);
     return CONCLAVE_OK;
 }
 
@@ -99,14 +99,15 @@ enum conclave_code floor_follow(struct workflow *workflow, uint32_t to,
     const struct meeting_need need = workflow_meeting_awaited(run, track, to);
     TRY(load_room(workflow->context, &run->sitting, &room));
     if (!starts_over && room.sitting.floor == run->number && track->steps[to].at_meeting &&
-        room.takes_items && meeting_need_is_met(&need, &room.given)) {
+        room_holds_floor(&room) && meeting_need_is_met(&need, &room.given)) {
         bool is_put = run->kind == STEP_DISCUSSION && track->steps[to].kind == STEP_VOTE &&
                       departure->end != END_LATE;
         run->floor = is_put ? FLOOR_VOTING : FLOOR_HELD;
         return CONCLAVE_OK;
     }
     run->floor = FLOOR_NONE;
-    if (!is_new && run->carried_ms == 0 && (!room.takes_items || departure->end == END_REPEATED)) {
+    if (!is_new && run->carried_ms == 0 &&
+        (!room_holds_floor(&room) || departure->end == END_REPEATED)) {
         run->carried_ms = now_ms + 1;
     }
     return meeting_queue_look_at(workflow->context, now_ms);
@@ -201,7 +202,7 @@ enum conclave_code floor_expire(struct workflow *workflow, bool *moved)
     *moved = false;
     if (workflow->run.floor != FLOOR_NONE) {
         TRY(load_room(workflow->context, &workflow->run.sitting, &room));
-        *moved = !room.takes_items;
+        *moved = !room_holds_floor(&room);
     }
     return *moved ? carry(workflow, &room) : CONCLAVE_OK;
 }
@@ -286,7 +287,10 @@ enum conclave_code floor_tend_ended(struct machine_context *context)
     do {
         TRY(room_next(context->transaction, &scan, context->head.time_ms, &room));
         timer_add_load(context, 1);
-    } while (room.takes_items);
+        if (room.overtime_end_ms != 0) {
+            TRY(meeting_queue_look_at(context, room.overtime_end_ms));
+        }
+    } while (room_holds_floor(&room));
     TRY(meeting_queue_backlog(context->transaction, &room.given, &room.backlog));
     uint32_t item = room_is_debating(&room) ? room.floor.number : room.backlog.fresh;
     return item != 0 ? move_item(context, &room, item) : finish(context, &room);

@@ -2,9 +2,9 @@
  *
  * A step with `meeting` waits in the queue until a member takes it up. The proposal then keeps the
  * floor through its debate, the motions about it, and its vote, which only a member or a motion
- * opens. When the meeting ends, the queue's timer carries over what is left, a few items in each
- * entry. At the next meeting that timer gives them the floor, in order. presiding.h says who may
- * act. */
+ * opens. When the meeting and any overtime have ended, the queue's timer carries over what is left,
+ * a few items in each entry. At the next meeting that timer gives them the floor, in order.
+ * presiding.h says who may act. */
 #ifndef GOVERNANCE_FLOOR_H
 #define GOVERNANCE_FLOOR_H
 

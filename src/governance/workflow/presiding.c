@@ -1,10 +1,12 @@
 /* See presiding.h. */
 #include "governance/workflow/presiding.h"
 
+#include "common/base/state_version.h"
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/run/attached_index.h"
+#include "governance/state/head.h"
 
 /* How long the presiding member can hold back a vote that has no debate left. */
 #define PATIENCE_MS (15u * 60u * 1000u)
@@ -29,12 +31,27 @@ static enum conclave_code load_floor(struct room *room)
     if (room->sitting.floor != 0) {
         TRY(workflow_run_load(room->transaction, room->sitting.floor, NULL, run));
     }
-    bool is_counted = run->poll.size > 0 && run->due_ms != 0 && room->now_ms > run->due_ms;
-    if (run->floor == FLOOR_NONE || is_counted || run->sitting.at_ms != room->id.at_ms ||
+    if (run->floor == FLOOR_NONE || run->sitting.at_ms != room->id.at_ms ||
         !slice_equal(sitting_meeting(&run->sitting), sitting_meeting(&room->id))) {
+        run->number = 0;
+        room->overtime_end_ms = 0;
+    }
+    if (run->poll.size > 0 && run->due_ms != 0 && room->now_ms > run->due_ms) {
         run->number = 0;
     }
     return CONCLAVE_OK;
+}
+
+static enum conclave_code load_overtime(struct room *room, const struct meeting *meeting)
+{
+    uint64_t at_ms = 0;
+    uint64_t end_ms = 0;
+    enum conclave_code code =
+        meeting_find_overtime(room->transaction, meeting, room->now_ms, &at_ms, &end_ms);
+    if (code == CONCLAVE_OK && at_ms == room->id.at_ms) {
+        room->overtime_end_ms = end_ms;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 static enum conclave_code load_put_off(struct room *room)
@@ -73,6 +90,8 @@ enum conclave_code room_load(struct kv_transaction *transaction, const struct si
     if (room->takes_items) {
         TRY(meeting_queue_backlog(transaction, &room->given, &room->backlog));
         room->due = room->backlog.carried_ms <= at_ms ? room->backlog.carried : 0;
+    } else if (room->is_presided) {
+        TRY(load_overtime(room, &meeting));
     }
     TRY(load_put_off(room));
     return load_floor(room);
@@ -236,14 +255,58 @@ uint64_t presiding_anybody_ms(const struct workflow_run *run)
     return run->kind == STEP_DISCUSSION ? run->due_ms : run->floor_ms + PATIENCE_MS;
 }
 
-enum conclave_code presiding_check_item(const struct room *room, const struct member *member,
+enum conclave_code presiding_vote_from(struct kv_transaction *transaction, uint32_t item,
+                                       uint64_t *from_ms)
+{
+    struct workflow_view view;
+    struct proposal_revision newest;
+    uint32_t version = 0;
+    bool has_open = false;
+    TRY(workflow_view_load(transaction, item, &view));
+    const struct workflow_run *run = &view.run;
+    const struct track_step *step = &view.version.track.steps[run->step];
+    uint64_t least_ms = run->least_ms;
+    TRY(head_state_version(transaction, &version));
+    TRY(proposal_revision_load(transaction, item, view.proposal.revision, &newest));
+    TRY(attached_any(transaction, item, ATTACHED_OPEN, &has_open));
+    /* The time for rewriting amendments is needless once none is left. */
+    if (version >= STATE_VERSION_7 && !has_open && step->quiet_ms == 0 &&
+        step->at_least_ms < PRESIDING_REWRITE_MS &&
+        least_ms == newest.time_ms + PRESIDING_REWRITE_MS) {
+        least_ms = newest.time_ms + step->at_least_ms;
+    }
+    *from_ms = run->since_ms + step->at_least_ms;
+    if (least_ms > *from_ms) {
+        *from_ms = least_ms;
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code presiding_check_vote(const struct room *room, const struct member *member,
                                         uint32_t item, enum refusal_reason *obstacle)
 {
     struct presiders unnamed;
     bool named;
     TRY(check_holder(room, member->number, obstacle));
     TRY(names(room, item, *member, &named));
-    *obstacle = named ? REFUSAL_PRESIDE_NAMED : *obstacle;
+    if (named) {
+        *obstacle = REFUSAL_PRESIDE_NAMED;
+    }
+    if (*obstacle != REFUSAL_PRESIDE_OTHER) {
+        return CONCLAVE_OK;
+    }
+    TRY(presiding_over(room, item, &unnamed));
+    if (unnamed.count == 0) { /* anybody present stands in */
+        *obstacle = REFUSAL_NONE;
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code presiding_check_item(const struct room *room, const struct member *member,
+                                        uint32_t item, enum refusal_reason *obstacle)
+{
+    struct presiders unnamed;
+    TRY(presiding_check_vote(room, member, item, obstacle));
     if (*obstacle != REFUSAL_PRESIDE_OTHER) {
         return CONCLAVE_OK;
     }
@@ -253,7 +316,9 @@ enum conclave_code presiding_check_item(const struct room *room, const struct me
     bool is_free = item == room->floor.number
                        ? room->now_ms >= presiding_anybody_ms(&room->floor)
                        : unnamed.count < room->presiders.count || room->by_members;
-    *obstacle = unnamed.count == 0 || is_free ? REFUSAL_NONE : *obstacle;
+    if (is_free) {
+        *obstacle = REFUSAL_NONE;
+    }
     return CONCLAVE_OK;
 }
 

@@ -9,6 +9,9 @@
 
 #define PRESIDERS_MAX 16u
 
+/* The time that members at a meeting get to fit their amendments to an amended text. */
+#define PRESIDING_REWRITE_MS (10u * 60u * 1000u)
+
 /* Members who hold `preside` and are present, by number. */
 struct presiders {
     uint32_t count;
@@ -22,9 +25,10 @@ struct room {
     struct sitting_id id;
     struct sitting sitting;
     struct meeting_need given;
-    bool is_presided; /* the file grants `preside` */
-    bool takes_items; /* it is presided and running, and its time was set before it began */
-    bool by_members;  /* a vote or a petition has called it */
+    bool is_presided;         /* the file grants `preside` */
+    bool takes_items;         /* it is presided and running, and its time was set before it began */
+    uint64_t overtime_end_ms; /* if it has ended and its last item keeps the floor; otherwise 0 */
+    bool by_members;          /* a vote or a petition has called it */
     struct workflow_run floor;      /* the item that has the floor; its number is 0 if none has */
     struct meeting_backlog backlog; /* empty unless it takes items */
     uint32_t due;                   /* the waiting item that comes next without a call, or 0 */
@@ -46,6 +50,12 @@ enum conclave_code room_find_presiders(struct room *room) MUST_USE;
 enum conclave_code room_next(struct kv_transaction *transaction, struct scan *scan, uint64_t now_ms,
                              struct room *room) MUST_USE;
 
+/* Returns whether the item on the floor can go on. */
+static inline bool room_holds_floor(const struct room *room)
+{
+    return room->takes_items || room->overtime_end_ms != 0;
+}
+
 /* Returns whether an item has the floor and no poll yet. */
 static inline bool room_is_debating(const struct room *room)
 {
@@ -62,9 +72,17 @@ enum conclave_code presiding_over(const struct room *room, uint32_t item, struct
 /* Returns from when anybody present may open the vote on the item that has the floor. */
 uint64_t presiding_anybody_ms(const struct workflow_run *run);
 
+/* Sets `from_ms` to the time from which the vote on the item that has the floor can be opened. */
+enum conclave_code presiding_vote_from(struct kv_transaction *transaction, uint32_t item,
+                                       uint64_t *from_ms) MUST_USE;
+
 /* Sets `obstacle` to why the member may not call a waiting item, or open the vote on the item that
  * has the floor, or else to REFUSAL_NONE. Checks only the member, and not the item's step. */
 enum conclave_code presiding_check_item(const struct room *room, const struct member *member,
+                                        uint32_t item, enum refusal_reason *obstacle) MUST_USE;
+
+/* Likewise for extending a vote about the item that has the floor. */
+enum conclave_code presiding_check_vote(const struct room *room, const struct member *member,
                                         uint32_t item, enum refusal_reason *obstacle) MUST_USE;
 
 /* Likewise for closing a running meeting. Sets `item` to the item that must come first, or to 0. */

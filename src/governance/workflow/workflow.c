@@ -181,13 +181,13 @@ static bool has_route(const struct workflow *workflow, enum tally_outcome outcom
 }
 
 static enum conclave_code take_route(struct machine_context *context, uint32_t proposal,
-                                     enum tally_outcome outcome)
+                                     enum route_end end)
 {
     struct workflow workflow;
     enum conclave_code code = workflow_open(&workflow, context, proposal);
     workflow.poll_closes = true;
-    code = code == CONCLAVE_OK ? workflow_leave(&workflow, (enum route_end)outcome) : code;
-    if (code == CONCLAVE_OK && outcome == TALLY_TIED) {
+    code = code == CONCLAVE_OK ? workflow_leave(&workflow, end) : code;
+    if (code == CONCLAVE_OK && end == ROUTE_TIED) {
         code = option_record_tie(&workflow);
     }
     workflow_close(&workflow);
@@ -231,7 +231,7 @@ static enum conclave_code elect_again(struct workflow *workflow)
     if (store_failed(code)) {
         return code;
     }
-    if (slate.casting == 0 && slate.decided == 0) {
+    if (slate.casting == 0 && slate.decided == 0 && slate.runoff_after == 0) {
         TRY(slate_release(workflow));
     }
     workflow->run.begun[workflow->run.step]++;
@@ -242,9 +242,24 @@ static enum conclave_code elect_again(struct workflow *workflow)
 enum workflow_verdict {
     VERDICT_BY_OUTCOME, /* the outcome gives the stage */
     VERDICT_BY_ROUTE,   /* the route that the vote step has for the outcome gives the stage */
+    VERDICT_RUNOFF,     /* likewise, with the route for `runoff` */
     VERDICT_AGAIN,      /* the vote is repeated, at a meeting if it needs one */
     VERDICT_TO_CALL     /* the amendment is not rejected: its author can ask for a further call */
 };
+
+/* Sets `is_drawn` to whether the count of the poll that is ending has drawn up a runoff. */
+static enum conclave_code find_runoff(const struct workflow *workflow, bool *is_drawn)
+{
+    struct slate slate;
+    *is_drawn = false;
+    if (workflow_target(workflow, ROUTE_RUNOFF) == ROUTE_DEFAULT) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code =
+        slate_load(workflow->context->transaction, workflow->run.number, &slate);
+    *is_drawn = code == CONCLAVE_OK && slate.runoff_after == workflow->context->poll->number;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
 
 /* Finds the verdict of context->poll, which is about the proposal and is ending. */
 static enum conclave_code find_verdict(struct machine_context *context, uint32_t proposal,
@@ -256,7 +271,13 @@ static enum conclave_code find_verdict(struct machine_context *context, uint32_t
         return CONCLAVE_OK;
     }
     enum conclave_code code = workflow_open(&workflow, context, proposal);
-    if (code == CONCLAVE_OK && earns_call(&workflow, outcome)) {
+    bool has_runoff = false;
+    if (code == CONCLAVE_OK && workflow.run.kind == STEP_VOTE) {
+        code = find_runoff(&workflow, &has_runoff);
+    }
+    if (has_runoff) {
+        *verdict = VERDICT_RUNOFF;
+    } else if (code == CONCLAVE_OK && earns_call(&workflow, outcome)) {
         *verdict = VERDICT_TO_CALL; /* a further call comes before any route */
     } else if (code == CONCLAVE_OK &&
                (stays_on_agenda(&workflow, outcome) || is_uncounted_election(&workflow, outcome))) {
@@ -270,7 +291,7 @@ static enum conclave_code find_verdict(struct machine_context *context, uint32_t
         (code == CONCLAVE_OK && workflow.run.constitution != context->head.constitution);
     workflow_close(&workflow);
     if (was_skipped) {
-        return outcome == TALLY_PASSED && *verdict != VERDICT_BY_ROUTE
+        return outcome == TALLY_PASSED && *verdict != VERDICT_BY_ROUTE && !has_runoff
                    ? CONCLAVE_OK
                    : workflow_sweep_again(context);
     }
@@ -282,7 +303,10 @@ static enum conclave_code follow_verdict(struct machine_context *context, uint32
                                          enum tally_outcome outcome, enum workflow_verdict verdict)
 {
     if (verdict == VERDICT_BY_ROUTE) {
-        return take_route(context, proposal, outcome);
+        return take_route(context, proposal, (enum route_end)outcome);
+    }
+    if (verdict == VERDICT_RUNOFF) {
+        return take_route(context, proposal, ROUTE_RUNOFF);
     }
     if (verdict == VERDICT_AGAIN) {
         return workflow_with_run(context, proposal,
@@ -337,7 +361,7 @@ enum conclave_code workflow_poll_decided(struct machine_context *context, struct
     if (code == CONCLAVE_OK) {
         code = find_verdict(context, proposal.number, outcome, &verdict);
     }
-    if (code == CONCLAVE_OK && verdict != VERDICT_BY_ROUTE) {
+    if (code == CONCLAVE_OK && verdict != VERDICT_BY_ROUTE && verdict != VERDICT_RUNOFF) {
         enum proposal_stage before = proposal.stage_before;
         code = proposal_save_stage(context, &proposal,
                                    verdict != VERDICT_BY_OUTCOME

@@ -3,6 +3,7 @@
 
 #include "common/base/mutant.h"
 #include "governance/meeting/meeting_queue.h"
+#include "governance/run/election_record.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/floor.h"
 
@@ -52,6 +53,11 @@ static enum conclave_code wait_for_meeting(struct workflow *workflow, uint64_t c
     if (run->awaits_meeting == AWAITS_MEETING) {
         TRY(meeting_queue_enter(workflow->context, run->number, &need, run->carried_ms));
     }
+    if (run->awaits_meeting == AWAITS_MEETING &&
+        workflow_target(workflow, ROUTE_NO_MEETING) != ROUTE_DEFAULT) {
+        TRY(timer_set(workflow->context, workflow->context->head.time_ms, TIMER_AWAITED,
+                      run->number));
+    }
     return meeting_queue_look_at(workflow->context, chance_ms);
 }
 
@@ -89,7 +95,55 @@ enum conclave_code workflow_meeting_unqueue(struct workflow *workflow)
     return is_queued ? meeting_queue_leave(workflow->context, workflow->run.number) : CONCLAVE_OK;
 }
 
-/* --- The timer --- */
+/* --- The route `no_meeting` --- */
+
+enum conclave_code workflow_meeting_in_time(struct meeting_running *running,
+                                            const struct meeting_need *need,
+                                            const struct stake *stake, struct sitting_id *id)
+{
+    *id = (struct sitting_id){0};
+    if (stake->vacant) {
+        return CONCLAVE_OK;
+    }
+    TRY(meeting_find_noticed(running, need, false, id));
+    if (id->at_ms > stake->until_ms) {
+        *id = (struct sitting_id){0};
+    }
+    return CONCLAVE_OK;
+}
+
+/* Takes the route, or looks again when the meeting should have ended. An item that is carried over
+ * comes here too, so a meeting that moves to an earlier day or is closed causes no wait. */
+static enum conclave_code await_in_time(struct workflow *workflow)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    if (run->state != RUN_ACTIVE || run->awaits_meeting != AWAITS_MEETING ||
+        workflow_target(workflow, ROUTE_NO_MEETING) == ROUTE_DEFAULT) {
+        return CONCLAVE_OK;
+    }
+    const struct meeting_need need = meeting_need_of(&workflow->version.track, run->step);
+    struct election election;
+    struct meeting_running running;
+    struct meeting meeting;
+    struct sitting_id id;
+    TRY(election_load(context->transaction, run->number, &election));
+    meeting_running_begin(&running, context->transaction, context->head.time_ms);
+    TRY(workflow_meeting_in_time(&running, &need, &election.stake, &id));
+    timer_add_load(context, CONVENING_LOAD + running.read / MEETINGS_A_LOAD);
+    if (id.meeting_size == 0) {
+        return workflow_leave(workflow, ROUTE_NO_MEETING);
+    }
+    TRY(meeting_load(context->transaction, sitting_meeting(&id), &meeting));
+    return timer_set(context, meeting_until(&meeting.times, id.at_ms), TIMER_AWAITED, run->number);
+}
+
+enum conclave_code track_timer_awaited(struct machine_context *context, uint32_t number)
+{
+    return workflow_with_run(context, number, await_in_time);
+}
+
+/* --- The timer of the queue --- */
 
 static enum conclave_code convene(struct workflow *workflow)
 {

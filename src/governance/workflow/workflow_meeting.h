@@ -9,6 +9,7 @@
 #include "governance/meeting/meeting_notice.h"
 #include "governance/track/track.h"
 
+struct stake;
 struct workflow;
 struct workflow_run;
 
@@ -31,5 +32,13 @@ enum conclave_code workflow_meeting_discuss(struct workflow *workflow) MUST_USE;
 
 /* Takes the step out of the queue, if it waits. The caller saves the workflow run. */
 enum conclave_code workflow_meeting_unqueue(struct workflow *workflow) MUST_USE;
+
+/* Finds the meeting for which an election waits if its step has a route for `no_meeting`. Sets no
+ * id if none begins before the last term at stake could end, or if seats are vacant and cannot
+ * wait. */
+enum conclave_code workflow_meeting_in_time(struct meeting_running *running,
+                                            const struct meeting_need *need,
+                                            const struct stake *stake, struct sitting_id *id)
+    MUST_USE;
 
 #endif

@@ -8,11 +8,9 @@
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/attached/slate_vote.h"
 #include "governance/workflow/placement.h"
+#include "governance/workflow/presiding.h"
 #include "governance/workflow/workflow.h"
 #include "governance/workflow/workflow_step.h"
-
-/* The time that members at a meeting get to fit their amendments to an amended text. */
-#define REWRITE_MS (10u * 60u * 1000u)
 
 /* Counts a workflow run towards the quota (share) of its author. It stays there after a transfer,
  * because the new author has not consented. */
@@ -227,25 +225,31 @@ static enum conclave_code revised_4(struct workflow *workflow)
     return CONCLAVE_OK;
 }
 
-/* Returns whether a revision must pass this step again, even if the proposal has finished it. */
-static bool is_repeated(const struct workflow *workflow, uint32_t step)
+/* Returns whether a revision must pass this step again, even if the proposal has finished it.
+ * `is_amended` says that an attached amendment has made the revision, and not the author. */
+static bool is_repeated(const struct workflow *workflow, uint32_t step, bool is_amended)
 {
+    if (is_amended && workflow->version.track.steps[step].is_notice) {
+        return false;
+    }
     enum step_kind kind = workflow->version.track.steps[step].kind;
     return kind != STEP_WORK && !workflow_is_kept(workflow, step) &&
            (kind != STEP_VOTE || workflow->run.constitution != 0);
 }
 
 /* Finds the first step that a revision must pass again. Returns false if there is none. */
-static bool find_first_to_repeat(const struct workflow *workflow, uint32_t *first)
+static bool find_first_to_repeat(const struct workflow *workflow, bool is_amended, uint32_t *first)
 {
     const struct workflow_run *run = &workflow->run;
     *first = 0;
-    for (uint32_t hops = 0; hops < LIMIT_STEPS && *first != run->step &&
-                            (run->done & 1u << *first) != 0 && !is_repeated(workflow, *first);
+    for (uint32_t hops = 0;
+         hops < LIMIT_STEPS && *first != run->step && (run->done & 1u << *first) != 0 &&
+         !is_repeated(workflow, *first, is_amended);
          hops++) {
         *first = workflow_onward(workflow, *first);
     }
-    return *first != run->step || is_repeated(workflow, *first) || run->state == RUN_RETURNED;
+    return *first != run->step || is_repeated(workflow, *first, false) ||
+           run->state == RUN_RETURNED;
 }
 
 /* Takes a revised proposal back, so that the text of its vote has been reviewed and discussed. */
@@ -257,7 +261,7 @@ static enum conclave_code revised(struct workflow *workflow)
         return revised_4(workflow);
     }
     keep_reviews(workflow);
-    if (!find_first_to_repeat(workflow, &first) ||
+    if (!find_first_to_repeat(workflow, false, &first) ||
         (first == run->step &&
          (review_goes_on(workflow) || workflow_discussion_has_quiet(workflow)))) {
         run->begun[run->step] = 1;
@@ -290,18 +294,18 @@ static enum conclave_code amended(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
     uint32_t first;
-    if (!find_first_to_repeat(workflow, &first) || first != run->step ||
+    if (!find_first_to_repeat(workflow, true, &first) || first != run->step ||
         MUTANT(amendment_restarts_debate)) {
         return revised(workflow);
     }
     const struct track_step *step = &workflow->version.track.steps[run->step];
     uint64_t for_ms = step->quiet_ms > 0 ? step->quiet_ms : step->at_least_ms;
     bool needs_longer = false;
-    if (run->floor != FLOOR_NONE && for_ms < REWRITE_MS) {
+    if (run->floor != FLOOR_NONE && for_ms < PRESIDING_REWRITE_MS) {
         TRY(has_queued_amendment(workflow, &needs_longer));
     }
     run->begun[run->step] = 1;
-    return workflow_discussion_keep_open(workflow, needs_longer ? REWRITE_MS : for_ms);
+    return workflow_discussion_keep_open(workflow, needs_longer ? PRESIDING_REWRITE_MS : for_ms);
 }
 
 enum conclave_code workflow_revised(struct machine_context *context, uint32_t proposal)

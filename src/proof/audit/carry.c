@@ -235,5 +235,11 @@ void audit_delegations_resolve(const struct audit_delegations *delegations,
         if (voter->elector && voter->answers == NULL) {
             follow(delegations, closing, roll, voter);
         }
+        if (voter->delegate != NULL && closing->most > 0 &&
+            ++audit_roll_at(roll, (size_t)(voter->delegate - roll->voters))->carries >
+                closing->most) {
+            voter->delegate = NULL;
+            voter->lost = AUDIT_LOST_TOO_MANY;
+        }
     }
 }

@@ -51,6 +51,7 @@ void audit_delegations_revoke(struct audit_delegations *delegations, uint32_t me
 struct audit_closing {
     const char *poll, *category; /* the poll's id, and its category or "" */
     uint64_t steps;              /* longest chain of delegates that counts */
+    uint64_t most;               /* the most votes that a delegate carries; 0: no limit */
     uint64_t time_ms;            /* when the poll closed, or its deadline if that is earlier */
     uint32_t revocations;        /* audit_people.revocations at the close */
 };

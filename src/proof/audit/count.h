@@ -41,16 +41,18 @@ enum audit_lost {
     AUDIT_LOST_CYCLE,
     AUDIT_LOST_TOO_FAR,
     AUDIT_LOST_REVOKED,
+    AUDIT_LOST_TOO_MANY,
     AUDIT_LOST_REASONS
 };
 
 /* An entry of a poll's roll. */
 struct audit_voter {
-    uint32_t member; /* member number */
-    bool elector;    /* may vote; false: may only review, as an expert */
-    uint8_t lost;    /* enum audit_lost; set when the poll closes */
-    bool approved;   /* as an expert, in the review before the vote of a track */
-    bool is_author;  /* of the proposal of such a vote */
+    uint32_t member;  /* member number */
+    bool elector;     /* may vote; false: may only review, as an expert */
+    uint8_t lost;     /* enum audit_lost; set when the poll closes */
+    bool approved;    /* as an expert, in the review before the vote of a track */
+    bool is_author;   /* of the proposal of such a vote */
+    uint32_t carries; /* the votes of others that count with this voter's ballot */
     uint64_t weight;
     uint64_t vetoer; /* bit q: in the veto class of question q */
     uint64_t expert; /* bit q: expert in the domain of question q */

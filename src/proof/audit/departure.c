@@ -11,13 +11,14 @@ static msgpack_object text_of(const char *text)
 }
 
 /* Records the end of a membership as the member.update or member.revoke that it amounts to. */
-static enum conclave_code end_membership(struct audit *audit, struct audit_person *person)
+static enum conclave_code end_membership(struct audit *audit, struct audit_person *person,
+                                         bool is_revoked)
 {
     msgpack_object_kv fields[] = {{text_of("id"), text_of(person->id)},
                                   {text_of("status"), text_of("retired")}};
     const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, fields}};
     const struct envelope envelope = {
-        .kind = slice_of_text(person->active ? "member.update" : "member.revoke"), .body = &body};
+        .kind = slice_of_text(is_revoked ? "member.revoke" : "member.update"), .body = &body};
     struct audit_case change = {.audit = audit, .envelope = &envelope, .author = person};
     audit_people_set_out(&audit->people, person, true);
     return audit->constitution.file != NULL ? audit_holders_apply(&change)
@@ -86,6 +87,39 @@ static const char *object_to_leave(const struct audit *audit, const struct audit
     return "nobody else could run the group";
 }
 
+static bool leaver_reads(const struct audit *audit, const struct audit_person *person)
+{
+    const struct audit_file *file = audit->constitution.file;
+    const msgpack_object *reads = file == NULL ? NULL : value_get(file->map, "leavers_read");
+    return person->active && (reads == NULL || value_true(reads));
+}
+
+static bool is_under_way(const struct audit_departure *departure, uint64_t now_ms)
+{
+    return departure->second != NULL || (departure->first != NULL && now_ms <= departure->until_ms);
+}
+
+static void object(struct audit_departure *departure, uint64_t now_ms)
+{
+    *departure = (struct audit_departure){.barred_until_ms = now_ms + 365 * DAY_MS};
+}
+
+enum conclave_code audit_departure_note_act(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const struct slice kind = command->envelope->kind;
+    bool objects = slice_is_text(kind, "ballot.cast") || slice_is_text(kind, "proposal.submit") ||
+                   slice_is_text(kind, "comment.add");
+    if (!objects || audit->links.rules < AUDIT_RULES_FAILURES || !command->author->active ||
+        !is_under_way(&command->author->departure, audit->times.now_ms)) {
+        return CONCLAVE_OK;
+    }
+    object(&command->author->departure, audit->times.now_ms);
+    const struct audit_notice notice = {
+        .kind = "act", .by = command->author->id, .command = slice_of_text("departure.object")};
+    return audit_expect_notice(audit, notice);
+}
+
 /* Applies departure.record or departure.object. Returns the rule that it breaks, or NULL. */
 static const char *apply(const struct audit_case *command, struct audit_person *person)
 {
@@ -93,9 +127,9 @@ static const char *apply(const struct audit_case *command, struct audit_person *
     const uint64_t now_ms = audit->times.now_ms;
     struct audit_departure *departure = &person->departure;
     const bool waits = departure->second != NULL;
-    const bool is_begun = waits || (departure->first != NULL && now_ms <= departure->until_ms);
+    const bool is_begun = is_under_way(departure, now_ms);
     if (slice_is_text(command->envelope->kind, "departure.object")) {
-        *departure = (struct audit_departure){.barred_until_ms = now_ms + 365 * DAY_MS};
+        object(departure, now_ms);
         return is_begun ? NULL : "no departure was under way";
     }
     if (!is_officer(audit, command->author) || person == command->author) {
@@ -134,7 +168,9 @@ enum conclave_code audit_departure_apply(struct audit_case *command)
     if (objection != NULL) {
         return audit_action_wrong(&action, "%s", objection);
     }
-    TRY(leaves ? end_membership(audit, command->author) : CONCLAVE_OK);
+    if (leaves) {
+        TRY(end_membership(audit, command->author, !leaver_reads(audit, command->author)));
+    }
     const struct audit_notice notice = {
         .kind = "act", .by = command->author->id, .command = action.kind};
     return is_noticed ? audit_expect_notice(audit, notice) : CONCLAVE_OK;
@@ -161,7 +197,9 @@ static bool is_due(const struct audit *audit, const struct audit_departure *depa
 enum conclave_code audit_departure_follow(struct audit *audit, const struct audit_event *event)
 {
     struct audit_person *person = audit_people_find(&audit->people, slice_of_text(event->member));
-    if (person == NULL || !is_due(audit, &person->departure, event->word)) {
+    if (person == NULL || !is_due(audit, &person->departure, event->word) ||
+        (strcmp(event->word, "departed") == 0 && audit->links.rules >= AUDIT_RULES_FAILURES &&
+         audit_is_candidate(audit, person))) {
         return audit_break(
             audit, AUDIT_INVARIANT_CAUSE,
             "the departure of \"%s\" is `%s`, which its officers and its wait rule out",
@@ -172,5 +210,6 @@ enum conclave_code audit_departure_follow(struct audit *audit, const struct audi
         return CONCLAVE_OK;
     }
     person->departure.first = person->departure.second = NULL;
-    return strcmp(event->word, "departed") == 0 ? end_membership(audit, person) : CONCLAVE_OK;
+    return strcmp(event->word, "departed") == 0 ? end_membership(audit, person, !person->active)
+                                                : CONCLAVE_OK;
 }

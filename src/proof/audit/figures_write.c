@@ -300,8 +300,8 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
                              const struct audit_poll *poll, const struct audit_roll *roll,
                              struct carrier *carriers)
 {
-    static const char *const reasons[] = {"",       "no_ballot", "not_on_roll",
-                                          "circle", "too_far",   "revoked"};
+    static const char *const reasons[] = {"",        "no_ballot", "not_on_roll", "circle",
+                                          "too_far", "revoked",   "too_many"};
     uint64_t carried[2] = {0};
     uint64_t lost[AUDIT_LOST_REASONS] = {0};
     for (size_t i = 0; i < roll->count; i++) {
@@ -320,10 +320,14 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
     write_number(buffer, "steps", poll->delegation_steps);
     codec_write_text(buffer, "quorum");
     codec_write_bool(buffer, roll->carried_in_quorum);
+    if (poll->delegation_most > 0) {
+        write_number(buffer, "most", poll->delegation_most);
+    }
     write_pair(buffer, "carried", carried);
     codec_write_text(buffer, "lost");
-    codec_write_map(buffer, AUDIT_LOST_REASONS - 1);
-    for (uint32_t i = 1; i < AUDIT_LOST_REASONS; i++) {
+    const uint32_t possible = poll->delegation_most > 0 ? AUDIT_LOST_REASONS : AUDIT_LOST_TOO_MANY;
+    codec_write_map(buffer, possible - 1);
+    for (uint32_t i = 1; i < possible; i++) {
         write_number(buffer, reasons[i], lost[i]);
     }
     count = count < CARRIERS_MAX ? count : CARRIERS_MAX;

@@ -50,6 +50,25 @@ bool audit_measures_name_voters(const struct audit_rule *rule)
     return names;
 }
 
+static bool counts_present(const msgpack_object *conditions)
+{
+    struct audit_condition condition;
+    bool counts = false;
+    for (uint32_t i = 0; parse(value_item(conditions, i), &condition); i++) {
+        counts = counts || audit_condition_has(&condition, "present");
+    }
+    return counts;
+}
+
+bool audit_measures_count_present(const struct audit_question *question)
+{
+    bool counts = counts_present(question->rule.conditions);
+    for (uint32_t i = 0; i < question->contest.options; i++) {
+        counts = counts || counts_present(question->options[i].conditions);
+    }
+    return counts;
+}
+
 /* --- Opening --- */
 
 static unsigned find_circle(const struct audit_circles *circles, struct slice name)

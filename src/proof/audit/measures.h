@@ -40,6 +40,9 @@ uint64_t audit_circles_of(const struct audit_poll *poll, const struct audit_elec
 /* Returns whether a policy or an option of the poll has conditions. */
 bool audit_measures_needed(const struct audit_poll *poll);
 
+/* Returns whether a condition of a question or of its options counts `present`. */
+bool audit_measures_count_present(const struct audit_question *question);
+
 /* Adds attendance and affiliations to sheet->standings, and sorts the standings by affiliation. */
 void audit_measures_prepare(struct audit_sheet *sheet, const struct audit_polls *polls,
                             const struct audit_poll *poll);

@@ -1,6 +1,7 @@
 /* The auditor's polls: opening, ballots and closing. */
 #include "proof/audit/poll.h"
 
+#include "proof/audit/attendance.h"
 #include "proof/audit/figures.h"
 #include "proof/audit/hidden/hidden.h"
 #include "proof/audit/links.h"
@@ -347,6 +348,7 @@ struct audit_closing audit_polls_closing(const struct audit_polls *polls,
     return (struct audit_closing){.poll = poll->id,
                                   .category = poll->category,
                                   .steps = poll->delegation_steps,
+                                  .most = poll->delegation_most,
                                   .time_ms = time_ms > poll->closes_ms ? poll->closes_ms : time_ms,
                                   .revocations = polls->people->revocations};
 }
@@ -426,6 +428,31 @@ enum conclave_code audit_polls_cancel(struct audit_polls *polls, struct audit_po
     return audit_polls_decide(polls, poll, moment, AUDIT_POLL_CANCELLED);
 }
 
+/* Finds out whether all voters who attend have voted, and the poll has its quorum. */
+static enum conclave_code find_room_voted(const struct audit_polls *polls,
+                                          const struct audit_poll *poll, bool *has_voted)
+{
+    struct audit_sheet sheet = {0};
+    struct audit_result result = {.leader_count = 0};
+    enum conclave_code code = audit_sheet_load(&sheet, polls, poll, 0);
+    bool has_ballot = false;
+    *has_voted = code == CONCLAVE_OK;
+    for (size_t i = 0; *has_voted && i < sheet.roll.count; i++) {
+        const struct audit_voter *voter = audit_roll_at(&sheet.roll, i);
+        if (voter->elector && voter->answers != NULL) {
+            has_ballot = true;
+        } else if (voter->elector && audit_poll_attends(poll, voter->member)) {
+            *has_voted = false;
+        }
+    }
+    if (*has_voted) {
+        audit_sheet_count(&sheet, poll, 0, &result);
+        *has_voted = has_ballot && strcmp(result.figures.outcome, "no_quorum") != 0;
+    }
+    audit_sheet_close(&sheet);
+    return code;
+}
+
 /* Finds out whether the outcome is settled. If log time was set back, the poll is not due until log
  * time has reached the time of its last ballot again. */
 static enum conclave_code find_settled(const struct audit_polls *polls,
@@ -438,6 +465,10 @@ static enum conclave_code find_settled(const struct audit_polls *polls,
     bool has_both_ways = false;
     bool must_wait = poll->was_restored;
     *settled = time_ms >= poll->cast_ms;
+    if (poll->ends_with_room) {
+        *settled = *settled && has_waited;
+        return *settled ? find_room_voted(polls, poll, settled) : CONCLAVE_OK;
+    }
     for (unsigned q = 0; *settled && q < poll->question_count; q++) {
         const struct audit_rule *rule = &poll->questions[q].rule;
         *settled = rule->early && (rule->final || rule->close_when != NULL);

@@ -83,6 +83,7 @@ struct audit_poll {
     char category[LIMIT_LABEL_BYTES + 1];
     uint64_t delegation_steps; /* 0: delegations do not count */
     bool carried_in_quorum;    /* votes carried by delegates count for the quorum */
+    uint64_t delegation_most;  /* the most votes that a delegate carries; 0: no limit */
     uint32_t roll;             /* number of its roll (roll.h) */
     size_t voter_count;        /* number of members on the roll */
     uint64_t cast_count;       /* number of ballots, including those that a revote replaced */
@@ -112,6 +113,8 @@ struct audit_poll {
     const struct audit_sitting *sitting;
     uint64_t sitting_changes; /* the arrivals and departures that count in it */
     struct audit_poll *next_of_sitting;
+    bool ends_with_room;   /* from `held_ms` on it closes if all who attend have voted */
+    bool presider_extends; /* `extend_ms` is for the presiding member */
 };
 
 /* Returns how many times a further call halves the absent members in its quorum (count.h). */

@@ -85,7 +85,8 @@ static enum conclave_code extend(const struct audit_action *action, struct audit
     bool binds = poll->proposal != NULL;
     uint64_t latest_ms = binds ? poll->closes_ms + poll->extend_ms
                                : poll->opened_ms + LIMIT_POLL_DURATION_MS;
-    if (binds && !audit_action_by_manager(action, poll->proposal)) {
+    /* audit_floor_check_extension checks a presiding member. */
+    if (binds && !poll->presider_extends && !audit_action_by_manager(action, poll->proposal)) {
         return audit_action_wrong(action, "the author did not manage the proposal");
     }
     if (poll->extensions >= (binds ? 1 : LIMIT_EXTENSIONS)) {
@@ -97,7 +98,9 @@ static enum conclave_code extend(const struct audit_action *action, struct audit
     poll->closes_ms = closes_ms;
     poll->extensions++;
     poll->cast_ms = action->time_ms; /* a settled poll is due again from now on */
-    action->rights->managed = poll->proposal;
+    if (!poll->presider_extends) {
+        action->rights->managed = poll->proposal;
+    }
     return CONCLAVE_OK;
 }
 

@@ -43,6 +43,9 @@ struct audit_ranking audit_rank(const struct audit_contest *contest,
         uint32_t before = 0;
         for (uint32_t other = 0; other < contest->options; other++) {
             before += other != option && comes_first(result, other, option);
+            if (result->votes[other] > result->votes[option]) {
+                ranking.behind[option]++;
+            }
         }
         ranking.order[before] = (uint8_t)option;
     }

@@ -33,4 +33,8 @@ enum conclave_code audit_departure_apply(struct audit_case *command) MUST_USE;
 enum conclave_code audit_departure_follow(struct audit *audit, const struct audit_event *event)
     MUST_USE;
 
+/* Records that an accepted command under a constitution objects to its author's departure, if it
+ * does. */
+enum conclave_code audit_departure_note_act(struct audit_case *command) MUST_USE;
+
 #endif

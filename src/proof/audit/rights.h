@@ -148,6 +148,7 @@ struct audit_debate {
     const struct audit_authorship *spared; /* the one under vote at the deadline, or NULL */
     const struct audit_authorship *last_voted;
     const struct audit_poll *last_poll;
+    uint64_t amended_ms; /* when an amendment last changed the text without ending the step */
 };
 
 /* A proposal, with its author, its reviews and its workflow run. */

@@ -1,4 +1,5 @@
 /* Checks commands about meetings. meeting_series.h calculates their times. */
+#include "proof/audit/constitution/constitution.h"
 #include "proof/audit/constitution/convening.h"
 #include "proof/audit/constitution/floor.h"
 #include "proof/audit/rights.h"
@@ -229,6 +230,10 @@ static enum conclave_code call(const struct audit_action *action, struct slice i
     }
     audit_convening_change(action, was, &draft);
     TRY(code);
+    const char *objection = audit_convening_object_to_call(action, &draft);
+    if (objection != NULL) {
+        return audit_action_wrong(action, "%s", objection);
+    }
     if (was == NULL) {
         return add(action->rights, &draft);
     }
@@ -391,8 +396,12 @@ static bool is_left_to_officers(const struct audit_action *action,
                makes_up(action, meeting);
     }
     uint32_t fields = value_get(action->body, "agenda") != NULL;
-    fields += value_get(action->body, "place") != NULL && meeting->origin == AUDIT_BY_FILE &&
-              action->rights->links->rules >= AUDIT_RULES_LIFE;
+    bool may_place = meeting->origin == AUDIT_BY_FILE &&
+                     action->rights->links->rules >= AUDIT_RULES_LIFE;
+    if (meeting->origin == AUDIT_BY_EFFECT) {
+        may_place = audit_file_room_ms(action->rights->constitution->file, "special_meeting") > 0;
+    }
+    fields += value_get(action->body, "place") != NULL && may_place;
     return audit_action_is(action, "meeting.update") && value_pairs(action->body) == 1 + fields;
 }
 
@@ -437,7 +446,11 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
         return write_minutes(action, meeting);
     }
     bool cancels = audit_action_is(action, "meeting.cancel");
-    if (meeting->cancelled || is_over(action, &meeting->series)) {
+    bool is_of_room = audit_action_is(action, "meeting.attend") ||
+                      audit_floor_is_command(action->kind);
+    bool goes_on = is_of_room && audit_convening_overtime(action->rights, meeting,
+                                                          time_of(action->time_ms)) != NULL;
+    if (meeting->cancelled || (is_over(action, &meeting->series) && !goes_on)) {
         return cancels && action->origin == AUDIT_BY_EFFECT
                    ? CONCLAVE_OK
                    : audit_action_wrong(action, "the meeting was over or cancelled");

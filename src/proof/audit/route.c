@@ -21,6 +21,8 @@ static const struct {
     {"not_opened", ""},
     {"tied", ""},
     {"unopposed", ""},
+    {"runoff", ""},
+    {"no_meeting", ""},
     {"late", ""},
 };
 #define ENDS (sizeof ends / sizeof ends[0])

@@ -232,16 +232,30 @@ static bool is_repeated(const struct audit_workflow_run *run, const struct audit
            (kind == AUDIT_STEP_REVIEW && !is_kept(run, track, place));
 }
 
-uint32_t audit_run_first_to_repeat(const struct audit_workflow_run *run,
-                                   const struct audit_track_steps *track)
+static uint32_t find_repeated(const struct audit_workflow_run *run,
+                              const struct audit_track_steps *track, bool skips_notice)
 {
     uint32_t place = 0;
-    for (uint32_t hops = 0; hops < LIMIT_STEPS && place < track->count && place != run->place &&
-                            (run->done >> place & 1) != 0 && !is_repeated(run, track, place);
+    for (uint32_t hops = 0;
+         hops < LIMIT_STEPS && place < track->count && place != run->place &&
+         (run->done >> place & 1) != 0 &&
+         (!is_repeated(run, track, place) || (skips_notice && track->all[place].is_notice));
          hops++) {
         place = audit_route_onward(track, place);
     }
     return place;
+}
+
+uint32_t audit_run_first_to_repeat(const struct audit_workflow_run *run,
+                                   const struct audit_track_steps *track)
+{
+    return find_repeated(run, track, false);
+}
+
+bool audit_run_stays_if_amended(const struct audit_workflow_run *run,
+                                const struct audit_track_steps *track)
+{
+    return find_repeated(run, track, true) == run->place;
 }
 
 uint32_t audit_run_skip_kept(const struct audit_workflow_run *run,

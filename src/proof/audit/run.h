@@ -44,6 +44,10 @@ enum conclave_code audit_run_revise(struct audit *audit, struct audit_authorship
 uint32_t audit_run_first_to_repeat(const struct audit_workflow_run *run,
                                    const struct audit_track_steps *track);
 
+/* Returns true if the proposal stays in its step after an attached amendment has passed. */
+bool audit_run_stays_if_amended(const struct audit_workflow_run *run,
+                                const struct audit_track_steps *track);
+
 /* Follows the routes from `place` past all finished reviews with `keep_reviews`. Returns the target
  * at which the proposal goes on. */
 uint32_t audit_run_skip_kept(const struct audit_workflow_run *run,

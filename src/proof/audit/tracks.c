@@ -178,6 +178,11 @@ static void read_times(const msgpack_object *item, struct audit_step *step)
                  : value_is(late, "return") ? AUDIT_LATE_RETURNS
                  : value_is(late, "reject") ? AUDIT_LATE_REJECTS
                                             : AUDIT_LATE_STAYS;
+    step->is_notice = value_get(item, "notice") != NULL;
+    if (step->is_notice) {
+        step->at_least_ms = step->within_ms = value_u64(value_get(item, "notice"), 0);
+        step->late = AUDIT_LATE_GOES_ON;
+    }
 }
 
 enum conclave_code audit_steps_read(const msgpack_object *items, struct audit_track_steps *steps)
@@ -289,6 +294,7 @@ bool audit_same_delegation(const msgpack_object *step, const msgpack_object *pol
 {
     uint64_t steps = step == NULL ? 0 : value_u64(value_get(step, "steps"), 1);
     return steps == value_u64(value_get(poll, "steps"), 0) &&
+           value_u64(value_get(step, "most"), 0) == value_u64(value_get(poll, "most"), 0) &&
            value_true(value_get(step, "quorum")) == value_true(value_get(poll, "quorum"));
 }
 

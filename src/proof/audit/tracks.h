@@ -51,7 +51,8 @@ struct audit_step {
     uint64_t approvals;             /* approvals that a review step needs */
     uint64_t objections;            /* objections that a review step allows */
     bool keeps_reviews;
-    bool ready; /* a discussion or work has this key */
+    bool ready;     /* a discussion or work has this key */
+    bool is_notice; /* a discussion has the key `notice` */
     bool self_review;
     bool sponsors;             /* the review ignores objections */
     const msgpack_object *map; /* the step in a file (constitution/file.h); otherwise NULL */

@@ -130,7 +130,8 @@ const struct shape shapes_of_members[] = {
         F("time", TIME, "")),
     SHAPE("delegation_rule", "Makes a poll count delegations. It can be empty.",
         DEFAULTED("steps", NUMBER, "1 (default) to 5"),
-        DEFAULTED("quorum", FLAG, "Default false")),
+        DEFAULTED("quorum", FLAG, "Default false"),
+        MAY("most", NUMBER, "Only in a constitution: the most votes that a delegate carries")),
 
     END_OF_SHAPES
 };

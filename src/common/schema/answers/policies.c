@@ -7,7 +7,8 @@
                            "Default `remind`; `reject` only in a constitution")
 #define ROUTES   MAY("routes", BY_KEY(ID), "Only in a constitution: the target for each end"), \
                  MAY("attempts", NUMBER, "Likewise: how often the step can begin; default 3")
-#define MEETING  MAY("meeting", OBJECT(F("notice", NUMBER, ""), MAY("name", ID, "")), \
+#define MEETING  MAY("meeting", OBJECT(F("notice", NUMBER, ""), MAY("name", ID, ""), \
+                                       MAY("group", TEXT, "")), \
                      "It begins only in a meeting")
 
 const struct shape shapes_of_policies[] = {
@@ -130,6 +131,7 @@ const struct shape shapes_of_policies[] = {
         ROUTES,
         MAY("concerns", LIST(TEXT), "Likewise: the groups whose concerns count"),
         MAY("ready", FLAG, "Likewise: it ends early when all voters are ready"),
+        MAY("notice", NUMBER, "Likewise: it only gives this notice of the proposal"),
         MAY("quiet", NUMBER, "Likewise: how long it stays open after a change"),
         MAY("takes", LIST(ID), "Likewise: the tracks whose proposals can be attached"),
         MEETING),

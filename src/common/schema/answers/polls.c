@@ -45,6 +45,9 @@ const struct shape shapes_of_polls[] = {
         F("delegation", NULLABLE(NAMED("delegations")), "Nil if delegations do not count"),
         MAY("recused", ID, "Left off the roll, because the proposal is about this member"),
         MAY("casting", FLAG, "While it is open: it has only the options of an earlier tie"),
+        MAY("runoff", FLAG, "While it is open: it has only the best candidates of an earlier vote"),
+        MAY("room_closes_from", TIME, "From then on it closes once all present have voted"),
+        MAY("presider_extends", FLAG, "The presiding member can extend it, and no manager"),
         MAY("description", TEXT, "Markdown"),
         MAY("extend_until", TIME, "The latest deadline that a manager can give a binding vote"),
         MAY("extensions", LIST(NAMED("extension")), "The oldest first"),
@@ -107,13 +110,15 @@ const struct shape shapes_of_polls[] = {
     SHAPE("delegations", "The figures are 0 while the poll is open.",
         F("steps", NUMBER, ""),
         F("quorum", FLAG, ""),
+        MAY("most", NUMBER, "The most votes that one delegate carries"),
         F("carried", NAMED("votes"), ""),
         F("lost", OBJECT(
             F("no_ballot", NUMBER, ""),
             F("not_on_roll", NUMBER, ""),
             F("circle", NUMBER, ""),
             F("too_far", NUMBER, ""),
-            F("revoked", NUMBER, "")), "Voters, by reason"),
+            F("revoked", NUMBER, ""),
+            MAY("too_many", NUMBER, "Only with `most`")), "Voters, by reason"),
         F("carriers", LIST(OBJECT(F("member", ID, ""), F("heads", NUMBER, ""),
                                   F("weight", NUMBER, ""))), "At most 100")),
 
@@ -131,7 +136,8 @@ const struct shape shapes_of_polls[] = {
                                     "to the voter, and have not voted"),
         MAY("represents_more", FLAG, "There may be others"),
         F("carried_by", NULLABLE(ID), ""),
-        F("not_carried", NULLABLE(WORD("no_ballot, not_on_roll, circle, too_far or revoked")), "")),
+        F("not_carried", NULLABLE(WORD("no_ballot, not_on_roll, circle, too_far, revoked or "
+                                       "too_many")), "")),
     ANSWER("poll.waiting", PAGE(NAMED("waiting_poll"))),
     SHAPE("waiting_poll", "", ITEM_OF("poll.waiting")),
 

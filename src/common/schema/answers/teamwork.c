@@ -161,6 +161,7 @@ const struct shape shapes_of_teamwork[] = {
         MAY("presiding", LIST(ID), "The holders of `preside` who are present, at most 16. Only if "
             "the file grants that power, and until the occurrence is over"),
         MAY("floor", NAMED("floor"), "The item before the meeting"),
+        MAY("overtime_until", TIME, "If `until` has passed: how long its last item can go on"),
         MAY("may_close", FLAG, "`member` may close or adjourn the meeting now"),
         MAY("resume_notice_ms", NUMBER, "The notice that a continuation needs"),
         MAY("presided_by", LIST(ID), "Up to 100 who have called an item or a vote, or closed"),
@@ -190,7 +191,8 @@ const struct shape shapes_of_teamwork[] = {
         F("vote_from", TIME, "From when its vote can be opened"),
         F("anybody_from", TIME, "From when anybody present may open it"),
         F("presiding", LIST(ID), "Those of `presiding` whom it does not name"),
-        MAY("may_open_vote", FLAG, "`member` presides over it. `state` and `vote_from` say when")),
+        MAY("may_open_vote", FLAG, "`member` presides over it. `state` and `vote_from` say when"),
+        MAY("presides", FLAG, "`member` may extend its votes, if the file allows that")),
     SHAPE("awaited_meeting", "The meeting for which a step waits.",
         F("group", NULLABLE(TEXT), "The group that must meet; nil: all members"),
         F("notice_ms", NUMBER, "How long before the meeting its time must have been set"),

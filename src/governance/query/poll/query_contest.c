@@ -350,11 +350,14 @@ enum conclave_code query_write_delegation(const struct query *query, struct buff
     struct codec_map map = codec_map_begin(buffer);
     pair_u64(buffer, "steps", poll->delegation_steps);
     pair_bool(buffer, "quorum", poll->delegation_quorum);
+    if (poll->delegation_most > 0) {
+        pair_u64(buffer, "most", poll->delegation_most);
+    }
     pair_two(buffer, "carried", closed ? poll->carried.heads : 0,
              closed ? poll->carried.weight : 0);
     codec_write_text(buffer, "lost");
-    codec_write_map(buffer, CARRY_RESULTS - CARRY_NO_BALLOT);
-    for (uint32_t i = CARRY_NO_BALLOT; i < CARRY_RESULTS; i++) {
+    codec_write_map(buffer, poll_carry_results(poll) - CARRY_NO_BALLOT);
+    for (uint32_t i = CARRY_NO_BALLOT; i < poll_carry_results(poll); i++) {
         pair_u64(buffer, carry_result_name((enum carry_result)i),
                  closed ? poll->carried.lost[i] : 0);
     }

@@ -35,6 +35,12 @@ enum conclave_code poll_notes_write(const struct query *query, const struct poll
     if (poll->extend_ms > 0 && poll->extensions == 0) {
         pair_u64(buffer, "extend_until", poll_latest_deadline(poll));
     }
+    if (poll->ends_with_room) {
+        pair_u64(buffer, "room_closes_from", poll->opened_at_ms + poll->min_open_ms);
+    }
+    if (poll->presider_extends) {
+        pair_bool(buffer, "presider_extends", true);
+    }
     if (poll->extensions > 0) {
         codec_write_text(buffer, "extensions");
         codec_write_array(buffer, poll->extensions);

@@ -139,30 +139,31 @@ enum conclave_code query_write_recused(const struct query *query, struct buffer 
     return CONCLAVE_OK;
 }
 
-/* Sets `is_casting` if the poll is an open casting vote among the options of an earlier tie. */
-static enum conclave_code find_casting(struct kv_transaction *transaction, const struct poll *poll,
-                                       bool *is_casting)
+/* Loads the slate if the poll is an open vote on one, and otherwise empties `slate`. */
+static enum conclave_code find_slate(struct kv_transaction *transaction, const struct poll *poll,
+                                     struct slate *slate)
 {
     struct proposal proposal;
-    struct slate slate;
-    *is_casting = false;
+    *slate = (struct slate){0};
     if (poll->state != POLL_STATE_OPEN || !poll_has_slate(&poll->questions[0])) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = proposal_load(transaction, poll->questions[0].proposal, &proposal);
-    code = code == CONCLAVE_OK ? slate_load(transaction, proposal.number, &slate) : code;
-    *is_casting = code == CONCLAVE_OK && slate.casting != 0;
+    code = code == CONCLAVE_OK ? slate_load(transaction, proposal.number, slate) : code;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 static enum conclave_code write_poll(const struct query *query, const struct poll *poll)
 {
-    bool is_casting = false;
-    TRY(find_casting(query->transaction, poll, &is_casting));
+    struct slate slate;
+    TRY(find_slate(query->transaction, poll, &slate));
     query_begin_shape(query);
     TRY(write_pairs(query, query->answer, poll));
-    if (is_casting) {
+    if (slate.casting != 0) {
         pair_bool(query->answer, "casting", true);
+    }
+    if (slate.runoff_after != 0) {
+        pair_bool(query->answer, "runoff", true);
     }
     TRY(poll_notes_write(query, poll, query->answer));
     TRY(query_write_delegation(query, query->answer, poll));

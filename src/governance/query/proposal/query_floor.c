@@ -39,20 +39,25 @@ static enum conclave_code write_floor(const struct query *query, const struct ro
     codec_write_text(buffer, "floor");
     struct codec_map map = codec_map_begin(buffer);
     TRY(write_item(query, run->number, &view));
-    uint64_t least_ms = run->since_ms + view.version.track.steps[run->step].at_least_ms;
+    uint64_t from_ms = 0;
+    TRY(presiding_vote_from(query->transaction, run->number, &from_ms));
     pair_text(buffer, "state",
               run->floor == FLOOR_VOTING ? "voting"
               : run->kind == STEP_VOTE   ? "ready"
               : has_motion               ? "motion"
                                          : "debate");
     pair_string_or_nil(buffer, "poll", run->poll);
-    pair_u64(buffer, "vote_from", run->least_ms > least_ms ? run->least_ms : least_ms);
+    pair_u64(buffer, "vote_from", from_ms);
     pair_u64(buffer, "anybody_from", presiding_anybody_ms(run));
     TRY(write_members(query, "presiding", unnamed.members, unnamed.count));
-    if (member != NULL && room->takes_items) {
+    if (member != NULL && room_holds_floor(room)) {
         enum refusal_reason obstacle;
         TRY(presiding_check_item(room, member, run->number, &obstacle));
         pair_bool(buffer, "may_open_vote", obstacle == REFUSAL_NONE && run->floor == FLOOR_HELD);
+        TRY(presiding_check_vote(room, member, run->number, &obstacle));
+        if (obstacle == REFUSAL_NONE) {
+            pair_bool(buffer, "presides", true);
+        }
     }
     codec_map_end(map);
     return CONCLAVE_OK;
@@ -129,6 +134,9 @@ enum conclave_code meeting_floor_write(const struct query *query,
         TRY(room_needed_notice(room, &notice_ms));
         pair_bool(query->answer, "may_close", obstacle == REFUSAL_NONE);
         pair_u64(query->answer, "resume_notice_ms", notice_ms);
+    }
+    if (room->overtime_end_ms != 0) {
+        pair_u64(query->answer, "overtime_until", room->overtime_end_ms);
     }
     if (room->floor.number != 0) {
         TRY(write_floor(query, room, asked->member));

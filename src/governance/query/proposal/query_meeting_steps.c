@@ -125,6 +125,27 @@ static enum conclave_code votes_in_sitting(const struct meeting_steps_asked *ask
     return CONCLAVE_OK;
 }
 
+/* Sets `takes` if an election that has not begun would wait for this sitting by its first step. */
+static enum conclave_code takes_next_election(const struct room *room, const struct track *track,
+                                              const struct group *group,
+                                              const struct election_plan *plan, bool *takes)
+{
+    const struct meeting_need need = meeting_need_of(track, 0);
+    const uint64_t from_ms = plan->timer_ms > room->now_ms ? plan->timer_ms : room->now_ms;
+    struct seats seats;
+    struct election_due due;
+    struct meeting_running running;
+    struct sitting_id id;
+    TRY(seats_load(room->transaction, group, &seats));
+    TRY(election_plan_due(room->transaction, plan, group, &seats, room->now_ms, &due));
+    due.stake.until_ms = from_ms + 2 * plan->before_ms;
+    meeting_running_begin(&running, room->transaction, from_ms);
+    TRY(workflow_meeting_in_time(&running, &need, &due.stake, &id));
+    *takes = id.at_ms == room->id.at_ms &&
+             slice_equal(sitting_meeting(&id), sitting_meeting(&room->id));
+    return CONCLAVE_OK;
+}
+
 /* Adds the group that a track elects, if its running or next election has a vote in the sitting. */
 static enum conclave_code add_election(struct kv_transaction *transaction,
                                        const struct meeting_steps_asked *asked, struct slice id,
@@ -143,7 +164,12 @@ static enum conclave_code add_election(struct kv_transaction *transaction,
     view.run = (struct workflow_run){.since_ms = plan.timer_ms};
     TRY(plan.running == 0 ? CONCLAVE_OK : workflow_view_load(transaction, plan.running, &view));
     bool votes = false;
-    if (view.run.awaits_meeting == 0) {
+    if (plan.running == 0 &&
+        track_route(&view.version.track, 0, ROUTE_NO_MEETING) != ROUTE_DEFAULT) {
+        if (plan.timer_ms != SEATS_NEVER) {
+            TRY(takes_next_election(asked->room, &view.version.track, &group, &plan, &votes));
+        }
+    } else if (view.run.awaits_meeting == 0) {
         TRY(votes_in_sitting(asked, &view.version.track, &view.run, &votes));
     }
     if (votes) {

@@ -109,13 +109,14 @@ enum conclave_code option_write_step(struct kv_transaction *transaction,
     enum conclave_code code = run->constitution != 0 && run->kind == STEP_VOTE
                                   ? slate_load(transaction, run->number, &slate)
                                   : CONCLAVE_NOT_FOUND;
-    if (code != CONCLAVE_OK || slate.casting == 0) {
+    if (code != CONCLAVE_OK || (slate.casting == 0 && slate.runoff_after == 0)) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_text(pairs, "casting");
+    const bool is_runoff = slate.runoff_after != 0;
+    codec_write_text(pairs, is_runoff ? "runoff" : "casting");
     struct codec_map map = codec_map_begin(pairs);
     write_range(pairs, "won", &slate, 0, slate.from);
-    write_range(pairs, "tied", &slate, slate.from, slate.to);
+    write_range(pairs, is_runoff ? "finalists" : "tied", &slate, slate.from, slate.to);
     pair_u64(pairs, "seats", slate.seats);
     codec_map_end(map);
     return CONCLAVE_OK;

@@ -9,7 +9,7 @@
 enum conclave_code option_write_effects(const struct query *query, const struct poll_option *option,
                                         struct slice main_id, struct buffer *buffer) MUST_USE;
 
-/* Writes the pairs `option` and `casting` of a proposal's step if it has them. */
+/* Writes the pairs `option`, `casting` and `runoff` of a proposal's step if it has them. */
 enum conclave_code option_write_step(struct kv_transaction *transaction,
                                      const struct workflow_run *run, struct buffer *pairs) MUST_USE;
 

@@ -10,6 +10,7 @@
 #include "governance/run/manager.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
+#include "governance/workflow/presiding.h"
 #include "governance/workflow/workflow.h"
 
 static enum conclave_code check_running(struct machine_context *context, const struct poll *poll)
@@ -31,6 +32,37 @@ static enum conclave_code check_running(struct machine_context *context, const s
 
 /* --- poll.extend --- */
 
+/* Refuses the command unless its author presides over the vote. */
+static enum conclave_code check_presider(struct machine_context *context,
+                                         const struct command *command, const struct poll *poll)
+{
+    struct kv_transaction *transaction = context->transaction;
+    struct proposal proposal;
+    struct workflow_run item;
+    struct member author;
+    struct room room;
+    enum refusal_reason obstacle;
+    TRY(proposal_load(transaction, poll->questions[0].proposal, &proposal));
+    TRY(workflow_run_load(transaction, proposal.number, NULL, &item));
+    if (item.floor == FLOOR_NONE && item.main != 0) {
+        TRY(workflow_run_load(transaction, item.main, NULL, &item));
+    }
+    if (item.floor == FLOOR_NONE) {
+        return refuse(context, REFUSAL_EXTEND_NOT_ON_FLOOR, .poll = poll->id);
+    }
+    TRY(room_load(transaction, &item.sitting, context->head.time_ms, &room));
+    if (!room_holds_floor(&room)) {
+        return refuse(context, REFUSAL_EXTEND_NOT_ON_FLOOR, .poll = poll->id);
+    }
+    TRY(room_find_presiders(&room));
+    TRY(member_load(transaction, command->author, &author));
+    TRY(presiding_check_vote(&room, &author, item.number, &obstacle));
+    if (obstacle != REFUSAL_NONE) {
+        return refuse(context, obstacle, .meeting = sitting_meeting(&room.id), .proposal = item.id);
+    }
+    return CONCLAVE_OK;
+}
+
 /* Refuses the command unless its author may extend this poll. */
 static enum conclave_code check_extender(struct machine_context *context,
                                          const struct command *command, const struct poll *poll)
@@ -40,6 +72,9 @@ static enum conclave_code check_extender(struct machine_context *context,
     }
     if (poll->extend_ms == 0) {
         return refuse(context, REFUSAL_EXTEND_BINDING, .poll = poll->id);
+    }
+    if (poll->presider_extends) {
+        return check_presider(context, command, poll);
     }
     struct slice proposal = poll->questions[0].proposal;
     struct member author;
@@ -89,9 +124,12 @@ static enum conclave_code extend(struct machine_context *context, const struct c
                                    poll->closes_at_ms));
     }
     TRY(event_emit(context, "poll.extended", &event));
-    /* A straw poll gets no notice, because every member may be allowed to hold many. */
-    return poll_is_binding(poll) ? manager_acted(context, command, proposal, note.text)
-                                 : CONCLAVE_OK;
+    /* A straw poll gets no notice, because every member may be allowed to hold many. Neither do
+     * five more minutes in a room, which would be over before anybody read of them. */
+    if (!poll_is_binding(poll) || poll->presider_extends) {
+        return CONCLAVE_OK;
+    }
+    return manager_acted(context, command, proposal, note.text);
 }
 
 enum conclave_code poll_apply_extend(struct machine_context *context, const struct command *command)

@@ -23,16 +23,14 @@ struct act {
 static enum conclave_code begin(struct act *act, struct slice id)
 {
     struct machine_context *context = act->context;
-    uint64_t at_ms = 0;
+    struct sitting_id sitting;
     buffer_init(&act->copy, KV_VALUE_BYTES);
-    TRY(meeting_load_coming(context, id, &act->copy, &act->meeting));
-    (void)meeting_next(&act->meeting.times, context->head.time_ms, &at_ms);
-    const struct sitting_id sitting = sitting_id_of(id, at_ms);
+    TRY(meeting_load_current(context, id, &act->copy, &act->meeting, &sitting));
     TRY(room_load(context->transaction, &sitting, context->head.time_ms, &act->room));
     if (!act->room.is_presided) {
         return refuse(context, REFUSAL_PRESIDE_NOBODY);
     }
-    if (at_ms > context->head.time_ms) {
+    if (sitting.at_ms > context->head.time_ms) {
         return refuse(context, REFUSAL_MEETING_NOT_BEGUN, .meeting = id);
     }
     if (act->room.sitting.closed_ms != 0) {
@@ -102,7 +100,7 @@ static enum conclave_code open_vote(const struct act *act, struct workflow *work
     struct machine_context *context = act->context;
     const struct workflow_run *run = &workflow->run;
     struct workflow_run motion;
-    if (!act->room.takes_items || act->room.floor.number != run->number ||
+    if (!room_holds_floor(&act->room) || act->room.floor.number != run->number ||
         run->floor != FLOOR_HELD) {
         return refuse_for(act, REFUSAL_FLOOR_NOT_HELD, run->number);
     }
@@ -113,7 +111,8 @@ static enum conclave_code open_vote(const struct act *act, struct workflow *work
         if (code != CONCLAVE_NOT_FOUND) {
             return code == CONCLAVE_OK ? refuse_for(act, REFUSAL_FLOOR_TAKEN, motion.number) : code;
         }
-        uint64_t least_ms = workflow_discussion_least_ms(workflow);
+        uint64_t least_ms = 0;
+        TRY(presiding_vote_from(context->transaction, run->number, &least_ms));
         if (context->head.time_ms < least_ms) {
             return refuse(context, REFUSAL_FLOOR_EARLY, .proposal = run->id, .time = least_ms);
         }

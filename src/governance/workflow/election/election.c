@@ -193,6 +193,7 @@ enum conclave_code election_keep_winners(struct workflow *workflow, bool *goes_o
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     *goes_on = true;
+    const enum route_end end = slate.runoff_after != 0 ? ROUTE_RUNOFF : ROUTE_TIED;
     slate.ranked = slate.from; /* the tie leaves open who the substitutes would be */
     slate_decide(&slate, 0);
     TRY(slate_save(context, run->number, &slate));
@@ -203,7 +204,7 @@ enum conclave_code election_keep_winners(struct workflow *workflow, bool *goes_o
     }
     workflow->poll_closes = true; /* so that a further vote waits in the queue */
     return workflow_enter(workflow, to,
-                          &(struct departure){.end = END_ROUTED, .cause = ROUTE_TIED + 1});
+                          &(struct departure){.end = END_ROUTED, .cause = (uint8_t)(end + 1)});
 }
 
 /* Rejects the running election if it has stalled. Once the election is over, records its end in the

@@ -279,6 +279,18 @@ bool audit_attached_has_queued_amendment(const struct audit *audit,
     return find(audit, proposal, is_queued_amendment) != NULL;
 }
 
+static bool is_returned_amendment(const struct audit_authorship *attached)
+{
+    return attached->attachment.kind == AUDIT_ATTACHES_AMENDMENT &&
+           attached->run.state == AUDIT_RUN_RETURNED;
+}
+
+bool audit_attached_has_returned_amendment(const struct audit *audit,
+                                           const struct audit_authorship *proposal)
+{
+    return find(audit, proposal, is_returned_amendment) != NULL;
+}
+
 bool audit_attached_hold_late(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_debate *debate = &proposal->debate;

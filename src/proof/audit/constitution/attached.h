@@ -91,4 +91,8 @@ enum conclave_code audit_attached_enact(struct audit *audit, struct audit_author
 enum conclave_code audit_attached_check_progress(struct audit *audit,
                                                  struct audit_authorship *proposal) MUST_USE;
 
+/* Returns true if an amendment to the proposal waits for a revision by its author. */
+bool audit_attached_has_returned_amendment(const struct audit *audit,
+                                           const struct audit_authorship *proposal);
+
 #endif

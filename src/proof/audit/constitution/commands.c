@@ -7,6 +7,7 @@
 #include "proof/audit/replaced.h"
 #include "proof/audit/roll.h"
 #include "proof/audit/trustees.h"
+#include "proof/audit/recovery.h"
 
 static bool is(const struct audit_case *command, const char *kind)
 {
@@ -176,6 +177,9 @@ static enum conclave_code check_and_apply(struct audit_case *command)
     if (audit_kind_begins(command->envelope->kind, "proposal.")) {
         TRY(audit_option_check_command(command));
     }
+    if (is(command, "poll.extend")) {
+        TRY(audit_floor_check_extension(command));
+    }
     /* A straw poll names no proposal, which audit_votes_open_straw checks. */
     if (!is(command, "poll.open")) {
         TRY(command->enacted != NULL
@@ -190,7 +194,9 @@ static enum conclave_code check_and_apply(struct audit_case *command)
 enum conclave_code audit_bound_command(struct audit_case *command)
 {
     if (command->enacted == NULL && is(command, "ballot.cast")) {
-        return cast(command);
+        TRY(cast(command));
+    } else {
+        TRY(conclude(command, check_and_apply(command), AUDIT_INVARIANT_CAUSE));
     }
-    return conclude(command, check_and_apply(command), AUDIT_INVARIANT_CAUSE);
+    return command->enacted == NULL ? audit_departure_note_act(command) : CONCLAVE_OK;
 }

@@ -213,6 +213,13 @@ const char *audit_eligibility_object(const struct audit *audit, const struct aud
 enum conclave_code audit_eligibility_check(struct audit *audit, const struct audit_group *group,
                                            const struct audit_person *person) MUST_USE;
 
+/* Returns true if the person stands in a running election. */
+bool audit_is_candidate(const struct audit *audit, const struct audit_person *person);
+
+/* Returns true if the group has `ends_with_required`, and the person lacks a required seat. */
+bool audit_lacks_required(const struct audit *audit, const struct audit_group *group,
+                          const struct audit_person *person);
+
 /* Notes the person's time in the group. Call it before the person joins or leaves. */
 enum conclave_code audit_tenure_note(const struct audit *audit, struct audit_group *group,
                                      const struct audit_person *person, bool joins) MUST_USE;

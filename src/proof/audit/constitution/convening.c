@@ -95,6 +95,25 @@ bool audit_convening_was_idle(const struct audit_rights *rights,
     return has_notice(rights, meeting, at_ms, 0) && (sitting == NULL || sitting->last_item == NULL);
 }
 
+struct audit_sitting *audit_convening_overtime(const struct audit_rights *rights,
+                                               const struct audit_meeting *meeting, int64_t now_ms)
+{
+    const struct audit_file *file = rights->constitution == NULL ? NULL
+                                                                 : rights->constitution->file;
+    const int64_t overtime_ms = (int64_t)audit_file_room_ms(file, "overtime");
+    if (overtime_ms == 0 || now_ms < overtime_ms) {
+        return NULL;
+    }
+    const int64_t at_ms = current_of(meeting, now_ms - overtime_ms);
+    if (at_ms == INT64_MAX || !audit_series_ended(&meeting->series, at_ms, now_ms) ||
+        audit_series_ended(&meeting->series, at_ms, (int64_t)file->time_ms) ||
+        current_of(meeting, now_ms) - EARLY_MS <= now_ms ||
+        !has_notice(rights, meeting, at_ms, 0)) {
+        return NULL;
+    }
+    return audit_sittings_find(&rights->sittings, meeting, at_ms);
+}
+
 /* --- Attendance --- */
 
 enum conclave_code audit_convening_attend(const struct audit_action *action,
@@ -103,6 +122,11 @@ enum conclave_code audit_convening_attend(const struct audit_action *action,
     struct audit_rights *rights = action->rights;
     int64_t at_ms = current_of(meeting, (int64_t)action->time_ms);
     bool leaves = value_true(value_get(action->body, "leave"));
+    const struct audit_sitting *last =
+        audit_convening_overtime(rights, meeting, (int64_t)action->time_ms);
+    if (last != NULL) {
+        at_ms = last->key.at_ms;
+    }
     if (rights->constitution == NULL || at_ms - EARLY_MS > (int64_t)action->time_ms) {
         return audit_action_wrong(action, "the meeting recorded no attendance then");
     }
@@ -133,6 +157,10 @@ static struct slice group_of(const msgpack_object *map, uint32_t place)
     struct audit_track_steps track;
     const msgpack_object *by = NULL;
     bool is_read = audit_file_steps(map, &track);
+    if (is_read && place < track.count) {
+        by = value_get(value_get(track.all[place].map, "meeting"), "group");
+    }
+    is_read = is_read && by == NULL; /* otherwise the step names the body itself */
     for (uint32_t i = is_read ? track.count : 0; i > 0; i--) {
         const struct audit_step *step = &track.all[i - 1];
         if (step->kind == AUDIT_STEP_VOTE && (by == NULL || i > place)) {
@@ -166,19 +194,36 @@ bool audit_convening_has_item(const struct audit_action *action,
            sitting->last_item->run.poll == NULL && audit_floor_of(sitting->last_item) == sitting;
 }
 
-bool audit_convening_suits(const struct audit *audit, const struct audit_sitting *sitting,
-                           const struct audit_authorship *proposal)
+/* Returns true if the sitting has the notice, the name and the body that the present step needs. */
+static bool fits(const struct audit *audit, const struct audit_sitting *sitting,
+                 const struct audit_authorship *proposal)
 {
     const struct audit_meeting *meeting = sitting->key.meeting;
     const msgpack_object *need = proposal == NULL ? NULL
                                                   : value_get(proposal->run.step.map, "meeting");
-    return audit_convening_running(audit, meeting) == sitting &&
-           has_notice(&audit->rights, meeting, sitting->key.at_ms,
+    return has_notice(&audit->rights, meeting, sitting->key.at_ms,
                       (int64_t)value_u64(value_get(need, "notice"), 0)) &&
            (proposal == NULL ||
             (need != NULL && has_name(meeting, &proposal->run.item) &&
              slice_is_text(group_of(audit_steps_track(proposal), proposal->run.place),
                            meeting->group)));
+}
+
+bool audit_convening_suits(const struct audit *audit, const struct audit_sitting *sitting,
+                           const struct audit_authorship *proposal)
+{
+    return audit_convening_running(audit, sitting->key.meeting) == sitting &&
+           fits(audit, sitting, proposal);
+}
+
+bool audit_convening_goes_on(const struct audit *audit, const struct audit_sitting *sitting,
+                             const struct audit_authorship *proposal)
+{
+    const struct audit_meeting *meeting = sitting->key.meeting;
+    return (audit_convening_running(audit, meeting) == sitting ||
+            audit_convening_overtime(&audit->rights, meeting, (int64_t)audit->times.now_ms) ==
+                sitting) &&
+           fits(audit, sitting, proposal);
 }
 
 bool audit_convening_suffices(const struct audit_rights *rights,
@@ -197,6 +242,26 @@ bool audit_convening_suffices(const struct audit_rights *rights,
         }
     }
     return notice_ms >= 0;
+}
+
+const char *audit_convening_object_to_call(const struct audit_action *action,
+                                           const struct audit_meeting *meeting)
+{
+    const struct audit_series *series = &meeting->series;
+    const uint64_t most_ms =
+        action->origin == AUDIT_BY_EFFECT
+            ? audit_file_room_ms(action->rights->constitution->file, "special_meeting")
+            : 0;
+    if (most_ms == 0) {
+        return NULL;
+    }
+    if (series->repeat != AUDIT_MEETING_ONCE || series->for_ms > most_ms) {
+        return "the meeting repeated, or was longer than the file allows";
+    }
+    return audit_convening_suffices(action->rights, meeting,
+                                    series->at_ms - (int64_t)action->time_ms)
+               ? NULL
+               : "the meeting had too little notice to decide anything";
 }
 
 /* Returns the running meeting that the present step can use, or NULL. */
@@ -235,6 +300,37 @@ static bool lacks_meeting(const struct audit *audit, const struct audit_authorsh
     int64_t at_ms = 0;
     return value_get(proposal->run.step.map, "meeting") != NULL &&
            find(audit, proposal, &at_ms) == NULL;
+}
+
+static bool has_way_out(const struct audit_workflow_run *run)
+{
+    return value_get(value_get(run->step.map, "routes"), "no_meeting") != NULL;
+}
+
+bool audit_convening_has_failed(const struct audit *audit, const struct audit_authorship *election)
+{
+    const struct audit_workflow_run *run = &election->run;
+    const struct audit_stake *stake = &election->election.stake;
+    const msgpack_object *need = value_get(run->step.map, "meeting");
+    const bool waits = run->step.kind == AUDIT_STEP_VOTE ? run->poll == NULL : run->awaits_meeting;
+    if (!has_way_out(run) || !waits || audit_floor_of(election) != NULL ||
+        !lacks_meeting(audit, election)) {
+        return false;
+    }
+    const struct slice name = value_bytes(value_get(need, "name"));
+    const struct slice group = group_of(audit_steps_track(election), run->place);
+    for (const struct audit_meeting *meeting = audit->rights.first_meeting;
+         !stake->vacant && meeting != NULL; meeting = meeting->next) {
+        paged_enforce_limit(audit->rights.heap);
+        const int64_t at_ms = current_of(meeting, (int64_t)audit->times.now_ms);
+        if (at_ms <= (int64_t)stake->until_ms && slice_is_text(group, meeting->group) &&
+            (name.size == 0 || slice_is_text(name, meeting->id)) &&
+            has_notice(&audit->rights, meeting, at_ms,
+                       (int64_t)value_u64(value_get(need, "notice"), 0))) {
+            return false;
+        }
+    }
+    return true;
 }
 
 void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal)
@@ -340,6 +436,11 @@ enum conclave_code audit_convening_compare(struct audit *audit,
     TRY(audit_floor_check_progress(audit, proposal));
     if (!waits && !run->awaits_meeting) {
         return CONCLAVE_OK;
+    }
+    if (audit->times.now_ms > proposal->election.stake.until_ms + LIMIT_MEETING_MS &&
+        audit_convening_has_failed(audit, proposal) && audit_is_at_rest(audit)) {
+        return audit_break(audit, AUDIT_INVARIANT_PROGRESS,
+                           "the election \"%s\" still waits for its meeting", proposal->id);
     }
     bool needs_call = audit_floor_in_force(audit) && audit_floor_of(proposal) == NULL;
     if (!needs_call && !lacks_meeting(audit, proposal) && audit_is_at_rest(audit)) {

@@ -32,6 +32,17 @@ struct audit_sitting *audit_convening_running(const struct audit *audit,
 bool audit_convening_suits(const struct audit *audit, const struct audit_sitting *sitting,
                            const struct audit_authorship *proposal);
 
+/* Returns the record of the occurrence that has ended, but whose overtime runs, or NULL. */
+struct audit_sitting *audit_convening_overtime(const struct audit_rights *rights,
+                                               const struct audit_meeting *meeting, int64_t now_ms);
+
+/* Like audit_convening_suits, but also accepts a sitting in overtime. */
+bool audit_convening_goes_on(const struct audit *audit, const struct audit_sitting *sitting,
+                             const struct audit_authorship *proposal);
+
+/* Returns true if an election's step has the route `no_meeting`, and must take it now. */
+bool audit_convening_has_failed(const struct audit *audit, const struct audit_authorship *election);
+
 /* Handles the beginning of a step. A discussion waits if no suitable meeting is running. */
 void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal);
 
@@ -60,6 +71,10 @@ bool audit_convening_suffices(const struct audit_rights *rights,
 /* Returns whether this occurrence had been announced, and nobody called an item or closed it. */
 bool audit_convening_was_idle(const struct audit_rights *rights,
                               const struct audit_meeting *meeting, int64_t at_ms);
+
+/* Returns why the file does not let an effect call this meeting now, or NULL. */
+const char *audit_convening_object_to_call(const struct audit_action *action,
+                                           const struct audit_meeting *meeting);
 
 /* Keeps the exceptions of a meeting if a new file has the same times, and still allows them. */
 void audit_convening_keep_skips(const struct audit_meeting *was, struct audit_meeting *meeting);

@@ -108,9 +108,25 @@ void audit_discussion_amended(struct audit *audit, struct audit_authorship *prop
     if (audit_floor_of(proposal) != NULL && audit_attached_has_queued_amendment(audit, proposal)) {
         (void)keep_open(rights, &proposal->run, now_ms, REWRITE_MS);
     }
+    proposal->debate.amended_ms = now_ms;
     if (!audit_discussion_stir(rights, proposal, now_ms)) {
         (void)keep_open(rights, &proposal->run, now_ms, proposal->run.step.at_least_ms);
     }
+}
+
+uint64_t audit_discussion_vote_ms(const struct audit *audit,
+                                  const struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    const uint64_t amended_ms = proposal->debate.amended_ms;
+    const uint64_t least_ms = audit_step_least_ms(run);
+    if (audit->links.rules < AUDIT_RULES_FAILURES || least_ms != amended_ms + REWRITE_MS ||
+        audit_attached_has_returned_amendment(audit, proposal)) {
+        return least_ms;
+    }
+    const uint64_t usual_ms = amended_ms +
+                              value_u64(value_get(run->step.map, "quiet"), run->step.at_least_ms);
+    return usual_ms < least_ms ? usual_ms : least_ms;
 }
 
 static void resume(struct audit *audit, struct audit_authorship *election, uint64_t from_ms)

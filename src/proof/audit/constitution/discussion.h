@@ -46,4 +46,8 @@ static inline uint64_t audit_step_due_ms(const struct audit_workflow_run *run)
     return run->moved_due_ms != 0 ? run->moved_due_ms : run->since_ms + run->step.within_ms;
 }
 
+/* Returns from when the vote on an item that has the floor can be opened. */
+uint64_t audit_discussion_vote_ms(const struct audit *audit,
+                                  const struct audit_authorship *proposal);
+
 #endif

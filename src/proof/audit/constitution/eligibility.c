@@ -49,8 +49,7 @@ void audit_membership_begin(const struct audit *audit, struct audit_person *pers
     }
 }
 
-/* Returns true if the person holds a seat of the group, is elected to one, or stands for one. */
-static bool claims(const struct audit_group *group, const struct audit_person *person)
+static bool stands(const struct audit_group *group, const struct audit_person *person)
 {
     bool elects = group->election != NULL && group->election->run.state == AUDIT_RUN_ACTIVE;
     for (const struct audit_authorship *each = elects ? group->election->debate.newest : NULL;
@@ -60,7 +59,36 @@ static bool claims(const struct audit_group *group, const struct audit_person *p
             return true;
         }
     }
-    return audit_group_has_place(group, person) || audit_seat_promised(group, person) != NULL;
+    return false;
+}
+
+/* Returns true if the person holds a seat of the group, is elected to one, or stands for one. */
+static bool claims(const struct audit_group *group, const struct audit_person *person)
+{
+    return stands(group, person) || audit_group_has_place(group, person) ||
+           audit_seat_promised(group, person) != NULL;
+}
+
+bool audit_is_candidate(const struct audit *audit, const struct audit_person *person)
+{
+    const struct audit_group *group = audit->constitution.groups.first;
+    while (group != NULL && !(group->in_force && stands(group, person))) {
+        group = group->next;
+    }
+    return group != NULL;
+}
+
+bool audit_lacks_required(const struct audit *audit, const struct audit_group *group,
+                          const struct audit_person *person)
+{
+    const msgpack_object *required = value_get(group->map, "requires");
+    bool lacks = false;
+    for (uint32_t i = 0; i < value_names(required); i++) {
+        const struct audit_group *other =
+            audit_groups_find(&audit->constitution.groups, value_name(required, i));
+        lacks = lacks || !audit_group_has_place(other, person);
+    }
+    return lacks && value_true(value_get(group->map, "ends_with_required"));
 }
 
 bool audit_terms_are_served(const struct audit *audit, const struct audit_group *group,

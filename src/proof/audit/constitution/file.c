@@ -84,6 +84,11 @@ uint64_t audit_file_second_call_ms(const struct audit_file *file)
     return value_u64(value_get(file->map, "second_call"), SECOND_CALL_MS);
 }
 
+uint64_t audit_file_room_ms(const struct audit_file *file, const char *key)
+{
+    return file == NULL ? 0 : value_u64(value_get(value_get(file->map, "room"), key), 0);
+}
+
 /* --- Tracks --- */
 
 bool audit_file_steps(const msgpack_object *track, struct audit_track_steps *steps)
@@ -148,12 +153,37 @@ static bool may_have_stand_in(const msgpack_object *step)
            !value_is(value_get(step, "stand_in"), "members");
 }
 
+static bool has_election_route(const msgpack_object *step)
+{
+    const msgpack_object *routes = value_get(step, "routes");
+    return value_get(routes, "runoff") != NULL || value_get(routes, "no_meeting") != NULL;
+}
+
+static bool has_key_of_meetings(const msgpack_object *step)
+{
+    return has_election_route(step) || value_get(step, "notice") != NULL ||
+           value_get(value_get(step, "meeting"), "group") != NULL ||
+           value_get(value_get(step, "delegation"), "most") != NULL;
+}
+
 const char *audit_file_object_to_keys(const struct audit_file *file, uint64_t rules,
                                       struct slice *name)
 {
     const msgpack_object *policies = value_get(file->map, "policies");
     const msgpack_object *tracks = value_get(file->map, "tracks");
+    const msgpack_object *groups = value_get(file->map, "groups");
     const bool is_early = rules < AUDIT_RULES_FAILURES;
+    *name = slice_of("", 0);
+    if (is_early &&
+        (value_get(file->map, "room") != NULL || value_get(file->map, "leavers_read") != NULL)) {
+        return "it has a key of a later version";
+    }
+    for (uint32_t i = 0; is_early && i < value_pairs(groups); i++) {
+        *name = value_key(groups, i);
+        if (value_get(value_at(groups, i), "ends_with_required") != NULL) {
+            return "a group has a key of a later version";
+        }
+    }
     for (uint32_t i = 0; i < value_pairs(policies); i++) {
         const msgpack_object *policy = value_at(policies, i);
         *name = value_key(policies, i);
@@ -169,6 +199,12 @@ const char *audit_file_object_to_keys(const struct audit_file *file, uint64_t ru
             const msgpack_object *step = value_item(steps, j);
             if (value_get(step, "stand_in") != NULL && (is_early || !may_have_stand_in(step))) {
                 return "a review has stand_in, but may not";
+            }
+            if (is_early && has_key_of_meetings(step)) {
+                return "a step has a key of a later version";
+            }
+            if (has_election_route(step) && value_get(value_at(tracks, i), "elects") == NULL) {
+                return "a step has a route that only an election can take";
             }
         }
     }

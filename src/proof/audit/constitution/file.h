@@ -59,6 +59,9 @@ bool audit_file_fixes_effects(const msgpack_object *track);
  * the three rules for amending (amendable.c). `name` gets the track, power or policy at fault. */
 const char *audit_file_object(const struct audit_file *file, struct slice *name) MUST_USE;
 
+/* Returns a duration of the file's key `room`, or 0. `file` may be NULL. */
+uint64_t audit_file_room_ms(const struct audit_file *file, const char *key);
+
 /* Likewise returns why `stand_in`, or `early_close` beside `close_when`, is not allowed as the file
  * has it, or under this state machine version. */
 const char *audit_file_object_to_keys(const struct audit_file *file, uint64_t rules,

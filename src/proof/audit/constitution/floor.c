@@ -39,6 +39,14 @@ static bool suits(const struct audit *audit, const struct audit_sitting *sitting
            audit_convening_suits(audit, sitting, proposal);
 }
 
+/* Like `suits`, for an item that has the floor already. */
+static bool goes_on(const struct audit *audit, const struct audit_sitting *sitting,
+                    const struct audit_authorship *proposal)
+{
+    return sitting != NULL && audit_floor_in_force(audit) &&
+           audit_convening_goes_on(audit, sitting, proposal);
+}
+
 /* --- Steps --- */
 
 const struct audit_sitting *audit_floor_find(const struct audit *audit,
@@ -50,7 +58,7 @@ const struct audit_sitting *audit_floor_find(const struct audit *audit,
     } else if (proposal->run.step.kind == AUDIT_STEP_VOTE && !proposal->run.item.is_put) {
         return NULL;
     }
-    return suits(audit, sitting, proposal) ? sitting : NULL;
+    return goes_on(audit, sitting, proposal) ? sitting : NULL;
 }
 
 bool audit_floor_is_in_room(const struct audit *audit, const struct audit_authorship *proposal)
@@ -59,7 +67,7 @@ bool audit_floor_is_in_room(const struct audit *audit, const struct audit_author
     if (sitting == NULL && proposal->attachment.main != NULL) {
         sitting = audit_floor_of(proposal->attachment.main);
     }
-    return suits(audit, sitting, NULL);
+    return goes_on(audit, sitting, NULL);
 }
 
 void audit_floor_leave(struct audit *audit, struct audit_authorship *proposal, const char *word)
@@ -70,7 +78,7 @@ void audit_floor_leave(struct audit *audit, struct audit_authorship *proposal, c
     bool repeats = strcmp(word, "repeated") == 0;
     bool starts_over = restarts || repeats || strcmp(word, "revised") == 0 || word[0] == '\0';
     if (item->carried_ms != 0 ? starts_over && !repeats
-                              : sitting != NULL && (repeats || !suits(audit, sitting, NULL))) {
+                              : sitting != NULL && (repeats || !goes_on(audit, sitting, NULL))) {
         item->carried_ms = audit->times.now_ms + 1;
     }
     if (sitting != NULL) {
@@ -89,7 +97,7 @@ void audit_floor_begin(const struct audit *audit, struct audit_authorship *propo
         value_bytes(value_get(value_get(proposal->run.step.map, "meeting"), "name"));
     item->carried_ms = name.size == 0 || slice_equal(name, item->name) ? item->carried_ms : 0;
     item->name = name;
-    item->floor = suits(audit, item->floor, proposal) ? item->floor : NULL;
+    item->floor = goes_on(audit, item->floor, proposal) ? item->floor : NULL;
 }
 
 bool audit_floor_votes_again(const struct audit_authorship *proposal, const struct audit_poll *poll)
@@ -177,7 +185,8 @@ static const char *carry(struct audit *audit, const struct audit_meeting *meetin
         audit_sittings_find(&audit->rights.sittings, meeting, (int64_t)at_ms);
     bool had_floor = sitting != NULL && item_of(sitting) == proposal && run->poll == NULL;
     bool belongs = item->name.size == 0 || slice_is_text(item->name, meeting->id);
-    if (suits(audit, sitting, NULL) || (at_ms > audit->times.now_ms && !audit->times.was_set) ||
+    if (suits(audit, sitting, NULL) || (had_floor && goes_on(audit, sitting, NULL)) ||
+        (at_ms > audit->times.now_ms && !audit->times.was_set) ||
         !(had_floor || (is_waiting(proposal) && belongs))) {
         return "no meeting had ended without finishing it";
     }
@@ -193,6 +202,15 @@ static const char *carry(struct audit *audit, const struct audit_meeting *meetin
     return NULL;
 }
 
+/* Returns the occurrence of the meeting that is running or in overtime, or NULL. */
+static struct audit_sitting *sitting_now(const struct audit *audit,
+                                         const struct audit_meeting *meeting)
+{
+    struct audit_sitting *last =
+        audit_convening_overtime(&audit->rights, meeting, (int64_t)audit->times.now_ms);
+    return last != NULL ? last : audit_convening_running(audit, meeting);
+}
+
 enum conclave_code audit_floor_follow(struct audit *audit, const struct audit_event *event)
 {
     struct audit_authorship *proposal =
@@ -203,7 +221,7 @@ enum conclave_code audit_floor_follow(struct audit *audit, const struct audit_ev
         return audit_break(audit, AUDIT_INVARIANT_CAUSE, "meeting \"%s\" had no item \"%s\"",
                            event->name, event->subject);
     }
-    struct audit_sitting *sitting = audit_convening_running(audit, meeting);
+    struct audit_sitting *sitting = sitting_now(audit, meeting);
     const char *objection = NULL;
     if (strcmp(event->word, "carried") == 0) {
         objection = carry(audit, meeting, event->number, proposal);
@@ -222,7 +240,7 @@ enum conclave_code audit_floor_check_progress(struct audit *audit,
                                               const struct audit_authorship *proposal)
 {
     const struct audit_sitting *sitting = audit_floor_of(proposal);
-    bool is_left = sitting != NULL && proposal->run.poll == NULL && !suits(audit, sitting, NULL);
+    bool is_left = sitting != NULL && proposal->run.poll == NULL && !goes_on(audit, sitting, NULL);
     for (const struct audit_meeting *meeting = audit->rights.first_meeting;
          proposal->run.item.is_queued && !is_left && meeting != NULL; meeting = meeting->next) {
         paged_enforce_limit(audit->rights.heap);
@@ -275,29 +293,70 @@ static bool presides(const struct audit *audit, const struct audit_sitting *sitt
                            audit->times.now_ms);
 }
 
+/* The holders of `preside` who attend, and how many of them an item names. */
+struct holders_present {
+    uint32_t all, named;
+};
+
+static struct holders_present count_holders(const struct audit *audit,
+                                            const struct audit_sitting *sitting,
+                                            const struct audit_authorship *proposal)
+{
+    struct holders_present holders = {0};
+    for (size_t i = 0; i < audit->people.count; i++) {
+        paged_enforce_limit(audit->people.heap);
+        if (presides(audit, sitting, audit->people.all[i])) {
+            holders.all++;
+            holders.named += names(audit, sitting, proposal, audit->people.all[i]);
+        }
+    }
+    return holders;
+}
+
+static bool needs_stand_in(struct holders_present holders)
+{
+    return holders.named == holders.all || holders.named >= PRESIDERS_MAX;
+}
+
 /* Returns true if a member without the power may call the item, or open its vote. */
 static bool is_open_to_all(const struct audit *audit, const struct audit_sitting *sitting,
                            const struct audit_authorship *proposal)
 {
     const struct audit_workflow_run *run = &proposal->run;
-    uint32_t holders = 0;
-    uint32_t named = 0;
-    for (size_t i = 0; i < audit->people.count; i++) {
-        paged_enforce_limit(audit->people.heap);
-        if (presides(audit, sitting, audit->people.all[i])) {
-            holders++;
-            named += names(audit, sitting, proposal, audit->people.all[i]);
-        }
-    }
+    const struct holders_present holders = count_holders(audit, sitting, proposal);
     uint64_t anybody_ms = run->step.kind == AUDIT_STEP_VOTE ? run->item.floor_ms + PATIENCE_MS
                                                             : audit_step_due_ms(run);
-    return named == holders || named >= PRESIDERS_MAX ||
+    return needs_stand_in(holders) ||
            (item_of(sitting) == proposal
                 ? audit->times.now_ms >= anybody_ms
-                : named > 0 || sitting->key.meeting->origin == AUDIT_BY_EFFECT);
+                : holders.named > 0 || sitting->key.meeting->origin == AUDIT_BY_EFFECT);
 }
 
 /* --- Commands --- */
+
+enum conclave_code audit_floor_check_extension(struct audit_case *command)
+{
+    const struct audit *audit = command->audit;
+    const struct audit_action action = audit_case_action(command);
+    const struct audit_poll *poll =
+        audit_polls_find(&audit->polls, value_bytes(value_get(action.body, "id")));
+    if (poll == NULL || !poll->presider_extends) {
+        return CONCLAVE_OK;
+    }
+    const struct audit_authorship *item = poll->proposal;
+    if (audit_floor_of(item) == NULL && item->attachment.main != NULL) {
+        item = item->attachment.main;
+    }
+    const struct audit_sitting *sitting = audit_floor_of(item);
+    if (!goes_on(audit, sitting, NULL) || !audit_sitting_has(sitting, command->author->number) ||
+        names(audit, sitting, item, command->author)) {
+        return audit_action_wrong(&action, "the author could not preside over the vote");
+    }
+    const struct holders_present holders = count_holders(audit, sitting, item);
+    return presides(audit, sitting, command->author) || needs_stand_in(holders)
+               ? CONCLAVE_OK
+               : audit_action_wrong(&action, "another member presided over the vote");
+}
 
 bool audit_floor_is_command(struct slice kind)
 {
@@ -326,7 +385,7 @@ static const char *act_on_item(const struct audit_case *command, struct audit_si
         return NULL;
     }
     (void)audit_steps_leave(audit, proposal, "done");
-    return audit->times.now_ms < audit_step_least_ms(&proposal->run) ||
+    return audit->times.now_ms < audit_discussion_vote_ms(audit, proposal) ||
                    audit_attached_holds(audit, proposal)
                ? "the debate could not end yet"
                : NULL;
@@ -377,7 +436,7 @@ enum conclave_code audit_floor_apply(struct audit_case *command)
     const struct audit_action action = audit_case_action(command);
     const struct audit_meeting *meeting =
         audit_meeting_find(&audit->rights, value_bytes(value_get(action.body, "id")));
-    struct audit_sitting *sitting = audit_convening_running(audit, meeting);
+    struct audit_sitting *sitting = sitting_now(audit, meeting);
     if (sitting == NULL || !audit_floor_in_force(audit) ||
         !audit_sitting_has(sitting, command->author->number)) {
         return audit_action_wrong(&action, "the author was at no running, presided meeting");

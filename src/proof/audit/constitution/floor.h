@@ -37,6 +37,9 @@ bool audit_floor_step_back(struct audit_authorship *proposal);
 bool audit_floor_is_command(struct slice kind);
 enum conclave_code audit_floor_apply(struct audit_case *command) MUST_USE;
 
+/* Checks the author of a poll.extend, if the poll is one that a presiding member extends. */
+enum conclave_code audit_floor_check_extension(struct audit_case *command) MUST_USE;
+
 /* Follows the event meeting.floor. */
 enum conclave_code audit_floor_follow(struct audit *audit, const struct audit_event *event)
     MUST_USE;

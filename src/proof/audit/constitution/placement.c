@@ -42,6 +42,7 @@ static bool same_delegation(const msgpack_object *one, const msgpack_object *oth
 {
     return (one == NULL) == (other == NULL) &&
            value_u64(value_get(one, "steps"), 1) == value_u64(value_get(other, "steps"), 1) &&
+           value_u64(value_get(one, "most"), 0) == value_u64(value_get(other, "most"), 0) &&
            value_true(value_get(one, "quorum")) == value_true(value_get(other, "quorum"));
 }
 
@@ -58,6 +59,9 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
            one->within_ms == other->within_ms && one->approvals == other->approvals &&
            one->objections == other->objections && one->keeps_reviews == other->keeps_reviews &&
            one->self_review == other->self_review && notice_of(one) == notice_of(other) &&
+           one->is_notice == other->is_notice &&
+           same_names(value_get(value_get(one->map, "meeting"), "group"),
+                      value_get(value_get(other->map, "meeting"), "group")) &&
            value_u64(value_get(one->map, "quiet"), 0) ==
                value_u64(value_get(other->map, "quiet"), 0) &&
            same_names(value_get(one->map, "concerns"), value_get(other->map, "concerns")) &&

@@ -244,7 +244,7 @@ static void decide(struct audit_slate *slate, uint32_t more)
 {
     slate->running = slate->seats = slate->won + more;
     slate->won = 0;
-    slate->is_casting = false;
+    slate->is_casting = slate->is_runoff = false;
     slate->is_decided = true;
     slate->chosen = (uint32_t)((UINT64_C(1) << slate->running) - 1);
 }
@@ -308,7 +308,7 @@ void audit_slate_count(struct audit_authorship *proposal, const struct audit_pol
     for (uint32_t i = 0; i < before.running; i++) {
         slate->options[before.won + i] = before.options[before.won + ranking->order[i]];
     }
-    slate->passed = before.is_casting ? before.passed : ranking->passed;
+    slate->passed = before.is_casting ? before.passed : before.won + ranking->passed;
     if (passed) {
         decide(slate, ranking->seated);
         return;
@@ -317,6 +317,74 @@ void audit_slate_count(struct audit_authorship *proposal, const struct audit_pol
     slate->seats -= ranking->seated;
     slate->running = ranking->tied;
     slate->is_casting = true;
+    slate->is_runoff = false;
+}
+
+/* Returns the set of the ballot's candidates who have no seat, and are still members. */
+static uint32_t find_losers(const struct audit *audit, const struct audit_slate *slate,
+                            const struct audit_ranking *ranking)
+{
+    uint32_t losers = 0;
+    for (uint32_t place = ranking->seated; place < slate->running; place++) {
+        const uint32_t option = ranking->order[place];
+        const struct audit_person *person =
+            audit_people_find(&audit->people, audit_candidate(slate->options[slate->won + option]));
+        if (!person->revoked && (person->active || person->suspended || person->applies)) {
+            losers |= 1u << option;
+        }
+    }
+    return losers;
+}
+
+/* Returns true if fewer than `places` of the losers have more votes than this one. */
+static bool is_finalist(const struct audit_ranking *ranking, uint32_t losers, uint32_t option,
+                        uint32_t places)
+{
+    uint32_t better = 0;
+    for (uint32_t other = 0; other < LIMIT_OPTIONS; other++) {
+        better += audit_set_has(losers, other) && ranking->behind[other] < ranking->behind[option];
+    }
+    return audit_set_has(losers, option) && better < places;
+}
+
+bool audit_slate_run_off(const struct audit *audit, struct audit_authorship *election,
+                         const struct audit_poll *poll)
+{
+    const struct audit_question *question = &poll->questions[0];
+    const struct audit_ranking *ranking = &question->ranking;
+    struct audit_slate *slate = election->slate;
+    if (value_get(value_get(election->run.step.map, "routes"), "runoff") == NULL || slate == NULL ||
+        slate->is_decided || poll->cast_count == 0 ||
+        (strcmp(question->outcome, "passed") != 0 && strcmp(question->outcome, "failed") != 0)) {
+        return false;
+    }
+    const uint32_t open = slate->seats - ranking->seated;
+    const uint32_t losers = find_losers(audit, slate, ranking);
+    if (open == 0 || audit_set_count(losers) <= open) {
+        return false;
+    }
+    const struct audit_slate before = *slate;
+    uint32_t next = before.won;
+    slate->running = 0;
+    for (int pass = 0; pass < 3; pass++) { /* the winners, the finalists, and the others */
+        for (uint32_t place = 0; place < before.running; place++) {
+            const uint32_t option = ranking->order[place];
+            int part = 0;
+            if (place >= ranking->seated) {
+                part = is_finalist(ranking, losers, option, 2 * open) ? 1 : 2;
+            }
+            if (part == pass) {
+                slate->options[next++] = before.options[before.won + option];
+                slate->running += pass == 1;
+            }
+        }
+    }
+    slate->won += ranking->seated;
+    slate->passed = slate->won + slate->running;
+    slate->seats = open;
+    slate->is_casting = false;
+    slate->is_runoff = true;
+    return true;
 }
 
 /* --- The end --- */

@@ -24,9 +24,10 @@ struct audit_slate {
     uint32_t running;            /* how many options after the winners are on the next ballot */
     uint32_t seats;              /* of the next ballot */
     bool is_casting;             /* the next ballot breaks a tie */
+    bool is_runoff;              /* it has the best of those who had too few votes */
     bool is_decided;             /* the first `running` options have won, and `won` is 0 */
     uint32_t chosen;             /* bit i: options[i] is accepted when the proposal is enacted */
-    struct audit_matter *won_in; /* from version 6 on: the last tied vote that had winners */
+    struct audit_matter *won_in; /* from version 6 on: the last vote that had clear winners */
 };
 
 /* --- options.c --- */
@@ -99,5 +100,9 @@ void audit_slate_end(struct audit *audit, struct audit_authorship *proposal, boo
 
 /* Forgets the slate of a proposal that goes back before its vote. */
 void audit_slate_release(const struct audit *audit, struct audit_authorship *proposal);
+
+/* Draws up a runoff and returns true, if the step has that route and the count leads to one. */
+bool audit_slate_run_off(const struct audit *audit, struct audit_authorship *election,
+                         const struct audit_poll *poll);
 
 #endif

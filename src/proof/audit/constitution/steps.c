@@ -140,7 +140,7 @@ enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authors
     proposal->revised_index = audit->summary.last_index;
     struct audit_track_steps track;
     TRY(read_track(audit, proposal, &track));
-    if (starts || audit_run_first_to_repeat(run, &track) != run->place) {
+    if (starts || !audit_run_stays_if_amended(run, &track)) {
         return audit_steps_revised(audit, proposal, starts);
     }
     forget_votes(audit, proposal);
@@ -218,10 +218,11 @@ static bool ends_as(const struct change *change, const char *end)
     return strcmp(change->event->word, end) == 0;
 }
 
-/* Returns true if the event says that an election goes on without resolving its tie. */
+/* Returns true if the event says that an election goes on without resolving its tie or runoff. */
 static bool leaves_tie(const struct change *change)
 {
-    return ends_as(change, "tied") && way_of_winners(change) != AUDIT_TO_NOWHERE;
+    return (ends_as(change, "tied") || ends_as(change, "runoff")) &&
+           way_of_winners(change) != AUDIT_TO_NOWHERE;
 }
 
 /* Ends the track in this state. The event must name the end with `word`. */
@@ -477,6 +478,9 @@ static enum conclave_code end_by_itself(struct change *change)
     bool undecided = audit_is_undecided(&change->audit->rights, change->proposal);
     if (run->state != AUDIT_RUN_ACTIVE) {
         return unfounded(change, "had ended already");
+    }
+    if (audit_convening_has_failed(change->audit, change->proposal)) {
+        return leave(change, "no_meeting");
     }
     if (audit_attached_is_released(change->proposal) && !ends_as(change, "done")) {
         return leave(change, "late");

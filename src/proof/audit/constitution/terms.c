@@ -234,6 +234,13 @@ static enum conclave_code hand_over(struct audit *audit, struct audit_group *gro
     struct audit_seat *held = audit_seat_held(group, person);
     struct audit_seat *promised = audit_seat_promised(group, person);
     bool ends = strcmp(event->word, "ended") == 0;
+    if (ends && !is_due(audit, group, held) && !is_due(audit, group, promised) &&
+        audit_lacks_required(audit, group, person)) {
+        if (promised != NULL) {
+            promised->successor = NULL;
+        }
+        return audit_group_has_place(group, person) ? end_term(audit, group, person) : CONCLAVE_OK;
+    }
     /* A holder who was elected again can lose the seat only if inactive, because the member may
      * have too many groups to return. */
     if (ends && is_due(audit, group, held) &&

@@ -3,6 +3,7 @@
 #include "proof/audit/constitution/floor.h"
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
+#include "proof/audit/measures.h"
 #include "proof/audit/poll_change.h"
 #include "proof/audit/roll.h"
 #include "proof/audit/route.h"
@@ -233,6 +234,7 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
     audit_links_find(&audit->links, id, slice_of_text(run->poll->questions[0].id))->opened_index =
         audit->summary.last_index;
     run->poll->extend_ms = value_u64(value_get(run->step.map, "extend"), 0);
+    run->poll->delegation_most = value_u64(value_get(value_get(shown, "delegation"), "most"), 0);
     run->stuck = false;
     audit_touch_proposal(audit, proposal);
     TRY(audit_reviews_note_experts(audit, proposal));
@@ -241,6 +243,21 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_ROLL,
                              "fewer than two voters remain in poll \"%.*s\"", SHOWN(id));
+}
+
+/* Applies the file's key `room` to a vote that has opened at a meeting. */
+static void follow_room(const struct audit_file *file, struct audit_poll *poll)
+{
+    const uint64_t least_ms = audit_file_room_ms(file, "early_close");
+    if (least_ms > 0 && poll->hidden == NULL && !poll->questions[0].rule.early &&
+        audit_measures_count_present(&poll->questions[0])) {
+        poll->ends_with_room = true;
+        poll->held_ms = poll->opened_ms + least_ms;
+    }
+    if (poll->extend_ms == 0) {
+        poll->extend_ms = audit_file_room_ms(file, "extend");
+        poll->presider_extends = poll->extend_ms > 0;
+    }
 }
 
 /* Opens the auditor's record of a poll that no command has opened. */
@@ -266,6 +283,9 @@ static enum conclave_code follow_vote(struct audit *audit, struct slice id,
     }
     TRY(open_vote(audit, proposal, id, shown));
     TRY(audit_slate_open(audit, proposal, value_item(value_get(shown, "questions"), 0)));
+    if (proposal->run.poll->sitting != NULL) {
+        follow_room(audit->constitution.file, proposal->run.poll);
+    }
     return audit_attached_vote(audit, proposal);
 }
 
@@ -318,7 +338,7 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
         matter->in_force = false;
     } else if (is_uncounted_election(audit, proposal, outcome)) {
         const struct audit_slate *slate = proposal->slate;
-        if (slate != NULL && !slate->is_casting && !slate->is_decided) {
+        if (slate != NULL && !slate->is_casting && !slate->is_runoff && !slate->is_decided) {
             audit_slate_release(audit, proposal);
         }
         run->begun[run->place]++;
@@ -352,6 +372,15 @@ void audit_votes_settle(struct audit *audit, const struct audit_poll *poll)
         audit_authorship_find(&audit->rights, slice_of_text(matter->proposal));
     proposal->run.poll = NULL;
     audit_touch_proposal(audit, proposal);
+    if (audit_slate_run_off(audit, proposal, poll)) {
+        if (poll->questions[0].ranking.seated > 0) {
+            proposal->slate->won_in = matter;
+        }
+        matter->in_force = false;
+        proposal->run.voted = true;
+        (void)audit_steps_leave(audit, proposal, "runoff");
+        return;
+    }
     audit_slate_count(proposal, poll);
     if (audit_slate_has_winners(audit, proposal) &&
         strcmp(poll->questions[0].outcome, "tied") == 0 && poll->questions[0].ranking.seated > 0) {

@@ -64,6 +64,8 @@ static uint32_t follow(const struct graph *graph, uint32_t place, unsigned meani
         {"unopposed", votes, graph->is_election ? AGREES : SAYS_NOTHING},
         {"no_quorum", votes, SAYS_NOTHING},
         {"not_opened", votes, SAYS_NOTHING},
+        {"no_meeting", value_get(step->map, "meeting") != NULL, SAYS_NOTHING},
+        {"runoff", votes, DISAGREES},
         {"failed", votes, DISAGREES},
         {"tied", votes, DISAGREES},
         {"rejected_by_veto", votes, DISAGREES},

@@ -1574,6 +1574,8 @@ export type MeetingSittingAnswer = {
   presiding?: Array<string>;
   /** The item before the meeting */
   floor?: Floor;
+  /** If `until` has passed: how long its last item can go on */
+  overtime_until?: Time;
   /** `member` may close or adjourn the meeting now */
   may_close?: boolean;
   /** The notice that a continuation needs */
@@ -3510,6 +3512,8 @@ export type FileGroupInput = {
   inactive_after?: number;
   /** Groups that a new holder needs */
   requires?: Array<string>;
+  /** A seat ends with a required one. Needs version 7 */
+  ends_with_required?: boolean;
   /** Groups that nobody combines with this one */
   excludes?: Array<string>;
   /** In a row. Needs `term` */
@@ -3960,6 +3964,8 @@ export type FileStepInput = {
   delegation?: {
     steps?: number;
     quorum?: boolean;
+    /** The most votes that a delegate carries. Needs version 7 */
+    most?: number;
   };
   hidden?: 'sealed' | 'secret';
   open_within?: number;
@@ -3982,7 +3988,11 @@ export type FileStepInput = {
     notice?: number;
     /** Needs version 6 */
     name?: string;
+    /** The body that meets. Needs version 7 */
+    group?: string;
   };
+  /** Of a discussion, in place of its times. Needs version 7 */
+  notice?: number;
   after?: number;
   report_every?: number;
 };
@@ -4061,6 +4071,19 @@ export type ConstitutionFileInput = {
     /** 2 to 90 days; default 7 */
     wait?: number;
   };
+  /** How meetings go. Needs version 7 */
+  room?: {
+    /** An open vote ends after this, once all present have voted */
+    early_close?: number;
+    /** What the presiding member can add to a vote, once */
+    extend?: number;
+    /** How long the last item keeps the floor after a meeting's end */
+    overtime?: number;
+    /** The most that a meeting lasts which a proposal calls */
+    special_meeting?: number;
+  };
+  /** False: `member.leave` revokes. Default true. Needs version 7 */
+  leavers_read?: boolean;
   groups?: Record<string, FileGroupInput>;
   /** The groups that can use each power by hand */
   powers?: Record<string, Array<string>>;
@@ -4892,6 +4915,8 @@ export type DiscussionStepInput = {
   concerns?: Array<string>;
   /** Likewise: it ends early when all voters are ready */
   ready?: boolean;
+  /** Likewise: it only gives this notice of the proposal */
+  notice?: number;
   /** Likewise: how long it stays open after a change */
   quiet?: number;
   /** Likewise: the tracks whose proposals can be attached */
@@ -4900,6 +4925,7 @@ export type DiscussionStepInput = {
   meeting?: {
     notice: number;
     name?: string;
+    group?: string;
   };
 };
 
@@ -4909,6 +4935,8 @@ export type DelegationRuleInput = {
   steps?: number;
   /** Default false */
   quorum?: boolean;
+  /** Only in a constitution: the most votes that a delegate carries */
+  most?: number;
 };
 
 export type VoteStepInput = {
@@ -4930,6 +4958,7 @@ export type VoteStepInput = {
   meeting?: {
     notice: number;
     name?: string;
+    group?: string;
   };
   /** This and the following: version 5 */
   hidden?: 'sealed' | 'secret';
@@ -5270,6 +5299,8 @@ export type FileGroup = {
   inactive_after?: Integer;
   /** Groups that a new holder needs */
   requires?: Array<string>;
+  /** A seat ends with a required one. Needs version 7 */
+  ends_with_required?: boolean;
   /** Groups that nobody combines with this one */
   excludes?: Array<string>;
   /** In a row. Needs `term` */
@@ -5729,6 +5760,8 @@ export type FileStep = {
   delegation?: {
     steps?: Integer;
     quorum?: boolean;
+    /** The most votes that a delegate carries. Needs version 7 */
+    most?: Integer;
   };
   hidden?: 'sealed' | 'secret';
   open_within?: Integer;
@@ -5751,7 +5784,11 @@ export type FileStep = {
     notice?: Integer;
     /** Needs version 6 */
     name?: string;
+    /** The body that meets. Needs version 7 */
+    group?: string;
   };
+  /** Of a discussion, in place of its times. Needs version 7 */
+  notice?: Integer;
   after?: Integer;
   report_every?: Integer;
 };
@@ -5830,6 +5867,19 @@ export type ConstitutionFile = {
     /** 2 to 90 days; default 7 */
     wait?: Integer;
   };
+  /** How meetings go. Needs version 7 */
+  room?: {
+    /** An open vote ends after this, once all present have voted */
+    early_close?: Integer;
+    /** What the presiding member can add to a vote, once */
+    extend?: Integer;
+    /** How long the last item keeps the floor after a meeting's end */
+    overtime?: Integer;
+    /** The most that a meeting lasts which a proposal calls */
+    special_meeting?: Integer;
+  };
+  /** False: `member.leave` revokes. Default true. Needs version 7 */
+  leavers_read?: boolean;
   groups?: Record<string, FileGroup>;
   /** The groups that can use each power by hand */
   powers?: Record<string, Array<string>>;
@@ -7175,7 +7225,7 @@ export type ProposalStepEvent = {
   track: string;
   /** The step that ended, or empty */
   from: string;
-  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route for that led to a step; convened if a discussion had waited for a meeting; or empty */
+  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted, postponed; objected, unopposed, runoff, no_meeting or the outcome of a poll if a route for that led to a step; convened if a discussion had waited for a meeting; or empty */
   end: string;
   /** The step that began; empty: none */
   step: string;
@@ -7507,6 +7557,8 @@ export type Floor = {
   presiding: Array<string>;
   /** `member` presides over it. `state` and `vote_from` say when */
   may_open_vote?: boolean;
+  /** `member` may extend its votes, if the file allows that */
+  presides?: boolean;
 };
 
 export type SittingWords = {
@@ -8477,6 +8529,8 @@ export type ClosedEarly = {
 export type Delegations = {
   steps: Integer;
   quorum: boolean;
+  /** The most votes that one delegate carries */
+  most?: Integer;
   carried: Votes;
   /** Voters, by reason */
   lost: {
@@ -8485,6 +8539,8 @@ export type Delegations = {
     circle: Integer;
     too_far: Integer;
     revoked: Integer;
+    /** Only with `most` */
+    too_many?: Integer;
   };
   /** At most 100 */
   carriers: Array<{
@@ -8745,6 +8801,12 @@ export type Poll = {
   recused?: string;
   /** While it is open: it has only the options of an earlier tie */
   casting?: boolean;
+  /** While it is open: it has only the best candidates of an earlier vote */
+  runoff?: boolean;
+  /** From then on it closes once all present have voted */
+  room_closes_from?: Time;
+  /** The presiding member can extend it, and no manager */
+  presider_extends?: boolean;
   /** Markdown */
   description?: string;
   /** The latest deadline that a manager can give a binding vote */
@@ -8829,7 +8891,7 @@ export type Voter = {
   /** There may be others */
   represents_more?: boolean;
   carried_by: string | null;
-  not_carried: 'no_ballot' | 'not_on_roll' | 'circle' | 'too_far' | 'revoked' | null;
+  not_carried: 'no_ballot' | 'not_on_roll' | 'circle' | 'too_far' | 'revoked' | 'too_many' | null;
 };
 
 export type WaitingPoll = {
@@ -8974,6 +9036,14 @@ export type Casting = {
   seats: Integer;
 };
 
+export type Runoff = {
+  /** They keep their seats */
+  won: Array<SlateOption>;
+  finalists: Array<SlateOption>;
+  /** Those that are still open */
+  seats: Integer;
+};
+
 /** The meeting for which a step waits. */
 export type AwaitedMeeting = {
   /** The group that must meet; nil: all members */
@@ -9040,6 +9110,8 @@ export type Step = {
   option?: OptionStep;
   /** If the vote has only the options of a tie */
   casting?: Casting;
+  /** If it has only the best candidates of an earlier vote */
+  runoff?: Runoff;
   /** Those of a review, with their figures. Then `needed` and `allowed` are 0 */
   conditions?: Array<Condition>;
   /** The verdicts `ready` that the step has, and needs */
@@ -9408,13 +9480,13 @@ export type PastStep = {
   since: Time;
   /** When it ended, or 0 */
   until: Time;
-  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route for that led to a step; or empty */
+  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted, postponed; objected, unopposed, runoff, no_meeting or the outcome of a poll if a route for that led to a step; or empty */
   end: string;
   /** The member who ended it by hand, or empty */
   by: string;
   /** That member's reason, or empty */
   why: string;
-  /** Under a constitution, the end whose route it took: done, objected, late, unopposed or the outcome of its poll; or empty */
+  /** Under a constitution, the end whose route it took: done, objected, late, unopposed, runoff, no_meeting or the outcome of its poll; or empty */
   outcome: string;
   /** The step to which that route or a move led, or empty */
   next: string;
@@ -9470,6 +9542,8 @@ export type DiscussionStep = {
   concerns?: Array<string>;
   /** Likewise: it ends early when all voters are ready */
   ready?: boolean;
+  /** Likewise: it only gives this notice of the proposal */
+  notice?: Integer;
   /** Likewise: how long it stays open after a change */
   quiet?: Integer;
   /** Likewise: the tracks whose proposals can be attached */
@@ -9478,6 +9552,7 @@ export type DiscussionStep = {
   meeting?: {
     notice: Integer;
     name?: string;
+    group?: string;
   };
 };
 
@@ -9487,6 +9562,8 @@ export type DelegationRule = {
   steps: Integer;
   /** Default false */
   quorum: boolean;
+  /** Only in a constitution: the most votes that a delegate carries */
+  most?: Integer;
 };
 
 export type VoteStep = {
@@ -9508,6 +9585,7 @@ export type VoteStep = {
   meeting?: {
     notice: Integer;
     name?: string;
+    group?: string;
   };
   /** This and the following: version 5 */
   hidden?: 'sealed' | 'secret';
@@ -9816,6 +9894,8 @@ export type Sitting = {
   presiding?: Array<string>;
   /** The item before the meeting */
   floor?: Floor;
+  /** If `until` has passed: how long its last item can go on */
+  overtime_until?: Time;
   /** `member` may close or adjourn the meeting now */
   may_close?: boolean;
   /** The notice that a continuation needs */

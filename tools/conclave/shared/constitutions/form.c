@@ -20,7 +20,8 @@ static const struct form group = MAP("",
     KEY("title", TEXT), KEY("seats", NUMBER), KEY("term", DURATION), KEY("holdover", DURATION),
     NESTED("initial", LIST, &holder),
     KEY("cap", ANY), KEY("pause", FLAG), KEY("inactive_after", NUMBER),
-    TEXTS("requires"), TEXTS("excludes"), KEY("max_terms", NUMBER), KEY("member_for", DURATION));
+    TEXTS("requires"), TEXTS("excludes"), KEY("max_terms", NUMBER), KEY("member_for", DURATION),
+    KEY("ends_with_required", FLAG));
 
 static const struct form policy = MAP("",
     KEY("title", TEXT), KEY("for", TEXT), KEY("method", TEXT), KEY("min", NUMBER),
@@ -39,14 +40,14 @@ static const struct form step = MAP("",
     KEY("objections", ANY), KEY("within", DURATION), KEY("keep_reviews", FLAG), KEY("late", TEXT),
     KEY("at_least", DURATION), KEY("at_most", DURATION), KEY("policy", TEXT),
     NESTED("policies", NAMED, &text), KEY("open_for", DURATION), TEXTS("classes"),
-    MAP("delegation", KEY("steps", NUMBER), KEY("quorum", FLAG)),
+    MAP("delegation", KEY("steps", NUMBER), KEY("quorum", FLAG), KEY("most", NUMBER)),
     KEY("report_every", DURATION), KEY("after", DURATION), KEY("extend", DURATION),
     KEY("hidden", TEXT), KEY("open_within", DURATION), KEY("least", NUMBER),
     KEY("second", DURATION),
     NESTED("routes", NAMED, &text), KEY("attempts", NUMBER), TEXTS("conditions"),
     KEY("self_review", FLAG), TEXTS("concerns"), KEY("quiet", DURATION), TEXTS("takes"),
-    KEY("ready", FLAG), KEY("stand_in", TEXT),
-    MAP("meeting", KEY("notice", DURATION), KEY("name", TEXT)));
+    KEY("ready", FLAG), KEY("stand_in", TEXT), KEY("notice", DURATION),
+    MAP("meeting", KEY("notice", DURATION), KEY("name", TEXT), KEY("group", TEXT)));
 
 static const struct form track = MAP("",
     KEY("title", TEXT), KEY("for", TEXT), TEXTS("categories"), TEXTS("from"), TEXTS("managers"),
@@ -67,7 +68,9 @@ const struct form form_of_file = MAP("",
     NESTED("policies", NAMED, &policy), NESTED("tracks", NAMED, &track),
     KEY("default_category", TEXT), KEY("second_call", DURATION),
     MAP("recovery", KEY("officers", NUMBER), KEY("wait", DURATION)),
-    NESTED("meetings", NAMED, &meeting), TEXTS("trustees"));
+    MAP("room", KEY("early_close", DURATION), KEY("extend", DURATION), KEY("overtime", DURATION),
+        KEY("special_meeting", DURATION)),
+    NESTED("meetings", NAMED, &meeting), TEXTS("trustees"), KEY("leavers_read", FLAG));
 
 const struct form form_of_effects = NESTED("", LIST, &effect);
 /* clang-format on */

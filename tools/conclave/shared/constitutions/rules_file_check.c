@@ -221,10 +221,19 @@ static int check_version_7(struct cli *cli, struct answer file, struct answer re
         return cli_check_rules(cli, "`early_close` beside `close_when` in this file",
                                STATE_VERSION_7);
     }
-    if (strcmp(key, "stand_in") == 0) {
-        return cli_check_rules(cli, "`stand_in` in this file", STATE_VERSION_7);
+    static const char *const added[] = {"stand_in", "room",   "leavers_read", "ends_with_required",
+                                        "notice",   "runoff", "no_meeting"};
+    /* Other maps have had these two keys for longer. */
+    bool is_added = answer_is(refusal, "reason", "field_unknown") &&
+                    (strcmp(key, "most") == 0 || strcmp(key, "group") == 0);
+    for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
+        is_added = is_added || strcmp(key, added[i]) == 0;
     }
-    return 0;
+    if (!is_added) {
+        return 0;
+    }
+    return cli_check_rules(cli, scope_format(&cli->scope, "`%s` in this file", key),
+                           STATE_VERSION_7);
 }
 
 static int refuse(struct cli *cli, const struct rules_file *draft, struct answer refusal)

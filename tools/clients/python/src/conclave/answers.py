@@ -162,14 +162,17 @@ CommentThreadsAnswer = TypedDict("CommentThreadsAnswer", {"items": list[Thread],
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 ConstitutionFile_Recovery = TypedDict("ConstitutionFile_Recovery",
     {"officers": NotRequired[Integer], "wait": NotRequired[Integer]})
+ConstitutionFile_Room = TypedDict("ConstitutionFile_Room", {"early_close": NotRequired[Integer],
+    "extend": NotRequired[Integer], "overtime": NotRequired[Integer],
+    "special_meeting": NotRequired[Integer]})
 FileGroup_Initial = TypedDict("FileGroup_Initial", {"id": str, "until": NotRequired[Time]})
 FileGroup = TypedDict("FileGroup", {"title": NotRequired[str], "seats": NotRequired[Integer],
     "term": NotRequired[Integer], "holdover": NotRequired[Integer],
     "cap": NotRequired[Union[Integer, str]], "pause": NotRequired[bool],
     "inactive_after": NotRequired[Integer], "requires": NotRequired[list[str]],
-    "excludes": NotRequired[list[str]], "max_terms": NotRequired[Integer],
-    "member_for": NotRequired[Integer], "initial": NotRequired[list[Union[str,
-    FileGroup_Initial]]]})
+    "ends_with_required": NotRequired[bool], "excludes": NotRequired[list[str]],
+    "max_terms": NotRequired[Integer], "member_for": NotRequired[Integer],
+    "initial": NotRequired[list[Union[str, FileGroup_Initial]]]})
 Method = Literal["yesno", "score", "approval", "ranked", "stv"]
 PolicyMapQuoted_Veto = TypedDict("PolicyMapQuoted_Veto", {"class": str,
     "trigger": Union[Literal["explicit"], tuple[Literal["score"], Integer]],
@@ -288,9 +291,9 @@ FixedEffect = TypedDict("FixedEffect", {"cluster.archive": NotRequired[ClusterAr
 FileTrack_Elects = TypedDict("FileTrack_Elects", {"group": str, "before": NotRequired[Integer],
     "vacancy": NotRequired[Literal["rest", "whole"]]})
 FileStep_Delegation = TypedDict("FileStep_Delegation", {"steps": NotRequired[Integer],
-    "quorum": NotRequired[bool]})
+    "quorum": NotRequired[bool], "most": NotRequired[Integer]})
 FileStep_Meeting = TypedDict("FileStep_Meeting", {"notice": NotRequired[Integer],
-    "name": NotRequired[str]})
+    "name": NotRequired[str], "group": NotRequired[str]})
 FileStep = TypedDict("FileStep", {"name": str, "kind": Literal["review", "discussion", "vote",
     "enact", "work"], "by": NotRequired[Union[list[str], str]], "approvals": NotRequired[Integer],
     "objections": NotRequired[Union[Integer, Literal["ignore"]]], "keep_reviews": NotRequired[bool],
@@ -305,7 +308,8 @@ FileStep = TypedDict("FileStep", {"name": str, "kind": Literal["review", "discus
     "self_review": NotRequired[bool], "stand_in": NotRequired[str],
     "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[Integer],
     "takes": NotRequired[list[str]], "meeting": NotRequired[FileStep_Meeting],
-    "after": NotRequired[Integer], "report_every": NotRequired[Integer]})
+    "notice": NotRequired[Integer], "after": NotRequired[Integer],
+    "report_every": NotRequired[Integer]})
 FileTrack = TypedDict("FileTrack", {"title": NotRequired[str], "for": NotRequired[str],
     "categories": NotRequired[list[str]], "from": NotRequired[list[str]],
     "managers": NotRequired[list[str]], "may": NotRequired[list[str]],
@@ -322,6 +326,7 @@ ConstitutionFile = TypedDict("ConstitutionFile", {"title": str, "text": NotRequi
     "reads": NotRequired[Literal["public", "members"]], "confirm_joins": NotRequired[bool],
     "trustees": NotRequired[list[str]], "default_category": NotRequired[str],
     "second_call": NotRequired[Integer], "recovery": NotRequired[ConstitutionFile_Recovery],
+    "room": NotRequired[ConstitutionFile_Room], "leavers_read": NotRequired[bool],
     "groups": NotRequired[dict[str, FileGroup]], "powers": NotRequired[dict[str, list[str]]],
     "policies": NotRequired[dict[str, PolicyMapQuoted]], "tracks": NotRequired[dict[str,
     FileTrack]], "meetings": NotRequired[dict[str, FileMeeting]]})
@@ -673,7 +678,7 @@ Awaiting = TypedDict("Awaiting", {"proposal": str, "title": str, "author": str, 
     "carried": NotRequired[bool], "may_take_up": NotRequired[bool]})
 Floor = TypedDict("Floor", {"proposal": str, "title": str, "state": Literal["debate", "motion",
     "ready", "voting"], "poll": Optional[str], "vote_from": Time, "anybody_from": Time,
-    "presiding": list[str], "may_open_vote": NotRequired[bool]})
+    "presiding": list[str], "may_open_vote": NotRequired[bool], "presides": NotRequired[bool]})
 MeetingSittingAnswer_Resumes = TypedDict("MeetingSittingAnswer_Resumes", {"id": str, "at": Time})
 MeetingSittingAnswer_CarriedOver = TypedDict("MeetingSittingAnswer_CarriedOver", {"proposal": str,
     "title": str})
@@ -684,9 +689,10 @@ MeetingSittingAnswer = TypedDict("MeetingSittingAnswer", {"index": Integer, "mee
     "minutes_by": NotRequired[Literal["minutes", "meetings"]], "invited": Integer,
     "attended": Integer, "present": Integer, "business": Integer, "waiting": list[Awaiting],
     "more_waiting": bool, "elections": NotRequired[list[str]], "presiding": NotRequired[list[str]],
-    "floor": NotRequired[Floor], "may_close": NotRequired[bool],
-    "resume_notice_ms": NotRequired[Integer], "presided_by": NotRequired[list[str]],
-    "closed": NotRequired[Time], "resumes": NotRequired[MeetingSittingAnswer_Resumes],
+    "floor": NotRequired[Floor], "overtime_until": NotRequired[Time],
+    "may_close": NotRequired[bool], "resume_notice_ms": NotRequired[Integer],
+    "presided_by": NotRequired[list[str]], "closed": NotRequired[Time],
+    "resumes": NotRequired[MeetingSittingAnswer_Resumes],
     "carried_over": NotRequired[list[MeetingSittingAnswer_CarriedOver]], "quorum": list[Condition],
     "words": NotRequired[SittingWords]})
 SittingSummary = TypedDict("SittingSummary", {"id": str, "at": Time, "attended": Integer,
@@ -753,11 +759,13 @@ Question = TypedDict("Question", {"id": str, "proposal": NotRequired[str],
     "none": NotRequired[str], "order": NotRequired[Literal["shuffled", "fixed"]]})
 PollOpenQuoted_Imported = TypedDict("PollOpenQuoted_Imported", {"source": str, "sha256": Hex,
     "date": NotRequired[str]})
+PollOpenQuoted_Delegation = TypedDict("PollOpenQuoted_Delegation", {"steps": NotRequired[Integer],
+    "quorum": NotRequired[bool]})
 PollOpenQuoted_Second = TypedDict("PollOpenQuoted_Second", {"for_ms": Integer})
 PollOpenQuoted = TypedDict("PollOpenQuoted", {"id": str, "title": str, "questions": list[Question],
     "closes_at": NotRequired[Time], "open_for_ms": NotRequired[Integer],
     "classes": NotRequired[list[str]], "imported": NotRequired[PollOpenQuoted_Imported],
-    "category": NotRequired[str], "delegation": NotRequired[FileStep_Delegation],
+    "category": NotRequired[str], "delegation": NotRequired[PollOpenQuoted_Delegation],
     "description": NotRequired[str], "hidden": NotRequired[Literal["sealed", "secret"]],
     "open_within_ms": NotRequired[Integer], "least": NotRequired[Integer],
     "second": NotRequired[PollOpenQuoted_Second], "time_back": NotRequired[bool]})
@@ -978,11 +986,12 @@ DecisionGetAnswer_Imported = TypedDict("DecisionGetAnswer_Imported", {"source": 
     "date": NotRequired[str], "author": NotRequired[str]})
 ClosedEarly = TypedDict("ClosedEarly", {"by": str, "before_end": Integer})
 Delegations_Lost = TypedDict("Delegations_Lost", {"no_ballot": Integer, "not_on_roll": Integer,
-    "circle": Integer, "too_far": Integer, "revoked": Integer})
+    "circle": Integer, "too_far": Integer, "revoked": Integer, "too_many": NotRequired[Integer]})
 Delegations_Carriers = TypedDict("Delegations_Carriers", {"member": str, "heads": Integer,
     "weight": Integer})
-Delegations = TypedDict("Delegations", {"steps": Integer, "quorum": bool, "carried": Votes,
-    "lost": Delegations_Lost, "carriers": list[Delegations_Carriers]})
+Delegations = TypedDict("Delegations", {"steps": Integer, "quorum": bool,
+    "most": NotRequired[Integer], "carried": Votes, "lost": Delegations_Lost,
+    "carriers": list[Delegations_Carriers]})
 RestoredPoll = TypedDict("RestoredPoll", {"lost_from": Time, "lost_until": NotRequired[Time],
     "extended_to": NotRequired[Time]})
 Outages = TypedDict("Outages", {"count": Integer, "lost_ms": Integer, "added_ms": Integer})
@@ -1050,8 +1059,10 @@ Poll = TypedDict("Poll", {"applied": Integer, "id": str, "number": Integer, "tit
     "about": NotRequired[str], "asked": Optional[Hex], "restored": NotRequired[RestoredPoll],
     "hidden": NotRequired[Hidden], "words": NotRequired[PollWords],
     "delegation": Optional[Delegations], "recused": NotRequired[str], "casting": NotRequired[bool],
-    "description": NotRequired[str], "extend_until": NotRequired[Time],
-    "extensions": NotRequired[list[Extension]], "questions": list[Tally]})
+    "runoff": NotRequired[bool], "room_closes_from": NotRequired[Time],
+    "presider_extends": NotRequired[bool], "description": NotRequired[str],
+    "extend_until": NotRequired[Time], "extensions": NotRequired[list[Extension]],
+    "questions": list[Tally]})
 PollGetAnswer = Poll
 PollSummary = TypedDict("PollSummary", {"id": str, "number": Integer, "title": str,
     "state": Literal["open", "closed", "cancelled"], "author": str, "opened_at": Time,
@@ -1071,7 +1082,7 @@ Voter = TypedDict("Voter", {"member": str, "weight": Integer, "classes": list[st
     "domains": list[str], "vetoes": NotRequired[list[str]], "voted": bool, "void": NotRequired[str],
     "represents": NotRequired[list[str]], "represents_more": NotRequired[bool],
     "carried_by": Optional[str], "not_carried": Optional[Literal["no_ballot", "not_on_roll",
-    "circle", "too_far", "revoked"]]})
+    "circle", "too_far", "revoked", "too_many"]]})
 PollRollAnswer = TypedDict("PollRollAnswer", {"items": list[Voter], "index": Integer, "more": bool,
     "next": NotRequired[str], "recent": NotRequired[bool]})
 WaitingPoll = TypedDict("WaitingPoll", {"id": str, "title": str, "closes_at": Time})
@@ -1125,6 +1136,8 @@ OptionStep = TypedDict("OptionStep", {"member": Optional[str], "sponsors": Integ
 SlateOption = TypedDict("SlateOption", {"proposal": str, "member": Optional[str]})
 Casting = TypedDict("Casting", {"won": list[SlateOption], "tied": list[SlateOption],
     "seats": Integer})
+Runoff = TypedDict("Runoff", {"won": list[SlateOption], "finalists": list[SlateOption],
+    "seats": Integer})
 Step_Ready = TypedDict("Step_Ready", {"said": Integer, "of": Integer})
 AwaitedMeeting_Next = TypedDict("AwaitedMeeting_Next", {"id": str, "title": str, "at": Time})
 AwaitedMeeting = TypedDict("AwaitedMeeting", {"group": Optional[str], "notice_ms": Integer,
@@ -1139,13 +1152,14 @@ Step = TypedDict("Step", {"version": Integer, "name": str, "kind": Literal["revi
     "concerns": Integer, "tasks": Integer, "poll": Optional[str], "report_due": Time,
     "managers": NotRequired[list[str]], "groups": NotRequired[list[str]],
     "sponsors": NotRequired[bool], "option": NotRequired[OptionStep],
-    "casting": NotRequired[Casting], "conditions": NotRequired[list[Condition]],
-    "ready": NotRequired[Step_Ready], "self_review": NotRequired[bool],
-    "earliest": NotRequired[Time], "waits": NotRequired[bool], "waits_for": NotRequired[str],
-    "meeting": NotRequired[AwaitedMeeting], "floor": NotRequired[str], "call": NotRequired[Integer],
-    "outages": NotRequired[Outages], "lapses": NotRequired[Time], "open_ballots": NotRequired[bool],
-    "repeats": NotRequired[Integer], "why": NotRequired[Optional[str]], "reason": NotRequired[str],
-    "details": NotRequired[dict[str, Union[str, Integer]]]})
+    "casting": NotRequired[Casting], "runoff": NotRequired[Runoff],
+    "conditions": NotRequired[list[Condition]], "ready": NotRequired[Step_Ready],
+    "self_review": NotRequired[bool], "earliest": NotRequired[Time], "waits": NotRequired[bool],
+    "waits_for": NotRequired[str], "meeting": NotRequired[AwaitedMeeting],
+    "floor": NotRequired[str], "call": NotRequired[Integer], "outages": NotRequired[Outages],
+    "lapses": NotRequired[Time], "open_ballots": NotRequired[bool], "repeats": NotRequired[Integer],
+    "why": NotRequired[Optional[str]], "reason": NotRequired[str], "details": NotRequired[dict[str,
+    Union[str, Integer]]]})
 ProposalWords = TypedDict("ProposalWords", {"election": NotRequired[str],
     "conditions": NotRequired[list[str]], "why": NotRequired[str], "waits_for": str,
     "effects": list[str]})
@@ -1253,13 +1267,15 @@ ReviewStep = TypedDict("ReviewStep", {"name": str, "kind": Literal["review"], "b
     "self_review": NotRequired[bool], "stand_in": NotRequired[str],
     "at_least": NotRequired[Integer]})
 DiscussionStep_Meeting = TypedDict("DiscussionStep_Meeting", {"notice": Integer,
-    "name": NotRequired[str]})
+    "name": NotRequired[str], "group": NotRequired[str]})
 DiscussionStep = TypedDict("DiscussionStep", {"name": str, "kind": Literal["discussion"],
     "at_least": Integer, "at_most": Integer, "late": Literal["remind", "escalate", "return", "next",
     "reject"], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[Integer],
-    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[Integer],
-    "takes": NotRequired[list[str]], "meeting": NotRequired[DiscussionStep_Meeting]})
-DelegationRule = TypedDict("DelegationRule", {"steps": Integer, "quorum": bool})
+    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "notice": NotRequired[Integer],
+    "quiet": NotRequired[Integer], "takes": NotRequired[list[str]],
+    "meeting": NotRequired[DiscussionStep_Meeting]})
+DelegationRule = TypedDict("DelegationRule", {"steps": Integer, "quorum": bool,
+    "most": NotRequired[Integer]})
 VoteStep = TypedDict("VoteStep", {"name": str, "kind": Literal["vote"], "policy": str,
     "policies": dict[str, str], "open_for": Integer, "extend": NotRequired[Integer],
     "classes": NotRequired[list[str]], "delegation": NotRequired[DelegationRule],
@@ -1514,13 +1530,17 @@ CommentResolveBody = TypedDict("CommentResolveBody", {"comment": int})
 CommentUnhideBody = TypedDict("CommentUnhideBody", {"comment": int})
 ConstitutionFileInput_Recovery = TypedDict("ConstitutionFileInput_Recovery",
     {"officers": NotRequired[int], "wait": NotRequired[int]})
+ConstitutionFileInput_Room = TypedDict("ConstitutionFileInput_Room",
+    {"early_close": NotRequired[int], "extend": NotRequired[int], "overtime": NotRequired[int],
+    "special_meeting": NotRequired[int]})
 FileGroupInput_Initial = TypedDict("FileGroupInput_Initial", {"id": str, "until": NotRequired[int]})
 FileGroupInput = TypedDict("FileGroupInput", {"title": NotRequired[str], "seats": NotRequired[int],
     "term": NotRequired[int], "holdover": NotRequired[int], "cap": NotRequired[Union[int, str]],
     "pause": NotRequired[bool], "inactive_after": NotRequired[int],
-    "requires": NotRequired[list[str]], "excludes": NotRequired[list[str]],
-    "max_terms": NotRequired[int], "member_for": NotRequired[int],
-    "initial": NotRequired[list[Union[str, FileGroupInput_Initial]]]})
+    "requires": NotRequired[list[str]], "ends_with_required": NotRequired[bool],
+    "excludes": NotRequired[list[str]], "max_terms": NotRequired[int],
+    "member_for": NotRequired[int], "initial": NotRequired[list[Union[str,
+    FileGroupInput_Initial]]]})
 MethodInput = Literal["yesno", "score", "approval", "ranked", "stv"]
 PolicyMapInput_Veto = TypedDict("PolicyMapInput_Veto", {"class": str,
     "trigger": Union[Literal["explicit"], tuple[Literal["score"], int]],
@@ -1627,9 +1647,9 @@ FixedEffectInput = TypedDict("FixedEffectInput",
 FileTrackInput_Elects = TypedDict("FileTrackInput_Elects", {"group": str,
     "before": NotRequired[int], "vacancy": NotRequired[Literal["rest", "whole"]]})
 FileStepInput_Delegation = TypedDict("FileStepInput_Delegation", {"steps": NotRequired[int],
-    "quorum": NotRequired[bool]})
+    "quorum": NotRequired[bool], "most": NotRequired[int]})
 FileStepInput_Meeting = TypedDict("FileStepInput_Meeting", {"notice": NotRequired[int],
-    "name": NotRequired[str]})
+    "name": NotRequired[str], "group": NotRequired[str]})
 FileStepInput = TypedDict("FileStepInput", {"name": str, "kind": Literal["review", "discussion",
     "vote", "enact", "work"], "by": NotRequired[Union[list[str], str]],
     "approvals": NotRequired[int], "objections": NotRequired[Union[int, Literal["ignore"]]],
@@ -1643,8 +1663,8 @@ FileStepInput = TypedDict("FileStepInput", {"name": str, "kind": Literal["review
     "conditions": NotRequired[list[str]], "self_review": NotRequired[bool],
     "stand_in": NotRequired[str], "concerns": NotRequired[list[str]], "ready": NotRequired[bool],
     "quiet": NotRequired[int], "takes": NotRequired[list[str]],
-    "meeting": NotRequired[FileStepInput_Meeting], "after": NotRequired[int],
-    "report_every": NotRequired[int]})
+    "meeting": NotRequired[FileStepInput_Meeting], "notice": NotRequired[int],
+    "after": NotRequired[int], "report_every": NotRequired[int]})
 FileTrackInput = TypedDict("FileTrackInput", {"title": NotRequired[str], "for": NotRequired[str],
     "categories": NotRequired[list[str]], "from": NotRequired[list[str]],
     "managers": NotRequired[list[str]], "may": NotRequired[list[str]],
@@ -1661,6 +1681,7 @@ ConstitutionFileInput = TypedDict("ConstitutionFileInput", {"title": str, "text"
     "reads": NotRequired[Literal["public", "members"]], "confirm_joins": NotRequired[bool],
     "trustees": NotRequired[list[str]], "default_category": NotRequired[str],
     "second_call": NotRequired[int], "recovery": NotRequired[ConstitutionFileInput_Recovery],
+    "room": NotRequired[ConstitutionFileInput_Room], "leavers_read": NotRequired[bool],
     "groups": NotRequired[dict[str, FileGroupInput]], "powers": NotRequired[dict[str, list[str]]],
     "policies": NotRequired[dict[str, PolicyMapInput]], "tracks": NotRequired[dict[str,
     FileTrackInput]], "meetings": NotRequired[dict[str, FileMeetingInput]]})
@@ -1743,11 +1764,13 @@ QuestionInput = TypedDict("QuestionInput", {"id": str, "proposal": NotRequired[s
     "none": NotRequired[str], "order": NotRequired[Literal["shuffled", "fixed"]]})
 PollOpenBody_Imported = TypedDict("PollOpenBody_Imported", {"source": str, "sha256": bytes,
     "date": NotRequired[str]})
+PollOpenBody_Delegation = TypedDict("PollOpenBody_Delegation", {"steps": NotRequired[int],
+    "quorum": NotRequired[bool]})
 PollOpenBody_Second = TypedDict("PollOpenBody_Second", {"for_ms": int})
 PollOpenBody = TypedDict("PollOpenBody", {"id": str, "title": str, "questions": list[QuestionInput],
     "closes_at": NotRequired[int], "open_for_ms": NotRequired[int],
     "classes": NotRequired[list[str]], "imported": NotRequired[PollOpenBody_Imported],
-    "category": NotRequired[str], "delegation": NotRequired[FileStepInput_Delegation],
+    "category": NotRequired[str], "delegation": NotRequired[PollOpenBody_Delegation],
     "description": NotRequired[str], "hidden": NotRequired[Literal["sealed", "secret"]],
     "open_within_ms": NotRequired[int], "least": NotRequired[int],
     "second": NotRequired[PollOpenBody_Second], "time_back": NotRequired[bool]})
@@ -1831,14 +1854,15 @@ ReviewStepInput = TypedDict("ReviewStepInput", {"name": str, "kind": Literal["re
     "conditions": NotRequired[list[str]], "self_review": NotRequired[bool],
     "stand_in": NotRequired[str], "at_least": NotRequired[int]})
 DiscussionStepInput_Meeting = TypedDict("DiscussionStepInput_Meeting", {"notice": int,
-    "name": NotRequired[str]})
+    "name": NotRequired[str], "group": NotRequired[str]})
 DiscussionStepInput = TypedDict("DiscussionStepInput", {"name": str, "kind": Literal["discussion"],
     "at_least": int, "at_most": int, "late": NotRequired[Literal["remind", "escalate", "return",
     "next", "reject"]], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
-    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[int],
-    "takes": NotRequired[list[str]], "meeting": NotRequired[DiscussionStepInput_Meeting]})
+    "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "notice": NotRequired[int],
+    "quiet": NotRequired[int], "takes": NotRequired[list[str]],
+    "meeting": NotRequired[DiscussionStepInput_Meeting]})
 DelegationRuleInput = TypedDict("DelegationRuleInput", {"steps": NotRequired[int],
-    "quorum": NotRequired[bool]})
+    "quorum": NotRequired[bool], "most": NotRequired[int]})
 VoteStepInput = TypedDict("VoteStepInput", {"name": str, "kind": Literal["vote"], "policy": str,
     "policies": NotRequired[dict[str, str]], "open_for": int, "extend": NotRequired[int],
     "classes": NotRequired[list[str]], "delegation": NotRequired[DelegationRuleInput],
