@@ -1,6 +1,5 @@
 # The bylaws of an association that decides at meetings, under Robert's Rules of Order.
-# Left out: the order of speakers, most of the precedence among motions, amending an amendment, and
-# a limit on the proxies that one member holds.
+# Left out: the order of speakers, most of the precedence among motions, and amending an amendment.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -8,12 +7,13 @@
 
 title: Bylaws of the association # EDIT
 reads: members # `public` would let anybody read the cluster
+leavers_read: false # whoever leaves by their own act reads nothing more
 default_category: motion # for proposals that name no category
 
 groups:
   # `holdover` lets an officer stay for up to 90 days after the term, until a successor is elected.
   # If you leave an office empty, its election begins right after the adoption.
-  # To elect at a meeting, end the term 23 days later: `initial: [{id: ada, until: 2028-04-12}]`.
+  # To elect at the annual meeting, end the term a week later: `[{id: ada, until: 2028-03-27}]`.
   president: {title: President, seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
   secretary: {title: Secretary, seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
   committee: {initial: []} # reviews the motions that are referred to it; needs two members
@@ -25,14 +25,19 @@ powers:
   recover: [president, secretary] # together, confirm a new key for a member who has lost all keys
   depart: [president, secretary] # together, record that a member has left, unless anybody objects
   nodes: [president, secretary] # run the servers
-  meetings: [president] # call meetings besides those at the end of this file
+  meetings: [president, secretary] # call meetings besides those at the end of this file
   preside: [president, secretary] # call each item, open its vote, and close the meeting
   minutes: [secretary] # write and correct the minutes
   polls: [members, president] # ask quick questions, which bind nobody; the president can end them
   moderate: [president] # hide comments
   group:committee: [president] # appoint and dismiss its members
 
-# A policy says how a vote is counted. The first two policies are for meetings, at which a fifth of
+# The rules of the room. An open vote ends after a minute once all who are present have voted. The
+# presiding member can add five minutes to a vote, once. The item on the floor can go on for an hour
+# after a meeting's end. A petition calls one meeting, of up to six hours.
+room: {early_close: 1m, extend: 5m, overtime: 1h, special_meeting: 6h}
+
+# A policy says how a vote is counted. The first three policies are for meetings, at which a fifth of
 # the voters (`roll`) must be `present`. A member is present after voting or pressing "I am here".
 # A third of those must vote, because people go home without saying so.
 # The other policies are for votes between meetings ("by mail"), in which a fifth of the voters must
@@ -42,12 +47,18 @@ powers:
 policies:
   majority:
     method: yesno
-    conditions: ["present >= 1/5 of roll else no_quorum", "yes > no",
+    pass: [1, 2, ">"]
+    conditions: ["present >= 1/5 of roll else no_quorum",
                  "yes + no + abstain >= 1/3 of present else no_quorum"]
   two-thirds:
     method: yesno
-    conditions: ["present >= 1/5 of roll else no_quorum", "yes >= 2/3 of yes + no",
+    pass: [2, 3, ">="]
+    conditions: ["present >= 1/5 of roll else no_quorum",
                  "yes + no + abstain >= 1/3 of present else no_quorum"]
+  urgency:
+    method: yesno
+    pass: [2, 3, ">="]
+    conditions: ["present >= 1/5 of roll else no_quorum", "yes >= 1/4 of roll"]
   majority-by-mail: {method: yesno, pass: [1, 2, ">"], quorum: [1, 5, heads],
                      conditions: ["yes > abstain", "yes >= 1/10 of roll", "yes >= 2"]}
   two-thirds-by-mail: {method: yesno, pass: [2, 3, ">="], quorum: [1, 5, heads],
@@ -57,6 +68,9 @@ policies:
   # equal weight, `constitution apply` warns you and removes that key.
   election: {method: approval, most: 1, pass: [1, 2, ">"],
              hidden: secret-if-possible, quorum: [1, 5, heads]}
+  meeting-election: {method: approval, most: 1, pass: [1, 2, ">"],
+                     hidden: secret-if-possible, quorum: [1, 5, heads],
+                     conditions: ["present >= 1/5 of roll else no_quorum"]}
   # This follows an election without a quorum.
   second-vote: {method: approval, most: 1, hidden: secret-if-possible, pass: [1, 2, ">"]}
 
@@ -64,9 +78,10 @@ policies:
 # proposal. That step is a review which needs one approval and ignores objections. A step with
 # `meeting` waits for the next meeting that was announced at least 10 days ahead.
 tracks:
-  # A motion is seconded, debated at a meeting, and put to the vote. During the debate, members can
-  # make the four kinds of subsidiary motions that `takes` lists. These are voted on first, one at a
-  # time. The presiding member opens the vote. After an hour of debate, anybody present can.
+  # A motion is seconded, and all members get 10 days' notice of it. It is then debated at a meeting,
+  # and put to the vote. During the debate, members can make the four kinds of subsidiary motions
+  # that `takes` lists. These are voted on first, one at a time. The presiding member opens the vote.
+  # After an hour of debate, anybody present can.
   motion:
     title: Motion
     categories: [motion, suspend-rules] # suspending the rules needs two thirds
@@ -75,16 +90,26 @@ tracks:
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject, keep_reviews: true} # an amended motion need not be seconded again
+      - {name: notice, kind: discussion, notice: 10d, takes: [urgent]}
       - {name: debate, kind: discussion, at_least: 2m, at_most: 1h, late: next,
          meeting: {notice: 10d}, takes: [amend-motion, postpone, refer, close-debate]}
       - {name: vote, kind: vote, by: [members], open_for: 5m, policy: majority,
          policies: {suspend-rules: two-thirds}, meeting: {notice: 10d}, routes: {passed: enact},
-         delegation: {}} # EDIT: proxies count only in votes that have this key
+         delegation: {most: 2}} # EDIT: proxies count only with this key, up to 2 for each member
       # The vote's `routes` skip this step, so only a motion to `refer` leads here. The motion
       # returns to the debate when two members of the committee approve it, or after 90 days.
       - {name: committee, kind: review, by: [committee], approvals: 2, objections: ignore,
          within: 90d, routes: {done: debate, late: debate}}
       - {name: enact, kind: enact}
+
+  urgent: # a meeting lets a motion skip the rest of its notice
+    title: Treat it as urgent
+    effects: [{proposal.move: {to: debate}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 10d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: urgency, open_for: 5m,
+         meeting: {notice: 10d}}
 
   # The next four tracks are for subsidiary motions, which concern the motion under debate:
   #   conclave proposal amend MOTION
@@ -96,7 +121,7 @@ tracks:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
-         meeting: {notice: 10d}, delegation: {}}
+         meeting: {notice: 10d}, delegation: {most: 2}}
 
   postpone: # sets the motion aside until its author starts it again
     title: Postpone the motion
@@ -105,7 +130,7 @@ tracks:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
-         meeting: {notice: 10d}, delegation: {}}
+         meeting: {notice: 10d}, delegation: {most: 2}}
 
   refer: # sends the motion to its step `committee`
     title: Refer it to the committee
@@ -114,7 +139,7 @@ tracks:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
-         meeting: {notice: 10d}, delegation: {}}
+         meeting: {notice: 10d}, delegation: {most: 2}}
 
   close-debate: # needs two thirds, because it silences the minority
     title: Close the debate
@@ -123,7 +148,7 @@ tracks:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 5m,
-         meeting: {notice: 10d}, delegation: {}}
+         meeting: {notice: 10d}, delegation: {most: 2}}
 
   accounts: # waits for the meeting `annual`
     title: Approve the annual accounts
@@ -133,7 +158,7 @@ tracks:
       - {name: debate, kind: discussion, at_least: 2m, at_most: 1h, late: next,
          meeting: {notice: 10d, name: annual}, takes: [close-debate]}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
-         meeting: {notice: 10d, name: annual}, delegation: {}}
+         meeting: {notice: 10d, name: annual}, delegation: {most: 2}}
 
   rescind: # undoes an adopted motion, which its author names with `--replaces`
     title: Rescind a motion
@@ -141,8 +166,9 @@ tracks:
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject}
+      - {name: notice, kind: discussion, notice: 10d}
       - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 5m,
-         meeting: {notice: 10d}, delegation: {}}
+         meeting: {notice: 10d}, delegation: {most: 2}}
 
   appeal: # overrules the president. `may` lets the proposal use these two powers
     title: Appeal against the president
@@ -152,7 +178,7 @@ tracks:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
-         meeting: {notice: 10d}, delegation: {}}
+         meeting: {notice: 10d}, delegation: {most: 2}}
 
   # A petition for a meeting. When ten members approve, the meeting is called without a vote. The
   # author can be one of the ten. No officer can move or cancel such a meeting.
@@ -175,27 +201,43 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: majority-by-mail, open_for: 7d}
 
   # The cluster begins an election by itself, six weeks before the term ends or for the rest of a
-  # vacated term. If no candidate has a majority, `routes` repeats the vote. After three failed
-  # votes, a new election begins.
+  # vacated term. The first two steps hold it at the annual meeting, if that comes within 12 weeks.
+  # If it does not, if it fails, or if the office is vacant, the other steps hold a vote by mail.
+  # If no candidate has a majority, a runoff has the best two. If the runoffs end without a
+  # majority too, a new election begins.
   elect-president:
     title: Elect the president
     elects: {group: president, before: 42d, vacancy: rest}
     steps:
+      - {name: floor-nominations, kind: discussion, at_least: 2m, at_most: 30m, late: next,
+         takes: [nominate], meeting: {notice: 10d, name: annual},
+         routes: {no_meeting: nominations}}
+      - {name: floor-vote, kind: vote, by: [members], policy: meeting-election, open_for: 3m,
+         meeting: {notice: 10d, name: annual}, attempts: 4,
+         routes: {passed: enact, runoff: floor-vote, no_quorum: vote, no_meeting: vote}}
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
          takes: [nominate]}
       - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
-         routes: {passed: enact, failed: vote, no_quorum: second-vote}}
-      - {name: second-vote, kind: vote, by: [members], policy: second-vote, open_for: 14d}
+         routes: {passed: enact, runoff: vote, no_quorum: second-vote}}
+      - {name: second-vote, kind: vote, by: [members], policy: second-vote, open_for: 14d,
+         routes: {runoff: second-vote}}
 
   elect-secretary:
     title: Elect the secretary
     elects: {group: secretary, before: 42d, vacancy: rest}
     steps:
+      - {name: floor-nominations, kind: discussion, at_least: 2m, at_most: 30m, late: next,
+         takes: [nominate], meeting: {notice: 10d, name: annual},
+         routes: {no_meeting: nominations}}
+      - {name: floor-vote, kind: vote, by: [members], policy: meeting-election, open_for: 3m,
+         meeting: {notice: 10d, name: annual}, attempts: 4,
+         routes: {passed: enact, runoff: floor-vote, no_quorum: vote, no_meeting: vote}}
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
          takes: [nominate]}
       - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
-         routes: {passed: enact, failed: vote, no_quorum: second-vote}}
-      - {name: second-vote, kind: vote, by: [members], policy: second-vote, open_for: 14d}
+         routes: {passed: enact, runoff: vote, no_quorum: second-vote}}
+      - {name: second-vote, kind: vote, by: [members], policy: second-vote, open_for: 14d,
+         routes: {runoff: second-vote}}
 
   # Puts a member on the ballot at once:
   #   conclave proposal nominate election.president.1 bob
