@@ -8,10 +8,9 @@ static void debate(void)
 {
     stage_run_until(UINT64_C(1796083200000)); /* December 2026, a month before that meeting */
     found_association();
-    wait_for(answer_u64(stage_ask("meeting.get", "{'id':'regular'}"), "next") - time_in(DAY));
     propose("ada", "main", TEXT_ONLY);
     approve("bob", "main");
-    wait_for(DAY + MOMENT);
+    stage_run_until(answer_u64(stage_ask("meeting.get", "{'id':'regular'}"), "next") + MOMENT);
     act("ada", "meeting.attend", "{'id':'regular'}");
     take_up("ada", "regular", "main");
 }

@@ -20,6 +20,7 @@ ATTACK(vote_at_a_sudden_meeting)
     found_association();
     propose("ada", "a", TEXT_ONLY);
     approve("bob", "a");
+    wait_for(10 * DAY); /* the motion itself has had its notice */
     call_meeting("sudden", MINUTE);
     wait_for(HOUR);
     act("ada bob", "meeting.attend", "{'id':'sudden'}");
@@ -112,7 +113,7 @@ static void inflate_the_quorum(const char *mode)
     attend("m3", "true"); /* she has voted, and so still counts */
     expect_present("a", 7);
     expect_answer("tally", "{'poll':'a-vote'}", "questions.0.conditions.1.text",
-                  "'yes >= 2/3 of yes + no'");
+                  "'yes + no + abstain >= 1/3 of present else no_quorum'");
     assert_false(
         answer_has(stage_ask("tally", "{'poll':'a-vote'}"), "questions.0.conditions.1.have"));
 

@@ -11,6 +11,7 @@ static void move(const char *ids, const char *fields)
         propose("cy", answer_text(id, ""), "%s", fields);
         approve("dee", answer_text(id, ""));
     }
+    wait_for(10 * DAY + MOMENT); /* for their notice */
 }
 
 static void found(const char *motions)
@@ -96,7 +97,7 @@ ATTACK(outdate_an_amendment_and_vote_before_it_is_rewritten)
     found("a");
     attach_seconded("ada", "comma", "amend-motion");
     attach_seconded("eve", "change", "amend-motion");
-    meet("regular", "ada cy");
+    meet("regular", "ada cy m1"); /* m1 does not vote, so each vote takes its full time */
     take_up("ada", "regular", "a");
     wait_for(MOMENT);
     settle("comma", "ada cy", "");
@@ -116,7 +117,7 @@ ATTACK(outdate_an_amendment_during_its_vote)
     write_in("tracks", "friendly",
              "{'effects':[{'proposal.amend':{}}],'steps':[{'name':'second','kind':'review',"
              "'by':['members'],'approvals':1,'within':86400000}]}");
-    write_in("tracks.motion.steps.1", "takes",
+    write_in("tracks.motion.steps.2", "takes",
              "['friendly','amend-motion','postpone','refer','close-debate']");
     found("a");
     meet("regular", "ada cy");
@@ -260,13 +261,13 @@ ATTACK(preside_over_the_appeal_against_oneself)
 ATTACK(preside_over_ones_own_secret_election)
 {
     const char *election = "election.president.1";
-    write_in("tracks.elect-president.steps.1", "meeting", "{}");
-    write_in("tracks.elect-president.steps.1", "open_for", "600000");
+    write_in("tracks.elect-president.steps.3", "meeting", "{}");
+    write_in("tracks.elect-president.steps.3", "open_for", "600000");
     hide("policies.election", "secret");
     found("");
-    wait_for((365 - 42) * DAY + MOMENT);
+    stage_run_until(DECEMBER_MS + (365 - 42) * DAY + MOMENT);
     propose("bob", "bob-stands", MAIN("election.president.1") TRACK("nominate") ABOUT("bob"));
-    wait_for(15 * DAY);
+    wait_for(5 * DAY);
     move("a", TEXT_ONLY);
     meet("regular", "bob cy");
     REFUSED("preside_named", take_up("bob", "regular", election));
@@ -508,9 +509,9 @@ ATTACK(keep_a_club_from_meeting)
 ATTACK(keep_a_club_from_passing_a_resolution)
 {
     found_club();
+    move("a", CATEGORY("resolution"));
     meet("annual", "ada cy");
     expect_answer("meeting.sitting", "{'id':'annual'}", "quorum.0.met", "true"); /* 2 of 8 */
-    move("a", CATEGORY("resolution"));
     take_up("ada", "annual", "a");
     attach_seconded("eve", "change", "amend-motion");
     settle("change", "cy eve", "ada");

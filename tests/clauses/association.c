@@ -31,9 +31,15 @@ static void move_and_second(const char *id, const char *fields)
     wait_for(MOMENT);
 }
 
-static void bring_to_debate(const char *id, const char *fields)
+static void give_notice(const char *id, const char *fields)
 {
     move_and_second(id, fields);
+    wait_for(10 * DAY);
+}
+
+static void bring_to_debate(const char *id, const char *fields)
+{
+    give_notice(id, fields);
     meet();
     take_up("ada", "regular", id);
 }
@@ -68,7 +74,7 @@ CLAUSE(B1)
     propose("m1", "alone", TEXT_ONLY);
     object_to("ada", "seconded"); /* the president cannot prevent a second */
     approve("m2", "seconded");
-    expect_status("seconded", "submitted at debate");
+    expect_status("seconded", "submitted at notice");
 
     REFUSED("review_own", approve("m1", "alone"));
     wait_for(30 * DAY + 1);
@@ -120,13 +126,15 @@ CLAUSE(B3)
 CLAUSE(B4)
 {
     found();
+    give_notice("thin", TEXT_ONLY);
     bring_to_vote("quorate", TEXT_ONLY);
     act("m1..m6", "meeting.attend", "{'id':'regular'}");
     decide("quorate", "m1 m2", "m3");
     expect_status("quorate", "accepted");
 
     act("m6", "meeting.attend", "{'id':'regular','leave':true}");
-    bring_to_vote("thin", TEXT_ONLY);
+    take_up("ada", "regular", "thin");
+    put_to_vote("ada", "regular", "thin");
     decide("thin", "ada m1..m5", "");
     expect_result("thin", "no_quorum 6/6");
     expect_status("thin", "submitted at debate");
@@ -220,6 +228,8 @@ CLAUSE(B10)
     expect_proposal("main", "step.state", "'postponed'");
     act("m1", "proposal.repeat", "{'id':'main'}");
     approve("m2", "main");
+    wait_for(10 * DAY + MOMENT); /* it needs a new notice */
+    meet();
     take_up("ada", "regular", "main");
 
     attach_seconded("m3", "too-few", "close-debate");

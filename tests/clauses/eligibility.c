@@ -60,6 +60,32 @@ STORY(seat_rules_guard_every_way_in)
     expect_holders("panel", "m3 m5");
 }
 
+STORY(seat_rules_end_a_seat_with_the_one_that_it_requires)
+{
+    write_in("groups.panel", "ends_with_required", "true");
+    found("panel", "requires", "['guild']");
+    add("panel", "m4");
+    act("m4", "group.pause", "{'group':'guild'}");
+    resign("m3", "guild");
+    wait_for(MOMENT);
+    expect_holders("panel", "m4");
+    act("ada", "group.remove", "{'group':'guild','members':['m4']}");
+    wait_for(MOMENT);
+    expect_holders("panel", "");
+}
+
+STORY(seat_rules_end_a_seat_with_the_term_that_it_requires)
+{
+    write_in("groups.head", "ends_with_required", "true");
+    write_in("groups.head", "requires", "['panel']");
+    seat_for("panel", "m1", 30 * DAY);
+    found("auditor", "excludes", "[]");
+    wait_for(29 * DAY);
+    expect_holders("head", "m1");
+    wait_for(DAY + MOMENT);
+    expect_holders("head", "");
+}
+
 STORY(seat_rules_exclude_both_ways)
 {
     found("auditor", "excludes", "['guild']");

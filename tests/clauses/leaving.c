@@ -1,5 +1,5 @@
 /* Members who leave, and departures that officers record. */
-#include "clauses/scenario.h"
+#include "clauses/elections.h"
 
 #define VOTE "'steps':[{'name':'vote','kind':'vote','policy':'p','open_for':86400000}]"
 #define RULES                                                                              \
@@ -26,6 +26,13 @@ static void leave(const char *who)
 static void record(const char *officers, const char *member)
 {
     act(officers, "departure.record", "{'id':'%s','reason':'Moved away'}", member);
+}
+
+static void record_all(const char *officers, const char *members)
+{
+    answer_foreach (member, stage_names(members), "") {
+        record(officers, answer_text(member, ""));
+    }
 }
 
 static void object(const char *who, const char *member)
@@ -164,6 +171,48 @@ STORY(departure_is_left_to_a_vote_by_any_objection)
     vote_status("m2", "retired");
 }
 
+STORY(departure_ends_with_the_members_own_ballot_proposal_or_comment)
+{
+    found("m1..m22", DEPART);
+    propose("ada", "P", TEXT_ONLY);
+    record_all("ada bob", "m2..m5");
+    vote("m2", "no", "P");
+    propose("m3", "Q", TEXT_ONLY);
+    comment("m4", "comment", "Q");
+    wait_for(15 * DAY);
+    answer_foreach (member, stage_names("m2..m4"), "") {
+        expect_member(answer_text(member, ""), "status", "'active'");
+        REFUSED("departure_objected", record("cy", answer_text(member, "")));
+    }
+    expect_member("m5", "status", "'retired'");
+}
+
+STORY(departure_strikes_no_candidate_out)
+{
+    static const char election[] = "election.board.1";
+    admit("bob cy m1..m9");
+    seat("board", "ada bob cy");
+    adopt("club");
+    wait_for((730 - 41) * DAY);
+    record("ada bob", "m1");
+    nominate_by("m2", "m1", election);
+    wait_for(15 * DAY);
+    expect_member("m1", "status", "'active'");
+}
+
+STORY(leaving_a_club_ends_reading_at_once)
+{
+    admit("bob cy m1");
+    seat("board", "ada bob cy");
+    adopt("club");
+    propose("m1", "recall", TRACK("recall") ABOUT("bob"));
+    vote("m1", "yes", "recall");
+    leave("m1");
+    expect_member("m1", "status", "'revoked'");
+    settle("recall", "ada", "bob");
+    expect_result("recall", "passed 2/3"); /* the ballot stays */
+}
+
 STORY(departure_lapses_with_an_officer_or_a_new_status)
 {
     found("m1..m5", DEPART);
@@ -182,13 +231,6 @@ STORY(departure_lapses_with_an_officer_or_a_new_status)
     answer_foreach (member, stage_names("m2..m5"), "") {
         expect_member(answer_text(member, ""), "status", "'active'");
         expect_departure(answer_text(member, ""), "");
-    }
-}
-
-static void record_all(const char *officers, const char *members)
-{
-    answer_foreach (member, stage_names(members), "") {
-        record(officers, answer_text(member, ""));
     }
 }
 

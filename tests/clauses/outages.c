@@ -24,11 +24,22 @@ static void outage(uint64_t ms)
     pulse(true);
 }
 
-static void found(void)
+static void found_under(const char *rules)
 {
     admit("bob cy m1..m9");
     seat("board", "ada bob cy");
-    adopt("club");
+    adopt(rules);
+}
+
+static void found(void)
+{
+    found_under("club");
+}
+
+static void found_at_version_6(void)
+{
+    stage_restart_at(6);
+    found_under(OF_1_0("club"));
 }
 
 static struct answer ask_poll(const char *id)
@@ -165,8 +176,9 @@ STORY(a_poll_by_hand_moves_only_if_its_opener_has_asked)
 
 STORY(version_6_gives_no_time_back)
 {
-    stage_restart_at(6);
-    begin_recall(6 * DAY);
+    found_at_version_6();
+    propose("m1", "recall", RECALL);
+    vote("m1..m3", "yes", "recall");
     stage.machine.time_ms += 8 * DAY;
     wait_for(MOMENT);
     expect_holders("board", "ada cy");
@@ -216,7 +228,7 @@ STORY(a_review_is_not_late_because_of_an_outage)
     outage(31 * DAY);
     wait_for(29 * DAY);
     approve("m2", "motion");
-    expect_proposal("motion", "step.name", "'debate'");
+    expect_proposal("motion", "step.name", "'notice'");
 }
 
 STORY(a_member_can_still_object_to_a_departure_after_an_outage)
@@ -370,7 +382,7 @@ STORY(an_election_begins_again_if_its_track_names_another_policy)
 {
     found();
     struct answer file = answer_at(stage_ask("constitution.get", "{}"), "file");
-    json_object_set_new(answer_at(file, "tracks.election.steps.1").json, "policy",
+    json_object_set_new(answer_at(file, "tracks.election.steps.3").json, "policy",
                         json_string("second-vote"));
     json_object_del(answer_at(file, "policies").json, "election");
     amend_during_nominations(constitution_body(&stage.machine, json_incref(file.json)));
@@ -400,8 +412,7 @@ STORY(an_uncounted_election_is_repeated_under_the_amended_policy)
 
 STORY(an_election_from_version_6_keeps_its_nominations_after_the_upgrade)
 {
-    stage_restart_at(6);
-    found();
+    found_at_version_6();
     propose("m1", "change", AMENDMENT, amended("policies.election", "quorum", "[1,10,'heads']"));
     wait_for(14 * DAY - MINUTE);
     resign("bob cy", "board");
@@ -419,8 +430,7 @@ STORY(an_election_from_version_6_keeps_its_nominations_after_the_upgrade)
 
 STORY(version_6_withdraws_an_election_whose_quorum_is_amended)
 {
-    stage_restart_at(6);
-    found();
+    found_at_version_6();
     amend_during_nominations(amended("policies.election", "quorum", "[1,10,'heads']"));
     expect_status(ELECTION, "withdrawn");
 }

@@ -62,6 +62,9 @@ void write_in(const char *path, const char *key, const char *value);
 /* Adopts a template, with the members who were seated. */
 void adopt(const char *template_name);
 
+/* Names a template as release 1.0.0 had it. */
+#define OF_1_0(name_) "../life/released/" name_
+
 /* --- Commands. Each must succeed, except inside REFUSED. --- */
 
 /* Expects the one command that `step_` sends to be refused for this reason, and to change nothing.

@@ -96,6 +96,7 @@ STORY(template_club_elects_without_its_silent_members)
     static const char election[] = "election.board.1";
     admit("bob cy m1..m12");
     adopt("club");
+    wait_for(MOMENT);
     stand("ada bob cy", election);
     wait_for_step(election);
     for (unsigned i = 0; i < 2; i++) { /* three of fifteen are less than a quarter */
@@ -109,16 +110,22 @@ STORY(template_club_elects_without_its_silent_members)
 
 #define FIRST_ELECTION "election.board.1"
 
-static void begin_secret_election(const char *leavers)
+static void begin_election_under(const char *rules, const char *leavers)
 {
     admit("bob cy");
     hide("policies.election", "secret");
-    write_in("policies.second-vote", "hidden", "'secret'");
-    adopt("club");
+    adopt(rules);
+    wait_for(MOMENT);
     stand("ada bob", FIRST_ELECTION);
     act(leavers, "member.leave", "{}");
     wait_for_step(FIRST_ELECTION);
     wait_for(MOMENT);
+}
+
+static void begin_secret_election(const char *leavers)
+{
+    write_in("policies.second-vote", "hidden", "'secret'");
+    begin_election_under("club", leavers);
 }
 
 /* Two members make elections open, and then elect a board. */
@@ -166,7 +173,7 @@ STORY(template_club_without_trustees_gets_a_board)
 STORY(template_club_without_trustees_gets_a_board_under_version_6)
 {
     stage_restart_at(6);
-    begin_secret_election("");
+    begin_election_under(OF_1_0("club"), "");
     wait_for(4 * DAY);
     expect_result(FIRST_ELECTION, "not_opened");
     expect_proposal(FIRST_ELECTION, "step.reason", "'vote_not_opened'");

@@ -52,6 +52,7 @@ static void first_winter(void)
 {
     move("m1", "dues", TEXT_ONLY);
     move("m3", "bees", TEXT_ONLY);
+    wait_for(10 * DAY);
     expect_waits_for("dues", time_of(2027, 1, 12, 18));
     meet(2027, 1, "ada bob m1..m10");
     take_up("ada", "regular", "dues");
@@ -77,6 +78,9 @@ static void first_winter(void)
     put_to_vote("ada", "regular", "bees");
     settle("bees", "ada m1..m5", "");
     expect_status("bees", "submitted at debate");
+    go_to(2027, 3, 9); /* too late for the next meeting, but in time for the annual one */
+    move("m7", "skip-the-report", CATEGORY("suspend-rules"));
+    move("m8", "shed", TEXT_ONLY);
     meet(2027, 3, "ada m1..m9");
     act("m20 m21", "delegation.set", "{'to':'m3'}");
     put_to_vote("ada", "regular", "bees");
@@ -88,9 +92,6 @@ static void first_winter(void)
 /* The annual meeting keeps its rules, and puts off the shed. A neighbour joins. */
 static void first_spring(void)
 {
-    go_to(2027, 3, 15);
-    move("m7", "skip-the-report", CATEGORY("suspend-rules"));
-    move("m8", "shed", TEXT_ONLY);
     meet_at("annual", time_of(2027, 3, 20, 14), "ada bob m1..m24");
     take_up("ada", "annual", "shed");
     attach_seconded("m9", "next-year", "shed", "postpone");
@@ -127,6 +128,7 @@ static void first_summer(void)
             time_of(2027, 8, 28, 10));
     approve("m5..m14", "petition");
     move("m5", "no-bees", TRACK("rescind") REPLACES("bees"));
+    wait_for(10 * DAY);
     expect_waits_for("no-bees", time_of(2027, 8, 28, 10));
     REFUSED("meeting_of_effect", act("ada", "meeting.cancel", "{'id':'stings'}"));
     meet_at("stings", time_of(2027, 8, 28, 10), "m1..m18");
@@ -159,7 +161,7 @@ static void first_elections(void)
 /* The shed comes back. The secretary is removed, and replaced at once. */
 static void second_spring(void)
 {
-    go_to(2028, 3, 14);
+    go_to(2028, 3, 9);
     act("m8", "proposal.repeat", "{'id':'shed'}");
     approve("m2", "shed");
     meet_at("annual", time_of(2028, 3, 20, 14), "fay m1..m20");
