@@ -111,6 +111,8 @@ void fuzz_seeds(void)
                    "\5To: \"Lee, Ann\" <a@b.org>, Bo\n Ray <c@d.org>\n1. Cy (e@f.org)");
     fuzz_seed_text("cards", "\5BEGIN:VCARD\nN;QUOTED-PRINTABLE:=4C=\ne;A\\,\nEMAIL:a@b.org\n");
     fuzz_seed_text("contacts", "\5Vorname;Name;E-Mail;Status\nJ\366rg;Lee;a@b.org;aktiv\n");
+    fuzz_seed_text(
+        "marks", "\5A \"B\"\nName - full,Non-voting,Date left,Shares\nAl (no vote),x,1.2.2020,0\n");
     fuzz_seed_text("yaml", "\1members:\n  - id: bob\n    classes: [a, b]\n  - {id: ann, key: ~}\n");
     fuzz_seed_text("aliases", "\1[&a {id: !!str bob, weight: 0x2}, {<<: [*a], id: ann}]");
     fuzz_seed_text("named", "\1bob:\n  roles: expert:law, Chair\n  weight: '3'\n");

@@ -6,6 +6,7 @@
 struct reader {
     struct csv_row row;
     bool row_ended, stopped;
+    uint32_t skipped_lines;
     csv_row_handler *handle;
     void *context;
 };
@@ -73,7 +74,7 @@ static int read_lines(struct reader *reader, struct csv_parser *parser, struct s
         size_t size = line_size(text);
         struct slice one = slice_of(text.data, size);
         text = slice_of(text.data + size, text.size - size);
-        if (reader->row_ended && is_blank(one)) {
+        if (line <= reader->skipped_lines || (reader->row_ended && is_blank(one))) {
             continue;
         }
         if (reader->row_ended) {
@@ -96,9 +97,16 @@ static int read_lines(struct reader *reader, struct csv_parser *parser, struct s
 enum conclave_code csv_read_rows(struct slice text, char separator, csv_row_handler *handle,
                                  void *context, uint32_t *line)
 {
+    return csv_read_rows_after(text, 0, separator, handle, context, line);
+}
+
+enum conclave_code csv_read_rows_after(struct slice text, uint32_t skipped_lines, char separator,
+                                       csv_row_handler *handle, void *context, uint32_t *line)
+{
     ASSERT(handle != NULL && line != NULL);
     struct csv_parser parser;
-    struct reader reader = {.row_ended = true, .handle = handle, .context = context};
+    struct reader reader = {
+        .row_ended = true, .skipped_lines = skipped_lines, .handle = handle, .context = context};
     if (csv_init(&parser, CSV_STRICT | CSV_STRICT_FINI) != 0) {
         return CONCLAVE_NO_MEMORY;
     }

@@ -29,4 +29,9 @@ typedef bool csv_row_handler(const struct csv_row *row, void *context);
 enum conclave_code csv_read_rows(struct slice text, char separator, csv_row_handler *handle,
                                  void *context, uint32_t *line) MUST_USE;
 
+/* Like csv_read_rows, but ignores the first `skipped_lines` lines, which need not be valid. */
+enum conclave_code csv_read_rows_after(struct slice text, uint32_t skipped_lines, char separator,
+                                       csv_row_handler *handle, void *context, uint32_t *line)
+    MUST_USE;
+
 #endif

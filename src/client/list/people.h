@@ -21,16 +21,21 @@ enum people_field {
     PEOPLE_KIND,
     PEOPLE_STATUS,
     PEOPLE_LEFT,
+    PEOPLE_WEIGHT,
     PEOPLE_FIELDS /* a command's own fields follow */
 };
 
 extern const struct list_field people_fields[PEOPLE_FIELDS];
 
+#define PEOPLE_WEIGHT_NAMES                                                              \
+    "weight votes voteweight votingweight votingpower voterweight shares share stimmen " \
+    "stimmrechte gewicht voix poids votos peso voti"
+
 enum people_verdict {
     PEOPLE_NEW,
     /* Doubts about the row itself. */
     PEOPLE_NO_PERSON,
-    PEOPLE_INACTIVE,
+    PEOPLE_INACTIVE, /* a front end sets it while one of the row's marks is in doubt */
     PEOPLE_UNCLEAR,
     PEOPLE_NO_NAME, /* `name` is only a suggestion */
     PEOPLE_LONG_NAME,
@@ -54,11 +59,35 @@ enum people_verdict {
 /* Such as "no-name". */
 extern const char *const people_verdict_names[PEOPLE_VERDICTS];
 
+/* The value of a mark for all dates in a column such as "Date left". */
+#define PEOPLE_ANY_DATE "DATE"
+
+enum people_answer {
+    PEOPLE_UNASKED,
+    PEOPLE_TAKEN,
+    PEOPLE_LEFT_OUT,
+    PEOPLE_UNANSWERED
+};
+
+/* A value that says whether somebody has a vote. The rows with this value in this column share the
+ * mark, so that the officer is asked once. Each value of a column about status is a mark, also the
+ * empty one. In other columns, only doubts are: a date of leaving, a weight of 0, or a remark. */
+struct people_mark {
+    const char *title, *value; /* a column without a title has its number */
+    size_t rows;
+    const struct listed *first;
+    bool is_doubt;             /* otherwise it clearly means a member or an applicant */
+    enum people_answer answer; /* for the command line */
+};
+
 /* A row of the list. Missing texts are "". */
 struct listed {
     const char *id, *name, *address, *kind;
-    const char *cause; /* the value that is in doubt */
+    const char *cause;          /* the value that is in doubt */
+    struct people_mark **marks; /* the caller settles these, besides the verdict */
+    size_t mark_count;
     bool applies;
+    bool has_weight;      /* a number other than 0 and 1 */
     uint32_t line, place; /* a line of recipients has several people, in places from 1 */
     enum people_verdict verdict;
     const json_t *owners; /* the ids of the members who have the address; NULL: not known */
@@ -80,6 +109,10 @@ bool people_is_encoding(const char *name);
  * or if the officer must choose or confirm the columns. */
 bool people_read_text(struct list_table *table, const char *chosen) MUST_USE;
 
+/* Returns PEOPLE_STATUS or PEOPLE_LEFT if an unknown title, or else its value, is about status.
+ * Otherwise returns LIST_NO_FIELD. For list->guess_field. */
+unsigned people_guess_field(struct slice title, struct slice value);
+
 /* Returns a person for each row, or NULL if memory runs out. */
 struct listed *people_collect(struct scope *scope, const struct list *list) MUST_USE;
 
@@ -95,10 +128,18 @@ int people_truth(const char *text);
 /* Returns whether a cell stands for no value, as "-" and "n/a" do. */
 bool people_is_nothing(const char *text);
 
+/* Returns `prefix` and a text without its letter case and accents, or "" for an empty text. */
+const char *people_fold(struct scope *scope, const char *prefix, const char *text);
+
 /* --- Between the files of this folder --- */
 
 /* Programs have any names, and share the address of whoever runs them. */
 #define PEOPLE_PROGRAMS "model service"
+
+/* A remark that begins with one of these words means that somebody has left. */
+#define PEOPLE_GONE                                                                      \
+    "resigned deceased died expelled lapsed inactive ausgetreten verstorben gekündigt " \
+    "falecido falecida inativo مستقيل متوفى"
 
 /* Longer values are invalid anyway. They are cut, because normalising can take quadratic time. */
 #define PEOPLE_VALUE_BYTES 512u
@@ -106,6 +147,17 @@ bool people_is_nothing(const char *text);
 /* Returns the first word that has an @, or the empty end of the text. */
 struct slice people_find_address(const char *text);
 bool people_has_letter(struct slice text);
+/* Returns a text in Unicode's composed form, with single spaces and no marks of direction. */
+const char *people_tidy(struct scope *scope, const char *text);
+/* The two halves of people_guess_field. */
+unsigned people_field_of_title(struct slice title);
+bool people_denies_vote(struct slice remark);
+/* Returns whether a title is about something else than membership, as "Email status" is. */
+bool people_is_other_subject(struct slice title);
+/* Returns whether a value is a word for a member with a vote, such as "active". */
+bool people_is_active(const char *text);
+/* Sets the marks of all rows but headings and sums. */
+void people_mark_rows(struct scope *scope, const struct list *list, struct listed *people);
 void people_read_cards(struct list_table *table);
 void people_read_lines(struct list_table *table);
 

@@ -10,15 +10,13 @@
     for (struct list_column *column_ = (table_)->columns; \
          column_ < (table_)->columns + (table_)->column_count; column_++)
 
-#define GONE                                                                             \
-    "resigned deceased died expelled lapsed inactive ausgetreten verstorben gekündigt " \
-    "falecido falecida inativo مستقيل متوفى"
 /* "On" is missing, because it also means Ontario. */
-#define STATUSES                                                                                  \
-    GONE " active current enabled member full applicant pending invited paid unpaid "             \
-         "suspended retired left former expired cancelled canceled disabled deactivated blocked " \
-         "banned "                                                                                \
-         "deleted removed archived aktiv ativo yes no y n true false 1 0 off"
+#define STATUSES                                                                                 \
+    PEOPLE_GONE                                                                                  \
+        " active current enabled member full applicant pending invited paid unpaid "             \
+        "suspended retired left former expired cancelled canceled disabled deactivated blocked " \
+        "banned "                                                                                \
+        "deleted removed archived aktiv ativo yes no y n true false 1 0 off"
 
 const struct list_field people_fields[PEOPLE_FIELDS] = {
     [PEOPLE_ID] = {"id member memberid handle login username"},
@@ -45,11 +43,12 @@ const struct list_field people_fields[PEOPLE_FIELDS] = {
     [PEOPLE_STATUS] = {"status active state canvote mayvote isactive enabled votingmember "
                        "memberstatus membershipstatus aktiv mitgliedsstatus stimmberechtigt "
                        "situação ativo الحالة",
-                       .several = true},
+                       .several = true, .is_titled = true},
     [PEOPLE_LEFT] = {"left leftat lefton deleted deletedat removed retired expelled resigned "
                      "deceased suspended issuspended disabled blocked inactive deactivated "
                      "austritt austrittsdatum ausgetreten saída datadesaída datemembershipended",
-                     .several = true},
+                     .several = true, .is_titled = true},
+    [PEOPLE_WEIGHT] = {PEOPLE_WEIGHT_NAMES, .several = true, .is_number = true, .is_titled = true},
 };
 
 static bool has_any(struct slice text, const char *bytes)
@@ -60,12 +59,17 @@ static bool has_any(struct slice text, const char *bytes)
     return text.size > 0;
 }
 
-static bool begins_with_word(struct slice value, const char *words)
+static void count_status(struct list_column *column, struct slice value)
 {
     char text[LIST_NAME_BYTES];
     (void)snprintf(text, sizeof text, "%.*s", (int)value.size, (const char *)value.data);
+    if (people_is_active(text)) {
+        column->actives++;
+    }
     text[strcspn(text, " ")] = '\0';
-    return list_is_word(text, words);
+    if (list_is_word(text, STATUSES " ja nein x sim não")) {
+        column->statuses++;
+    }
 }
 
 static void survey(struct list_table *table, const struct csv_row *row)
@@ -87,7 +91,9 @@ static void survey(struct list_table *table, const struct csv_row *row)
         column->addresses += memchr(value.data, '@', value.size) != NULL;
         column->spaced += memchr(value.data, ' ', value.size) != NULL;
         column->words += !has_any(value, "@0123456789") && people_has_letter(value);
-        column->statuses += column->field == PEOPLE_STATUS && begins_with_word(value, STATUSES);
+        if (column->field != PEOPLE_ADDRESS) {
+            count_status(column, value);
+        }
     }
 }
 
@@ -111,13 +117,27 @@ static bool has_title(struct list_table *table, const char *titles)
     return false;
 }
 
+/* Returns whether another column has what a column with a remark seems to have. Beside "Name",
+ * "Name - emergency contact" is somebody else. */
+static bool is_outranked(struct list_table *table, const struct list_column *column)
+{
+    columns_foreach (other, table) {
+        bool is_half = other->field == PEOPLE_FIRST_NAME || other->field == PEOPLE_LAST_NAME;
+        if (!other->has_remark &&
+            (other->field == column->field || (is_half && column->field == PEOPLE_NAME))) {
+            return true;
+        }
+    }
+    return column->field == PEOPLE_ADDRESS && column->addresses == 0;
+}
+
 /* Returns the field of a column, whose title may mean something else in this table. */
 static unsigned field_in_context(struct list_table *table, const struct list_column *column)
 {
     /* Microsoft Forms numbers the answers, and may call everybody "anonymous". */
     bool is_form = has_title(table, "completiontime fertigstellungszeit horadeconclusão");
     bool is_postal = has_title(table, "city zip zipcode postcode");
-    if (column->filled == 0 ||
+    if (column->filled == 0 || (column->has_remark && is_outranked(table, column)) ||
         (is_form && (column->field == PEOPLE_ID ||
                      list_is_word(column->sample, "anonymous anonym anônimo"))) ||
         (list_is_word(column->title, "state") &&
@@ -130,9 +150,27 @@ static unsigned field_in_context(struct list_table *table, const struct list_col
     if (column->field == PEOPLE_ID && column->addresses == column->filled) {
         return PEOPLE_ADDRESS; /* "Username" in Google Forms */
     }
+    if (list_is_word(column->title, "member mitglied") && column->words > 0 &&
+        column->statuses == column->filled && table->column_count > 1) {
+        return PEOPLE_STATUS; /* "yes" and "no" */
+    }
     return list_is_word(column->title, "member") && column->spaced * 2 > column->filled
                ? PEOPLE_NAME
                : column->field;
+}
+
+/* Returns the field of a column that is otherwise not used, if it seems to be about status. */
+static unsigned guess_field(const struct list_column *column)
+{
+    if (column->filled == 0) {
+        return LIST_NO_FIELD;
+    }
+    unsigned field = people_field_of_title(slice_of_text(column->title));
+    if (field == LIST_NO_FIELD && column->actives * 4 >= column->filled &&
+        !people_is_other_subject(slice_of_text(column->title))) {
+        return PEOPLE_STATUS;
+    }
+    return field;
 }
 
 /* Suggests columns for a missing address, name or half of a name. Returns whether none is needed,
@@ -209,14 +247,9 @@ static void add_row(struct list_table *table, const struct csv_row *row)
     list_table_add(table, row);
     for (size_t i = 0; i < row->count && i < table->column_count; i++) {
         struct slice value = list_trim(csv_field(row, i));
-        if (table->columns[i].field != LIST_NO_FIELD || value.size == 0) {
-            continue;
-        }
-        char text[LIST_NAME_BYTES];
-        (void)snprintf(text, sizeof text, "%.*s", (int)value.size, (const char *)value.data);
-        bool is_outside = list_is_word(text, "former formermember prospective ehemalig");
-        if (is_outside || begins_with_word(value, GONE)) {
-            list_add_cell(table->list, PEOPLE_LEFT, row->line, value, false);
+        if (table->columns[i].field == LIST_NO_FIELD && value.size > 0 &&
+            people_denies_vote(value)) {
+            list_table_add_cell(table, row, i, PEOPLE_LEFT);
         }
     }
 }
@@ -239,7 +272,7 @@ static bool read_series(struct list_table *table)
 bool people_read_text(struct list_table *table, const char *chosen)
 {
     struct slice start = list_trim(table->text);
-    table->keeps_addresses = true;
+    table->has_people = true;
     if (start.size >= 11 && strncasecmp((const char *)start.data, "BEGIN:VCARD", 11) == 0) {
         people_read_cards(table);
         return true;
@@ -258,6 +291,9 @@ bool people_read_text(struct list_table *table, const char *chosen)
     }
     columns_foreach (column, table) {
         column->field = field_in_context(table, column);
+        if (column->field == LIST_NO_FIELD) {
+            column->field = guess_field(column);
+        }
     }
     /* A list with ids needs no names, unless the ids are member numbers. */
     const struct list_column *ids = column_for(table, PEOPLE_ID);

@@ -199,7 +199,8 @@ static void read_property(struct list_table *table, struct builder *line)
         (void)add_value(table, line, strlen(name) == 2 ? PEOPLE_NAME : PEOPLE_ADDRESS, value + 1,
                         "");
     } else if (list_is_word(name, "xabshowas kind") && list_is_word(value, "company org group")) {
-        (void)add_value(table, line, PEOPLE_STATUS, value + 1, "");
+        list_add_titled_cell(table->list, PEOPLE_LEFT, table->fault_line, slice_of_text(value + 1),
+                             false, slice_of_text("kind"));
     } else if (list_is_word(name, "n")) {
         value = add_value(table, line, PEOPLE_LAST_NAME, value + 1, ";");
         (void)add_value(table, line, PEOPLE_FIRST_NAME, value, ";");

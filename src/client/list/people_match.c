@@ -36,7 +36,7 @@ struct keys {
     const char *given;   /* "flo" and "florence j" */
 };
 
-static const char *folded(struct scope *scope, const char *prefix, const char *text)
+const char *people_fold(struct scope *scope, const char *prefix, const char *text)
 {
     uint8_t *plain = NULL;
     (void)utf8proc_map((const uint8_t *)text, (ssize_t)strnlen(text, PEOPLE_VALUE_BYTES), &plain,
@@ -58,11 +58,12 @@ static struct keys keys_of(struct scope *scope, const char *id, const char *name
                            const char *address)
 {
     static const char between[] = " ,.-'\"()";
-    struct keys keys = {folded(scope, "id ", id),
-                        folded(scope, "address ", mime_ascii_address(scope, address)), "", "", ""};
+    struct keys keys = {people_fold(scope, "id ", id),
+                        people_fold(scope, "address ", mime_ascii_address(scope, address)), "", "",
+                        ""};
     const char *words[WORDS_MAX + 2] = {"name"};
     size_t count = 0;
-    for (name = folded(scope, "", name);
+    for (name = people_fold(scope, "", name);
          *(name += strspn(name, between)) != '\0' && count < WORDS_MAX;
          name += strcspn(name, between)) {
         words[++count] = scope_copy(scope, slice_of(name, strcspn(name, between)));

@@ -14,7 +14,6 @@
 #define HEADINGS                                                                   \
     "members memberlist names participants mitglieder mitgliederliste teilnehmer " \
     "membros sócios الأعضاء"
-#define ACTIVE "current enabled member fullmember aktiv mitglied ativo ativa نشط"
 
 const char *const people_verdict_names[PEOPLE_VERDICTS] = {
     "new",    "no-person",     "inactive", "unclear",      "no-name",   "long-name",
@@ -32,8 +31,8 @@ int people_truth(const char *text)
     if (strchr(text, '(') != NULL) { /* "active (until May)" */
         return -1;
     }
-    if (list_is_word(text,
-                     "yes y true x 1 on active ja wahr vrai oui verdadero sim verdadeiro نعم")) {
+    if (list_is_word(
+            text, "yes y true x 1 on active ja wahr vrai oui verdadero sim verdadeiro نعم ✓ ✔")) {
         return 1;
     }
     return people_is_nothing(text) ||
@@ -56,8 +55,7 @@ bool people_has_letter(struct slice text)
     return false;
 }
 
-/* Returns a text in Unicode's composed form, with single spaces and no marks of direction. */
-static const char *tidy(struct scope *scope, const char *text)
+const char *people_tidy(struct scope *scope, const char *text)
 {
     if (strlen(text) > PEOPLE_VALUE_BYTES) {
         text = scope_copy(scope, codec_utf8_whole(slice_of(text, PEOPLE_VALUE_BYTES)));
@@ -134,6 +132,14 @@ static void doubt(struct listed *person, bool holds, enum people_verdict verdict
     }
 }
 
+/* Returns whether a text is a number other than 0 and 1, which may be written as 1.00. */
+static bool is_weight(const char *text)
+{
+    const char *rest = text[0] == '1' && strspn(text + 1, ".,") > 0 ? text + 1 : text;
+    return strspn(text, "0123456789") > 0 && strcmp(text, "1") != 0 &&
+           rest[strspn(rest, "0.,")] != '\0';
+}
+
 /* Sets `values` to the preferred or first value of each field, and reads the person's standing. */
 static void read_cells(struct scope *scope, const struct list *list, const struct list_row *row,
                        struct listed *person, const char *values[PEOPLE_FIELDS])
@@ -149,18 +155,14 @@ static void read_cells(struct scope *scope, const struct list *list, const struc
             person->id = text;
         } else if (cell->field == PEOPLE_KIND) {
             person->kind = text;
-        } else if (cell->field == PEOPLE_LEFT) { /* a date also means yes */
-            doubt(person, people_truth(text) != 0, PEOPLE_INACTIVE, text);
-        } else if (cell->field == PEOPLE_STATUS && list_is_word(text, "applicant")) {
-            person->applies = true;
         } else if (cell->field == PEOPLE_STATUS) {
-            bool is_active = people_truth(text) == 1 ||
-                             (list_is_word(text, ACTIVE) && strchr(text, '(') == NULL);
-            doubt(person, !is_active, PEOPLE_INACTIVE, text);
-        } else if (cell->field < PEOPLE_FIELDS && !people_is_nothing(text) &&
+            person->applies = person->applies || list_is_word(text, "applicant");
+        } else if (cell->field == PEOPLE_WEIGHT) {
+            person->has_weight = person->has_weight || is_weight(text);
+        } else if (cell->field <= PEOPLE_ADDRESS && !people_is_nothing(text) &&
                    (cell->item || !is_preferred[cell->field])) {
             is_preferred[cell->field] = cell->item;
-            values[cell->field] = tidy(scope, text);
+            values[cell->field] = people_tidy(scope, text);
             bool is_broken = cell->field < PEOPLE_ADDRESS && strpbrk(text, "\t\r\n\x1b") != NULL;
             doubt(person, is_broken || !codec_utf8_valid(slice_of_text(text)), PEOPLE_UNCLEAR, "");
         }
@@ -234,5 +236,6 @@ struct listed *people_collect(struct scope *scope, const struct list *list)
         read_person(&round, list, row, has_addresses, &people[i]);
         scope_clear(&round);
     }
+    people_mark_rows(scope, list, people);
     return people;
 }

@@ -3,6 +3,10 @@
 
 #include <string.h>
 
+#include "common/codec/utf8.h"
+
+#define TITLE_BYTES 100u /* of the title that a cell keeps */
+
 void list_open(struct list *list, const struct list_field *fields, size_t field_count)
 {
     ASSERT(field_count > 0 && field_count <= LIST_FIELDS_MAX);
@@ -47,6 +51,12 @@ const struct list_cell *list_cells(const struct list *list, const struct list_ro
 const char *list_text(const struct list *list, const struct list_cell *cell)
 {
     return (const char *)list->text.data + cell->text;
+}
+
+const char *list_title(const struct list *list, const struct list_cell *cell)
+{
+    const char *text = list_text(list, cell);
+    return list->fields[cell->field].is_titled ? text + strlen(text) + 1 : "";
 }
 
 const struct list_cell *list_find(const struct list *list, const struct list_row *row,
@@ -129,12 +139,28 @@ unsigned list_field_named(const struct list *list, struct slice name)
     return LIST_NO_FIELD;
 }
 
-bool list_is_first(const struct list *list, struct slice name)
+bool list_is_main_name(const struct list *list, unsigned field, struct slice name)
 {
     char simple[LIST_NAME_BYTES];
-    const char *own = list->fields[0].names;
+    const char *own = list->fields[field].names;
     list_simplify(name, simple);
     return slice_equal(slice_of_text(simple), slice_of(own, strcspn(own, " ")));
+}
+
+struct slice list_without_remark(struct slice name)
+{
+    static const char *const openings[] = {"(", "[", "\n",  "\r",  "*",
+                                           ":", ",", " - ", " – ", " / "};
+    name = list_trim(name);
+    for (size_t at = 1; at < name.size && at < LIST_NAME_BYTES; at++) {
+        for (size_t i = 0; i < sizeof openings / sizeof openings[0]; i++) {
+            size_t size = strlen(openings[i]);
+            if (size <= name.size - at && memcmp(name.data + at, openings[i], size) == 0) {
+                return slice_of(name.data, at);
+            }
+        }
+    }
+    return name;
 }
 
 void list_add_row(struct list *list, uint32_t line, enum list_flaw flaw)
@@ -181,6 +207,12 @@ struct slice list_trim(struct slice text)
 
 void list_add_cell(struct list *list, unsigned field, uint32_t line, struct slice text, bool item)
 {
+    list_add_titled_cell(list, field, line, text, item, slice_of_text(""));
+}
+
+void list_add_titled_cell(struct list *list, unsigned field, uint32_t line, struct slice text,
+                          bool item, struct slice title)
+{
     ASSERT(field < list->field_count);
     text = list_trim(text);
     if (text.size == 0 || list->rows.size == 0) {
@@ -190,6 +222,13 @@ void list_add_cell(struct list *list, unsigned field, uint32_t line, struct slic
         .text = list->text.size, .line = line, .field = (uint8_t)field, .item = item};
     buffer_append(&list->text, text.data, text.size);
     buffer_append(&list->text, "", 1);
+    if (list->fields[field].is_titled) {
+        if (title.size > TITLE_BYTES) {
+            title = codec_utf8_whole(slice_of(title.data, TITLE_BYTES));
+        }
+        buffer_append(&list->text, title.data, title.size);
+        buffer_append(&list->text, "", 1);
+    }
     buffer_append(&list->cells, &cell, sizeof cell);
     struct list_row *rows = (void *)list->rows.data;
     rows[list_row_count(list) - 1].cell_count++;

@@ -21,6 +21,7 @@ struct list_field {
     bool several;   /* an entry may have several such columns: "left" and "removed" */
     bool names_row; /* with it, a row needs no id; a form may call it "Your name" or "Name2" */
     bool is_number; /* an integer of YAML, such as 0x10, becomes decimal digits */
+    bool is_titled; /* its cells keep the title of their column */
 };
 
 struct list_cell {
@@ -46,7 +47,10 @@ struct list {
     const struct list_field *fields;
     size_t field_count;
     unsigned key; /* the field for which the keys of a map of entries stand */
+    /* Returns the field for a value of YAML or JSON whose name is not known. May be NULL. */
+    unsigned (*guess_field)(struct slice name, struct slice value);
     struct buffer text, cells, rows;
+    bool is_tree;                   /* the file is YAML or JSON */
     bool is_record;                 /* the file has a single entry, not a list */
     char unused[LIST_UNUSED_BYTES]; /* names of unknown columns: "Phone, Notes" */
 };
@@ -61,6 +65,8 @@ const struct list_row *list_row(const struct list *list, size_t i);
 /* Returns the cells of the row, or NULL if it has none. */
 const struct list_cell *list_cells(const struct list *list, const struct list_row *row);
 const char *list_text(const struct list *list, const struct list_cell *cell);
+/* Returns the title of the cell's column if its field `is_titled`, or else "". */
+const char *list_title(const struct list *list, const struct list_cell *cell);
 
 /* Returns the first value of a field in the row, or NULL. */
 const struct list_cell *list_find(const struct list *list, const struct list_row *row,
@@ -69,13 +75,20 @@ const struct list_cell *list_find(const struct list *list, const struct list_row
 /* Returns the field with this column name, or LIST_NO_FIELD. */
 unsigned list_field_named(const struct list *list, struct slice name);
 
-/* Returns whether `name` is the main name of the first field, which is the id. Example: "ID". */
-bool list_is_first(const struct list *list, struct slice name);
+/* Returns whether `name` is the main name of a field, such as "ID" for the first one. */
+bool list_is_main_name(const struct list *list, unsigned field, struct slice name);
+
+/* Returns a column's name without a remark: "Name" for "Name - as in your passport". */
+struct slice list_without_remark(struct slice name);
 
 void list_add_row(struct list *list, uint32_t line, enum list_flaw flaw);
 
 /* Adds a value to the last row, without surrounding white space. Ignores an empty value. */
 void list_add_cell(struct list *list, unsigned field, uint32_t line, struct slice text, bool item);
+
+/* Like list_add_cell, with the title of the value's column. */
+void list_add_titled_cell(struct list *list, unsigned field, uint32_t line, struct slice text,
+                          bool item, struct slice title);
 
 struct slice list_trim(struct slice text);
 

@@ -18,10 +18,12 @@ enum list_fault {
 struct list_column {
     const char *title;
     unsigned field;
+    bool has_remark; /* the title names the field only without its remark */
     /* Only for lists of people: the first value, the number of values, and how many of these have
-     * an @, have letters but no digits, have a space, and tell a membership status. */
+     * an @, have letters but no digits, have a space, tell a membership status, and say "active".
+     */
     const char *sample;
-    size_t filled, addresses, words, spaced, statuses;
+    size_t filled, addresses, words, spaced, statuses, actives;
 };
 
 struct list_table {
@@ -30,10 +32,13 @@ struct list_table {
     struct scope *scope;
     struct slice text;
     size_t rows_max;
-    bool keeps_addresses; /* a row with an @ is also read above the header, where sorting puts it */
+    /* In a list of people, titles may have remarks. A row with an address is never the header, and
+     * is also read above it, where sorting puts it. */
+    bool has_people;
 
     char separator;
-    uint32_t header_line; /* 0: none */
+    uint32_t header_line;   /* 0: none */
+    uint32_t skipped_lines; /* a title with stray quotes */
     size_t column_count, row_count;
     struct list_column columns[LIST_COLUMNS_MAX];
     enum list_fault fault;
@@ -50,6 +55,10 @@ const struct list_column *list_table_rival(const struct list_table *table,
 /* Calls `visit` for each row of values, until there is a fault. */
 typedef void list_visitor(struct list_table *table, const struct csv_row *row);
 void list_table_visit(struct list_table *table, list_visitor *visit);
+
+/* Adds a value of the i-th column to the last row, for any field. */
+void list_table_add_cell(struct list_table *table, const struct csv_row *row, size_t i,
+                         unsigned field);
 
 /* A visitor that adds the row to the list. */
 void list_table_add(struct list_table *table, const struct csv_row *row);

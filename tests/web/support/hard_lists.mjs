@@ -152,7 +152,7 @@ export const LISTS = {
   ],
   'names that begin like a sum': ['Name\nSoma Das\nSum Yi', 'Soma Das|', 'Sum Yi|'],
   'former and future members': [
-    'Name,Category,Date membership ended\nAnn Lee,Former treasurer,\nBob Ray,Former,\nCy Old,Full,2020-01-01\nDi Fox,Prospective,',
+    'Name,Category,Date membership ended\nAnn Lee,Former treasurer,\nBob Ray,Former,\nCy Old,Adult,2020-01-01\nDi Fox,Prospective,',
     'Ann Lee|',
     '?inactive',
     '?inactive',
@@ -317,6 +317,37 @@ export const LISTS = {
     'Name;E-Mail;Eintritt;Austritt\nAnn Lee;ann@example.org;1.1.2020;\nCy Old;cy@example.org;1.1.2020;31.12.2025',
     ANN,
     '?inactive',
+  ],
+  'a cross for each voter': [
+    'Name,Email,Voting member\nAnn Lee,ann@example.org,x\nCy Old,cy@example.org,',
+    ANN,
+    '?inactive',
+  ],
+  'Wild Apricot': [
+    'First name,Last name,Email,Email delivery disabled,Archived,Membership enabled,Membership status\nAnn,Lee,ann@example.org,Yes,No,Yes,Active\nCy,Old,cy@example.org,No,Yes,Yes,Active',
+    ANN,
+    '?inactive',
+  ],
+  'a status without titles': [
+    {
+      file: 'Ann Lee,ann@example.org,active\nCy Old,cy@example.org,lapsed',
+      columns: '1=name,2=email',
+    },
+    ANN,
+    '?inactive',
+  ],
+  'a title with quotes, and remarks in the header': [
+    'Choir "Vox": members\nName - as in the passport,E-Mail [private],Voting? (yes/no)\nAnn Lee,ann@example.org,yes\nCy Old,cy@example.org,no',
+    ANN,
+    '?inactive',
+  ],
+  'a first person whose values look like titles': [
+    {
+      file: 'Ann,Last,ann@example.org,Member\nBob,Ray,bob@example.org,Member',
+      columns: '1=firstname,2=lastname,3=email',
+    },
+    'Ann Last|ann@example.org',
+    BOB,
   ],
   'a postal state, and a type of dues': [
     'Name,Email,City,State,Type\nAnn Lee,ann@example.org,Troy,NY,Family',

@@ -30,6 +30,50 @@ static void append(struct answer reply, const char *key, json_t *item)
     }
 }
 
+/* Adds the marks of a row to `marks` of the reply, unless an earlier row has them. Returns their
+ * positions there, as a new reference. `places` has these by the marks' names. */
+static json_t *describe_marks(const struct listed *person, struct answer reply, json_t *places)
+{
+    json_t *positions = json_array();
+    for (size_t i = 0; i < person->mark_count; i++) {
+        const struct people_mark *mark = person->marks[i];
+        struct scope scope = {.parent = reply.scope};
+        const char *name = scope_format(&scope, "%s=%s", mark->title, mark->value);
+        if (json_object_get(places, name) == NULL) {
+            (void)json_object_set_new(places, name,
+                                      json_integer((json_int_t)answer_count(reply, "marks")));
+            append(reply, "marks",
+                   json_pack("{s:s, s:s, s:i, s:b}", "title", mark->title, "value", mark->value,
+                             "rows", (int)mark->rows, "doubtful", mark->is_doubt));
+        }
+        if (json_array_append(positions, json_object_get(places, name)) != 0) {
+            scope_fail(reply.scope);
+        }
+        scope_clear(&scope);
+    }
+    return positions;
+}
+
+static void describe_row(const struct listed *person, struct answer reply, json_t *places)
+{
+    const char *own_verdict = people_verdict_names[person->verdict];
+    const char *verdict = own_verdict;
+    const char *cause = person->cause;
+    for (size_t i = 0; i < person->mark_count; i++) {
+        if (person->marks[i]->is_doubt) {
+            verdict = people_verdict_names[PEOPLE_INACTIVE];
+            cause = person->marks[i]->value;
+            break;
+        }
+    }
+    append(reply, "items",
+           json_pack("{s:i, s:s, s:s, s:s, s:s, s:b, s:s, s:s, s:s, s:o, s:b}", "line",
+                     (int)person->line, "id", person->id, "name", person->name, "address",
+                     person->address, "kind", person->kind, "applies", person->applies, "verdict",
+                     verdict, "cause", cause, "own_verdict", own_verdict, "marks",
+                     describe_marks(person, reply, places), "weighted", person->has_weight));
+}
+
 static void describe(const struct list_table *table, struct answer reply)
 {
     const struct list *list = table->list;
@@ -44,13 +88,9 @@ static void describe(const struct list_table *table, struct answer reply)
         }
     }
     const struct listed *people = people_collect(reply.scope, list);
+    json_t *places = scope_json(reply.scope, json_object());
     for (size_t i = 0; people != NULL && i < list_row_count(list); i++) {
-        const struct listed *person = &people[i];
-        append(reply, "items",
-               json_pack("{s:i, s:s, s:s, s:s, s:s, s:b, s:s, s:s}", "line", (int)person->line,
-                         "id", person->id, "name", person->name, "address", person->address, "kind",
-                         person->kind, "applies", person->applies, "verdict",
-                         people_verdict_names[person->verdict], "cause", person->cause));
+        describe_row(&people[i], reply, places);
     }
 }
 

@@ -297,14 +297,16 @@ static const struct args_option options[] = {
 static const struct command commands[] = {
     {.summary = "Invite people or programs by links",
      .usage = "LIST | --name NAME [--site URL]",
-     .details = "LIST is a table, vCards, a mail's recipients, YAML or JSON. It has names and "
-                "addresses, and perhaps id, kind, status, model, provider, specialization and "
-                "hours (a week). Members are left out, so a list can be used again. Nothing is "
-                "sent while a row is in doubt. Before a constitution, historic members on the list "
-                "are invited too, which ends the keys that the import made for them. "
-                "With --site, the mailer there sends the links to those who have an "
-                "address. All other links are printed, only this once. Whoever has a link can join "
-                "as that member.",
+     .details =
+         "LIST is a table, vCards, a mail's recipients, YAML or JSON. It has names and "
+         "addresses, and perhaps id, kind, status, model, provider, specialization and "
+         "hours (a week). Members are left out, so a list can be used again. Nothing is "
+         "sent while a row is in doubt. Each status that may mean no vote is asked about once, "
+         "also an empty one. Before a constitution, historic members on the list "
+         "are invited too, which ends the keys that the import made for them. "
+         "With --site, the mailer there sends the links to those who have an "
+         "address. All other links are printed, only this once. Whoever has a link can join "
+         "as that member.",
      .manual = "--kind, --model and --status apply where the list has none. Links without a site "
                "name the "
                "nodes and their CA.",

@@ -164,6 +164,18 @@ static const char *option_or(const struct cli *cli, const char *name, const char
     return args_given(&cli->args, name) ? args_text(&cli->args, name) : otherwise;
 }
 
+/* Returns whether the row overrides --status. A column whose meaning is only guessed does not. */
+static bool says_active(const struct list *list, const struct list_row *row)
+{
+    for (size_t i = 0; i < row->cell_count; i++) {
+        const struct list_cell *cell = &list_cells(list, row)[i];
+        if (list_field_named(list, slice_of_text(list_title(list, cell))) == PEOPLE_STATUS) {
+            return list_is_word(list_text(list, cell), "active");
+        }
+    }
+    return false;
+}
+
 static void add_row(struct reading *reading, const struct list_row *row,
                     const struct listed *person)
 {
@@ -190,11 +202,13 @@ static void add_row(struct reading *reading, const struct list_row *row,
         values[cell->field] =
             scope_join(&cli->scope, ", ", text, is_list ? values[cell->field] : "");
     }
-    const struct list_cell *status = list_find(list, row, PEOPLE_STATUS);
-    values[PEOPLE_STATUS] = person->applies || reading->only_registers ? "applicant"
-                            : status != NULL && list_is_word(list_text(list, status), "active")
-                                ? "active"
-                                : option_or(cli, "status", "active");
+    if (person->applies || reading->only_registers) {
+        values[PEOPLE_STATUS] = "applicant";
+    } else if (says_active(list, row)) {
+        values[PEOPLE_STATUS] = "active";
+    } else {
+        values[PEOPLE_STATUS] = option_or(cli, "status", "active");
+    }
     add_person(reading, person, values);
 }
 
@@ -244,6 +258,21 @@ static void add_historic(struct reading *reading)
     }
 }
 
+/* An invitation has no weight, so that of a list would get lost unnoticed. */
+static void warn_of_weights(const struct reading *reading)
+{
+    for (size_t i = 0; i < reading->file.count; i++) {
+        const struct listed *person = &reading->file.people[i];
+        if (person->verdict == PEOPLE_NEW && person->has_weight) {
+            warnings_add(reading->warnings,
+                         "%s:%u: everybody gets one vote, although the list has weights: set them "
+                         "with `conclave member update ID --weight N`",
+                         reading->problems.file, person->line);
+            return;
+        }
+    }
+}
+
 static int read_people(struct reading *reading, const char *site)
 {
     struct cli *cli = reading->cli;
@@ -255,6 +284,10 @@ static int read_people(struct reading *reading, const char *site)
         person->kind = person->kind[0] != '\0' ? person->kind : option_or(cli, "kind", "");
     }
     TRY(people_file_match(file, site));
+    warn_of_weights(reading);
+    if (reading->rows.json != NULL) {
+        people_file_warn_of_models(file);
+    }
     struct answer author =
         cli_ask(cli, "member.get", PARAMS(param_text("id", cli->author)), .is_quiet = true);
     reading->only_registers = is_list && reading->rows.json == NULL &&

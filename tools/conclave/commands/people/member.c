@@ -567,7 +567,8 @@ static const struct command member_commands[] = {
      .usage = "(ID --public-key KEY [OPTIONS] | --file LIST [--make-keys DIR] [--check])",
      .details = "LIST is a CSV, YAML or JSON file (- for standard input) with the fields id, key, "
                 "name, kind, model, classes, roles, weight and status. It is read as by "
-                "`conclave invite`. A key is a public key, or the path of a "
+                "`conclave invite`, and --kind applies where it has none. A key is a public key, "
+                "or the path of a "
                 "key file relative to the list. The command first checks the whole list. If there "
                 "are errors, it reports all of them and admits nobody. Existing members are "
                 "skipped, so you can repeat an interrupted command.\n\n"

@@ -543,11 +543,17 @@ static int admit(struct admission *admission, const char *path, const char *keys
 int member_list_admit(struct cli *cli)
 {
     const char *path = args_text(&cli->args, "file");
-    static const char *const single[] = {"public-key", "name",  "kind", "status",
-                                         "weight",     "class", "role"};
+    static const char *const single[] = {"public-key", "name", "status", "weight", "class", "role"};
     for (size_t i = 0; i < sizeof single / sizeof single[0]; i++) {
         if (args_given(&cli->args, single[i])) {
             return cli_usage(cli, "--%s is for a single member: write it in the list", single[i]);
+        }
+    }
+    const char *kind = args_text(&cli->args, "kind");
+    if (kind != NULL) {
+        struct member_word word = member_words_kind(&cli->scope, slice_of_text(kind));
+        if (word.kind != MEMBER_WORD_KNOWN) {
+            return cli_usage(cli, "--kind: %s", word.remark);
         }
     }
     if (args_word(&cli->args, 0) != NULL) {

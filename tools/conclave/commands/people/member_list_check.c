@@ -20,19 +20,16 @@ enum {
     MODEL,
     CLASSES,
     ROLES,
-    WEIGHT,
     CHAIR
 };
 
 const struct list_field member_list_fields[] = {
     [PEOPLE_ID] = {.names = "id member memberid handle login user username userid account"},
+    [PEOPLE_WEIGHT] = {PEOPLE_WEIGHT_NAMES, .is_number = true, .is_titled = true},
     [KEY] = {.names = "key publickey pubkey keyfile publickeyfile keypath ed25519 ed25519key"},
     [MODEL] = {.names = "model modelname"},
     [CLASSES] = {.names = "classes class groups group"},
     [ROLES] = {.names = "roles role"},
-    [WEIGHT] = {.names = "weight votes voteweight votingweight votingpower voterweight shares "
-                         "share stimmen stimmrechte gewicht voix poids votos peso voti",
-                .is_number = true},
     [CHAIR] = {.names = "chair ischair"},
 };
 const size_t member_list_field_count = sizeof member_list_fields / sizeof member_list_fields[0];
@@ -48,6 +45,7 @@ struct checking {
     uint32_t line; /* line of the current value */
     struct buffer classes, roles;
     json_t *free_roles; /* {role: true}: roles that were already warned about */
+    const char *kind;   /* for a row without one; NULL: the cluster's default */
     bool has_ids;       /* otherwise the list is one of people, who get random ids */
     bool has_weights;   /* until an empty one was warned about */
     bool wrong;
@@ -117,14 +115,14 @@ static void check_text(struct checking *checking, const char *field, const char 
     }
 }
 
-/* Reads a weight: "2", or "2.0" or "2,00" as spreadsheets format it. Refuses "1.000", which may
- * mean one or a thousand. */
+/* Reads a weight: "2", or "2,00" or "2.000000" as other programs write it. Refuses "1.000", which
+ * may mean one or a thousand. */
 static void check_weight(struct checking *checking, const char *text)
 {
     size_t digits = strspn(text, "0123456789");
     const char *rest = text + digits;
-    bool zeros = (rest[0] == '.' || rest[0] == ',') && rest[1] == '0' &&
-                 (rest[2] == '\0' || (rest[2] == '0' && rest[3] == '\0'));
+    size_t decimals = rest[0] == '.' || rest[0] == ',' ? strspn(rest + 1, "0") : 0;
+    bool zeros = decimals > 0 && decimals != 3 && rest[1 + decimals] == '\0';
     uint64_t weight = 0;
     if (check_damage(checking, text)) {
         const char *whole = scope_copy(&checking->scope, slice_of(text, digits > 20 ? 20 : digits));
@@ -310,7 +308,7 @@ static void check_cell(struct checking *checking, const struct list_cell *cell)
     case ROLES:
         check_labels(checking, true, text, cell->item);
         break;
-    case WEIGHT:
+    case PEOPLE_WEIGHT:
         check_weight(checking, text);
         break;
     case CHAIR:
@@ -345,13 +343,13 @@ static void check_row(struct checking *checking, const struct list_row *row,
     check_text(checking, "name", listed->name, LIMIT_NAME_BYTES, checking->person.name);
     if (!checking->has_ids) {
         check_id(checking, letters_new_id(&checking->scope));
-        if (checking->person.kind[0] == '\0') {
-            check_kind(checking, "person");
-        }
     } else if (list_find(checking->list, row, PEOPLE_ID) == NULL) {
         WRONG(checking, "the row has no id: write one, or remove the row");
     }
-    if (checking->has_weights && list_find(checking->list, row, WEIGHT) == NULL) {
+    if (checking->person.kind[0] == '\0' && checking->kind != NULL) {
+        check_kind(checking, checking->kind);
+    }
+    if (checking->has_weights && list_find(checking->list, row, PEOPLE_WEIGHT) == NULL) {
         warnings_add(checking->warnings, "an empty weight, as in line %u, means 1", row->line);
         checking->has_weights = false;
     }
@@ -454,8 +452,14 @@ void member_list_check(struct people *people, const struct people_file *file, co
                                 .directory = directory,
                                 .problems = problems,
                                 .warnings = file->warnings,
+                                .kind = args_text(&file->cli->args, "kind"),
                                 .has_ids = has_field(file, PEOPLE_ID),
-                                .has_weights = file->is_table && has_field(file, WEIGHT)};
+                                .has_weights = file->is_table && has_field(file, PEOPLE_WEIGHT)};
+    if (checking.has_ids) {
+        people_file_warn_of_models(file);
+    } else if (checking.kind == NULL) {
+        checking.kind = "person";
+    }
     *people = (struct people){.present = 0};
     buffer_init(&people->all, SIZE_MAX / 2);
     buffer_init(&people->labels, SIZE_MAX / 2);

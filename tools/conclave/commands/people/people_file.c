@@ -11,16 +11,18 @@
 #include "common/json/convert.h"
 #include "shell/frame/warnings.h"
 #include "shell/terminal/prompt.h"
+#include "shell/terminal/shell_word.h"
 
 #define OWNERS_AT_ONCE 400u
 #define TYPED_COLUMNS  20u /* a wider table is a program's export, whose titles have no typos */
 /* These titles resemble those of fields, such as "model" or "weight", but are words of their own.
  */
-#define NO_TYPOS "mode height game choir holes rules states special"
+#define NO_TYPOS "mode height game choir holes rules states special weights freight"
 
 void people_file_open(struct people_file *file, const struct list_field *own, size_t field_count)
 {
     list_open(&file->list, file->fields, field_count);
+    file->list.guess_field = people_guess_field;
     for (size_t i = 0; i < field_count; i++) {
         file->fields[i] = i < PEOPLE_FIELDS && own[i].names == NULL ? people_fields[i] : own[i];
     }
@@ -121,12 +123,17 @@ static bool read_text(struct people_file *file, struct slice text)
     }
     for (size_t i = 0; i < table.column_count; i++) {
         struct slice title = slice_of_text(table.columns[i].title);
-        if (table.columns[i].field != LIST_NO_FIELD || table.columns[i].filled == 0) {
+        bool is_ignored = table.columns[i].field == LIST_NO_FIELD ||
+                          (table.columns[i].field == PEOPLE_WEIGHT && !file->admits);
+        if (!is_ignored || table.columns[i].filled == 0) {
             continue;
         }
-        if (chosen == NULL && table.column_count <= TYPED_COLUMNS &&
-            !list_is_word(table.columns[i].title, NO_TYPOS) &&
-            list_field_named(&file->list, title) == LIST_NO_FIELD) {
+        if (title.size == 0) {
+            list_add_unused(&file->list,
+                            slice_of_text(scope_format(table.scope, "column %zu", i + 1)));
+        } else if (chosen == NULL && table.column_count <= TYPED_COLUMNS &&
+                   !list_is_word(table.columns[i].title, NO_TYPOS) &&
+                   list_field_named(&file->list, title) == LIST_NO_FIELD) {
             list_note_unused(&file->list, title, table.header_line, file->problems);
         } else {
             list_add_unused(&file->list, title);
@@ -178,8 +185,6 @@ static const struct {
     const char *finding, *action;
 } texts[PEOPLE_VERDICTS] = {
     [PEOPLE_NO_PERSON] = {"\"{cause}\" seems to be a total or a title", "take it as a person"},
-    [PEOPLE_INACTIVE] = {"\"{cause}\" may mean that {name|this person} is no active member",
-                         "take the row anyway"},
     [PEOPLE_UNCLEAR] = {"the row has too many values, or a damaged name",
                         "take it[ as \"{name}\"][ <{address}>]"},
     [PEOPLE_NO_NAME] = {"the name is missing[ for {cause}], and names stay in the log",
@@ -208,19 +213,32 @@ static const char *row_of(struct scope *scope, const struct listed *person)
                              : scope_number(scope, person->line == 0 ? 1 : person->line);
 }
 
-static bool is_named(const struct people_file *file, const char *option,
-                     const struct listed *person)
+static bool has_item(const struct people_file *file, const char *option, const char *item)
 {
     if (!args_given(&file->cli->args, option)) {
         return false;
     }
     struct scope scope = {.parent = &file->cli->scope};
-    const char *rows = scope_format(&scope, ",%s,", args_text(&file->cli->args, option));
-    bool is_found =
-        strstr(rows, scope_format(&scope, ",%s,", row_of(&scope, person))) != NULL ||
-        strstr(rows, scope_format(&scope, ",%s,", people_verdict_names[person->verdict])) != NULL;
+    const char *items = scope_format(&scope, ",%s,", args_text(&file->cli->args, option));
+    bool is_found = strstr(items, scope_format(&scope, ",%s,", item)) != NULL;
     scope_clear(&scope);
     return is_found;
+}
+
+static bool has_row(const struct people_file *file, const char *option, const struct listed *person)
+{
+    struct scope scope = {.parent = &file->cli->scope};
+    bool is_found = args_given(&file->cli->args, option) &&
+                    has_item(file, option, row_of(&scope, person));
+    scope_clear(&scope);
+    return is_found;
+}
+
+static bool is_named(const struct people_file *file, const char *option,
+                     const struct listed *person)
+{
+    return has_row(file, option, person) ||
+           has_item(file, option, people_verdict_names[person->verdict]);
 }
 
 /* Refuses a --skip that names no row, because the row that was meant would get a seat. */
@@ -294,16 +312,190 @@ static void settle(struct people_file *file, struct listed *person, const char *
     scope_clear(&scope);
 }
 
+/* --- The marks --- */
+
+/* Returns a mark as the options name it: "Status=Expired". */
+static const char *name_of_mark(struct scope *scope, const struct people_mark *mark)
+{
+    return scope_format(scope, "%s=%s", mark->title, mark->value);
+}
+
+static bool is_same_mark(struct scope *scope, const char *given, const struct people_mark *mark)
+{
+    return strcmp(people_fold(scope, "", given),
+                  people_fold(scope, "", name_of_mark(scope, mark))) == 0;
+}
+
+static bool has_mark(const struct people_file *file, struct scope *scope, const char *option,
+                     const struct people_mark *mark)
+{
+    for (size_t i = 0; i < args_count(&file->cli->args, option); i++) {
+        if (is_same_mark(scope, args_nth(&file->cli->args, option, i), mark)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool list_has_mark(const struct people_file *file, const char *given)
+{
+    bool is_found = false;
+    for (size_t i = 0; i < file->count && !is_found; i++) {
+        const struct listed *person = &file->people[i];
+        struct scope scope = {.parent = &file->cli->scope};
+        for (size_t j = 0; j < person->mark_count && !is_found; j++) {
+            is_found = person->marks[j]->first == person &&
+                       is_same_mark(&scope, given, person->marks[j]);
+        }
+        scope_clear(&scope);
+    }
+    return is_found;
+}
+
+/* A value that no row has is only a warning, because a script names it for every month's list. */
+static void check_values(struct people_file *file, const char *option)
+{
+    for (size_t i = 0; i < args_count(&file->cli->args, option); i++) {
+        const char *given = args_nth(&file->cli->args, option, i);
+        if (strchr(given, '=') == NULL) {
+            problems_add(file->problems, 0,
+                         "--%s %s: write the column's title too, as in Status=Expired", option,
+                         given);
+        } else if (!list_has_mark(file, given)) {
+            warnings_add(file->warnings, "--%s %s: no row has this status", option, given);
+        }
+    }
+}
+
+/* Returns the answer that the options give about a mark. */
+static enum people_answer answer_of_options(const struct people_file *file, struct scope *scope,
+                                            const struct people_mark *mark)
+{
+    const char *inactive = people_verdict_names[PEOPLE_INACTIVE];
+    if (has_mark(file, scope, "skip-value", mark)) {
+        return PEOPLE_LEFT_OUT;
+    }
+    if (!mark->is_doubt || has_mark(file, scope, "accept-value", mark) ||
+        has_item(file, "accept", inactive)) {
+        return PEOPLE_TAKEN;
+    }
+    return has_item(file, "skip", inactive) ? PEOPLE_LEFT_OUT : PEOPLE_UNASKED;
+}
+
+/* Returns `"Status" is "Grace" for Cy Old and 11 more`. */
+static const char *describe_mark(struct scope *scope, const struct people_mark *mark,
+                                 const struct listed *person)
+{
+    struct builder text = builder_begin(scope);
+    builder_format(&text, "\"%s\" ", mark->title);
+    if (mark->value[0] == '\0') {
+        builder_add(&text, "is empty");
+    } else if (strcmp(mark->value, PEOPLE_ANY_DATE) == 0) {
+        builder_add(&text, "has a date");
+    } else {
+        builder_format(&text, "is \"%s\"", mark->value);
+    }
+    const char *name = person->name[0] != '\0' ? person->name : person->id;
+    builder_format(&text, " for %s", name[0] != '\0' ? name : "a row");
+    if (mark->rows > 1) {
+        builder_format(&text, " and %zu more", mark->rows - 1);
+    }
+    return scope_safe(scope, text.text);
+}
+
+static enum people_answer ask_about_mark(struct people_file *file, struct scope *scope,
+                                         const struct people_mark *mark,
+                                         const struct listed *person)
+{
+    const char *finding = describe_mark(scope, mark, person);
+    if (agrees(file, scope_format(scope, "%s. Do they belong on the list of voters?", finding))) {
+        return PEOPLE_TAKEN;
+    }
+    if (can_ask(file)) { /* the input has not ended, so the answer was no */
+        return PEOPLE_LEFT_OUT;
+    }
+    const char *word = shell_word(scope, name_of_mark(scope, mark));
+    problems_add(
+        file->problems, person->line,
+        "%s, which may mean no vote (inactive): give --skip-value %s, or --accept-value %s",
+        finding, word, word);
+    return PEOPLE_UNANSWERED;
+}
+
+/* Gives each mark of a row the answer of the options. With `may_ask`, asks about the others until
+ * one leaves the row out. Returns the answer for the row. */
+static enum people_answer answer_marks(struct people_file *file, const struct listed *person,
+                                       bool may_ask)
+{
+    enum people_answer result = PEOPLE_TAKEN;
+    for (size_t i = 0; i < person->mark_count && result != PEOPLE_LEFT_OUT; i++) {
+        struct people_mark *mark = person->marks[i];
+        if (mark->answer == PEOPLE_UNASKED) {
+            struct scope scope = {.parent = &file->cli->scope};
+            mark->answer = may_ask ? ask_about_mark(file, &scope, mark, person)
+                                   : answer_of_options(file, &scope, mark);
+            if (mark->answer == PEOPLE_LEFT_OUT) {
+                warnings_add(file->warnings, "left out: %s", describe_mark(&scope, mark, person));
+            }
+            scope_clear(&scope);
+        }
+        if (mark->answer != PEOPLE_TAKEN) {
+            result = mark->answer;
+        }
+    }
+    return result;
+}
+
+/* Leaves the verdict as it is if the row's marks allow a vote, so that its other doubts remain. */
+static void settle_marks(struct people_file *file, struct listed *person)
+{
+    enum people_answer answer = answer_marks(file, person, false);
+    if (answer != PEOPLE_LEFT_OUT) {
+        answer = answer_marks(file, person, true);
+    }
+    if (answer == PEOPLE_LEFT_OUT) {
+        person->verdict = PEOPLE_SKIPPED;
+    } else if (answer != PEOPLE_TAKEN) {
+        person->verdict = PEOPLE_INACTIVE;
+    }
+}
+
 void people_file_settle(struct people_file *file)
 {
     check_skip(file);
+    check_values(file, "skip-value");
+    check_values(file, "accept-value");
     for (size_t i = 0; i < file->count; i++) {
         struct listed *person = &file->people[i];
         if (is_named(file, "skip", person) && !is_named(file, "accept", person)) {
             person->verdict = PEOPLE_SKIPPED;
-        } else if (person->verdict != PEOPLE_NEW && person->verdict != PEOPLE_SKIPPED &&
-                   (person->verdict != PEOPLE_NO_NAME || json_array_size(person->owners) == 0)) {
+        } else if (!has_row(file, "accept", person)) {
+            settle_marks(file, person);
+        }
+        if (person->verdict != PEOPLE_NEW && person->verdict != PEOPLE_SKIPPED &&
+            person->verdict != PEOPLE_INACTIVE &&
+            (person->verdict != PEOPLE_NO_NAME || json_array_size(person->owners) == 0)) {
             settle(file, person, "accept");
+        }
+    }
+}
+
+void people_file_warn_of_models(const struct people_file *file)
+{
+    const struct list *list = &file->list;
+    unsigned model = list_field_named(list, slice_of_text("model"));
+    for (size_t i = 0; i < file->count && !args_given(&file->cli->args, "kind"); i++) {
+        const struct list_row *row = list_row(list, i);
+        const struct listed *person = &file->people[i];
+        bool seems_human = person->address[0] != '\0' || strchr(person->name, ' ') != NULL ||
+                           list_find(list, row, PEOPLE_LAST_NAME) != NULL;
+        if (person->verdict == PEOPLE_NEW && seems_human && person->kind[0] == '\0' &&
+            list_find(list, row, model) == NULL) {
+            warnings_add(
+                file->warnings,
+                "%s:%u: a row without a kind becomes a model: for people, give --kind person",
+                file->problems->file, person->line);
+            return;
         }
     }
 }

@@ -13,6 +13,10 @@
     {.name = "encoding", .argument = "NAME", .help = "The list's encoding, if it is not Unicode"}, \
     {.name = "skip", .argument = "ROWS", .help = "Leave out these lines or doubts: 7,inactive"}, \
     {.name = "accept", .argument = "ROWS", .help = "Take these doubtful rows as they were read"}, \
+    {.name = "skip-value", .argument = "COLUMN=VALUE", .repeatable = true, \
+     .help = "Leave out the rows with this status: Status=Expired"}, \
+    {.name = "accept-value", .argument = "COLUMN=VALUE", .repeatable = true, \
+     .help = "Take the rows with this status; Status= for empty cells"}, \
     {.name = "new", .argument = "ROWS", .help = "These rows only resemble somebody else"}, \
     {.name = "ignore-mailer", .help = "Go on if the members' addresses cannot be compared"}
 // clang-format on
@@ -40,6 +44,10 @@ void people_file_parse(struct people_file *file, struct buffer *contents);
 
 /* Settles the doubts about the rows themselves. */
 void people_file_settle(struct people_file *file);
+
+/* Warns if a row that seems to be a person becomes a model, because it has no kind. Call it only
+ * if that is the command's default for this list. */
+void people_file_warn_of_models(const struct people_file *file);
 
 /* Settles all doubts, and compares the rows with the members. Asks the mailer at `site`, or at the
  * cluster's site for NULL. Afterwards, the rows with PEOPLE_NEW are those that get a seat. */

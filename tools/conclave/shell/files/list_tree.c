@@ -22,14 +22,15 @@ struct rows {
 };
 
 static void read_text(const struct rows *rows, unsigned field, const struct tree_node *value,
-                      bool item)
+                      bool item, struct slice key)
 {
     char digits[TREE_NUMBER_BYTES];
     if (tree_check_tag(rows->tree, value, rows->problems)) {
-        list_add_cell(rows->list, field, value->line,
-                      rows->list->fields[field].is_number ? tree_decimal(rows->tree, value, digits)
-                                                          : tree_text(rows->tree, value),
-                      item);
+        list_add_titled_cell(rows->list, field, value->line,
+                             rows->list->fields[field].is_number
+                                 ? tree_decimal(rows->tree, value, digits)
+                                 : tree_text(rows->tree, value),
+                             item, key);
     }
 }
 
@@ -49,7 +50,7 @@ static void read_items(const struct rows *rows, unsigned field, const struct tre
     for (uint32_t i = array->first; i != TREE_NONE; i = tree_node(rows->tree, i)->next) {
         const struct tree_node *item = tree_node(rows->tree, i);
         if (item->kind == TREE_TEXT) {
-            read_text(rows, field, item, true);
+            read_text(rows, field, item, true, tree_key(rows->tree, array));
         } else {
             problems_add(rows->problems, item->line, "%.*s: write a list of texts",
                          (int)array->key_size, (const char *)tree_key(rows->tree, array).data);
@@ -69,6 +70,10 @@ static void read_record(struct rows *rows, const struct tree_node *map, struct s
         const struct tree_node *value = tree_node(rows->tree, i);
         struct slice key = tree_key(rows->tree, value);
         unsigned field = list_field_named(rows->list, key);
+        if (field == LIST_NO_FIELD && rows->list->guess_field != NULL && value->kind != TREE_MAP &&
+            value->kind != TREE_LIST) {
+            field = rows->list->guess_field(key, tree_text(rows->tree, value));
+        }
         if (field == LIST_NO_FIELD) {
             note_unknown(rows, key, value->key_line);
             continue;
@@ -83,7 +88,7 @@ static void read_record(struct rows *rows, const struct tree_node *map, struct s
         if (value->kind == TREE_LIST) {
             read_items(rows, field, value);
         } else if (value->kind == TREE_TEXT) {
-            read_text(rows, field, value, false);
+            read_text(rows, field, value, false, key);
         } else if (value->kind == TREE_MAP) {
             problems_add(rows->problems, value->line, "%.*s: write a text or a list of texts",
                          (int)key.size, (const char *)key.data);
@@ -291,6 +296,7 @@ void list_read_tree(struct list *list, enum list_format format, struct buffer *c
     struct rows rows = {
         .tree = &tree, .list = list, .problems = problems, .unknown = json_object()};
     tree_init(&tree);
+    list->is_tree = true;
     bool good = read_tree(&tree, format, list->is_record, contents, problems);
     if (good && tree_is_out_of_memory(&tree)) {
         problems_add(problems, 0, "out of memory");

@@ -111,7 +111,7 @@ static void one_list_is_read_from_every_format(void **state)
         {"a.csv", BYTES("id,key,name,kind,classes,roles,weight\n" ROW_1 "\nmax," KEY_2
                         ",\"Max, Jr.\",\\N,NULL,None,nan\n")},
         {"a.tsv", BYTES("id\tkey\tname\tkind\tclasses\troles\tweight\nlea\t" KEY_1
-                        "\tL\xc3\xa9\x61\tPERSON\tgeneral|board\texpert:law\t3.00\nmax\t" KEY_2
+                        "\tL\xc3\xa9\x61\tPERSON\tgeneral|board\texpert:law\t3.000000\nmax\t" KEY_2
                         "\tMax, Jr.\n")},
         {"a.yaml",
          BYTES("# people\n- id: lea\n  key: " KEY_1 "\n  name: L\xc3\xa9\x61\n"
@@ -194,20 +194,20 @@ static void every_problem_is_reported(void **state)
         {"a.csv", BYTES("id,wieght\nlea,2\n"), {{1, "did you mean weight?"}}},
         {"a.csv", BYTES("id,user\nlea,2\n"), {{1, "\"id\" and \"user\" have the same meaning"}}},
         {"a.csv", BYTES("id,chair\nlea,perhaps\n"), {{2, "chair \"perhaps\": write yes or no"}}},
-        {"a.csv", BYTES("id,status\nlea,retired\n"), {{2, "is no active member"}}},
+        {"a.csv", BYTES("id,status\nlea,retired\n"), {{2, "--skip-value status=retired"}}},
         {"a.csv",
          BYTES("id,status,chair\nlea,applicant,yes\n"),
          {{2, "an applicant cannot be a chair"}}},
         {"a.csv",
          BYTES("id,Suspended,left\nlea,yes,\nbob,no,2025-01-31\nmax,false,-\n"),
-         {{2, "\"yes\" may mean"}, {3, "\"2025-01-31\" may mean"}}},
-        {"a.csv", BYTES("id,can vote\nlea,no\n"), {{2, "is no active member"}}},
-        {"a.csv", BYTES("id,voting power\nlea,0\n"), {{2, "weight \"0\""}}},
+         {{2, "\"Suspended\" is \"yes\" for lea"}, {3, "\"left\" has a date for bob"}}},
+        {"a.csv", BYTES("id,can vote\nlea,no\n"), {{2, "--skip-value 'can vote=no'"}}},
+        {"a.csv", BYTES("id,voting power\nlea,0\n"), {{2, "\"voting power\" is \"0\" for lea"}}},
         {"a.csv", BYTES("id,name\nlea,Lea\nid,name\nmax,Max\n"), {{3, "a total or a title"}}},
         {"a.csv", BYTES("id\nlea\nid\n"), {{3, "a total or a title"}}},
         {"a.csv",
          BYTES("id;Stimmen\nlea;0\nSumme:;3\n"),
-         {{3, "a total or a title"}, {2, "weight \"0\""}}},
+         {{2, "\"Stimmen\" is \"0\""}, {3, "a total or a title"}}},
         {"a.csv", BYTES("id,weight\n7.0,1.0\n"), {{2, "to a decimal number: write 7"}}},
         {"a.csv", BYTES("id\ncaf\xe8\n"), {{2, "is not valid UTF-8"}}},
         {"a.csv", BYTES("PK\x03\x04xx"), {{0, "save it as CSV"}}},
@@ -224,7 +224,7 @@ static void every_problem_is_reported(void **state)
          BYTES("{\"teams\": {\"board\":\n {\"name\": \"B\"}, \"trial\": {\"name\": \"T\"}}}"),
          {{1, "\"teams\" is not an entry of a list"}}},
         {"a.json", BYTES("[{\"id\": \"lea\"},\n]"), {{1, "remove the comma before ']'"}}},
-        {"a.json", BYTES("[{\"id\":\n \"lea\",\n \"weight\": 0}]"), {{3, "weight \"0\""}}},
+        {"a.json", BYTES("[{\"id\":\n \"lea\",\n \"weight\": -1}]"), {{3, "weight \"-1\""}}},
     };
     for (size_t i = 0; i < COUNT(cases); i++) {
         read_file(cases[i].name, cases[i].bytes);
@@ -295,7 +295,7 @@ static void active_members_are_admitted(void **state)
 static void applicants_are_admitted_as_such(void **state)
 {
     (void)state;
-    read_file("a.csv", (struct slice)BYTES("id,status\nlea,Applicant\nmax,active\nbob,\n"));
+    read_file("a.csv", (struct slice)BYTES("id,status\nlea,Applicant\nmax,active\nbob,yes\n"));
     assert_int_equal(problems_count(&problems), 0);
     assert_int_equal(people_count(&people), 3);
     assert_true(people_at(&people, 0)->applies);

@@ -1,0 +1,351 @@
+/* Finds the values by which a list may say that somebody has no vote.
+ *
+ * Every program and every secretary has other titles and values. So a title is recognised by its
+ * words, and only a few values count as a vote without a question. A needless question costs one
+ * answer, but a missing one gives away a vote. */
+#include <stdio.h>
+#include <string.h>
+
+#include "client/answer/fields.h"
+#include "client/list/people.h"
+
+#define MARKS_MAX     1000u /* different values of a list */
+#define ROW_MARKS_MAX 16u
+#define PHRASE_BYTES  160u
+
+#define VOTING "voting voter votingmember fullmember stimmberechtigt"
+#define ACTIVE                                                                              \
+    "active current enabled full eligible aktiv aktivmitglied aktivesmitglied ativo ativa " \
+    "نشط " VOTING
+#define MEMBER "member mitglied"
+
+/* --- Titles and remarks --- */
+
+/* These are parts of a phrase (see phrase_of), so a space stands for the boundary of a word.
+ * German "Stimme" is missing, because in a choir it means soprano or bass. */
+#define VOTE_PARTS                                                                               \
+    " vote | voting | voter |nonvot|eligib|stimmrecht|stimmberecht|wahlrecht|wahlberecht| voto " \
+    "| votar | votante|تصويت"
+#define STATUS_PARTS \
+    VOTE_PARTS "|status| standing | active | aktiv | ativo | statut | situaç| situaci|حالة"
+#define LEFT_PARTS                                                                                \
+    " left | leaving |archived|archiviert|arquivado|deceased| died |death| dead |resign|retired"  \
+    "|expelled|suspended|suspension|terminat|cancel|lapsed|expired|delet|removed|inactiv|inaktiv" \
+    "|inativ|deactivated|disabled|blocked|banned| former | ended | end date | exit |withdr"       \
+    "|austritt|ausgetreten|ausgeschieden|verstorben|todes|sterbe|kündig|passiv|ehemalig|ruhend"  \
+    "|falecid|óbito|saída|desligad|suspenso|وفاة|استقال"
+#define MEMBER_PARTS "member|mitglied|sócio| socio |associad|membro|عضو"
+#define MEMBER_STATUS_PARTS \
+    " type |typ |art |categor|kategorie| class | level | tipo | enabled | is | current |نوع"
+#define MEMBER_LEFT_PARTS " end | until | bis |ende | fim "
+#define NEGATION_PARTS \
+    " no | not | non |nonvot|ineligib| without |nicht| ohne | kein| sem | não | sin | sans |بدون"
+/* A title with one of these is about something else, as "Marital status" and "Email disabled". */
+#define OTHER_SUBJECT_PARTS \
+    "mail|newsletter| sms | phone |marital| civil |employ| tax | gift | rsvp | hand| days "
+#define NAME_PARTS " name | id | number | nr "
+#define TIME_PARTS " date |datum| since | seit | last |changed|updated| from "
+
+/* Writes the words of a text in lower case, each between spaces: " is active " for "isActive?". */
+static void phrase_of(struct slice text, char phrase[PHRASE_BYTES])
+{
+    size_t size = 0;
+    phrase[size++] = ' ';
+    for (size_t i = 0; i < text.size && size + 4 < PHRASE_BYTES; i++) {
+        uint8_t byte = text.data[i];
+        if (byte >= 'A' && byte <= 'Z') {
+            if (i > 0 && text.data[i - 1] >= 'a' && text.data[i - 1] <= 'z') {
+                phrase[size++] = ' ';
+            }
+            phrase[size++] = (char)(byte - 'A' + 'a');
+        } else if ((byte >= 'a' && byte <= 'z') || byte >= 0x80) {
+            phrase[size++] = (char)byte;
+        } else if (phrase[size - 1] != ' ') {
+            phrase[size++] = ' ';
+        }
+    }
+    if (phrase[size - 1] != ' ') {
+        phrase[size++] = ' ';
+    }
+    phrase[size] = '\0';
+}
+
+/* Returns whether a phrase has one of `parts`, which are separated by bars. */
+static bool has_part(const char *phrase, const char *parts)
+{
+    while (parts[0] != '\0') {
+        char part[LIST_NAME_BYTES];
+        size_t size = strcspn(parts, "|");
+        ASSERT(size < sizeof part);
+        memcpy(part, parts, size);
+        part[size] = '\0';
+        if (strstr(phrase, part) != NULL) {
+            return true;
+        }
+        parts += size + (parts[size] == '|');
+    }
+    return false;
+}
+
+/* The last word negates nothing, as in "Voting yes/no". */
+static bool is_negated(const char *phrase)
+{
+    char start[PHRASE_BYTES];
+    (void)snprintf(start, sizeof start, "%.*s", (int)strlen(phrase) - 1, phrase);
+    return has_part(start, NEGATION_PARTS);
+}
+
+bool people_is_other_subject(struct slice title)
+{
+    char phrase[PHRASE_BYTES];
+    phrase_of(title, phrase);
+    return has_part(phrase, NAME_PARTS) ||
+           (has_part(phrase, OTHER_SUBJECT_PARTS) && !has_part(phrase, " vot|stimm"));
+}
+
+static unsigned field_of_phrase(struct slice title)
+{
+    if (people_is_other_subject(title)) {
+        return LIST_NO_FIELD;
+    }
+    char phrase[PHRASE_BYTES];
+    phrase_of(title, phrase);
+    bool is_about_members = has_part(phrase, MEMBER_PARTS);
+    if (has_part(phrase, LEFT_PARTS) || (is_about_members && has_part(phrase, MEMBER_LEFT_PARTS))) {
+        return is_negated(phrase) ? PEOPLE_STATUS : PEOPLE_LEFT;
+    }
+    if (has_part(phrase, TIME_PARTS)) {
+        return LIST_NO_FIELD;
+    }
+    if (is_negated(phrase) && (is_about_members || has_part(phrase, STATUS_PARTS))) {
+        return PEOPLE_LEFT;
+    }
+    if (has_part(phrase, STATUS_PARTS) || list_is_word(phrase, "membership mitgliedschaft") ||
+        (is_about_members && has_part(phrase, MEMBER_STATUS_PARTS))) {
+        return PEOPLE_STATUS;
+    }
+    return LIST_NO_FIELD;
+}
+
+unsigned people_field_of_title(struct slice title)
+{
+    unsigned field = field_of_phrase(list_without_remark(title));
+    if (field == LIST_NO_FIELD && title.size > 0 && memchr(title.data, '(', title.size) == NULL) {
+        return field_of_phrase(title); /* "Membership - Type" */
+    }
+    return field;
+}
+
+bool people_denies_vote(struct slice remark)
+{
+    char phrase[PHRASE_BYTES];
+    phrase_of(remark, phrase);
+    if (list_is_word(phrase, "former formermember exmember nonmember notamember prospective "
+                             "suspended passive passivemember ehemalig nichtmitglied passiv "
+                             "passivmitglied passivesmitglied fördermitglied") ||
+        (has_part(phrase, VOTE_PARTS) && is_negated(phrase))) {
+        return true;
+    }
+    phrase[1 + strcspn(phrase + 1, " ")] = '\0';
+    return list_is_word(phrase, PEOPLE_GONE);
+}
+
+unsigned people_guess_field(struct slice title, struct slice value)
+{
+    unsigned field = people_field_of_title(title);
+    return field == LIST_NO_FIELD && people_denies_vote(value) ? PEOPLE_LEFT : field;
+}
+
+bool people_is_active(const char *text)
+{
+    return strchr(text, '(') == NULL && list_is_word(text, ACTIVE); /* not "active (until May)" */
+}
+
+/* --- The marks of the rows --- */
+
+struct marking {
+    struct scope *scope;
+    struct scope round; /* of one row */
+    const struct list *list;
+    struct answer places;   /* by title and value in lower case: the position in `marks` */
+    struct answer statuses; /* by title: the last row that has a value in this column of status */
+    struct people_mark *marks;
+    size_t count;
+    struct people_mark *of_row[ROW_MARKS_MAX];
+    size_t row_count;
+};
+
+/* Returns the mark for a value, which it adds if necessary. Returns NULL if there is no room. */
+static struct people_mark *find_mark(struct marking *marking, const char *title, const char *value,
+                                     bool is_doubt)
+{
+    const char *key =
+        people_fold(&marking->round, "", scope_format(&marking->round, "%s=%s", title, value));
+    const json_t *place = json_object_get(marking->places.json, key);
+    if (place != NULL) {
+        return &marking->marks[json_integer_value(place)];
+    }
+    if (marking->count == MARKS_MAX) {
+        return NULL;
+    }
+    if (json_object_set_new(marking->places.json, key, json_integer((json_int_t)marking->count)) !=
+        0) {
+        scope_fail(marking->scope);
+    }
+    struct people_mark *mark = &marking->marks[marking->count++];
+    *mark = (struct people_mark){.title = scope_copy(marking->scope, slice_of_text(title)),
+                                 .value = scope_copy(marking->scope, slice_of_text(value)),
+                                 .is_doubt = is_doubt};
+    return mark;
+}
+
+static void add_mark(struct marking *marking, const char *title, const char *value, bool is_doubt)
+{
+    struct people_mark *mark = NULL;
+    if (marking->row_count + 1 < ROW_MARKS_MAX) {
+        mark = find_mark(marking, people_tidy(&marking->round, title),
+                         people_tidy(&marking->round, value), is_doubt);
+    }
+    if (mark == NULL && is_doubt) {
+        mark = &marking->marks[MARKS_MAX]; /* the doubts without room share one question */
+    }
+    for (size_t i = 0; i < marking->row_count; i++) {
+        if (marking->of_row[i] == mark) {
+            return;
+        }
+    }
+    if (mark != NULL) {
+        marking->of_row[marking->row_count++] = mark;
+    }
+}
+
+static bool is_date(const char *text)
+{
+    size_t digits = 0;
+    for (const char *rest = text; rest[0] != '\0'; rest++) {
+        if (rest[0] >= '0' && rest[0] <= '9') {
+            digits++;
+        }
+    }
+    return digits >= 4 && strspn(text, "0123456789") > 0;
+}
+
+static bool means_none(const char *text)
+{
+    return people_truth(text) == 0 || text[strspn(text, "0.,")] == '\0';
+}
+
+static void mark_cell(struct marking *marking, const struct list_cell *cell)
+{
+    const char *title = list_title(marking->list, cell);
+    const char *text = list_text(marking->list, cell);
+    if (cell->field == PEOPLE_STATUS) {
+        bool is_clear = people_truth(text) == 1 || people_is_active(text) ||
+                        list_is_word(text, "applicant") ||
+                        (list_is_word(text, MEMBER) && strchr(text, '(') == NULL);
+        add_mark(marking, title, text, !is_clear);
+    } else if (cell->field == PEOPLE_LEFT && !means_none(text)) {
+        add_mark(marking, title, is_date(text) ? PEOPLE_ANY_DATE : text, true);
+    } else if (cell->field == PEOPLE_WEIGHT && means_none(text)) {
+        add_mark(marking, title, text, true);
+    } else if (cell->field >= PEOPLE_FIRST_NAME && cell->field <= PEOPLE_LAST_NAME) {
+        const char *remark = strpbrk(text, "([");
+        if (remark != NULL && people_denies_vote(slice_of_text(remark))) {
+            add_mark(marking, "name", remark, true);
+        }
+    }
+}
+
+/* Notes the columns of status in which a row has a value. */
+static void note_statuses(struct marking *marking, size_t i)
+{
+    const struct list *list = marking->list;
+    const struct list_row *row = list_row(list, i);
+    const struct list_cell *cells = list_cells(list, row);
+    for (size_t j = 0; j < row->cell_count; j++) {
+        const char *title = list_title(list, &cells[j]);
+        /* In YAML and JSON, an entry leaves out our own field `status` to get the default. */
+        if (cells[j].field != PEOPLE_STATUS || (list->is_tree && strcmp(title, "status") == 0)) {
+            continue;
+        }
+        json_t *last = json_object_get(marking->statuses.json, title);
+        if (last != NULL) {
+            (void)json_integer_set(last, (json_int_t)i);
+        } else if (answer_count(marking->statuses, "") < LIST_COLUMNS_MAX &&
+                   json_object_set_new_nocheck(marking->statuses.json, title,
+                                               json_integer((json_int_t)i)) != 0) {
+            scope_fail(marking->scope);
+        }
+    }
+}
+
+static void mark_row(struct marking *marking, size_t i, struct listed *person)
+{
+    const struct list_row *row = list_row(marking->list, i);
+    marking->row_count = 0;
+    for (size_t j = 0; j < row->cell_count; j++) {
+        mark_cell(marking, &list_cells(marking->list, row)[j]);
+    }
+    note_statuses(marking, i);
+    answer_foreach_field (title, last, marking->statuses, "") {
+        if (json_integer_value(last.json) != (json_int_t)i) {
+            add_mark(marking, title, "", true);
+        }
+    }
+    for (size_t j = 0; j < marking->row_count; j++) {
+        if (marking->of_row[j]->rows++ == 0) {
+            marking->of_row[j]->first = person;
+        }
+    }
+    if (marking->row_count > 0) {
+        person->marks = scope_allocate(marking->scope, marking->row_count, sizeof *person->marks);
+    }
+    if (person->marks != NULL) {
+        memcpy(person->marks, marking->of_row, marking->row_count * sizeof *person->marks);
+        person->mark_count = marking->row_count;
+    }
+    scope_clear(&marking->round);
+}
+
+/* Beside "Voting member", a plain "Member" may have no vote. */
+static void doubt_plain_members(const struct marking *marking)
+{
+    const struct people_mark *end = marking->marks + marking->count;
+    for (struct people_mark *mark = marking->marks; mark < end; mark++) {
+        if (!list_is_word(mark->value, MEMBER)) {
+            continue;
+        }
+        for (const struct people_mark *other = marking->marks; other < end; other++) {
+            if (strcmp(other->title, mark->title) == 0 && list_is_word(other->value, VOTING)) {
+                mark->is_doubt = true;
+            }
+        }
+    }
+}
+
+void people_mark_rows(struct scope *scope, const struct list *list, struct listed *people)
+{
+    struct marking marking = {
+        .scope = scope,
+        .round = {.parent = scope},
+        .list = list,
+        .places = answer_own(scope, json_object()),
+        .statuses = answer_own(scope, json_object()),
+        .marks = scope_allocate(scope, MARKS_MAX + 1, sizeof(struct people_mark))};
+    if (scope->failed) {
+        return;
+    }
+    marking.marks[MARKS_MAX] =
+        (struct people_mark){.title = "...", .value = "...", .is_doubt = true};
+    for (size_t i = 0; i < list_row_count(list); i++) {
+        if (people[i].verdict != PEOPLE_NO_PERSON) {
+            note_statuses(&marking, i);
+        }
+    }
+    for (size_t i = 0; i < list_row_count(list); i++) {
+        if (people[i].verdict != PEOPLE_NO_PERSON && list_row(list, i)->cell_count > 0) {
+            mark_row(&marking, i, &people[i]);
+        }
+    }
+    doubt_plain_members(&marking);
+}

@@ -1,0 +1,210 @@
+/* Tests which rows of a list are marked as perhaps having no vote, and which row is the header. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "client/list/people.h"
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+/* Returns the rows as "Ann Lee; Cy Old [Status=]": each with its marks that are doubts. A row with
+ * a doubt of its own is that doubt, such as "unclear". */
+static const char *read_rows(struct scope *scope, const char *text)
+{
+    struct list list;
+    list_open(&list, people_fields, PEOPLE_FIELDS);
+    struct list_table table = {
+        .list = &list, .scope = scope, .text = slice_of_text(text), .rows_max = LIST_ENTRIES_MAX};
+    bool is_sure = people_read_text(&table, "");
+    assert_int_equal(table.fault, LIST_VALID);
+    const struct listed *people = people_collect(scope, &list);
+    struct builder rows = builder_begin(scope);
+    for (const struct listed *person = people; person < people + list_row_count(&list); person++) {
+        builder_add_item(&rows, "; ",
+                         person->verdict == PEOPLE_NEW ? person->name
+                                                       : people_verdict_names[person->verdict]);
+        for (size_t i = 0; i < person->mark_count; i++) {
+            if (person->marks[i]->is_doubt) {
+                builder_format(&rows, " [%s=%s]", person->marks[i]->title, person->marks[i]->value);
+            }
+        }
+    }
+    list_close(&list);
+    return is_sure ? rows.text : "the columns are asked about";
+}
+
+static const char *read_column(struct scope *scope, const char *title, const char *of_ann,
+                               const char *of_cy)
+{
+    return read_rows(
+        scope,
+        scope_format(scope, "Name,Email,%s\nAnn Lee,a@example.org,%s\nCy Old,c@example.org,%s\n",
+                     title, of_ann, of_cy));
+}
+
+static void a_row_without_a_vote_is_marked(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *title, *of_voter, *of_other;
+    } columns[] = {
+        {"Voting member", "x", ""},
+        {"Stimmberechtigt", "x", ""},
+        {"Membership status", "Active", ""},
+        {"Eligible to vote", "Yes", "No"},
+        {"Has voting rights?", "TRUE", "FALSE"},
+        {"isVoter", "1", "0"},
+        {"Right to vote yes/no", "✓", "-"},
+        {"In good standing", "y", "n"},
+        {"Stimmrecht", "ja", "nein"},
+        {"Wahlberechtigung", "ja", "nein"},
+        {"Direito a voto", "sim", "não"},
+        {"Droit de vote", "oui", "non"},
+        {"حق التصويت", "نعم", "لا"},
+        {"Lidstatus", "1", "0"},
+        {"Member", "yes", "no"},
+        {"Mitglied", "ja", "nein"},
+        {"Current member", "yes", "no"},
+        {"Membership type", "Full", "Non-voting"},
+        {"Member type", "Full member", "Associate"},
+        {"Membership - Level", "Voting member", "Member"},
+        {"Mitgliedsart", "aktiv", "fördernd"},
+        {"Category", "Voting", "Friend"},
+        {"Class", "Full", "Associate"},
+        {"Non-voting", "", "x"},
+        {"No vote", "no", "yes"},
+        {"Ineligible", "0", "1"},
+        {"Ohne Stimmrecht", "", "x"},
+        {"Voting rights suspended", "no", "yes"},
+        {"Not suspended", "yes", "no"},
+        {"Archived", "no", "yes"},
+        {"is_deceased", "0", "1"},
+        {"Former member", "", "x"},
+        {"Reason for leaving", "", "moved away"},
+        {"Verstorben", "", "ja"},
+        {"Shares", "3.000000", "0.000000"},
+        {"Notes", "pays cash", "has no vote"},
+        {"Bemerkung", "", "nicht stimmberechtigt"},
+        {"Type", "Family", "Non-voting"},
+    };
+    for (size_t i = 0; i < COUNT(columns); i++) {
+        struct scope scope = {0};
+        assert_string_equal(
+            read_column(&scope, columns[i].title, columns[i].of_voter, columns[i].of_other),
+            scope_format(&scope, "Ann Lee; Cy Old [%s=%s]", columns[i].title, columns[i].of_other));
+        scope_clear(&scope);
+    }
+}
+
+static void other_columns_mark_nobody(void **state)
+{
+    (void)state;
+    static const char *const columns[][3] = {
+        {"Marital status", "single", "married"},
+        {"Email status", "active", "bounced"},
+        {"Stimme", "Sopran", "Bass"},
+        {"Voter ID", "17", "18"},
+        {"Gift Aid eligible", "yes", "no"},
+        {"Last active", "2027-01-01", ""},
+        {"Member since", "2020", ""},
+        {"Left-handed", "no", "yes"},
+        {"Group Membership", "Friends", ""},
+        {"Notes", "", "does not drive"},
+        {"Shares", "2", ""},
+        {"Voting member", "", ""},
+    };
+    for (size_t i = 0; i < COUNT(columns); i++) {
+        struct scope scope = {0};
+        assert_string_equal(read_column(&scope, columns[i][0], columns[i][1], columns[i][2]),
+                            "Ann Lee; Cy Old");
+        scope_clear(&scope);
+    }
+}
+
+static void rows_share_a_mark(void **state)
+{
+    (void)state;
+    struct scope scope = {0};
+    assert_string_equal(read_column(&scope, "Status", "Grace", " GRACE"),
+                        "Ann Lee [Status=Grace]; Cy Old [Status=Grace]");
+    assert_string_equal(read_column(&scope, "Date left", "2024-01-01", "3 May 2025"),
+                        "Ann Lee [Date left=DATE]; Cy Old [Date left=DATE]");
+    assert_string_equal(
+        read_rows(&scope,
+                  "Name,Status\nAnn Lee (Annie),active\nCy Old (non-voting),active\nTotal,\n"),
+        "Ann Lee (Annie); Cy Old (non-voting) [name=(non-voting)]; no-person");
+    scope_clear(&scope);
+}
+
+static void no_doubt_is_lost_among_too_many(void **state)
+{
+    (void)state;
+    struct scope scope = {0};
+    struct builder text = builder_begin(&scope);
+    builder_add(&text, "Name,Status\n");
+    for (unsigned i = 0; i < 1000; i++) {
+        builder_format(&text, "Bo Ray,level %u\n", i);
+    }
+    builder_add(&text, "Cy Old,lapsed\nAnn Lee,active\n");
+    assert_non_null(
+        strstr(read_rows(&scope, text.text), "[Status=level 999]; Cy Old [...=...]; Ann Lee"));
+    scope_clear(&scope);
+}
+
+static void the_header_is_found(void **state)
+{
+    (void)state;
+    static const char *const beginnings[] = {
+        "Members of the choir\n\nName,Email,Voting\n",
+        "Choir \"Vox\"\n\"as of\" March\nName,Email,Voting\n",
+        "ID,4711\nName,Email,Voting\n",
+        "Name:,Vox,Status:,final\nas of March\nName,Email,Voting\n",
+        "Name [required],Email: private,Voting\n",
+        "\"Name\nas in the passport\",Email * required,Voting\n",
+        "Name - in full,Email (such as ada@example.org),Voting\n",
+    };
+    for (size_t i = 0; i < COUNT(beginnings); i++) {
+        struct scope scope = {0};
+        const char *text = scope_format(
+            &scope, "%sAnn Lee,a@example.org,x\nCy Old,c@example.org,\n", beginnings[i]);
+        assert_string_equal(read_rows(&scope, text), "Ann Lee; Cy Old [Voting=]");
+        scope_clear(&scope);
+    }
+}
+
+static void no_person_is_taken_for_the_header(void **state)
+{
+    (void)state;
+    static const char *const lists[][2] = {
+        {"Ann,Last,a@example.org,Member\nBo,Ray,b@example.org,Member\n",
+         "the columns are asked about"},
+        {"Name:,Vox,Email:,vox@example.org\nName,Email\nAnn Lee,a@example.org\n",
+         "unclear; Ann Lee"},
+        {"Name,Phone,Email\nAnn Lee,1,\nName,Email,Status\n", "Ann Lee; bad-address"},
+        {"Name,Name - emergency contact\nAnn Lee,Bo Ray\n", "Ann Lee"},
+        {"First name,Last name,Name: partner\nAnn,Lee,Bo Ray\n", "Ann Lee"},
+    };
+    for (size_t i = 0; i < COUNT(lists); i++) {
+        struct scope scope = {0};
+        assert_string_equal(read_rows(&scope, lists[i][0]), lists[i][1]);
+        scope_clear(&scope);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_row_without_a_vote_is_marked),
+        cmocka_unit_test(other_columns_mark_nobody),
+        cmocka_unit_test(rows_share_a_mark),
+        cmocka_unit_test(no_doubt_is_lost_among_too_many),
+        cmocka_unit_test(the_header_is_found),
+        cmocka_unit_test(no_person_is_taken_for_the_header),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
