@@ -9971,6 +9971,17 @@ export type Preview = {
   words?: ConstitutionWords;
 };
 
+/** A value that says whether the rows that have it get a vote. */
+export type PeopleMark = {
+  /** Of its column, or else that column's number */
+  title: string;
+  /** Empty for an empty cell, and `DATE` for any date of leaving */
+  value: string;
+  rows: number;
+  /** It may mean that they have no vote */
+  doubtful: boolean;
+};
+
 /** Missing values are empty. */
 export type PeopleRow = {
   line: number;
@@ -9990,6 +10001,19 @@ export type PeopleRow = {
     | 'long-name'
     | 'bad-id'
     | 'bad-address';
+  /** The verdict if its marks are accepted */
+  own_verdict:
+    | 'new'
+    | 'no-person'
+    | 'unclear'
+    | 'no-name'
+    | 'long-name'
+    | 'bad-id'
+    | 'bad-address';
+  /** Positions in the reading's `marks` */
+  marks: Array<number>;
+  /** It has a weight other than 1, which an invitation cannot give */
+  weighted: boolean;
 };
 
 export type PeopleReading = {
@@ -10010,6 +10034,7 @@ export type PeopleReading = {
   }>;
   /** Otherwise the columns must be confirmed */
   sure?: boolean;
+  marks?: Array<PeopleMark>;
   items?: Array<PeopleRow>;
 };
 
