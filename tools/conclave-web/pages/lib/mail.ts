@@ -55,6 +55,8 @@ export type MemberAddress = { id: string; address: string; refused: string | nul
 export type Reach = {
   emailed: number;
   no_address: number;
+  /** How many of `no_address` have one, but have let their invitation expire. */
+  expired?: number;
   turned_off: number;
   /** Were reminded within the last day. */
   reminded: number;

@@ -11,6 +11,7 @@ import {
   type NotMailed,
 } from '../lib/mail.ts';
 import { may, useReader } from '../lib/reader.ts';
+import { hasExpired } from './expired_links.tsx';
 import { Input } from './input.tsx';
 import { Address } from './mail_settings.tsx';
 import { Section, Shortened } from './parts.tsx';
@@ -30,7 +31,9 @@ const reasonOf = (problem: NotMailed, address: string) =>
   ({
     no_address: whyBadAddress(address),
     bad_address: whyBadAddress(address),
-    bad_link: t('This invitation can no longer be sent. Make a new one.'),
+    bad_link: t(
+      'This invitation can no longer be sent. Load this page again to see what you can do.',
+    ),
     unsubscribed: t('The owner of this address has asked us to send no emails.'),
     too_many: t('We have sent too many invitations today. Try again tomorrow.'),
   })[problem];
@@ -63,7 +66,7 @@ function SendAgain({ id, address, done }: { id: string; address: string; done: (
   );
 }
 
-/** Shows a member's address to officers. The inviter can correct it until the member joins. */
+/** Shows a member's address to officers. The inviter can correct it while the link is valid. */
 export function MemberAddress({ member }: { member: Api.MemberGetAnswer }) {
   const reader = useReader();
   const { value, reload } = useAddresses('all', [member.id]);
@@ -78,11 +81,18 @@ export function MemberAddress({ member }: { member: Api.MemberGetAnswer }) {
           })}
         </p>
       )}
-      {!member.joined && member.invitation?.by === reader.id ? (
+      {!member.joined && member.invitation?.by === reader.id && !hasExpired(member) ? (
         <SendAgain id={member.id} address={found.address} done={reload} />
       ) : (
         <p>
           <Address>{found.address}</Address>
+        </p>
+      )}
+      {!member.joined && hasExpired(member) && (
+        <p class="small">
+          {t(
+            'Their invitation has expired, so they get no emails, not even about votes. Please tell them yourself.',
+          )}
         </p>
       )}
     </Section>

@@ -12,10 +12,22 @@ import { Icon } from './icon.tsx';
 import { Action } from './parts.tsx';
 
 /** Returns sentences about those who get no email. */
-const notReached = ({ no_address: missing, turned_off: off, reminded }: Reach) =>
+const notReached = ({ no_address: missing, expired = 0, turned_off: off, reminded }: Reach) =>
   [
-    missing > 0 &&
-      t({ one: '{count} has no address.', other: '{count} have no address.' }, { count: missing }),
+    missing > expired &&
+      t(
+        { one: '{count} has no address.', other: '{count} have no address.' },
+        { count: missing - expired },
+      ),
+    expired > 0 &&
+      t(
+        {
+          one: '{count} gets no email, because their invitation has expired. Their page under People says how they can join.',
+          other:
+            '{count} get no email, because their invitations have expired. Their pages under People say how they can join.',
+        },
+        { count: expired },
+      ),
     off > 0 &&
       t(
         { one: '{count} wants no such emails.', other: '{count} want no such emails.' },

@@ -8,6 +8,7 @@
 struct reach {
     bool is_straw; /* of the poll */
     uint64_t emailed, no_address, turned_off, reminded;
+    uint64_t expired; /* of `no_address`: invitees whose address has lapsed with their link */
 };
 
 /* Counts the member with this id. Returns the mailbox if the member would get a mail of this topic.
@@ -19,6 +20,9 @@ static struct mailbox *count(const struct request *request, struct answer member
     struct answer fields = answer_borrow(member.scope, box == NULL ? NULL : box->json);
     if (!mailbox_is_reachable(fields, request->now_ms) || answer_has(fields, "refused")) {
         reach->no_address++;
+        if (answer_has(fields, "address") && !answer_has(fields, "refused")) {
+            reach->expired++;
+        }
     } else if (strcmp(mailbox_choice(request->mailer, fields, topic), "off") == 0) {
         reach->turned_off++;
     } else if (strcmp(topic, "reminders") == 0 &&
@@ -115,6 +119,9 @@ static void answer_reach(struct request *request, bool reminds)
     }
     mailer_set_number(request->reply, "emailed", reach.emailed);
     mailer_set_number(request->reply, "no_address", reach.no_address);
+    if (reach.expired > 0) {
+        mailer_set_number(request->reply, "expired", reach.expired);
+    }
     mailer_set_number(request->reply, "turned_off", reach.turned_off);
     mailer_set_number(request->reply, "reminded", reach.reminded);
     mailer_set(request->reply, "may_remind", json_boolean(is_allowed));
