@@ -27,6 +27,7 @@ async function inviteList({ chair, site, named, links }) {
   }
   assert.deepEqual(await inspect(chair), []);
   await press(chair, 'All handed over: forget these links');
+  await press(chair, 'Yes, forget them');
   assert.deepEqual(await chair.evaluate(() => Object.keys(localStorage).filter((name) => name.includes('invitations'))), []);
   await chair.goto(`${site}/people`);
   for (const text of ['王示例', 'Søren Eksempel', 'Invited by Ada Lind']) await sees(chair, text);
@@ -78,6 +79,7 @@ async function renewLink({ chair, site, device, named, links }) {
   await press(chair, 'Send a new link');
   const link = await linkIn(chair, 'Link for Søren Eksempel');
   await press(chair, 'All handed over: forget these links');
+  await press(chair, 'Yes, forget them');
   const page = await device(links['Søren Eksempel']);
   await sees(page, 'This link was replaced.');
   await page.goto(link);
@@ -122,6 +124,7 @@ async function importFile({ chair, site, cluster }) {
   await chair.reload();
   await sees(chair, '300 people are invited.');
   await press(chair, 'All handed over: forget these links');
+  await press(chair, 'Yes, forget them');
   const names = (await cluster.json(['member', 'list'])).items.map(({ name }) => name).filter((name) => name.startsWith('Gäst '));
   assert.deepEqual([names.length, new Set(names).size], [300, 300]);
 }
@@ -186,6 +189,7 @@ async function inviteProgram({ chair, site, named }) {
   await choose(chair, 'Links work for', '90');
   await press(chair, 'Invite 1 person as an applicant');
   await press(chair, 'All handed over: forget these links');
+  await press(chair, 'Yes, forget them');
   const [{ kind, status, invitation }] = await named('Minute Taker');
   assert.deepEqual([kind, status, Math.round((invitation.until - Date.now()) / DAY_MS)], ['model', 'applicant', 90]);
 }

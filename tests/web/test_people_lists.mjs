@@ -1,14 +1,22 @@
 // Tests that the page, `invite` and `member admit --file` read lists alike, and that a list never gives anybody a second seat unasked.
 // CONCLAVE_SCREENSHOTS=DIR saves pictures there.
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { deflateSync } from 'node:zlib';
-import { Cluster, run, sourceDirectory, until } from '../process/support/cluster.mjs';
+import {
+  binaryDirectory,
+  Cluster,
+  run,
+  sourceDirectory,
+  until,
+} from '../process/support/cluster.mjs';
 import { fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { LISTS } from './support/hard_lists.mjs';
 import { askMailer, startMail } from './support/mail.mjs';
+import { linkIn, textOf } from './support/people.mjs';
 import { checker, packages } from './support/schemas.mjs';
 import { bearer } from './support/token.mjs';
 import { Team } from './support/world.mjs';
@@ -76,7 +84,7 @@ test('lists of people', async (t) => {
         assert.ok((await refusal(command(file))).includes(answer[0]));
       if (asked.length > 0)
         assert.equal(
-          (await refusal(invite(file, '--check'))).match(/--skip/g).length,
+          (await refusal(invite(file, '--check', ...answer))).match(/--skip/g).length,
           asked.length,
         );
       assert.deepEqual(
@@ -137,6 +145,195 @@ test('lists of people', async (t) => {
       await upload(file);
       await sees(page, text);
     }
+  });
+
+  const STATUSES = [
+    'Name,Membership status,Phone,Shares',
+    'Abe Aho,Current,1,1',
+    'Bea Bly,Grace,2,3.000000',
+    'Cal Cox,grace,3,1',
+    'Dot Day,Expired,4,1',
+    'Eli Eng,,5,1',
+    'Fay?,Grace,6,1',
+  ].join('\n');
+  const value = (option, status) => [`--${option}-value`, `Membership status=${status}`];
+
+  await t.test('a script answers once for each status', async () => {
+    const error = await refusal(invite(STATUSES));
+    assert.deepEqual(
+      error.match(/--skip-value '.*?'/g),
+      ['Grace', 'Expired', ''].map((status) => `--skip-value 'Membership status=${status}'`),
+    );
+    assert.match(error, /:3: "Membership status" is "Grace" for Bea Bly and 2 more/);
+    const answers = [
+      '--check',
+      ...value('accept', 'GRACE'),
+      ...value('skip', 'Expired'),
+      ...value('skip', ''),
+    ];
+    assert.match(await refusal(invite(STATUSES, ...answers)), /:7: .*a damaged name/);
+    answers.push('--skip', '7');
+    const { items, warnings } = await cluster.json(
+      invite(STATUSES, ...answers, ...value('skip', 'Lapsed')),
+    );
+    assert.deepEqual(
+      items.map(({ name }) => name),
+      ['Abe Aho', 'Bea Bly', 'Cal Cox'],
+    );
+    for (const warning of [
+      /not used: Phone, Shares/,
+      /Lapsed: no row has this status/,
+      /left out: "Membership status" is empty for Eli Eng/,
+      /:3: everybody gets one vote.* --weight N/,
+    ])
+      assert.match(warnings.join('\n'), warning);
+    const { members } = await cluster.json(
+      admit(STATUSES, ...answers, ...value('skip', 'Current')),
+    );
+    assert.deepEqual(
+      members.map(({ name, weight }) => `${name} ${weight}`),
+      ['Bea Bly 3', 'Cal Cox 1'],
+    );
+    assert.equal((await invited(STATUSES, '--check', '--accept', 'inactive,unclear')).length, 6);
+    assert.deepEqual(await invited(STATUSES, '--check', '--skip', 'inactive', '--accept', '6'), [
+      'Abe Aho',
+      'Eli Eng',
+    ]);
+    assert.match(
+      await refusal(invite(STATUSES, '--skip-value', 'Grace')),
+      /the column's title too/,
+    );
+  });
+
+  await t.test(
+    'a terminal is asked once for each status, and the end of input is no answer',
+    async () => {
+      const typing = (answers) =>
+        new Promise((resolve) => {
+          const command = `"${binaryDirectory}/conclave" ${invite(STATUSES, '--check', '--skip', '7').join(' ')}`;
+          const child = spawn('script', ['-qec', command, '/dev/null'], {
+            env: {
+              ...process.env,
+              CONCLAVE_ENDPOINTS: cluster.endpoints(),
+              CONCLAVE_KEY: team.keyFile('ada'),
+            },
+          });
+          let shown = '';
+          let typed = 0;
+          child.stdout.on('data', (bytes) => {
+            shown += bytes;
+            if (shown.split('[y/N]').length - 1 > typed) child.stdin.write(answers[typed++]);
+          });
+          child.on('close', (status) => resolve({ status, shown, typed }));
+        });
+      const answered = await typing(['y\n', 'n\n', 'n\n']);
+      assert.deepEqual([answered.status, answered.typed], [0, 3], answered.shown);
+      assert.match(answered.shown, /Abe Aho\s+Bea Bly\s+Cal Cox\s+would invite 3/);
+      const ended = await typing(['\x04']);
+      assert.deepEqual([ended.status, ended.typed], [2, 1], ended.shown);
+    },
+  );
+
+  await t.test('JSON and YAML mark people too', async () => {
+    const file = where('list.json');
+    const check = (entries) => {
+      fs.writeFileSync(file, JSON.stringify(entries));
+      return ['invite', file, '--check'];
+    };
+    const error = await refusal(
+      check([
+        { name: 'Abe Aho', eligibleToVote: true },
+        { name: 'Bea Bly', eligibleToVote: false },
+        { name: 'Cal Cox' },
+      ]),
+    );
+    assert.match(error, /"eligibleToVote" is "false" for Bea Bly[^]*is empty for Cal Cox/);
+    const { items } = await cluster.json(
+      check([{ name: 'Abe Aho', status: 'applicant' }, { name: 'Bea Bly' }]),
+    );
+    assert.deepEqual(
+      items.map(({ status }) => status),
+      ['applicant', 'active'],
+    );
+  });
+
+  await t.test('a guessed column does not make voters of applicants', async () => {
+    const { items } = await cluster.json(
+      invite('Name,Standing\nAbe Aho,Active', '--check', '--status', 'applicant'),
+    );
+    assert.equal(items[0].status, 'applicant');
+  });
+
+  await t.test('people with ids stay models, with a warning that names --kind', async () => {
+    const list = 'User ID,First name,Last name,Email\n71,Abe,Aho,abe@example.org';
+    const warned = await cluster.json(admit(list, '--check'));
+    assert.equal(warned.members[0].kind, 'model');
+    assert.match(warned.warnings.join(), /:2: .* give --kind person/);
+    const told = await cluster.json(admit(list, '--check', '--kind', 'person'));
+    assert.deepEqual([told.members[0].kind, told.warnings], ['person', undefined]);
+    assert.match(await refusal(admit(list, '--kind', 'human')), /--kind: kind "human"/);
+  });
+
+  await t.test(
+    'the page asks once for each status, and names the columns that it ignores',
+    async () => {
+      const answer = async (question, text) => {
+        const label = await waitFor(
+          page,
+          question,
+          (legend, wanted) =>
+            [...document.querySelectorAll('.question label')].find(
+              (each) =>
+                each.innerText === wanted && each.closest('fieldset').innerText.includes(legend),
+            ),
+          question,
+          text,
+        );
+        await (await label.$('input')).focus();
+        await page.keyboard.press('Space');
+      };
+      await upload(STATUSES);
+      await sees(page, 'We ignore these columns: Phone, Shares');
+      await sees(page, 'Everybody gets one vote');
+      assert.equal((await page.$$('.question')).length, 4);
+      await press(page, 'Invite');
+      await sees(page, 'Answer the question above first.');
+      await answer('Grace', 'Invite 3 people');
+      await answer('Expired', 'Leave out');
+      await answer('is empty', 'Leave out');
+      await sees(page, 'We are not sure that we have read this line correctly.');
+      await sees(page, 'Invite 3 people as members');
+      await look('statuses');
+      await press(page, 'Confirm or correct');
+      await press(page, 'Include this person');
+      await sees(page, 'Invite 4 people as members');
+      await answer('Expired', 'Invite 1 person');
+      await answer('Expired', 'Leave out');
+      await answer('Current', 'Leave out');
+      await press(page, 'Invite 2 people as members');
+      await sees(page, '2 people are invited.');
+      const { items } = await cluster.json(['member', 'list', '--invited']);
+      assert.deepEqual(items.map(({ name }) => name).sort(), ['Bea Bly', 'Cal Cox']);
+    },
+  );
+
+  await t.test('links that were not handed over stay below the form', async () => {
+    const link = await linkIn(page, 'Link for Bea Bly');
+    await page.goto(`${site}/people/invite`);
+    await fillIn(page, FIELD, 'Gus Gray');
+    assert.equal(await linkIn(page, 'Link for Bea Bly'), link);
+    await press(page, 'Invite 1 person as a member');
+    await sees(page, '1 person is invited.');
+    await press(page, 'Invite more people');
+    await sees(page, 'Paste a list');
+    await press(page, 'All handed over: forget these links');
+    await sees(page, 'Only this browser has these links.');
+    await look('links');
+    await press(page, 'Not now');
+    assert.equal(await linkIn(page, 'Link for Bea Bly'), link);
+    await press(page, 'All handed over: forget these links');
+    await press(page, 'Yes, forget them');
+    await waitFor(page, 'no links', () => !document.querySelector('.slips'));
   });
 
   await t.test('without a mailer, a member is known by the name of her invitation', async () => {
@@ -253,6 +450,40 @@ test('lists of people', async (t) => {
     await press(page, 'Invite more people');
   });
 
+  await t.test(
+    'an expired invitation is neither sent again nor called a missing address',
+    async () => {
+      const words = [
+        'invite',
+        '--name',
+        'Hal Holt',
+        '--id',
+        'hal',
+        '--mail',
+        'hal@example.org',
+        '--site',
+        site,
+      ];
+      await cluster.json([...words, '--for', '10s'], { key: team.keyFile('ada') });
+      await until(
+        'the link has expired',
+        async () => (await askMailer(site, team, 'ada', 'reach')).expired === 1,
+        60_000,
+        500,
+      );
+      await page.goto(`${site}/members/hal`);
+      await sees(page, 'they get no emails, not even about votes');
+      await sees(page, 'Send a new link');
+      assert.doesNotMatch(await textOf(page), /Send the invitation again/);
+      await look('expired');
+      await page.goto(`${site}/chair/open-poll`);
+      await fillIn(page, 'Question', 'Shall we paint the door?');
+      await press(page, 'Open the vote');
+      await sees(page, '1 gets no email, because their invitation has expired.');
+      await page.goto(`${site}/people/invite`);
+    },
+  );
+
   await t.test('only those who may invite learn whose an address is', async () => {
     await team.admit('bob', {});
     assert.equal(
@@ -269,7 +500,11 @@ test('lists of people', async (t) => {
       const options = { method: 'POST', headers, body: deflateSync(text) };
       return (await fetch(`${site}/api/v1/people/${route}`, options)).json();
     };
-    const reading = await post('ada', 'read', 'name\nPia Ost\nTotal\nAl Um\nAl Um');
+    const reading = await post(
+      'ada',
+      'read',
+      'name,status\nPia Ost,\nTotal,\nAl Um,yes\nAl Um,yes',
+    );
     check.named('people_reading', reading);
     check.named('people_match', await post('ada', 'match', JSON.stringify(reading.items)));
     for (const route of ['read', 'match'])

@@ -46,6 +46,7 @@ export async function invite(officer, site, name) {
   await press(officer, 'Invite 1 person as a member');
   const link = await linkIn(officer, `Link for ${name}`);
   await press(officer, 'All handed over: forget these links');
+  await press(officer, 'Yes, forget them');
   await sees(officer, 'Paste a list');
   return link;
 }

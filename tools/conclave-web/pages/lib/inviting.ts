@@ -35,6 +35,8 @@ export type Invitation = Guest &
     /** `new`: not in the log yet. `invited`: the mailer is next. `by hand`: the officer is. */
     step: 'new' | 'invited' | 'by hand';
     notMailed?: NotMailed;
+    /** It is from an earlier batch, and was not handed over yet. */
+    isEarlier?: boolean;
   };
 /** The unfinished invitations of an officer, and the number of those that were mailed. */
 export type Round = { left: Invitation[]; mailed: number };
@@ -55,7 +57,9 @@ function store(officer: string, round: Round) {
 /** Adds people to the stored invitations. Nothing is sent yet. */
 export function addToRound(officer: string, guests: Guest[], terms: Terms = {}) {
   const renewed = new Set(guests.map(({ id }) => id));
-  const earlier = storedRound(officer)?.left.filter(({ id }) => !renewed.has(id)) ?? [];
+  const earlier = (storedRound(officer)?.left ?? [])
+    .filter(({ id }) => !renewed.has(id))
+    .map((each) => ({ ...each, isEarlier: each.step === 'by hand' }));
   const added = guests.map(({ id, name, address, listed }): Invitation => ({
     ...(id ? { days: terms.days } : { ...terms, ...listed }),
     id: id ?? listed?.id ?? newMemberId(),

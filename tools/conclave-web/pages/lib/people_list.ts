@@ -30,11 +30,25 @@ type Match = Api.PeopleMatch['items'][number];
 export type Listed = Omit<Api.PeopleRow & Omit<Match, 'verdict'>, 'verdict'> & {
   verdict: Api.PeopleRow['verdict'] | NonNullable<Match['verdict']>;
   owners?: string[];
+  heldBy?: Mark;
 };
 export type Reading = Api.PeopleReading;
 export type Column = NonNullable<Reading['columns']>[number];
 /** What the officer has confirmed or corrected, by the position of the row. */
 export type Corrections = Record<number, { name: string; address: string } | undefined>;
+
+export type Mark = Api.PeopleMark;
+/** Whether the rows with a mark are invited, by `nameOfMark`. */
+export type Answers = Record<string, boolean | undefined>;
+
+export const nameOfMark = ({ title, value }: Mark) => `${title}=${value}`;
+
+/** Returns whether the rows with this mark are invited, or undefined if the officer must say. */
+export function answerAbout(mark: Mark, answers: Answers) {
+  const answer = answers[nameOfMark(mark)];
+  if (answer === undefined && !mark.doubtful) return true;
+  return answer;
+}
 
 export const isDoubtful = ({ verdict }: Listed) => DOUBTS.includes(verdict);
 
@@ -82,16 +96,28 @@ async function findOwners(known: Map<string, string[]>, people: Listed[]) {
   return true;
 }
 
+/** Holds a row back unless all its marks are accepted. Its other doubts then remain. */
+function applyAnswers(person: Api.PeopleRow, marks: Mark[], answers: Answers): Listed {
+  const heldBy = person.marks
+    .map((place) => marks[place])
+    .find((mark) => !answerAbout(mark, answers));
+  return { ...person, heldBy, verdict: heldBy ? 'inactive' : person.own_verdict };
+}
+
 async function judge(
   text: string,
   columns: string,
   corrections: Corrections,
+  answers: Answers,
   known: Map<string, string[]>,
 ) {
   const reading = await post<Reading>('people/read', text, { columns });
   if (reading.fault) throw faultOf(reading);
+  const marks = reading.marks ?? [];
   const listed = (reading.items ?? []).map((person, i): Listed =>
-    corrections[i] ? { ...person, ...corrections[i], verdict: 'new' } : person,
+    corrections[i]
+      ? { ...person, ...corrections[i], verdict: 'new' }
+      : applyAnswers(person, marks, answers),
   );
   const isCompared = await findOwners(known, listed);
   const rows = listed.map((person) => ({ ...person, owners: known.get(person.address) }));
@@ -99,6 +125,7 @@ async function judge(
   const { items, unlisted } = await post<Api.PeopleMatch>('people/match', body);
   return {
     columns: reading.columns ?? [],
+    marks,
     isSure: reading.sure === true,
     people: rows.map((person, i): Listed => ({ ...person, ...items[i] })),
     /** Somebody on the list may be a member under another name. */
@@ -107,7 +134,7 @@ async function judge(
 }
 
 /** Judges a list while the officer edits it. Until `isCurrent`, `list` is the previous one. */
-export function useList(text: string, columns: string, corrections: Corrections) {
+export function useList(text: string, columns: string, corrections: Corrections, answers: Answers) {
   const settled = useSettled(text);
   // Each form has its own answers, because those of an earlier one lack its invitations.
   const { form, known } = useMemo(
@@ -115,10 +142,10 @@ export function useList(text: string, columns: string, corrections: Corrections)
     [],
   );
   const { value, problem, reload } = useLoaded<Awaited<ReturnType<typeof judge>>>(
-    settled.trim() ? JSON.stringify(['list', form, columns, corrections, settled]) : null,
+    settled.trim() ? JSON.stringify(['list', form, columns, corrections, answers, settled]) : null,
     (_, isOutdated) => {
       if (isOutdated) known.clear();
-      return judge(settled, columns, corrections, known);
+      return judge(settled, columns, corrections, answers, known);
     },
     changesMember,
   );

@@ -7,7 +7,15 @@ import { t, tx } from '../lib/language.tsx';
 import { useMailer } from '../lib/mail.ts';
 import { useCount } from '../lib/members.ts';
 import { kindWords } from '../lib/people.ts';
-import { useList, type Corrections, type Listed } from '../lib/people_list.ts';
+import {
+  answerAbout,
+  nameOfMark,
+  useList,
+  type Answers,
+  type Corrections,
+  type Listed,
+  type Mark,
+} from '../lib/people_list.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { OnlyApplicants } from '../parts/admit_together.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
@@ -15,8 +23,15 @@ import { Choice } from '../parts/input.tsx';
 import { Fact, Facts, Failure, Heading, Shortened } from '../parts/parts.tsx';
 import { Step } from '../parts/step.tsx';
 import { StrictJoining } from '../parts/strict_joining.tsx';
-import { Columns, ListField, Row, type Decision } from './people_invite_list.tsx';
-import { Sending } from './people_sending.tsx';
+import {
+  Columns,
+  Ignored,
+  ListField,
+  Questions,
+  Row,
+  type Decision,
+} from './people_invite_list.tsx';
+import { EarlierLinks, Sending } from './people_sending.tsx';
 
 const ROWS_STEP = 50;
 const KINDS: Api.Member['kind'][] = ['person', 'model', 'service'];
@@ -124,16 +139,34 @@ const inviteWords = (count: number, { status }: Terms) =>
 const findingOf = ({ name, address, verdict, member }: Listed, place: number) =>
   JSON.stringify([place, name, address, verdict, member?.id]);
 
-/** Holds the list and the officer's answers. A changed list is asked about anew. */
+/** Holds the list and the officer's answers. The rows of a changed list are asked about anew. */
 function useDraft() {
   const [draft, setDraft] = useState({ text: '', columns: '' });
   const [corrections, setCorrections] = useState<Corrections>({});
   const [decisions, setDecisions] = useState<Record<string, Decision | undefined>>({});
-  const judged = useList(draft.text, draft.columns, corrections);
+  const [answers, setAnswers] = useState<Answers>({});
+  const judged = useList(draft.text, draft.columns, corrections, answers);
   const people = judged.list?.isSure ? judged.list.people : [];
+  const marks = judged.list?.isSure ? judged.list.marks : [];
+  // A question is needless if other answers have settled all its rows.
+  const isUndecided = ({ verdict, marks: places }: Listed) =>
+    verdict === 'inactive' && places.every((place) => answerAbout(marks[place], answers) !== false);
+  const answer = (mark: Mark, isInvited: boolean) => {
+    setAnswers({ ...answers, [nameOfMark(mark)]: isInvited });
+    if (isInvited) return;
+    // A corrected row is invited whatever its marks say, so the later answer ends the correction.
+    const others = Object.entries(corrections).filter(
+      ([place]) => !people[Number(place)]?.marks.includes(marks.indexOf(mark)),
+    );
+    setCorrections(Object.fromEntries(others));
+  };
   return {
     ...judged,
     text: draft.text,
+    marks,
+    answers,
+    hasQuestions: people.some(isUndecided),
+    answer,
     rows: people.map((person, place) => ({
       ...person,
       place,
@@ -183,6 +216,10 @@ function Preview({ draft, hasMailer }: { draft: Draft; hasMailer: boolean }) {
           choose={(columns) => draft.isCurrent && change(text, columns)}
         />
       )}
+      {list?.isSure && (
+        <Ignored columns={list.columns} hasWeights={rows.some(({ weighted }) => weighted)} />
+      )}
+      <Questions marks={draft.marks} answers={draft.answers} answer={draft.answer} />
       {count > 0 && (
         <p class="small" role="status">
           {t(
@@ -244,10 +281,10 @@ function Form({ begin }: { begin: () => void }) {
   const draft = useDraft();
   const guests = guestsOf(draft, terms);
   const isUnchecked = draft.list?.isUnchecked && !ignoresMailer;
-  const complete = draft.isCurrent && !isUnchecked;
+  const complete = draft.isCurrent && !isUnchecked && !draft.hasQuestions;
   const active = useCount({ status: 'active' }) ?? 0;
   const invite = async () => {
-    if (isUnchecked || draft.list?.isSure === false)
+    if (isUnchecked || (draft.isCurrent && draft.hasQuestions) || draft.list?.isSure === false)
       throw new Error(t('Answer the question above first.'));
     if (draft.text.trim() && !complete)
       throw new Error(t('We are still checking who is already a member. Try again.'));
@@ -291,11 +328,17 @@ function Form({ begin }: { begin: () => void }) {
 
 function Inviting() {
   const { id } = useReader();
-  const [isSending, setSending] = useState(() => Boolean(storedRound(id)?.left.length));
-  return isSending ? (
-    <Sending officer={id} done={() => setSending(false)} />
-  ) : (
-    <Form begin={() => setSending(true)} />
+  const [isSending, setSending] = useState(() =>
+    Boolean(storedRound(id)?.left.some(({ step }) => step !== 'by hand')),
+  );
+  if (isSending) return <Sending officer={id} done={() => setSending(false)} />;
+  return (
+    <>
+      <div class="stack screen-only">
+        <Form begin={() => setSending(true)} />
+      </div>
+      <EarlierLinks officer={id} />
+    </>
   );
 }
 

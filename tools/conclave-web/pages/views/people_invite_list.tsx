@@ -3,18 +3,24 @@ import { useState } from 'preact/hooks';
 import { t, tx } from '../lib/language.tsx';
 import { whyBadAddress } from '../lib/mail.ts';
 import {
+  answerAbout,
   faultOf,
   isDoubtful,
+  nameOfMark,
   readFile,
+  type Answers,
   type Column,
   type Listed,
+  type Mark,
   type Reading,
 } from '../lib/people_list.ts';
 import { useProblem } from '../lib/problem.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { Choice, Input } from '../parts/input.tsx';
-import { Badge, Failure, Field } from '../parts/parts.tsx';
+import { Badge, Failure, Field, Shortened } from '../parts/parts.tsx';
 import { Face } from '../parts/person.tsx';
+
+const MARKS_STEP = 10;
 
 /** What the officer says of a row that resembles somebody. */
 export type Decision = 'somebody else' | 'new link';
@@ -96,9 +102,10 @@ export function Columns({
     ['status', t('Status')],
     ['left', t('Has left')],
     ['kind', t('Kind')],
+    ['weight', t('Weight of the vote')],
   ];
   const isTwice = (field: string, i: number) =>
-    !['none', 'email', 'status', 'left'].includes(field) && fields.indexOf(field) < i;
+    !['none', 'email', 'status', 'left', 'weight'].includes(field) && fields.indexOf(field) < i;
   return (
     <details open={!isSure}>
       <summary>{t('Which column is which?')}</summary>
@@ -125,7 +132,97 @@ export function Columns({
   );
 }
 
-function reasonOf({ verdict, name, address, cause, member, other }: Listed) {
+/** Names the columns whose values get lost, because one of them may say who has no vote. */
+export function Ignored({ columns, hasWeights }: { columns: Column[]; hasWeights: boolean }) {
+  const titles = columns
+    .filter(({ field }) => field === 'none' || field === 'weight')
+    .map(({ number, title }) => title.trim().slice(0, 40) || t('Column {number}', { number }));
+  return (
+    <>
+      {titles.length > 0 && (
+        <p class="small">
+          {tx('We ignore these columns: {titles}', { titles: <bdi>{titles.join(', ')}</bdi> })}
+        </p>
+      )}
+      {hasWeights && (
+        <p class="note warn">
+          {t(
+            'Everybody gets one vote, although the list has weights. Afterwards, open a member under People, and change the weight of their vote.',
+          )}
+        </p>
+      )}
+    </>
+  );
+}
+
+function markWords({ title, value }: Mark) {
+  const column = /^\d+$/.test(title) ? t('Column {number}', { number: title }) : title;
+  if (value === '') return tx('“{column}” is empty', { column });
+  if (value === 'DATE') return tx('“{column}” has a date', { column });
+  return tx('“{column}” is “{value}”', { column, value: value.slice(0, 80) });
+}
+
+type Answer = (mark: Mark, isInvited: boolean) => void;
+
+function Question({ mark, answers, answer }: { mark: Mark; answers: Answers; answer: Answer }) {
+  const choice = (isInvited: boolean, text: string) => (
+    <label class="choice">
+      <input
+        type="radio"
+        name={`mark ${nameOfMark(mark)}`}
+        checked={answerAbout(mark, answers) === isInvited}
+        onChange={() => answer(mark, isInvited)}
+      />
+      {text}
+    </label>
+  );
+  return (
+    <fieldset class="question">
+      <legend>{markWords(mark)}</legend>
+      <div class="row">
+        {choice(
+          true,
+          t({ one: 'Invite {count} person', other: 'Invite {count} people' }, { count: mark.rows }),
+        )}
+        {choice(false, t('Leave out'))}
+      </div>
+    </fieldset>
+  );
+}
+
+/** Asks once about each status. Clear ones come last, and are answered already. */
+export function Questions({
+  marks,
+  answers,
+  answer,
+}: {
+  marks: Mark[];
+  answers: Answers;
+  answer: Answer;
+}) {
+  const doubts = marks.filter(({ doubtful }) => doubtful);
+  if (doubts.length === 0 && marks.every((mark) => answerAbout(mark, answers))) return null;
+  return (
+    <div class="stack tight">
+      <b>{t('Some of these people may have no vote. Whom do you invite?')}</b>
+      <Shortened
+        items={[...doubts, ...marks.filter(({ doubtful }) => !doubtful)]}
+        step={MARKS_STEP}
+        more={t('Show more')}
+      >
+        {(shown) => (
+          <>
+            {shown.map((mark) => (
+              <Question key={nameOfMark(mark)} mark={mark} answers={answers} answer={answer} />
+            ))}
+          </>
+        )}
+      </Shortened>
+    </div>
+  );
+}
+
+function reasonOf({ verdict, name, address, heldBy, member, other }: Listed) {
   const known = { name: member?.name ?? other ?? '' };
   const present = member?.invited
     ? t('Already invited')
@@ -135,7 +232,7 @@ function reasonOf({ verdict, name, address, cause, member, other }: Listed) {
   return {
     new: '',
     'no-person': t('This looks like a heading or a sum.'),
-    inactive: tx('May not be a member: the list says “{text}”.', { text: cause }),
+    inactive: heldBy && markWords(heldBy),
     unclear: t('We are not sure that we have read this line correctly.'),
     'no-name': name ? t('No name. We suggest this one.') : t('No name.'),
     'long-name': t('This name is too long.'),

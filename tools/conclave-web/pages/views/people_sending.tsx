@@ -27,6 +27,35 @@ function whyByHand({ notMailed, address }: Invitation) {
   return notMailed && notMailed !== 'no_address' && t('We could not send this email.');
 }
 
+/** Asks first, because nobody else has these links, and under some rules nobody can renew them. */
+function Forget({ forget }: { forget: () => void }) {
+  const [isAsked, setAsked] = useState(false);
+  return (
+    <div class="stack tight">
+      <div>
+        <button aria-expanded={isAsked} onClick={() => setAsked(!isAsked)}>
+          {t('All handed over: forget these links')}
+        </button>
+      </div>
+      {isAsked && (
+        <div class="ask bad" role="alert">
+          <p>
+            {t(
+              'Only this browser has these links. Whoever has not got theirs cannot join, and our rules may not let you make a new one.',
+            )}
+          </p>
+          <div class="row">
+            <button class="danger filled" onClick={forget}>
+              {t('Yes, forget them')}
+            </button>
+            <button onClick={() => setAsked(false)}>{t('Not now')}</button>
+          </div>
+        </div>
+      )}
+    </div>
+  );
+}
+
 function HandOver({ people, done }: { people: Invitation[]; done: () => void }) {
   const assembly = useHello()?.name ?? '';
   const rows = people.map((each) => [each.name, each.address ?? '', linkFor(each)]);
@@ -41,8 +70,8 @@ function HandOver({ people, done }: { people: Invitation[]; done: () => void }) 
           >
             {t('Save as CSV')}
           </Action>
-          <button onClick={done}>{t('All handed over: forget these links')}</button>
         </div>
+        <Forget forget={done} />
       </div>
       <ul class="slips">
         {people.map((each) => (
@@ -73,6 +102,16 @@ function HandOver({ people, done }: { people: Invitation[]; done: () => void }) 
       </ul>
     </Section>
   );
+}
+
+/** Shows the links that this browser still has. */
+export function EarlierLinks({ officer }: { officer: string }) {
+  const [people, setPeople] = useState(() => storedRound(officer)?.left ?? []);
+  const forget = () => {
+    forgetRound(officer);
+    setPeople([]);
+  };
+  return people.length > 0 && <HandOver people={people} done={forget} />;
 }
 
 export function Sending({ officer, done }: { officer: string; done: () => void }) {
@@ -117,7 +156,7 @@ export function Sending({ officer, done }: { officer: string; done: () => void }
         )}
       </div>
     );
-  const all = round.mailed + byHand.length;
+  const all = round.mailed + byHand.filter(({ isEarlier }) => !isEarlier).length;
   return (
     <>
       <div class="screen-only">
@@ -139,13 +178,10 @@ export function Sending({ officer, done }: { officer: string; done: () => void }
             )}
         </Heading>
       </div>
-      {byHand.length > 0 ? (
-        <HandOver people={byHand} done={forget} />
-      ) : (
-        <div>
-          <button onClick={forget}>{t('Invite more people')}</button>
-        </div>
-      )}
+      {byHand.length > 0 && <HandOver people={byHand} done={forget} />}
+      <div class="screen-only">
+        <button onClick={done}>{t('Invite more people')}</button>
+      </div>
     </>
   );
 }
