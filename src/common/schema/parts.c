@@ -147,8 +147,8 @@ static const struct schema_part parts[] = {
            MAY("quorum", FLAG, 0, 0), MAY("most", NUMBER, 1, LIMIT_DELEGATION_MOST)),
     PAIRS_OF("routes", 0, 11,
              MUST_WORD("end", "done, objected, late, passed, failed, no_quorum, rejected_by_veto, "
-                              "to_revision, experts_missing, tied, not_opened, unopposed, runoff or "
-                              "no_meeting"),
+                              "to_revision, experts_missing, tied, not_opened, unopposed, "
+                              "runoff or no_meeting"),
              MUST("target", ID, 0, 0)),
     ITEMS_OF("file_step by", 1, LIMIT_CLASSES, GROUP),
     VALUE_OF("file_step by", GROUP),

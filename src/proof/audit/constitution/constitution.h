@@ -24,6 +24,7 @@
  * absences.c      holders who become inactive
  * placement.c     the track and the effects of a revision
  * steps.c         how proposals move along their tracks
+ * revisions.c     where they go on after a revision
  * review_roll.c   the conditions of reviews
  * discussion.c    the concerns and the quiet time of a discussion
  * convening.c     steps that wait for a meeting
@@ -324,14 +325,9 @@ void audit_steps_send(struct audit *audit, struct audit_authorship *proposal, st
 const struct audit_person *audit_steps_recused(const struct audit *audit,
                                                const struct audit_authorship *proposal);
 
-/* Gives a new revision its turn. `starts`: it must begin at the first step of its track. */
-enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authorship *proposal,
-                                       bool starts) MUST_USE;
-
-/* Like audit_steps_revised, for a revision by an attached amendment. Such a revision does not put
- * off the deadline of the discussion. */
-enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authorship *proposal,
-                                       bool starts) MUST_USE;
+enum conclave_code audit_steps_read_track(const struct audit *audit,
+                                          const struct audit_authorship *proposal,
+                                          struct audit_track_steps *track) MUST_USE;
 
 /* Checks that the step ends if a command of this kind has met its conditions. `proposal` may be
  * NULL. */
@@ -344,6 +340,20 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
 
 /* Checks that the current part has moved each proposal that it had to. */
 enum conclave_code audit_steps_finish(struct audit *audit) MUST_USE;
+
+/* --- revisions.c --- */
+
+/* Forgets the votes on earlier revisions. */
+void audit_steps_forget_votes(const struct audit *audit, struct audit_authorship *proposal);
+
+/* Gives a new revision its turn. `starts`: it must begin at the first step of its track. */
+enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authorship *proposal,
+                                       bool starts) MUST_USE;
+
+/* Like audit_steps_revised, for a revision by an attached amendment. Such a revision does not put
+ * off the deadline of the discussion. */
+enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authorship *proposal,
+                                       bool starts) MUST_USE;
 
 /* --- managers.c --- */
 

@@ -45,9 +45,9 @@ void audit_steps_turn(struct audit *audit, struct audit_authorship *proposal, en
     audit_touch_proposal(audit, proposal);
 }
 
-static enum conclave_code read_track(const struct audit *audit,
-                                     const struct audit_authorship *proposal,
-                                     struct audit_track_steps *track)
+enum conclave_code audit_steps_read_track(const struct audit *audit,
+                                          const struct audit_authorship *proposal,
+                                          struct audit_track_steps *track)
 {
     const struct audit_workflow_run *run = &proposal->run;
     if (run->file == NULL) {
@@ -62,7 +62,8 @@ static uint32_t target_of(const struct audit *audit, const struct audit_authorsh
                           const char *end)
 {
     struct audit_track_steps track;
-    return read_track(audit, proposal, &track) == CONCLAVE_OK && proposal->run.place < track.count
+    return audit_steps_read_track(audit, proposal, &track) == CONCLAVE_OK &&
+                   proposal->run.place < track.count
                ? audit_route(&track, proposal->run.place, end)
                : AUDIT_TO_NOWHERE;
 }
@@ -93,61 +94,6 @@ static enum conclave_code wrong(struct audit *audit, const struct audit_authorsh
 static enum conclave_code unfounded(const struct change *change, const char *text)
 {
     return wrong(change->audit, change->proposal, AUDIT_INVARIANT_STEPS, text);
-}
-
-/* --- Revisions --- */
-
-/* Forgets the votes on earlier revisions. */
-static void forget_votes(const struct audit *audit, struct audit_authorship *proposal)
-{
-    struct audit_workflow_run *run = &proposal->run;
-    audit_slate_release(audit, proposal);
-    run->passed = NULL;
-    run->voted = false;
-    run->had_poll = false;
-    memset(run->begun, 0, sizeof run->begun);
-    run->call = 1;
-    run->everybody = false;
-    run->open_ballots = false;
-}
-
-enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authorship *proposal,
-                                       bool starts)
-{
-    struct audit_track_steps track;
-    forget_votes(audit, proposal);
-    audit_touch_proposal(audit, proposal);
-    if (starts || proposal->run.state == AUDIT_RUN_POSTPONED) {
-        audit_steps_turn(audit, proposal, AUDIT_TURN_START);
-        return CONCLAVE_OK;
-    }
-    bool goes_back = false;
-    enum conclave_code code = read_track(audit, proposal, &track);
-    code = code == CONCLAVE_OK ? audit_run_revise(audit, proposal, &track, &goes_back) : code;
-    /* The cluster may also go back if the auditor sees no need, because that shortens nothing. */
-    if (goes_back || audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id) != NULL) {
-        audit_steps_turn(audit, proposal, AUDIT_TURN_GO_BACK);
-    } else {
-        proposal->run.begun[proposal->run.place] = 1;
-    }
-    return code;
-}
-
-enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authorship *proposal,
-                                       bool starts)
-{
-    struct audit_workflow_run *run = &proposal->run;
-    proposal->revised_index = audit->summary.last_index;
-    struct audit_track_steps track;
-    TRY(read_track(audit, proposal, &track));
-    if (starts || !audit_run_stays_if_amended(run, &track)) {
-        return audit_steps_revised(audit, proposal, starts);
-    }
-    forget_votes(audit, proposal);
-    run->begun[run->place] = 1;
-    audit_touch_proposal(audit, proposal);
-    audit_discussion_amended(audit, proposal);
-    return CONCLAVE_OK;
 }
 
 /* --- Beginning a step --- */
@@ -288,8 +234,8 @@ static enum conclave_code start(struct change *change)
         }
         author->application = author->applies ? change->proposal : author->application;
     }
-    forget_votes(change->audit, change->proposal);
-    TRY(read_track(change->audit, change->proposal, &change->track));
+    audit_steps_forget_votes(change->audit, change->proposal);
+    TRY(audit_steps_read_track(change->audit, change->proposal, &change->track));
     return attempt(change, 0);
 }
 
@@ -639,7 +585,7 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
     audit->constitution.turns -= run->turn != AUDIT_TURN_NONE;
     run->turn = AUDIT_TURN_NONE;
     run->followed = true;
-    enum conclave_code code = read_track(audit, proposal, &change.track);
+    enum conclave_code code = audit_steps_read_track(audit, proposal, &change.track);
     const struct audit_step left = run->step;
     audit_turns_leave(audit, proposal);
     audit_floor_leave(audit, proposal, event->word);
