@@ -21,10 +21,12 @@
          "'policy':'casting'},{'name':'enact','kind':'enact'}"
 #define SECONDED_VOTE "'steps':[" SECOND "," VOTE ",'policy':'simple'}]"
 #define AT_MEETING    ",'meeting':{'notice':3600000}"
+#define NOTICE        "{'name':'notice','kind':'discussion','notice':1200000}"
+#define RUNOFF        VOTE ",'policy':'absolute','routes':{'runoff':'vote'}}"
 /* This vote is long enough to make an absent guest inactive. */
 #define ASSENT \
     "{'name':'assent','kind':'vote','by':['guests'],'policy':'simple','open_for':2592000000}"
-#define VARIANTS   4u
+#define VARIANTS   5u
 #define RESTRICTED "restricted" /* a group whose keys need STATE_VERSION_6 */
 
 /* The groups, policies and tracks that are added to a file. Each file has one variant of each. */
@@ -44,7 +46,8 @@ static const struct entry {
     {"file groups",
      RESTRICTED,
      {"{'requires':['guests']}", "{'excludes':['elected']}", "{'member_for':3600000}",
-      "{'seats':2,'term':7200000,'max_terms':1,'initial':[{'id':'@'}]}"}},
+      "{'seats':2,'term':7200000,'max_terms':1,'initial':[{'id':'@'}]}",
+      "{'requires':['guests'],'ends_with_required':true}"}},
     {"file policies",
      "simple",
      {"{'method':'yesno','pass':[1,2,'>']}",
@@ -56,6 +59,10 @@ static const struct entry {
       "{'method':'yesno','conditions':['yes >= 9','present >= 1/2 of roll else no_quorum']}",
       "{'method':'yesno','conditions':['yes >= 3 by affiliation','yes in guests > no in "
       "guests']}"}},
+    {"file policies",
+     "attended",
+     {"{'method':'yesno','pass':[1,2,'>'],'conditions':['present >= 2 else no_quorum']}"}},
+    {"file policies", "absolute", {"{'method':'approval','most':1,'pass':[1,2,'>']}"}},
     {"file powers", "preside", {"[]", "['members']", "['members']", "['guests']"}},
     {"file meetings",
      "assembly",
@@ -77,7 +84,10 @@ static const struct entry {
     {"file tracks",
      "item",
      {"{'categories':['item'],'may':['group:guests'],'steps':[" TALK AT_MEETING
-      ",'takes':['change','close','rest']}," VOTE AT_MEETING ",'policy':'simple'}]}"}},
+      ",'takes':['change','close','rest']}," VOTE AT_MEETING ",'policy':'simple'}]}",
+      "{'categories':['item'],'may':['group:guests'],'steps':[" NOTICE "," TALK AT_MEETING
+      ",'takes':['change','close','rest']}," VOTE AT_MEETING
+      ",'policy':'attended','delegation':{'most':1}}]}"}},
     {"file tracks", "ruling", {"{'categories':['ruling'],'steps':[" ASSENT "]}"}},
     {"file tracks", "rival", {"{'effects':[{'option.add':{}}],'steps':[]}"}},
     {"file tracks",
@@ -100,7 +110,13 @@ static const struct entry {
      {"{'elects':{'group':'elected','before':7200000},'steps':[" TALK
       ",'takes':['nominate']}," CHOICE "]}",
       "{'elects':{'group':'elected','before':7200000,'vacancy':'rest'},'steps':[" TALK
-      ",'takes':['nominate']}," CHOICE "]}"}},
+      ",'takes':['nominate']}," CHOICE "]}",
+      "{'elects':{'group':'elected','before':7200000},'steps':[" TALK
+      ",'takes':['nominate']}," RUNOFF "]}",
+      "{'elects':{'group':'elected','before':259200000},'steps':[" TALK AT_MEETING
+      ",'takes':['nominate'],'routes':{'no_meeting':'vote'}},{'name':'floor','kind':'vote',"
+      "'by':['members'],'open_for':180000,'policy':'absolute'" AT_MEETING
+      ",'routes':{'passed':'enact','runoff':'floor','no_meeting':'vote'}}," RUNOFF "]}"}},
     {"file tracks",
      "nominate",
      {"{'effects':[{'option.add':{'member':'$member'}}],'steps':[]}",
@@ -135,6 +151,25 @@ static void write_json(const char *quoted, const char *member, struct buffer *ou
     buffer_close(&text);
 }
 
+/* Returns whether the state machine of the history knows all keys of a variant. */
+static bool is_known(const struct history *history, const char *variant)
+{
+    static const struct {
+        const char *key;
+        uint32_t version;
+    } keys[] = {{"'vacancy'", STATE_VERSION_6},
+                {"'early_close'", STATE_VERSION_7},
+                {"'ends_with_required'", STATE_VERSION_7},
+                {"'runoff'", STATE_VERSION_7},
+                {NOTICE, STATE_VERSION_7}};
+    for (size_t i = 0; i < COUNT_OF(keys); i++) {
+        if (history->version < keys[i].version && strstr(variant, keys[i].key) != NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
 uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
 {
     struct sim_random random = {draft->history->file.head};
@@ -145,11 +180,8 @@ uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
         while (entry->variants[variant] == NULL) {
             variant = sim_random_below(&random, VARIANTS);
         }
-        if (same(entry->key, "election") && draft->history->version < STATE_VERSION_6) {
-            variant = 0; /* without `vacancy` */
-        }
-        if (same(entry->key, "simple") && draft->history->version < STATE_VERSION_7) {
-            variant = 0; /* without `early_close` beside `close_when` */
+        if (!is_known(draft->history, entry->variants[variant])) {
+            variant = 0;
         }
         if (same(entry->owner, draft->owner) &&
             (draft->history->version >= STATE_VERSION_6 ||

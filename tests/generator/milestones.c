@@ -12,6 +12,8 @@ static const struct {
 } step_ends[] = {{MILESTONE_DETOUR, NULL, NULL, "failed"},
                  {MILESTONE_DETOUR, NULL, NULL, "no_quorum"},
                  {MILESTONE_TIE, NULL, NULL, "tied"},
+                 {MILESTONE_RUNOFF, NULL, NULL, "runoff"},
+                 {MILESTONE_NO_MEETING, NULL, NULL, "no_meeting"},
                  {MILESTONE_OBJECTION, NULL, NULL, "objected"},
                  {MILESTONE_POSTPONEMENT, NULL, NULL, "postponed"},
                  {MILESTONE_CONVENED, NULL, NULL, "convened"},
