@@ -407,7 +407,7 @@ static void hold_debate(struct campaign *campaign)
 {
     struct history *history = campaign->history;
     char id[LIMIT_ID_BYTES + 1];
-    for (unsigned looks = chance(&history->random, 30) ? 2 : 0; looks > 0; looks--) {
+    for (unsigned looks = chance(&history->random, 50) ? 2 : 0; looks > 0; looks--) {
         if (find_election(campaign, id)) {
             elect(campaign, id);
             return;
@@ -451,7 +451,7 @@ void campaign_play(struct history *history)
         hold_debate(&campaign);
     }
     if (debates_are_held(history) && history->version >= STATE_VERSION_6 &&
-        campaign.wait_most_ms != 0 && chance(&history->random, 15)) {
+        campaign.wait_most_ms != 0 && chance(&history->random, 25)) {
         hold_meeting(&campaign);
     }
     for (unsigned i = 0; i < LOOKS; i++) {

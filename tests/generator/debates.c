@@ -63,7 +63,7 @@ static const struct entry {
      "attended",
      {"{'method':'yesno','pass':[1,2,'>'],'conditions':['present >= 2 else no_quorum']}"}},
     {"file policies", "absolute", {"{'method':'approval','most':1,'pass':[1,2,'>']}"}},
-    {"file powers", "preside", {"[]", "['members']", "['members']", "['guests']"}},
+    {"file powers", "preside", {"[]", "['members']", "['members']", "['members']", "['guests']"}},
     {"file meetings",
      "assembly",
      {"{'title':'Assembly','at':1767225600000,'for_ms':86400000,'repeat':'weekly'}"}},
