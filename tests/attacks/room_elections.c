@@ -170,6 +170,19 @@ ATTACK(lose_an_election_by_moving_its_meeting_to_and_fro)
     expect_status(PRESIDENT, "submitted at nominations");
 }
 
+ATTACK(take_an_election_to_a_side_meeting)
+{
+    found_presidency("m1 m2");
+    act("ada", "meeting.call", "{'id':'side','title':'T','at':%llu,'for_ms':36000000}",
+        (unsigned long long)(ROOM_ANNUAL_MS + MINUTE));
+    room_meet("annual", "ada m1..m5");
+    room_meet("side", "ada");
+    REFUSED("floor_not_waiting", take_up("ada", "side", PRESIDENT));
+    act("ada", "meeting.close", "{'id':'annual'}");
+    wait_for(MOMENT);
+    expect_status(PRESIDENT, "submitted at nominations");
+}
+
 ATTACK(let_an_outage_swallow_the_annual_election)
 {
     found_presidency("m1");

@@ -193,7 +193,8 @@ static enum conclave_code carry(struct workflow *workflow, const struct room *ro
     TRY(workflow_set_timer(workflow));
     TRY(workflow_run_save(workflow->context, run));
     TRY(emit(workflow, "carried", slice_of("", 0)));
-    return debates_again ? floor_repeat(workflow) : CONCLAVE_OK;
+    /* An election cannot wait for its timer, because an overlapping meeting would take it first. */
+    return debates_again ? floor_repeat(workflow) : workflow_meeting_await_in_time(workflow);
 }
 
 enum conclave_code floor_expire(struct workflow *workflow, bool *moved)

@@ -112,9 +112,7 @@ enum conclave_code workflow_meeting_in_time(struct meeting_running *running,
     return CONCLAVE_OK;
 }
 
-/* Takes the route, or looks again when the meeting should have ended. An item that is carried over
- * comes here too, so a meeting that moves to an earlier day or is closed causes no wait. */
-static enum conclave_code await_in_time(struct workflow *workflow)
+enum conclave_code workflow_meeting_await_in_time(struct workflow *workflow)
 {
     struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
@@ -140,7 +138,7 @@ static enum conclave_code await_in_time(struct workflow *workflow)
 
 enum conclave_code track_timer_awaited(struct machine_context *context, uint32_t number)
 {
-    return workflow_with_run(context, number, await_in_time);
+    return workflow_with_run(context, number, workflow_meeting_await_in_time);
 }
 
 /* --- The timer of the queue --- */

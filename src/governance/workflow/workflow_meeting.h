@@ -41,4 +41,9 @@ enum conclave_code workflow_meeting_in_time(struct meeting_running *running,
                                             const struct stake *stake, struct sitting_id *id)
     MUST_USE;
 
+/* If the step waits and has a route for `no_meeting`, takes that route, or looks again when its
+ * meeting should have ended. An item that is carried over comes here too, so a meeting that moves
+ * to an earlier day or is closed causes no wait. */
+enum conclave_code workflow_meeting_await_in_time(struct workflow *workflow) MUST_USE;
+
 #endif
