@@ -87,6 +87,16 @@ ATTACK(extend_ones_own_election_or_call_the_next_item_during_its_extension)
     expect_winners("president", "m1");
 }
 
+/* The whole board stands again, so anybody present may extend the vote. */
+ATTACK(use_up_the_extension_with_a_millisecond)
+{
+    found_club("ada bob cy");
+    room_meet("annual", "ada bob cy m1..m5");
+    put_election("m1", BOARD);
+    REFUSED("extend_in_part", room_extend("m2", BOARD, 1));
+    room_extend("m1", BOARD, 5 * MINUTE);
+}
+
 ATTACK(close_the_nominations_before_the_room_can_speak)
 {
     found_presidency("m1");

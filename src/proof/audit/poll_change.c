@@ -92,7 +92,8 @@ static enum conclave_code extend(const struct audit_action *action, struct audit
     if (poll->extensions >= (binds ? 1 : LIMIT_EXTENSIONS)) {
         return audit_action_wrong(action, "the poll was extended too often");
     }
-    if (closes_ms <= poll->closes_ms || closes_ms > latest_ms) {
+    if (closes_ms <= poll->closes_ms || closes_ms > latest_ms ||
+        (poll->presider_extends && closes_ms != latest_ms)) {
         return audit_action_wrong(action, "the poll may not have this deadline");
     }
     poll->closes_ms = closes_ms;

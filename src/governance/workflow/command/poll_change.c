@@ -97,6 +97,11 @@ static enum conclave_code check_deadline(struct machine_context *context, const 
         return refuse(context, REFUSAL_EXTEND_NOT_LATER, .poll = poll->id,
                       .time = poll->closes_at_ms);
     }
+    /* Anybody present may have to stand in, and could use up the extension with a millisecond. */
+    if (poll->presider_extends && closes_at_ms < poll_latest_deadline(poll)) {
+        return refuse(context, REFUSAL_EXTEND_IN_PART, .poll = poll->id,
+                      .time = poll_latest_deadline(poll));
+    }
     return closes_at_ms > poll_latest_deadline(poll)
                ? refuse(context, REFUSAL_EXTEND_TOO_FAR, .poll = poll->id,
                         .time = poll_latest_deadline(poll))
