@@ -203,6 +203,21 @@ ATTACK(repeat_a_vote_in_overtime_until_it_has_a_quorum)
     expect_status("a", "submitted at debate");
 }
 
+ATTACK(cancel_a_meeting_in_overtime_without_closing_it)
+{
+    room_found_club();
+    act("ada", "meeting.call",
+        "{'id':'monthly','title':'T','at':%llu,'for_ms':3600000,'repeat':'monthly'}",
+        time_in(11 * DAY));
+    run_over("monthly", HOUR, RESOLUTION);
+    REFUSED("meeting_in_session", act("bob", "meeting.cancel", "{'id':'monthly'}"));
+    REFUSED("meeting_in_session",
+            act("bob", "meeting.update", "{'id':'monthly','for_ms':3600001}"));
+    put_to_vote("ada", "monthly", "a");
+    settle("a", "m1..m5", "ada");
+    act("bob", "meeting.cancel", "{'id':'monthly'}");
+}
+
 /* --- Notice and urgency --- */
 
 /* Submits the resolution `a` during the annual meeting, and moves to treat it as urgent. */

@@ -3,6 +3,7 @@
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/meeting/meeting_change.h"
+#include "governance/meeting/meeting_notice.h"
 #include "governance/meeting/meeting_queue.h"
 #include "governance/proposal/proposal.h"
 
@@ -39,7 +40,14 @@ enum conclave_code meeting_check_reschedule(struct machine_context *context,
     struct key key;
     uint64_t at_ms = 0;
     bool has_business = false;
-    (void)meeting_next(&meeting->times, context->head.time_ms, &at_ms);
+    uint64_t end_ms = 0;
+    enum conclave_code code = meeting_find_overtime(context->transaction, meeting,
+                                                    context->head.time_ms, &at_ms, &end_ms);
+    if (code == CONCLAVE_NOT_FOUND) {
+        (void)meeting_next(&meeting->times, context->head.time_ms, &at_ms);
+    } else {
+        TRY(code);
+    }
     const struct sitting_id id = sitting_id_of(meeting->id, at_ms);
     meeting_queue_sitting_key(&key, &id);
     TRY(store_has(context->transaction, &key, &has_business));

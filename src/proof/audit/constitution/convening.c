@@ -188,8 +188,12 @@ struct audit_sitting *audit_convening_running(const struct audit *audit,
 bool audit_convening_has_item(const struct audit_action *action,
                               const struct audit_meeting *meeting)
 {
-    const struct audit_sitting *sitting = audit_sittings_find(
-        &action->rights->sittings, meeting, current_of(meeting, (int64_t)action->time_ms));
+    const int64_t now_ms = (int64_t)action->time_ms;
+    const struct audit_sitting *sitting = audit_convening_overtime(action->rights, meeting, now_ms);
+    if (sitting == NULL) {
+        sitting =
+            audit_sittings_find(&action->rights->sittings, meeting, current_of(meeting, now_ms));
+    }
     return sitting != NULL && !sitting->closed && sitting->last_item != NULL &&
            sitting->last_item->run.poll == NULL && audit_floor_of(sitting->last_item) == sitting;
 }

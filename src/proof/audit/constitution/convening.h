@@ -79,7 +79,7 @@ const char *audit_convening_object_to_call(const struct audit_action *action,
 /* Keeps the exceptions of a meeting if a new file has the same times, and still allows them. */
 void audit_convening_keep_skips(const struct audit_meeting *was, struct audit_meeting *meeting);
 
-/* Returns whether the meeting is running, with an item on the floor that has no poll yet. */
+/* Returns whether the meeting is running or in overtime, and the item on its floor has no poll. */
 bool audit_convening_has_item(const struct audit_action *action,
                               const struct audit_meeting *meeting);
 
