@@ -218,6 +218,16 @@ ATTACK(cancel_a_meeting_in_overtime_without_closing_it)
     act("bob", "meeting.cancel", "{'id':'monthly'}");
 }
 
+ATTACK(change_the_place_in_the_minutes_during_overtime)
+{
+    room_found_association();
+    act("bob", "meeting.update", "{'id':'regular','place':'Hall'}");
+    run_over("regular", 3 * HOUR, TEXT_ONLY);
+    act("bob", "meeting.update", "{'id':'regular','place':'Pub'}"); /* of the next occurrence */
+    act("m6", "meeting.attend", "{'id':'regular'}");
+    expect_answer("meeting.sitting", "{'id':'regular'}", "place", "'Hall'");
+}
+
 /* --- Notice and urgency --- */
 
 /* Submits the resolution `a` during the annual meeting, and moves to treat it as urgent. */

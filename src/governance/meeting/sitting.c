@@ -110,7 +110,8 @@ enum conclave_code sitting_load_current(struct kv_transaction *transaction,
     struct group_size size = {0};
     *sitting = (struct sitting){0};
     enum conclave_code code = sitting_load(transaction, &id, sitting);
-    if (sitting->closed_ms != 0) {
+    bool is_overtime = code == CONCLAVE_OK && meeting_has_ended(&meeting->times, at_ms, now_ms);
+    if (sitting->closed_ms != 0 || is_overtime) {
         return code;
     }
     if (!store_failed(code)) {

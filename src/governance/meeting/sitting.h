@@ -83,7 +83,8 @@ enum conclave_code sitting_load(struct kv_transaction *transaction, const struct
                                 struct sitting *sitting) MUST_USE;
 
 /* Loads the sitting of an occurrence that has not ended, and copies the meeting's current texts
- * into it. Its counts are 0 if nothing is stored yet. The texts point into `meeting`. */
+ * into it. Its counts are 0 if nothing is stored yet. The texts point into `meeting`. In overtime
+ * the stored texts stay, because the meeting's are those of the next occurrence by then. */
 enum conclave_code sitting_load_current(struct kv_transaction *transaction,
                                         const struct meeting *meeting, uint64_t at_ms,
                                         uint64_t now_ms, struct sitting *sitting) MUST_USE;
