@@ -203,6 +203,21 @@ ATTACK(repeat_a_vote_in_overtime_until_it_has_a_quorum)
     expect_status("a", "submitted at debate");
 }
 
+ATTACK(adjourn_in_overtime_to_a_sudden_continuation)
+{
+    room_found_club();
+    run_over("annual", 4 * HOUR, RESOLUTION);
+    REFUSED("adjourn_early",
+            act("ada", "meeting.close", "{'id':'annual','resume_at':%llu}", time_in(HOUR)));
+    put_to_vote("ada", "annual", "a");
+    /* `b` still waits, and a continuation without notice could not take it. */
+    REFUSED("adjourn_early",
+            act("ada", "meeting.close", "{'id':'annual','resume_at':%llu}", time_in(HOUR)));
+    act("ada", "meeting.close", "{'id':'annual','resume_at':%llu}", time_in(11 * DAY));
+    settle("a", "m1..m5", "ada");
+    expect_status("a", "accepted");
+}
+
 ATTACK(cancel_a_meeting_in_overtime_without_closing_it)
 {
     room_found_club();

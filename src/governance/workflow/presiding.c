@@ -116,7 +116,11 @@ enum conclave_code room_next(struct kv_transaction *transaction, struct scan *sc
 enum conclave_code room_needed_notice(const struct room *room, uint64_t *notice_ms)
 {
     struct workflow_view view;
-    *notice_ms = room->backlog.notice_ms;
+    struct meeting_backlog backlog = room->backlog;
+    if (room->overtime_end_ms != 0) {
+        TRY(meeting_queue_backlog(room->transaction, &room->given, &backlog));
+    }
+    *notice_ms = backlog.notice_ms;
     if (room_is_debating(room)) {
         TRY(workflow_view_load(room->transaction, room->floor.number, &view));
         uint64_t own_ms = view.version.track.steps[view.run.step].meeting_notice_ms;
