@@ -136,6 +136,42 @@ STORY(room_puts_nobody_on_the_ballot_who_has_left)
     expect_ballot(BOARD, "m1 m2 m3");
 }
 
+STORY(room_puts_nobody_into_the_runoff_who_has_left)
+{
+    found_club();
+    stand("m1..m5", BOARD);
+    meet_annually("ada m1..m9");
+    take_up("ada", "annual", BOARD);
+    put_to_vote("ada", "annual", BOARD);
+    vote("m1..m4", "['m1','m2']", BOARD);
+    vote("m5..m7", "['m1','m3','m4']", BOARD);
+    vote("m8 m9", "['m5']", BOARD); /* only m1 has a majority */
+    wait_for_count(BOARD);
+    act("m2", "member.leave", "{}");
+    open_runoff("ada", BOARD);
+    expect_ballot(BOARD, "m3 m4 m5");
+    vote("m3..m9", "['m3','m5']", BOARD);
+    wait_for_count(BOARD);
+    expect_next_holders("board", "m1 m3 m5");
+}
+
+STORY(room_leaves_nobody_to_the_post_who_has_left)
+{
+    found_club();
+    stand("m1..m3", BOARD);
+    meet_annually("ada m1");
+    take_up("ada", "annual", BOARD);
+    put_to_vote("ada", "annual", BOARD);
+    act("m1", "member.leave", "{}");
+    wait_for_count(BOARD);
+    wait_for(MOMENT);
+    expect_ballot(BOARD, "m2 m3");
+    vote("m2..m9", "['m2','m3']", BOARD);
+    wait_for_count(BOARD);
+    wait_for(MOMENT);
+    expect_election(BOARD, "seated", "['m2','m3']");
+}
+
 STORY(room_takes_its_election_along_when_it_moves)
 {
     found_club();

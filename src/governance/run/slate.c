@@ -207,6 +207,45 @@ static void apply_count(struct slate *slate, const struct counted *counted)
     slate->runoff_after = 0;
 }
 
+/* --- Candidates who have left --- */
+
+static enum conclave_code find_has_left(struct kv_transaction *transaction,
+                                        const struct slate_option *option, bool *has_left)
+{
+    struct member member;
+    uint32_t number;
+    bool key_ended;
+    TRY(member_find(transaction, slice_of_text(option->candidate), &number, &key_ended));
+    TRY(member_load(transaction, number, &member));
+    *has_left = member.status == MEMBER_RETIRED || member.status == MEMBER_REVOKED;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code slate_drop_leavers(struct kv_transaction *transaction, struct slate *slate)
+{
+    struct slate_option leavers[LIMIT_OPTIONS];
+    uint8_t left = 0;
+    uint8_t to = slate->from;
+    for (uint32_t i = slate->from; i < slate->to; i++) {
+        bool has_left;
+        TRY(find_has_left(transaction, &slate->options[i], &has_left));
+        if (has_left) {
+            leavers[left++] = slate->options[i];
+        } else {
+            slate->options[to++] = slate->options[i];
+        }
+    }
+    memcpy(&slate->options[to], leavers, left * sizeof leavers[0]);
+    if (to == slate->from) { /* a ballot needs an option, and such a winner is skipped anyway */
+        return CONCLAVE_OK;
+    }
+    slate->to = to;
+    if (slate->seats > to - slate->from) {
+        slate->seats = (uint8_t)(to - slate->from);
+    }
+    return CONCLAVE_OK;
+}
+
 /* --- A runoff --- */
 
 #define RUNOFF_CANDIDATES_A_SEAT 2u
@@ -224,14 +263,9 @@ static enum conclave_code find_contenders(struct kv_transaction *transaction,
 {
     *contenders = CONTEST_SET_EMPTY;
     for (uint32_t i = 0; slate->from + i < slate->to; i++) {
-        struct member member;
-        uint32_t number;
-        bool key_ended;
-        TRY(member_find(transaction, slice_of_text(slate->options[slate->from + i].candidate),
-                        &number, &key_ended));
-        TRY(member_load(transaction, number, &member));
-        if (!contest_set_has(&counted->result->passes, i) && member.status != MEMBER_RETIRED &&
-            member.status != MEMBER_REVOKED) {
+        bool has_left;
+        TRY(find_has_left(transaction, &slate->options[slate->from + i], &has_left));
+        if (!contest_set_has(&counted->result->passes, i) && !has_left) {
             contest_set_add(contenders, i);
         }
     }

@@ -60,6 +60,10 @@ uint32_t slate_find(const struct slate *slate, struct slice proposal);
 /* Makes the first `winners` options of the present ballot winners, beside any earlier ones. */
 void slate_decide(struct slate *slate, uint32_t winners);
 
+/* Takes the candidates who have left the group off the next ballot of an election. */
+enum conclave_code slate_drop_leavers(struct kv_transaction *transaction, struct slate *slate)
+    MUST_USE;
+
 /* Records the count of a poll on a slate. Call it before the outcome moves the proposal. */
 enum conclave_code slate_counted(struct machine_context *context, const struct poll *poll,
                                  const struct contest_result *result) MUST_USE;

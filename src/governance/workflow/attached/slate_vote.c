@@ -156,8 +156,12 @@ static enum conclave_code draw_up(const struct workflow *workflow, const struct 
 static enum conclave_code prepare(const struct workflow *workflow, const struct track_step *step,
                                   struct slate *slate)
 {
-    enum conclave_code code =
-        slate_load(workflow->context->transaction, workflow->run.number, slate);
+    struct machine_context *context = workflow->context;
+    enum conclave_code code = slate_load(context->transaction, workflow->run.number, slate);
+    if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_7 &&
+        workflow->version.track.elects_group.size > 0 && slate->decided == 0) {
+        return slate_drop_leavers(context->transaction, slate);
+    }
     return code == CONCLAVE_NOT_FOUND ? draw_up(workflow, step, slate) : code;
 }
 

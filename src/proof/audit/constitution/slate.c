@@ -105,13 +105,46 @@ static bool fits(const struct audit *audit, const struct audit_authorship *optio
            audit_place_find_irreplaceable(audit, option, option->run.track) == NULL;
 }
 
+static bool is_member(const struct audit *audit, const struct audit_authorship *nomination)
+{
+    const struct audit_person *person =
+        audit_people_find(&audit->people, audit_candidate(nomination));
+    return !person->revoked && (person->active || person->suspended || person->applies);
+}
+
+/* Returns the slate of an election's further vote. Those who have left move behind its ballot,
+ * unless all have. */
+static struct audit_slate without_leavers(const struct audit *audit,
+                                          const struct audit_slate *before)
+{
+    struct audit_slate slate = *before;
+    uint32_t staying = 0;
+    for (uint32_t i = 0; i < before->running; i++) {
+        staying += is_member(audit, before->options[before->won + i]);
+    }
+    if (staying == 0) {
+        return slate;
+    }
+    uint32_t next_staying = before->won;
+    uint32_t next_leaver = before->won + staying;
+    for (uint32_t i = 0; i < before->running; i++) {
+        struct audit_authorship *option = before->options[before->won + i];
+        slate.options[is_member(audit, option) ? next_staying++ : next_leaver++] = option;
+    }
+    slate.running = staying;
+    slate.seats = slate.seats < staying ? slate.seats : staying;
+    return slate;
+}
+
 /* Returns the proposal's slate. Before the first vote, returns the slate that this vote must
  * have, with or without the proposal's own text. */
 static struct audit_slate slate_of(const struct audit *audit, struct audit_authorship *proposal,
                                    bool with_own)
 {
     if (proposal->slate != NULL) {
-        return *proposal->slate;
+        bool drops_leavers = audit->links.rules >= AUDIT_RULES_FAILURES && is_election(proposal) &&
+                             !proposal->slate->is_decided;
+        return drops_leavers ? without_leavers(audit, proposal->slate) : *proposal->slate;
     }
     struct audit_slate slate = {.options = {proposal}, .count = with_own && !is_election(proposal)};
     const struct audit_rule *rule =
@@ -327,9 +360,7 @@ static uint32_t find_losers(const struct audit *audit, const struct audit_slate 
     uint32_t losers = 0;
     for (uint32_t place = ranking->seated; place < slate->running; place++) {
         const uint32_t option = ranking->order[place];
-        const struct audit_person *person =
-            audit_people_find(&audit->people, audit_candidate(slate->options[slate->won + option]));
-        if (!person->revoked && (person->active || person->suspended || person->applies)) {
+        if (is_member(audit, slate->options[slate->won + option])) {
             losers |= 1u << option;
         }
     }
