@@ -64,6 +64,7 @@ const struct shape shapes_of_gateway[] = {
         F("waits_for", TEXT, ""), F("effects", LIST(TEXT), "A line for each effect")),
     GATEWAY("past_step_words", "", F("route", TEXT, "Why it went where it went, or empty")),
     GATEWAY("constitution_words", "The parts of the file, by name.",
+        F("general", LIST(TEXT), "Sentences about `room` and `leavers_read`"),
         F("groups", BY_KEY(OBJECT(F("size", TEXT, ""))), ""),
         F("powers", BY_KEY(OBJECT(F("allows", TEXT, ""), F("holders", TEXT, ""))), ""),
         F("policies", BY_KEY(NAMED("policy_words")), ""),

@@ -40,6 +40,7 @@ const struct shape shapes_of_tallies[] = {
         MAY("effects", LIST(NAMED("effect")), "Under a constitution: those of its proposal"),
         MAY("chosen", FLAG, "`proposal`, `replaces` and `effects` are those of the text that won"),
         MAY("election", NULLABLE(NAMED("election")), "After a vote of a track on options"),
+        MAY("to_runoff", FLAG, "Seats stayed open, and the election went on to a runoff"),
         MAY("unenacted", OBJECT(
             F("waits", FLAG, "False: the vote is without effect"),
             MAY("why", NULLABLE(TEXT), "As in the proposal's step, until it is revised"),

@@ -181,6 +181,7 @@ const struct shape shapes_of_teamwork[] = {
         F("notice_ms", NUMBER, "The notice that the step needs"),
         F("has_notice", FLAG, "The occurrence has that notice, so the step can begin in it"),
         MAY("carried", FLAG, "An earlier meeting has left it, so it comes first without a call"),
+        MAY("nominations", FLAG, "It is an election that takes candidates until its vote"),
         MAY("may_take_up", FLAG, "`member` may call it now")),
     SHAPE("floor", "The item that has the floor in a presided meeting.",
         F("proposal", ID, ""),

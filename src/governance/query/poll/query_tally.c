@@ -139,12 +139,38 @@ static enum conclave_code write_effects(const struct query *query, struct buffer
     return code;
 }
 
+/* Sets `follows` if the step in which an election's poll was open has led to a runoff. */
+static enum conclave_code find_runoff(struct kv_transaction *transaction, uint32_t election,
+                                      const struct poll *poll, bool *follows)
+{
+    struct workflow_view view;
+    TRY(workflow_view_load(transaction, election, &view));
+    /* The route `runoff` also takes earlier winners to `enact` if the runoffs have ended. */
+    uint32_t next = view.run.step;
+    for (uint32_t number = view.run.steps; number-- > 1;) {
+        struct past_step past;
+        TRY(past_step_load(transaction, election, number, &past));
+        if (past.until_ms <= poll->opened_at_ms) {
+            break;
+        }
+        *follows = past.cause == ROUTE_RUNOFF + 1 && !past.exhausted &&
+                   view.version.track.steps[next].kind == STEP_VOTE;
+        next = past.step;
+    }
+    return CONCLAVE_OK;
+}
+
 /* Writes the members that an election has seated. It may have skipped some of the winners. */
 static enum conclave_code write_election(const struct query *query, struct buffer *buffer,
-                                         struct slice id)
+                                         const struct poll *poll, struct slice id)
 {
     struct proposal proposal;
+    bool has_runoff = false;
     TRY(proposal_load(query->transaction, id, &proposal));
+    TRY(find_runoff(query->transaction, proposal.number, poll, &has_runoff));
+    if (has_runoff) {
+        pair_bool(buffer, "to_runoff", true);
+    }
     return election_write(query->transaction, proposal.number, buffer);
 }
 
@@ -214,7 +240,7 @@ static enum conclave_code write_question(const struct query *query, struct buffe
     }
     TRY(code);
     if (may_elect) {
-        TRY(write_election(query, buffer, asked->proposal));
+        TRY(write_election(query, buffer, poll, asked->proposal));
     }
     if (is_decided && poll->constitution != 0 && asked->proposal.size > 0) {
         TRY(write_unenacted(query, buffer, poll, question, asked));

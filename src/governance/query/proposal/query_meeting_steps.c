@@ -7,6 +7,7 @@
 #include "governance/policy/condition_map.h"
 #include "governance/policy/policy_store.h"
 #include "governance/proposal/proposal.h"
+#include "governance/run/election_record.h"
 #include "governance/run/workflow_run.h"
 #include "governance/state/in_file.h"
 #include "governance/workflow/workflow_meeting.h"
@@ -42,6 +43,13 @@ static enum conclave_code write_one_waiting(const struct query *query,
     pair_bool(buffer, "has_notice", is_ready);
     if (run.carried_ms != 0 && run.carried_ms <= room->id.at_ms) {
         pair_bool(buffer, "carried", true);
+    }
+    if (workflow_run_is_election(&run)) {
+        struct workflow_view view;
+        TRY(workflow_view_load(query->transaction, number, &view));
+        if (view.version.track.steps[run.step].takes.count > 0) {
+            pair_bool(buffer, "nominations", true);
+        }
     }
     if (asked->member != NULL && room->takes_items) {
         enum refusal_reason obstacle = REFUSAL_FLOOR_TAKEN;

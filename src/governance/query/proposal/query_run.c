@@ -5,6 +5,7 @@
 #include "governance/policy/condition_map.h"
 #include "governance/query/proposal/query_meeting_steps.h"
 #include "governance/query/proposal/query_option.h"
+#include "governance/run/election_record.h"
 #include "governance/run/lapse.h"
 #include "governance/state/head.h"
 #include "governance/state/period.h"
@@ -52,7 +53,9 @@ enum conclave_code workflow_write_unenacted(const struct query *query, struct sl
     bool is_active = run.state == RUN_ACTIVE;
     codec_write_text(buffer, "unenacted");
     struct codec_map map = codec_map_begin(buffer);
-    pair_bool(buffer, "waits", is_current && is_active && run.passed.size > 0);
+    /* The winners of an election's first round wait for its runoff. */
+    bool has_won = run.passed.size > 0 || workflow_run_is_election(&run);
+    pair_bool(buffer, "waits", is_current && is_active && has_won);
     if (is_current && !is_active) {
         TRY(write_why(buffer, &run.why));
     }

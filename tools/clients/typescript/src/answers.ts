@@ -5924,6 +5924,8 @@ export type TrackWords = {
 
 /** The parts of the file, by name. */
 export type ConstitutionWords = {
+  /** Sentences about `room` and `leavers_read` */
+  general: Array<string>;
   groups: Record<string, {
     size: string;
   }>;
@@ -7537,6 +7539,8 @@ export type Awaiting = {
   has_notice: boolean;
   /** An earlier meeting has left it, so it comes first without a call */
   carried?: boolean;
+  /** It is an election that takes candidates until its vote */
+  nominations?: boolean;
   /** `member` may call it now */
   may_take_up?: boolean;
 };
@@ -8491,6 +8495,8 @@ export type Tally = {
   chosen?: boolean;
   /** After a vote of a track on options */
   election?: Election | null;
+  /** Seats stayed open, and the election went on to a runoff */
+  to_runoff?: boolean;
   /** The vote has passed, but its text is not enacted */
   unenacted?: {
     /** False: the vote is without effect */

@@ -339,9 +339,9 @@ FlowStep = TypedDict("FlowStep", {"name": str, "text": str, "terms": str, "goes_
     "exits": list[FlowStep_Exits]})
 TrackWords = TypedDict("TrackWords", {"steps": list[str], "use": list[str], "effects": list[str],
     "flow": NotRequired[list[FlowStep]]})
-ConstitutionWords = TypedDict("ConstitutionWords", {"groups": dict[str, ConstitutionWords_Groups],
-    "powers": dict[str, ConstitutionWords_Powers], "policies": dict[str, PolicyWords],
-    "tracks": dict[str, TrackWords]})
+ConstitutionWords = TypedDict("ConstitutionWords", {"general": list[str], "groups": dict[str,
+    ConstitutionWords_Groups], "powers": dict[str, ConstitutionWords_Powers], "policies": dict[str,
+    PolicyWords], "tracks": dict[str, TrackWords]})
 ConstitutionGetAnswer = TypedDict("ConstitutionGetAnswer", {"applied": Integer, "id": str,
     "version": Integer, "title": str, "sha256": Hex, "replaces": Optional[Hex], "by": Optional[str],
     "proposal": Optional[str], "decision": Optional[str], "index": Integer, "time": Time,
@@ -675,7 +675,8 @@ MeetingRevisionsAnswer = TypedDict("MeetingRevisionsAnswer", {"items": list[Minu
     "index": Integer, "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Awaiting = TypedDict("Awaiting", {"proposal": str, "title": str, "author": str, "step": str,
     "kind": Literal["discussion", "vote"], "notice_ms": Integer, "has_notice": bool,
-    "carried": NotRequired[bool], "may_take_up": NotRequired[bool]})
+    "carried": NotRequired[bool], "nominations": NotRequired[bool],
+    "may_take_up": NotRequired[bool]})
 Floor = TypedDict("Floor", {"proposal": str, "title": str, "state": Literal["debate", "motion",
     "ready", "voting"], "poll": Optional[str], "vote_from": Time, "anybody_from": Time,
     "presiding": list[str], "may_open_vote": NotRequired[bool], "presides": NotRequired[bool]})
@@ -977,11 +978,12 @@ Tally = TypedDict("Tally", {"question": str, "title": str, "proposal": Optional[
     "constitution": NotRequired[Integer], "straw": NotRequired[bool],
     "overruled": NotRequired[bool], "call": NotRequired[Integer],
     "effects": NotRequired[list[Effect]], "chosen": NotRequired[bool],
-    "election": NotRequired[Optional[Election]], "unenacted": NotRequired[Tally_Unenacted],
-    "after_tie": NotRequired[Tally_AfterTie], "options": NotRequired[list[Option]],
-    "seats": NotRequired[Integer], "none": NotRequired[Optional[str]],
-    "order": NotRequired[Literal["shuffled", "fixed"]], "result": NotRequired[Count],
-    "tiebreaks": NotRequired[list[Tie]], "words": NotRequired[TallyWords]})
+    "election": NotRequired[Optional[Election]], "to_runoff": NotRequired[bool],
+    "unenacted": NotRequired[Tally_Unenacted], "after_tie": NotRequired[Tally_AfterTie],
+    "options": NotRequired[list[Option]], "seats": NotRequired[Integer],
+    "none": NotRequired[Optional[str]], "order": NotRequired[Literal["shuffled", "fixed"]],
+    "result": NotRequired[Count], "tiebreaks": NotRequired[list[Tie]],
+    "words": NotRequired[TallyWords]})
 DecisionGetAnswer_Imported = TypedDict("DecisionGetAnswer_Imported", {"source": str,
     "date": NotRequired[str], "author": NotRequired[str]})
 ClosedEarly = TypedDict("ClosedEarly", {"by": str, "before_end": Integer})
