@@ -10,6 +10,7 @@
 #include "client/words/election.h"
 #include "client/words/figures.h"
 #include "client/words/hidden.h"
+#include "client/words/meeting.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
 #include "client/words/restore.h"
@@ -220,6 +221,9 @@ const char *account_summary(const struct account *account)
     struct answer chosen = account_chosen(account);
     uint64_t yes = result_answered(tally, "yes").weight;
     uint64_t no = result_answered(tally, "no").weight;
+    if (answer_has(tally, "to_runoff")) {
+        return words_winners(account->question);
+    }
     if (answer_has(tally, "unenacted") || answer_is(tally, "verdict.outcome", "cancelled")) {
         return verdict_of(tally);
     }
@@ -373,6 +377,7 @@ struct answer account_remarks(const struct account *account)
         words_add_all(lines, words_hidden_decision(poll, account->question.names));
     }
     words_add(lines, words_closed_early(poll));
+    words_add(lines, words_room_vote(poll));
     words_add_all(lines, words_restored(poll));
     words_add(lines, words_outages(poll));
     return lines;

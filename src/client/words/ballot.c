@@ -1,6 +1,7 @@
 /* See ballot.h. */
 #include "client/words/ballot.h"
 
+#include "client/words/delegation.h"
 #include "client/words/hidden.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
@@ -26,6 +27,9 @@ const char *words_represented(struct answer poll, struct answer voter)
                                                     : "";
     }
     const char *text = words_say(scope, "ballot.represents", "members", words_and_all(names));
+    if (answer_count(names, "") > answer_u64(poll, "delegation.most")) {
+        text = words_note(scope, text, words_proxy_cap(answer_at(poll, "delegation")));
+    }
     if (answer_has(voter, "represents_more") || answer_u64(poll, "delegation.steps") > 1) {
         return words_say(scope, "ballot.represents_more", "text", text);
     }

@@ -1,6 +1,8 @@
 /* See delegation.h. */
 #include "client/words/delegation.h"
 
+#include <string.h>
+
 #include "client/words/name.h"
 
 #define CARRIERS_SHOWN 10u
@@ -47,13 +49,17 @@ static const char *carried(struct answer delegation, bool names_carriers)
 
 const char *words_not_carried(struct scope *scope, const char *reason)
 {
+    /* The catalogue would take an id that ends with `_many` for a plural form. */
+    if (strcmp(reason, "too_many") == 0) {
+        return words_say(scope, "delegation.over_cap");
+    }
     return words_lookup(scope, "delegation.reason.", reason, reason);
 }
 
 static const char *not_carried(struct answer lost)
 {
-    static const char *const reasons[] = {"no_ballot", "not_on_roll", "circle", "too_far",
-                                          "revoked"};
+    static const char *const reasons[] = {"no_ballot", "not_on_roll", "circle",
+                                          "too_far",   "revoked",     "too_many"};
     struct scope *scope = lost.scope;
     struct answer texts = words_list(scope);
     uint64_t all = 0;
@@ -77,6 +83,14 @@ static const char *quorum_note(struct answer delegation)
                : "";
 }
 
+const char *words_proxy_cap(struct answer delegation)
+{
+    if (!answer_has(delegation, "most")) {
+        return "";
+    }
+    return words_say(delegation.scope, "delegation.most", "most", words_number(delegation, "most"));
+}
+
 struct answer words_proxies(struct answer delegation, bool names_carriers)
 {
     struct answer list = words_list(delegation.scope);
@@ -97,6 +111,7 @@ struct answer words_delegation(struct answer delegation, bool is_final)
     }
     if (!is_final) {
         words_add(list, words_say(list.scope, "delegation.open"));
+        words_add(list, words_proxy_cap(delegation));
         return list;
     }
     words_add(list, carried(delegation, true));

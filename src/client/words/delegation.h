@@ -16,4 +16,7 @@ struct answer words_proxies(struct answer delegation, bool names_carriers);
  * unknown reason as it is. */
 const char *words_not_carried(struct scope *scope, const char *reason);
 
+/* Says how many votes one delegate can carry in a step or a poll. Returns "" without a cap. */
+const char *words_proxy_cap(struct answer delegation);
+
 #endif

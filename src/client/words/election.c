@@ -53,6 +53,12 @@ const char *words_skipped(struct answer election)
     return text.text;
 }
 
+const char *words_elected(struct answer election)
+{
+    return scope_join(election.scope, "; ", about_members(election, "seated", "election.seated"),
+                      words_skipped(election));
+}
+
 const char *words_seated_instead(struct answer tally)
 {
     struct answer election = answer_at(tally, "election");

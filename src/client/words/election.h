@@ -25,4 +25,7 @@ const char *words_seated_instead(struct answer tally);
 /* Returns the ids of the winners, or of those whom an election has seated instead. */
 struct answer words_chosen(struct answer tally);
 
+/* Says who got a seat in an election that was enacted, and who was skipped. */
+const char *words_elected(struct answer election);
+
 #endif

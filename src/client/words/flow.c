@@ -30,12 +30,25 @@ static size_t after_last(const struct flow *flow, const char *kind)
     return after;
 }
 
+/* Returns the step with the keys for which its `notice` stands. */
+static struct answer with_times(struct answer step)
+{
+    json_t *notice = answer_at(step, "notice").json;
+    if (notice == NULL) {
+        return step;
+    }
+    struct answer whole = answer_own(step.scope, json_pack("{s:O, s:O, s:s}", "at_least", notice,
+                                                           "at_most", notice, "late", "next"));
+    (void)json_object_update(whole.json, step.json);
+    return whole;
+}
+
 void flow_read(struct answer track, struct flow *flow)
 {
     flow->count = 0;
     answer_foreach (step, track, "steps") {
         if (flow->count < LIMIT_STEPS) {
-            flow->steps[flow->count++] = step;
+            flow->steps[flow->count++] = with_times(step);
         }
     }
     if (after_last(flow, "enact") > 0) {
@@ -111,23 +124,46 @@ size_t flow_moved_to(const struct flow *flow, struct answer attached)
     return find_step(flow, answer_text(fixed_effect(attached, "proposal.move"), "to"));
 }
 
+struct answer flow_vote_of(const struct flow *flow, size_t index)
+{
+    struct answer vote = answer_borrow(flow->steps[index].scope, NULL);
+    for (size_t i = 0; i < flow->count; i++) {
+        if (answer_is(flow->steps[i], "kind", "vote")) {
+            vote = flow->steps[i];
+            if (i >= index) {
+                break;
+            }
+        }
+    }
+    return vote;
+}
+
 /* --- Words --- */
 
 static const char *const ends[] = {
-    "done",        "passed",          "unopposed", "tied",       "failed",   "rejected_by_veto",
-    "to_revision", "experts_missing", "no_quorum", "not_opened", "objected", "late"};
+    "done",       "passed",           "unopposed",   "runoff",          "tied",
+    "failed",     "rejected_by_veto", "to_revision", "experts_missing", "no_quorum",
+    "not_opened", "objected",         "late",        "no_meeting"};
 
 #define END_COUNT (sizeof ends / sizeof ends[0])
 
-static const char *route_text(struct scope *scope, const char *cause, const char *target)
+/* `step_id` is the message for a target that is a step. */
+static const char *route_text(struct scope *scope, const char *cause, const char *target,
+                              const char *step_id)
 {
     const char *id = words_id(scope, "track.to.", target);
     /* Pages show the names of steps in words, and the command line shows them as in the file. */
     const char *step = words_have_names() ? words_of_name(scope, words_label(target))
                                           : words_label(target);
     return words_say(scope, "track.route", "cause", cause, "result",
-                     id != NULL ? words_say(scope, id)
-                                : words_say(scope, "track.to_step", "step", step));
+                     id != NULL ? words_say(scope, id) : words_say(scope, step_id, "step", step));
+}
+
+/* Describes the route that a step has for an end. */
+static const char *end_text(struct answer step, const char *end, const char *target)
+{
+    return route_text(step.scope, words_step_end(step, end), target,
+                      strcmp(end, "runoff") == 0 ? "track.to_runoff" : "track.to_step");
 }
 
 const char *words_routes_of(struct answer step)
@@ -136,19 +172,16 @@ const char *words_routes_of(struct answer step)
     for (size_t i = 0; i < END_COUNT; i++) {
         struct answer target = answer_field(answer_at(step, "routes"), ends[i]);
         if (target.json != NULL) {
-            words_add(
-                sentences,
-                words_sentence(step.scope, route_text(step.scope, words_step_end(step, ends[i]),
-                                                      answer_text(target, ""))));
+            words_add(sentences,
+                      words_sentence(step.scope, end_text(step, ends[i], answer_text(target, ""))));
         }
     }
     return words_list_join(sentences, " ");
 }
 
-static void add_exit(struct answer exits, const char *cause, const char *target)
+static void add_exit(struct answer exits, const char *target, const char *text)
 {
-    (void)json_array_append_new(exits.json, json_pack("{s:s, s:s}", "to", target, "text",
-                                                      route_text(exits.scope, cause, target)));
+    (void)json_array_append_new(exits.json, json_pack("{s:s, s:s}", "to", target, "text", text));
 }
 
 /* Returns the routes that leave a step, except the usual one to the next step. A motion that can be
@@ -164,17 +197,17 @@ static struct answer exits_of(const struct flow *flow, size_t index, struct answ
             goes_on && find_step(flow, target) == index + 1 &&
             (strcmp(ends[i], flow_success(step)) == 0 || answer_is(step, "kind", "discussion"));
         if (target[0] != '\0' && !is_plain) {
-            add_exit(exits, words_step_end(step, ends[i]), target);
+            add_exit(exits, target, end_text(step, ends[i], target));
         }
     }
     answer_foreach (id, step, "takes") {
         const char *name = answer_text(id, "");
         struct answer move = fixed_effect(answer_field(tracks, name), "proposal.move");
         if (move.json != NULL) {
-            add_exit(exits,
-                     words_say(step.scope, "track.moved", "track",
-                               words_name(step.scope, WORDS_TRACK, name)),
-                     answer_text(move, "to"));
+            const char *to = answer_text(move, "to");
+            const char *cause = words_say(step.scope, "track.moved", "track",
+                                          words_name(step.scope, WORDS_TRACK, name));
+            add_exit(exits, to, route_text(step.scope, cause, to, "track.to_step"));
         }
     }
     return exits;

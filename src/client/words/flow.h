@@ -37,4 +37,7 @@ const char *words_routes_of(struct answer step);
  * out. */
 struct answer words_flow(struct answer track, struct answer tracks);
 
+/* Returns the first vote from a step on, or else the last vote, or else a missing value. */
+struct answer flow_vote_of(const struct flow *flow, size_t index);
+
 #endif

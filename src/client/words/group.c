@@ -107,10 +107,12 @@ static const char *eligibility_words(struct answer group)
 {
     struct scope *scope = group.scope;
     uint64_t terms = answer_u64(group, "max_terms");
-    const char *needs =
-        words_commas(scope, with_groups(group, "requires", "holders.requires"),
-                     terms == 0 ? "" : words_count(scope, "holders.max_terms", terms),
-                     words_with_length(group, "member_for", "holders.member_for"));
+    const char *ends =
+        answer_has(group, "ends_with_required") ? words_say(scope, "holders.ends_with") : "";
+    const char *needs = words_commas(
+        scope, words_note(scope, with_groups(group, "requires", "holders.requires"), ends),
+        terms == 0 ? "" : words_count(scope, "holders.max_terms", terms),
+        words_with_length(group, "member_for", "holders.member_for"));
     if (needs[0] != '\0' && answer_has(group, "waived")) {
         needs = words_note(scope, needs, words_say(scope, "holders.waived"));
     }
@@ -138,4 +140,15 @@ const char *words_constitution(struct answer constitution)
         scope, "power.constitution", "title",
         words_member_text(answer_borrow(scope, NULL), answer_text(constitution, "title")),
         "version", words_number(constitution, "version"));
+}
+
+bool words_leavers_read(struct answer file)
+{
+    return !json_is_false(answer_at(file, "leavers_read").json);
+}
+
+const char *words_leaving(struct answer file, const char *member)
+{
+    return words_say(file.scope, words_leavers_read(file) ? "leave.warning" : "leave.revokes",
+                     "member", member);
 }

@@ -1,9 +1,20 @@
 /* See meeting.h. */
 #include "client/words/meeting.h"
 
+#include <string.h>
+
 #include "client/words/condition.h"
+#include "client/words/group.h"
 #include "client/words/name.h"
 #include "client/words/time.h"
+
+const char *words_meeting_of(struct scope *scope, const char *group)
+{
+    if (group[0] == '\0' || strcmp(group, "members") == 0) {
+        return words_say(scope, "meeting.of_members");
+    }
+    return words_say(scope, "meeting.of_group", "group", words_name(scope, WORDS_GROUP, group));
+}
 
 const char *words_awaited_meeting(struct answer step)
 {
@@ -26,10 +37,7 @@ const char *words_awaited_meeting(struct answer step)
         return words_say(scope, "meeting.named", "name",
                          words_name(scope, WORDS_MEETING, answer_text(need, "name")));
     }
-    const char *group = words_name(scope, WORDS_GROUP, answer_text(need, "group"));
-    const char *meeting = answer_has(need, "group")
-                              ? words_say(scope, "meeting.of_group", "group", group)
-                              : words_say(scope, "meeting.of_members");
+    const char *meeting = words_meeting_of(scope, answer_text(need, "group"));
     if (answer_at(need, "next").json == NULL) { /* proposal.list leaves out this field */
         return meeting;
     }
@@ -55,4 +63,36 @@ struct answer words_meeting_quorums(struct answer sitting)
                             "figures", words_condition(quorum)));
     }
     return texts;
+}
+
+const char *words_nominations_stay(struct answer waiting)
+{
+    return answer_has(waiting, "nominations") ? words_say(waiting.scope, "meeting.nominations")
+                                              : "";
+}
+
+const char *words_room_vote(struct answer poll)
+{
+    if (!answer_has(poll, "room_closes_from")) {
+        return "";
+    }
+    if (answer_is(poll, "state", "open")) {
+        return words_say(poll.scope, "room.closes");
+    }
+    return answer_is(poll, "closed_by", "settled") ? words_say(poll.scope, "room.closed") : "";
+}
+
+struct answer words_file_rules(struct answer file)
+{
+    struct answer sentences = words_list(file.scope);
+    const char *const phrases[] = {
+        words_with_length(file, "room.early_close", "room.early_close"),
+        words_with_length(file, "room.extend", "room.extend"),
+        words_with_length(file, "room.overtime", "room.overtime"),
+        words_with_length(file, "room.special_meeting", "room.special_meeting"),
+        words_leavers_read(file) ? "" : words_say(file.scope, "leave.ends_reading")};
+    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
+        words_add(sentences, words_sentence(file.scope, phrases[i]));
+    }
+    return sentences;
 }

@@ -34,35 +34,40 @@ const char *words_option_heading(struct answer option)
                      words_label(answer_text(option, "id")));
 }
 
-/* Names the options in the list `tied` or `won` of a casting vote. */
-static const char *name_all(struct answer casting, const char *path)
+/* Names the options in a list of a step's `casting` or `runoff`. */
+static const char *name_all(struct answer runoff, const char *path)
 {
-    struct answer names = words_list(casting.scope);
-    answer_foreach (option, casting, path) {
+    struct answer names = words_list(runoff.scope);
+    answer_foreach (option, runoff, path) {
         words_add(names,
                   answer_has(option, "member")
-                      ? words_name(casting.scope, WORDS_MEMBER, answer_text(option, "member"))
-                      : words_name(casting.scope, WORDS_PROPOSAL, answer_text(option, "proposal")));
+                      ? words_name(runoff.scope, WORDS_MEMBER, answer_text(option, "member"))
+                      : words_name(runoff.scope, WORDS_PROPOSAL, answer_text(option, "proposal")));
     }
     return words_and_all(names);
 }
 
-static const char *casting_vote(struct answer casting)
+/* `id` is the message for the options in the list `path`, and `won_id` for earlier winners. */
+static const char *runoff_text(struct answer runoff, const char *path, const char *id,
+                               const char *won_id)
 {
-    struct scope *scope = casting.scope;
-    const char *tie = words_say(scope, "option.casting", "options", name_all(casting, "tied"));
-    return answer_count(casting, "won") == 0
-               ? tie
-               : words_note(
-                     scope, tie,
-                     words_say(scope, "option.have_won", "options", name_all(casting, "won")));
+    struct scope *scope = runoff.scope;
+    const char *text = words_say(scope, id, "options", name_all(runoff, path));
+    if (answer_count(runoff, "won") == 0) {
+        return text;
+    }
+    return words_note(scope, text, words_say(scope, won_id, "options", name_all(runoff, "won")));
 }
 
 const char *words_option_step(struct answer step)
 {
     struct scope *scope = step.scope;
     if (answer_has(step, "casting")) {
-        return casting_vote(answer_at(step, "casting"));
+        return runoff_text(answer_at(step, "casting"), "tied", "option.casting", "option.have_won");
+    }
+    if (answer_has(step, "runoff")) {
+        return runoff_text(answer_at(step, "runoff"), "finalists", "option.runoff",
+                           "option.elected");
     }
     if (!answer_has(step, "option.place")) {
         return "";

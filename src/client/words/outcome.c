@@ -18,6 +18,9 @@ const char *words_outcome(struct scope *scope, const char *outcome)
 
 const char *words_verdict(struct answer tally, const char *outcome)
 {
+    if (answer_has(tally, "to_runoff")) {
+        return words_say(tally.scope, "outcome.to_runoff");
+    }
     if (answer_is(tally, "policy", "yes-or-no") && strcmp(outcome, "failed") == 0 &&
         result_answered(tally, "yes").weight == result_answered(tally, "no").weight) {
         outcome = "tied";
@@ -30,6 +33,9 @@ const char *words_verdict(struct answer tally, const char *outcome)
 const char *words_unenacted(struct words_question question)
 {
     struct answer state = answer_at(question.tally, "unenacted");
+    if (answer_has(question.tally, "to_runoff") && answer_has(state, "waits")) {
+        return "";
+    }
     if (state.json == NULL || answer_has(state, "waits")) {
         return state.json == NULL ? "" : words_say(state.scope, "step.awaits_enactment");
     }
@@ -112,6 +118,7 @@ const char *words_poll_kind(struct answer poll)
 {
     return scope_join(poll.scope, "; ",
                       answer_has(poll, "casting") ? words_say(poll.scope, "outcome.casting") : "",
+                      answer_has(poll, "runoff") ? words_say(poll.scope, "outcome.runoff") : "",
                       straw_or_call(poll));
 }
 
@@ -142,6 +149,9 @@ struct answer words_voters(struct answer decision)
 
 const char *words_force(struct answer decision)
 {
+    if (answer_has(decision, "tally.to_runoff") && !answer_has(decision, "in_force")) {
+        return ""; /* the last round seats the winners of all rounds */
+    }
     if (answer_at(decision, "in_force").json == NULL || answer_has(decision, "straw") ||
         !answer_is(decision, "outcome", "passed") ||
         words_effects_attach(answer_at(decision, "tally.effects"))) {

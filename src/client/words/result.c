@@ -78,6 +78,12 @@ static const char *explain_passed(struct answer tally, const char *text)
                            : text;
 }
 
+static const char *with_runoff(struct answer tally, const char *text)
+{
+    return answer_has(tally, "to_runoff") ? words_say(tally.scope, "result.runoff", "text", text)
+                                          : text;
+}
+
 /* Returns whether the vote had its quorum, but no option passes and some fail a condition. */
 static bool fails_by_conditions(struct answer tally)
 {
@@ -132,7 +138,7 @@ static const char *ending(struct words_question question)
         return words_say(scope, "result.all_dropped");
     }
     if (answer_is(outcome, "", "failed")) {
-        return failure(question);
+        return with_runoff(tally, failure(question));
     }
     if (count == 0) {
         return words_say(scope, question.is_final ? "result.few_voted" : "result.few_voted_yet");
@@ -141,7 +147,9 @@ static const char *ending(struct words_question question)
                               answer_text(outcome, ""));
     const char *text = leaders(question);
     text = id == NULL ? text : words_count(scope, id, count, "options", text);
-    text = answer_is(outcome, "", "passed") ? explain_passed(tally, text) : text;
+    if (answer_is(outcome, "", "passed")) {
+        text = with_runoff(tally, explain_passed(tally, text));
+    }
     return scope_join(
         scope, "; ", words_note(scope, text, words_tie_note(tally)),
         scope_join(scope, "; ", words_seated_instead(tally), words_unenacted(question)));

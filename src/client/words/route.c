@@ -5,6 +5,8 @@
 
 #include "client/words/name.h"
 
+#define AT_ONCE_MS 60000u
+
 static const char *step_name(struct answer past, const char *path)
 {
     return words_of_name(past.scope, words_label(answer_text(past, path)));
@@ -51,12 +53,22 @@ const char *words_route(struct answer past)
                : words_say(past.scope, "route.so", "cause", cause, "result", result_of(past));
 }
 
+/* Returns whether an election has left a step at once, because it is not held at a meeting. */
+static bool was_passed_over(struct answer past)
+{
+    return answer_is(past, "outcome", "no_meeting") &&
+           answer_u64(past, "until") - answer_u64(past, "since") < AT_ONCE_MS;
+}
+
 struct answer words_way(struct answer items)
 {
     struct scope *scope = items.scope;
     struct answer lines = words_list(scope);
     bool is_straight = true;
     answer_foreach (past, items, "") {
+        if (was_passed_over(past)) {
+            continue;
+        }
         const char *route = words_route(past);
         const char *end = answer_text(past, "end");
         is_straight = is_straight && (route[0] == '\0' || answer_is(past, "end", "done"));

@@ -5,6 +5,7 @@
 
 #include "client/words/attached.h"
 #include "client/words/condition.h"
+#include "client/words/delegation.h"
 #include "client/words/flow.h"
 #include "client/words/group.h"
 #include "client/words/meeting.h"
@@ -352,6 +353,15 @@ static const char *voters(struct answer step)
                                                   : words_say(step.scope, "holders.of.members"));
 }
 
+static const char *proxies(struct answer step)
+{
+    if (!answer_has(step, "delegation")) {
+        return "";
+    }
+    return words_note(step.scope, words_say(step.scope, "track.cell_delegation"),
+                      words_proxy_cap(answer_at(step, "delegation")));
+}
+
 static const char *enact_step(struct answer step)
 {
     return answer_u64(step, "after") == 0
@@ -395,9 +405,7 @@ static const char *step_sentences(struct answer step, bool is_bound)
     if (answer_is(step, "kind", "vote")) {
         struct answer sentences = words_list(scope);
         words_add(sentences, words_sentences(scope, vote_step(step), is_bound ? voters(step) : "",
-                                             is_bound && answer_has(step, "delegation")
-                                                 ? words_say(scope, "track.cell_delegation")
-                                                 : ""));
+                                             is_bound ? proxies(step) : ""));
         answer_foreach (phrase, hiding(step), "") {
             words_add(sentences, words_sentence(scope, answer_text(phrase, "")));
         }
@@ -408,6 +416,9 @@ static const char *step_sentences(struct answer step, bool is_bound)
     }
     if (answer_is(step, "kind", "review")) {
         return words_sentence(scope, review_step(step));
+    }
+    if (answer_has(step, "notice")) {
+        return words_sentence(scope, words_with_length(step, "notice", "track.notice"));
     }
     if (answer_is(step, "kind", "discussion")) {
         if (answer_u64(step, "at_least") == answer_u64(step, "at_most")) {
@@ -449,6 +460,26 @@ static const char *stand_in(struct answer step)
     return words_say(step.scope, "track.stand_in", "holders", words_holders(groups));
 }
 
+static const char *meeting_terms(struct answer step)
+{
+    struct scope *scope = step.scope;
+    struct answer terms = words_list(scope);
+    if (answer_has(step, "meeting.name")) {
+        words_add(terms,
+                  words_say(scope, "track.meeting_named", "name",
+                            words_name(scope, WORDS_MEETING, answer_text(step, "meeting.name"))));
+    }
+    if (answer_has(step, "meeting.group")) {
+        words_add(terms, words_say(scope, "track.meeting_of", "meeting",
+                                   words_meeting_of(scope, answer_text(step, "meeting.group"))));
+    }
+    if (answer_has(step, "meeting") && answer_count(terms, "") == 0) {
+        words_add(terms, words_say(scope, "track.meeting"));
+    }
+    words_add(terms, words_with_length(step, "meeting.notice", "track.meeting_notice"));
+    return words_list_join(terms, words_comma());
+}
+
 const char *words_step_terms(struct answer step)
 {
     struct scope *scope = step.scope;
@@ -458,16 +489,7 @@ const char *words_step_terms(struct answer step)
     }
     bool is_timed = answer_is(step, "kind", "review") && !is_lazy(step);
     return words_sentences(
-        scope,
-        answer_has(step, "meeting")
-            ? words_commas(scope,
-                           answer_has(step, "meeting.name")
-                               ? words_say(scope, "track.meeting_named", "name",
-                                           words_name(scope, WORDS_MEETING,
-                                                      answer_text(step, "meeting.name")))
-                               : words_say(scope, "track.meeting"),
-                           words_with_length(step, "meeting.notice", "track.meeting_notice"))
-            : "",
+        scope, meeting_terms(step),
         is_timed ? words_with_length(step, "at_least", "track.review_least") : "",
         answer_has(step, "self_review") ? words_say(scope, "track.self_review") : "",
         stand_in(step),
@@ -510,8 +532,7 @@ static const char *vote_cell(struct answer step)
     return scope_join(
         scope, "; ", words_say(scope, "track.cell_vote", "policies", policies.text),
         classes[0] == '\0' ? "" : words_say(scope, "track.cell_voters", "classes", classes),
-        answer_has(step, "delegation") ? words_say(scope, "track.cell_delegation") : "",
-        words_list_join(hiding(step), "; "));
+        proxies(step), words_list_join(hiding(step), "; "));
 }
 
 const char *words_track_step_short(struct answer step)
@@ -542,6 +563,9 @@ const char *words_track_step_short(struct answer step)
                                "by", by, "objections", objections)
                    : words_count(scope, "track.cell_review", answer_u64(step, "approvals"), "by",
                                  by, "objections", objections);
+    }
+    if (answer_has(step, "notice")) {
+        return words_with_length(step, "notice", "track.notice");
     }
     if (answer_is(step, "kind", "discussion")) {
         return words_say(scope,

@@ -11,6 +11,7 @@
 #include <time.h>
 
 #include "client/words/catalogue.h"
+#include "client/words/flow.h"
 #include "client/words/group.h"
 #include "client/words/route.h"
 #include "client/words/step.h"
@@ -154,6 +155,30 @@ static void a_nominee_and_a_postponed_author_read_what_they_can_do(void **state)
     expect_words(words_todo_note, "{'kind': 'task', 'detail': 'Paint it'}", "Paint it");
 }
 
+static const char *bound_step(struct answer step)
+{
+    return words_track_step(step, true);
+}
+
+static void the_keys_of_a_room_have_words(void **state)
+{
+    (void)state;
+    expect_words(bound_step, "{'kind': 'discussion', 'notice': 864000000}",
+                 "All members get a notice of 10 days, and can comment meanwhile.");
+    expect_words(words_step_terms, "{'kind': 'vote', 'meeting': {'group': 'board'}}",
+                 "It begins only during a meeting of the group board.");
+    expect_words(words_track_step_short,
+                 "{'kind': 'vote', 'policy': 'p', 'delegation': {'most': 2}}",
+                 "its poll has passed by p; delegations count (the most votes that one member "
+                 "carries for others: 2)");
+    expect_words(
+        words_routes_of, "{'kind': 'vote', 'routes': {'runoff': 'vote', 'no_meeting': 'post'}}",
+        "If seats stayed open, the best two candidates for each go to a runoff in “vote”. If "
+        "the election is not held at a meeting, it goes to “post”.");
+    expect_words(words_group, "{'requires': ['board'], 'ends_with_required': true}",
+                 "only for holders of board (the seat ends with that membership)");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -164,6 +189,7 @@ int main(void)
         cmocka_unit_test(the_reason_of_a_stop_is_worded_from_its_code),
         cmocka_unit_test(each_worded_reason_is_a_refusal),
         cmocka_unit_test(a_nominee_and_a_postponed_author_read_what_they_can_do),
+        cmocka_unit_test(the_keys_of_a_room_have_words),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

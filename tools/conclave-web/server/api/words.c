@@ -284,6 +284,7 @@ static void add_to_constitution(struct answer constitution)
     struct answer file = answer_at(constitution, "file");
     struct answer words = begin_words(constitution);
     words_learn_titles(file);
+    set(words, "general", words_file_rules(file));
     set_part(words, file, "groups", describe_group);
     set_part(words, file, "powers", describe_power);
     set_part(words, file, "policies", describe_policy);
