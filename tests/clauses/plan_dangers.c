@@ -24,6 +24,17 @@ static struct answer plan_in_force(void)
     return answer_own(&stage.scope, json_source_close(&fake, planner_make(source, file, file, "")));
 }
 
+static const char *part_of_plan(const char *part)
+{
+    return words_list_join(answer_at(plan_in_force(), part), "\n");
+}
+
+static void expect_in_plan(const char *part, const char *text)
+{
+    stage_note("%s", part_of_plan(part));
+    assert_non_null(strstr(part_of_plan(part), text));
+}
+
 /* Adopts a file. The other arguments are pairs of groups and their holders. */
 #define FOUND(name_, ...) found(name_, (const char *const[]){__VA_ARGS__, NULL})
 
@@ -163,7 +174,8 @@ STORY(plan_of_released_hive)
 static void expect_no_alarm(const char *on_purpose)
 {
     expect_dangers(on_purpose);
-    assert_string_equal(words_list_join(answer_at(plan_in_force(), "warnings"), "\n"), "");
+    assert_string_equal(part_of_plan("warnings"), "");
+    assert_string_equal(part_of_plan("advice"), "");
 }
 
 STORY(plan_of_team)
@@ -178,8 +190,23 @@ STORY(plan_of_club)
     expect_no_alarm("");
 }
 
+/* Its two offices do not exclude each other, so that members can be nominated for both. */
 STORY(plan_of_association)
 {
+    FOUND("association", "president", "m1", "secretary", "m2", "committee", "m3..m5");
+    expect_dangers("");
+    assert_string_equal(part_of_plan("advice"), "");
+    assert_string_equal(
+        part_of_plan("warnings"),
+        "One member can be elected to all of these offices: president and secretary. Recoveries "
+        "and "
+        "departures need two officers, so they would then need a vote. Elect different members, or "
+        "add `excludes`.");
+}
+
+STORY(plan_of_offices_that_exclude_each_other)
+{
+    write_in("groups.president", "excludes", "['secretary']");
     FOUND("association", "president", "m1", "secretary", "m2", "committee", "m3..m5");
     expect_no_alarm("");
 }
@@ -273,4 +300,105 @@ STORY(project_takes_the_holders_that_its_release_took)
 {
     FOUND("project", "pmc", "m1..m3", "pmc-chair", "m4");
     expect_holders("pmc-chair", "m4");
+}
+
+/* --- Meetings --- */
+
+STORY(plan_says_what_the_released_club_lacks)
+{
+    FOUND(RELEASED("club"), "board", "m1..m3");
+    expect_in_plan("advice", "not held in the room, on: election.");
+    expect_in_plan("advice", "`leavers_read: false`");
+}
+
+STORY(plan_says_what_the_released_association_lacks)
+{
+    FOUND(RELEASED("association"), "president", "m1", "secretary", "m2", "committee", "m3..m5");
+    expect_in_plan("advice", "Add `room`.");
+    expect_in_plan("advice", "absent members never saw, on: motion");
+    expect_in_plan("advice", "Add `most` to `delegation`.");
+}
+
+STORY(plan_asks_for_a_runoff)
+{
+    write_in("tracks.election", "steps",
+             "[{'name':'n','kind':'discussion','notice':86400000,'takes':['nominate']},"
+             "{'name':'v','kind':'vote','policy':'election','open_for':86400000}]");
+    FOUND("club", "board", "m1..m3");
+    expect_in_plan("advice", "on: election. Add a route for `runoff`.");
+}
+
+#define VOTE_AT_MEETING(by_, meeting_)     \
+    "[{'name':'v','kind':'vote','by':" by_ \
+    ",'policy':'majority','open_for':300000,'meeting':" meeting_ "}]"
+
+/* The club plans only the annual meeting of all members. */
+STORY(plan_of_a_step_that_no_planned_meeting_takes)
+{
+    write_in("tracks.proposal", "steps", VOTE_AT_MEETING("['board']", "{}"));
+    FOUND("club", "board", "m1..m3");
+    expect_in_plan("warnings", "the step v waits for a meeting of the group board, so none of the "
+                               "planned meetings takes it");
+}
+
+STORY(plan_of_a_board_that_votes_at_the_annual_meeting)
+{
+    write_in("tracks.proposal", "steps", VOTE_AT_MEETING("['board']", "{'group':'members'}"));
+    FOUND("club", "board", "m1..m3");
+    assert_string_equal(part_of_plan("warnings"), "");
+}
+
+STORY(plan_of_officers_who_wait_for_all_members)
+{
+    write_in("tracks.appeal", "steps", VOTE_AT_MEETING("['president','secretary']", "{}"));
+    FOUND("association", "president", "m1", "secretary", "m2", "committee", "m3..m5");
+    expect_in_plan("warnings",
+                   "several groups vote, so the step v waits for a meeting of all members. "
+                   "Name the body that meets in each step, as in `meeting: {group: NAME}`.");
+}
+
+STORY(plan_of_a_meeting_that_counts_heads)
+{
+    write_in("policies", "meeting-majority", "{'method':'yesno','conditions':['yes > no']}");
+    admit("heavy");
+    weigh("heavy", 5);
+    FOUND("club", "board", "m1..m3");
+    expect_in_plan("warnings", "rules for meetings count heads: meeting-majority.");
+}
+
+/* A vacancy is filled by post: 14 days of nominations, and votes of 7 and 14 days. The trustees of
+ * a secret vote would add time. */
+STORY(plan_times_an_election_without_its_meeting)
+{
+    FOUND("association", "president", "m1", "secretary", "m2", "committee", "m3..m5");
+    struct answer plan = plan_in_force();
+    assert_string_equal(answer_text(plan, "remedies.0.track"), "elect-president");
+    assert_int_equal(answer_u64(plan, "remedies.0.time_ms"), (14 + 7 + 14) * DAY);
+}
+
+STORY(plan_of_a_minority_that_records_departures)
+{
+    FOUND("project", "pmc committers", "m1..m5", "pmc-chair", "m1", "operators", "m2");
+    expect_in_plan("detours",
+                   "can record that the others have left. If nobody objects for 14 days");
+}
+
+/* Voters must see each key of the room, with its time in words. */
+STORY(an_amendment_shows_the_rules_of_the_room)
+{
+    FOUND("club", "board", "m1..m3");
+    struct json_source fake;
+    struct source *source = json_source_open(&fake, ask_stage, NULL);
+    struct answer file = answer_at(source_ask(source, "constitution.get"), "file");
+    struct answer after = answer_own(&stage.scope, json_source_close(&fake, file));
+    struct answer before = answer_own(&stage.scope, json_deep_copy(after.json));
+    assert_int_equal(json_object_del(before.json, "room"), 0);
+    assert_int_equal(json_object_del(before.json, "leavers_read"), 0);
+    const char *text = words_list_join(planner_differences(before, after), "\n");
+    stage_note("%s", text);
+    assert_non_null(strstr(text, "early_close: 1 minute"));
+    assert_non_null(strstr(text, "extend: 5 minutes"));
+    assert_non_null(strstr(text, "overtime: 1 hour"));
+    assert_non_null(strstr(text, "special_meeting: 6 hours"));
+    assert_non_null(strstr(text, "leavers_read"));
 }

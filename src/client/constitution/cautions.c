@@ -155,52 +155,6 @@ static void warn_of_managers(struct answer list, const struct route *route)
     }
 }
 
-/* Returns whether the file plans meetings of a group ("" for everybody), or lets anybody call one.
- * The amending track does not count, although it has all powers. */
-static bool can_meet(const struct planning *planning, const char *group)
-{
-    const struct census *census = &planning->census;
-    const char *power = scope_format(planning->scope, "meetings:%s", group);
-    bool can = census_count(census, powers_holders(planning, "meetings")) > 0 ||
-               census_count(census, powers_holders(planning, power)) > 0;
-    answer_foreach_field (name, meeting, census->file, "meetings") {
-        can = can || answer_is(meeting, "group", group) ||
-              (group[0] == '\0' && answer_is(meeting, "group", "members"));
-    }
-    answer_foreach_field (name, track, census->file, "tracks") {
-        can = can || answer_contains(track, "may", "meetings") ||
-              answer_contains(track, "may", power) || answer_contains(track, "may", "meeting.call");
-        answer_foreach (effect, track, "effects") {
-            can = can || answer_field(effect, "meeting.call").json != NULL;
-        }
-    }
-    return can;
-}
-
-/* Warns if nobody can call the meeting for which a step waits. That is a meeting of the voters of
- * the next vote, or else of the last vote. */
-static void warn_of_meeting(const struct planning *planning, struct answer list,
-                            const struct route *route, const struct flow *flow, size_t index)
-{
-    struct answer vote = answer_borrow(list.scope, NULL);
-    for (size_t i = 0; i < flow->count; i++) {
-        bool is_vote = answer_is(flow->steps[i], "kind", "vote");
-        vote = is_vote ? flow->steps[i] : vote;
-        if (is_vote && i >= index) {
-            break;
-        }
-    }
-    struct answer voters = coalition_step_groups(vote);
-    bool is_of_group = answer_count(voters, "") == 1 && !answer_is(voters, "0", "members");
-    const char *group = is_of_group ? answer_text(voters, "0") : "";
-    if (!can_meet(planning, group)) {
-        WARN_OF_STEP(list, "plan.warn.meeting", route, flow->steps[index], "meeting",
-                     is_of_group ? words_say(list.scope, "meeting.of_group", "group",
-                                             words_name(list.scope, WORDS_GROUP, group))
-                                 : words_say(list.scope, "meeting.of_members"));
-    }
-}
-
 /* Returns whether a review explains why nothing can pass on the track. */
 static bool warn_of_steps(const struct planning *planning, struct answer list,
                           const struct route *route)
@@ -229,9 +183,6 @@ static bool warn_of_steps(const struct planning *planning, struct answer list,
         if (gates_passes_by_silence(step) && least_ms < LAZY_MIN_MS) {
             WARN_OF_STEP(list, "plan.warn.lazy", route, step, "length",
                          words_length(list.scope, least_ms));
-        }
-        if (answer_at(step, "meeting").json != NULL) {
-            warn_of_meeting(planning, list, route, &flow, i);
         }
     }
     return is_stuck;
@@ -349,6 +300,34 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
 
 /* --- The whole --- */
 
+/* Warns if one member could win all the offices whose holders must use a power together. */
+static void warn_of_double_office(const struct planning *planning, struct answer list)
+{
+    static const char *const powers[] = {"recover", "depart"};
+    struct answer file = planning->census.file;
+    for (size_t i = 0; i < sizeof powers / sizeof powers[0]; i++) {
+        struct answer offices = answer_field(answer_at(file, "powers"), powers[i]);
+        struct answer names = words_list(list.scope);
+        bool can_combine = answer_count(offices, "") > 1 &&
+                           powers_officers(planning, powers[i]) > 1;
+        answer_foreach (office, offices, "") {
+            const char *name = answer_text(office, "");
+            struct answer group = answer_field(answer_at(file, "groups"), name);
+            can_combine &= answer_u64(group, "seats") == 1 &&
+                           routes_election(planning, name) != NULL;
+            answer_foreach (excluded, group, "excludes") {
+                can_combine &= !answer_contains(offices, "", answer_text(excluded, ""));
+            }
+            words_add(names, words_name(list.scope, WORDS_GROUP, name));
+        }
+        if (can_combine) {
+            words_add(list,
+                      words_say(list.scope, "plan.warn.double_office", "names", words_and(names)));
+            return;
+        }
+    }
+}
+
 static void warn_of_powers(const struct planning *planning, struct answer list)
 {
     const struct census *census = &planning->census;
@@ -384,6 +363,7 @@ struct answer cautions_sentences(const struct planning *planning)
 {
     struct answer list = words_list(planning->scope);
     warn_of_powers(planning, list);
+    warn_of_double_office(planning, list);
     answer_foreach_field (name, group, planning->census.file, "groups") {
         if (census_holder_count(&planning->census, name) > 0) {
             warn_of_purge(planning, list, name);
@@ -391,6 +371,7 @@ struct answer cautions_sentences(const struct planning *planning)
     }
     warn_of_groups(planning, list);
     warn_of_tracks(planning, list);
+    meetings_warn(planning, list);
     trustees_warn(planning, list);
     warn_of_founders(&planning->census, list);
     return list;

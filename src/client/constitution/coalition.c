@@ -27,6 +27,8 @@ static const struct exit {
     {"review", "objected", HELPED | OPPOSED | BLOCKED, 0},
     {"vote", "passed", PASSING | BLOCKED, 0},
     {"vote", "failed", UNOPPOSED | OPPOSED | BLOCKED, HELPED},
+    {"vote", "runoff", UNOPPOSED | OPPOSED | BLOCKED, HELPED},
+    {"vote", "no_meeting", PASSING | BLOCKED, 0},
     {"vote", "tied", PASSING | BLOCKED, 0},
     {"vote", "no_quorum", UNOPPOSED | OPPOSED, HELPED},
     {"vote", "to_revision", UNOPPOSED | OPPOSED, HELPED},
@@ -36,6 +38,7 @@ static const struct exit {
     {"vote", "unopposed", 0, PASSING},
     {"discussion", "done", PASSING | BLOCKED, 0},
     {"discussion", "late", PASSING | BLOCKED, 0},
+    {"discussion", "no_meeting", PASSING | BLOCKED, 0},
     {"work", "done", PASSING | BLOCKED, 0},
     {"work", "late", PASSING | BLOCKED, 0},
 };

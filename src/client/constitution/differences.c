@@ -6,6 +6,7 @@
 #include "client/constitution/planner.h"
 #include "client/words/effect.h"
 #include "client/words/group.h"
+#include "client/words/meeting.h"
 #include "client/words/name.h"
 #include "client/words/rule.h"
 #include "client/words/step.h"
@@ -25,10 +26,10 @@ static bool is_one_of(const char *key, const char *const *keys)
 static const char *scalar_text(const char *key, struct answer value)
 {
     static const char *const durations[] = {
-        "second_call", "term",        "holdover", "within",      "at_least",     "at_most",
-        "open_for",    "after",       "for_ms",   "min_open_ms", "report_every", "extend",
-        "wait",        "open_within", "second",   "quiet",       "notice",       "before",
-        "member_for",  "movable",     NULL};
+        "second_call", "term",        "holdover",    "within",      "at_least",        "at_most",
+        "open_for",    "after",       "for_ms",      "min_open_ms", "report_every",    "extend",
+        "wait",        "open_within", "second",      "quiet",       "notice",          "before",
+        "member_for",  "movable",     "early_close", "overtime",    "special_meeting", NULL};
     static const char letters[] =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.:$>=";
     const char *text = answer_text(value, "");
@@ -299,6 +300,7 @@ static void list_first(struct answer list, struct answer file)
                                         "names", words_and(names)));
         }
     }
+    words_add_all(list, words_file_rules(file));
 }
 
 static void compare_files(struct answer list, struct answer before, struct answer after)
@@ -370,6 +372,9 @@ static struct answer sentences_of(const char *kind, struct answer part)
     struct answer sentences = words_list(part.scope);
     if (part.json == NULL) {
         return sentences;
+    }
+    if (strcmp(kind, "file") == 0) {
+        return words_file_rules(part);
     }
     if (strcmp(kind, "groups") == 0) {
         words_add(sentences, words_sentence(part.scope, words_group(part)));

@@ -517,6 +517,9 @@ void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mod
 {
     struct answer step = gates->flow.steps[index];
     bool reviews = answer_is(step, "kind", "review");
+    if (strcmp(end, "runoff") == 0) {
+        end = "failed"; /* the supporters' candidate has missed the majority */
+    }
     const struct listing listing = {.gates = gates,
                                     .step = step,
                                     .own = &gates->steps[index],
@@ -526,6 +529,9 @@ void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mod
                                     .list = list};
     list->count = 0;
     list->is_complete = false;
+    if (strcmp(end, "no_meeting") == 0) {
+        return; /* the calendar decides that, and no member */
+    }
     if (reviews) {
         list_review(&listing, index);
     } else if (answer_is(step, "kind", "discussion")) {

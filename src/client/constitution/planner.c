@@ -112,7 +112,7 @@ static json_t *make(struct planning *planning, struct source *source)
     struct answer changes = planner_differences(census->before, census->file);
     struct answer times = words_list(planning->scope);
     planning->offices = cautions_find_offices(planning);
-    return json_pack("{s:s, s:s, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:s}",
+    return json_pack("{s:s, s:s, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:s}",
                      "summary", summary_text(census, answer_count(changes, "")), "members",
                      scope_number(planning->scope, census->count), "changes", changes.json,
                      "consequences", consequences.json, "alone", alone_sentences(planning).json,
@@ -120,8 +120,8 @@ static json_t *make(struct planning *planning, struct source *source)
                      "detours", powers_detours(planning).json, "warnings",
                      cautions_sentences(planning).json, "flows", flows(census).json, "dangers",
                      dangers_rows(planning).json, "remedies", remedies_rows(planning, times).json,
-                     "times", times.json, "main_consequences",
-                     scope_number(planning->scope, main_count));
+                     "times", times.json, "advice", meetings_advice(census->file).json,
+                     "main_consequences", scope_number(planning->scope, main_count));
 }
 
 static struct answer plan_for(struct source *source, struct answer before, struct answer after,

@@ -26,6 +26,7 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
  *     powers     [{powers, track, pass, block, exact, words}]; `track` is null for "by hand"
  *     detours    sentences
  *     warnings   sentences
+ *     advice     sentences: the keys that a file with meetings lacks, compared with the templates
  *     flows      [{track, change, use, steps}]: `change` is added, changed or none, `use` has the
  *                sentences of words_track, and `steps` is the result of words_flow
  *     dangers    [{code, subjects, text, amend}], one for each code (dangers.c)
@@ -74,6 +75,10 @@ struct answer planner_dangers(struct answer plan);
  * all members. The answer is missing after a failure. */
 struct answer planner_new_dangers(struct source *source, struct answer before, struct answer plan)
     MUST_USE;
+
+/* Says by when a proposal with these effects must be accepted, so that a meeting that it calls has
+ * its notice. Returns "" if it calls none, or if no step needs a notice. */
+const char *planner_call_deadline(struct answer file, struct answer effects);
 
 /* Returns the name of the track that has `may: [rules]`, or "". */
 const char *planner_amending_track(struct answer file);

@@ -10,7 +10,8 @@
  * trustees.c     who could read hidden ballots, and votes that could not be hidden
  * remedies.c     how soon members can fill a seat, recover, remove and amend
  * dangers.c      where the file fails in ordinary life
- * cautions.c     the warnings */
+ * cautions.c     the warnings
+ * meetings.c     the warnings about meetings, and the keys that they could use */
 #ifndef CONSTITUTION_PLANNING_H
 #define CONSTITUTION_PLANNING_H
 
@@ -130,6 +131,10 @@ bool planning_read_trustees(struct planning *planning, struct source *source) MU
 void trustees_say_readers(const struct planning *planning, struct answer list);
 void trustees_warn(const struct planning *planning, struct answer list);
 
+/* --- meetings.c --- */
+
+void meetings_warn(const struct planning *planning, struct answer list);
+
 /* --- The parts of the plan, as planner.h describes them --- */
 
 struct answer dangers_rows(const struct planning *planning);
@@ -142,6 +147,7 @@ struct answer powers_rows(const struct planning *planning);
 struct answer powers_detours(const struct planning *planning);
 struct answer alone_sentences(const struct planning *planning);
 struct answer cautions_sentences(const struct planning *planning);
+struct answer meetings_advice(struct answer file);
 
 /* The answer is missing after a failed query. Sets `main_count` only for a first constitution. */
 struct answer transition_sentences(const struct planning *planning, struct source *source,

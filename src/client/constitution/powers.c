@@ -242,6 +242,27 @@ static const char *detour_text(const struct planning *planning, struct detour de
                            census_names(&planning->census, powers_holders(planning, way->power)));
 }
 
+/* Says so if a minority of the body that amends the file can record that the others have left. */
+static const char *departure_text(const struct planning *planning)
+{
+    const struct census *census = &planning->census;
+    const struct route *amendment = planning->amendment;
+    if (amendment == NULL) {
+        return "";
+    }
+    struct answer body = coalition_step_groups(coalition_vote_step(amendment->question.track));
+    uint32_t needed = powers_officers(planning, "depart");
+    uint64_t *officers = powers_holders(planning, "depart");
+    census_keep(census, officers, census_groups(census, body, CENSUS_VOTING));
+    if (answer_contains(body, "", "members") || census_count(census, officers) < needed ||
+        2 * needed >= amendment->figures.voters) {
+        return "";
+    }
+    return words_say(planning->scope, "plan.detour.depart", "names", census_names(census, officers),
+                     "track", amendment->title, "time",
+                     words_length(planning->scope, powers_wait_ms(planning, "depart")));
+}
+
 struct answer powers_detours(const struct planning *planning)
 {
     struct scope *scope = planning->scope;
@@ -262,6 +283,7 @@ struct answer powers_detours(const struct planning *planning)
         words_add(sentences,
                   words_say(scope, "plan.detour", "detour", text, "tracks", words_and(labels)));
     }
+    words_add(sentences, departure_text(planning));
     if (answer_count(sentences, "") == 0) {
         words_add(sentences, words_say(scope, "plan.detour.none"));
     }

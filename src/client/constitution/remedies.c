@@ -23,7 +23,8 @@ static uint64_t longer(uint64_t a, uint64_t b)
 }
 
 /* Returns the time until `enact` if every step runs to its deadline once, and each vote has this
- * many further calls. The time is unknown if a step waits for a meeting. */
+ * many further calls. The time is unknown if a step waits for a meeting. An election for a vacant
+ * seat passes over its steps with the route `no_meeting`. */
 static uint64_t full_time(const struct planning *planning, const struct route *route,
                           unsigned calls)
 {
@@ -36,6 +37,9 @@ static uint64_t full_time(const struct planning *planning, const struct route *r
             answer_field(policies, routes_policy_for(*step, route->question.category));
         uint64_t opening_ms = answer_has(*step, "open_within") ? answer_u64(*step, "open_within")
                                                                : OPENING_MS;
+        if (answer_has(*step, "routes.no_meeting")) {
+            continue;
+        }
         if (answer_has(*step, "meeting")) {
             return TIME_UNKNOWN;
         }
@@ -78,7 +82,17 @@ static uint64_t longest_time(const struct planning *planning, const char *group,
         return amend_ms;
     }
     uint64_t time_ms = full_time(planning, election, 0);
-    return time_ms == TIME_UNKNOWN ? TIME_UNKNOWN : amend_ms + 2 * time_ms + PAUSE_MS;
+    if (time_ms == TIME_UNKNOWN) {
+        return TIME_UNKNOWN;
+    }
+    struct answer track = election->question.track;
+    uint64_t wait_ms = 0; /* of that other election, for its meeting */
+    answer_foreach (step, track, "steps") {
+        if (answer_has(step, "routes.no_meeting")) {
+            wait_ms = 2 * answer_u64(track, "elects.before");
+        }
+    }
+    return amend_ms + wait_ms + 2 * time_ms + PAUSE_MS;
 }
 
 /* --- Ways --- */

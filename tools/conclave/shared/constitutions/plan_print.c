@@ -119,6 +119,8 @@ void plan_print(const struct output *output, struct answer plan, bool is_whole)
     output_styled_words(output, OUTPUT_BOLD, 0, answer_text(plan, "summary"));
     print_texts(output, "Dangers", danger_texts(plan), OUTPUT_NOTICE, SIZE_MAX);
     print_texts(output, "Warnings", answer_at(plan, "warnings"), OUTPUT_NOTICE, most);
+    print_texts(output, "What you could amend, as the templates club and association have",
+                answer_at(plan, "advice"), OUTPUT_PLAIN, SIZE_MAX);
     size_t main_count = is_whole ? 0 : answer_u64(plan, "main_consequences");
     if (main_count == 0) {
         print_texts(output, "Changes", answer_at(plan, "changes"), OUTPUT_PLAIN, SIZE_MAX);

@@ -5,6 +5,7 @@
 
 #include "client/answer/fields.h"
 #include "client/words/flow.h"
+#include "client/words/meeting.h"
 #include "client/words/rule.h"
 #include "client/words/track.h"
 #include "shared/constitutions/plan_print.h"
@@ -63,6 +64,9 @@ static const char *adopted_by(struct answer version, void *context)
 static void explain(const struct output *output, struct answer file)
 {
     output_styled_words(output, OUTPUT_BOLD, 0, answer_text(file, "title"));
+    answer_foreach (sentence, words_file_rules(file), "") {
+        output_words(output, 0, answer_text(sentence, ""));
+    }
     answer_foreach_field (name, policy, file, "policies") {
         output_print(output, OUTPUT_PLAIN, "\n");
         output_styled_words(output, OUTPUT_BOLD, 0,
