@@ -67,7 +67,7 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
                                     answer_has(replaces, "") ? replaces : compose_array(scope)),
                       param_flag("imported", facts_is_imported(poll)),
                       param_if(tie[0] != '\0', param_text("tie", tie))));
-    if (answer_has(tally, "unenacted")) {
+    if (answer_has(tally, "unenacted") || answer_has(tally, "to_runoff")) {
         compose_set(item, PARAMS(param_text("verdict", account_outcome(&account))));
     }
     if (result_has_options(tally)) {

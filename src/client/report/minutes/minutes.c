@@ -56,6 +56,12 @@ const char *minute_taker_time(const struct minute_taker *taker, uint64_t time_ms
                : words_date_of(taker->scope, local);
 }
 
+uint64_t minute_taker_end_ms(const struct minute_taker *taker)
+{
+    uint64_t until_ms = answer_u64(taker->sitting, "until");
+    return taker->overtime_ms > until_ms ? taker->overtime_ms : until_ms;
+}
+
 struct answer minute_taker_quote(struct scope *scope, const char *text)
 {
     struct answer lines = words_list(scope);
@@ -131,6 +137,11 @@ static struct answer facts_of(const struct minute_taker *taker)
     words_add(facts, has_end ? words_say(scope, "minutes.when", "begin", begin, "end",
                                          minute_taker_time(taker, until_ms))
                              : begin);
+    if (taker->overtime_ms > until_ms) {
+        words_add(facts,
+                  words_capital(scope, words_say(scope, "minutes.overtime", "time",
+                                                 minute_taker_time(taker, taker->overtime_ms))));
+    }
     words_add(facts, answer_text(sitting, "place"));
     words_add(facts, words_capital(scope, group[0] == '\0'
                                               ? words_say(scope, "minutes.of_members")

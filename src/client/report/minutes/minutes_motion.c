@@ -13,6 +13,7 @@
 #include "client/report/minutes/passages.h"
 #include "client/words/account.h"
 #include "client/words/effect.h"
+#include "client/words/election.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
@@ -21,6 +22,7 @@
 #define STEPS_MAX    5000u
 #define ATTACHED_MAX 500u
 #define VOTES_MAX    200u
+#define VOTERS_MAX   2000u
 /* A step that ends within this time after the last vote still belongs to the sitting. */
 #define CONSEQUENCE_MS 60000u
 
@@ -31,6 +33,7 @@ struct motion {
     struct answer entries;
     struct answer voted; /* the ids of the attached proposals that came to a vote */
     uint64_t step;       /* the number of the last step that began in the sitting, or 0 */
+    const char *round;   /* of an election: the id of the message for its next vote */
     uint64_t first_ms;   /* when the motion first came up */
     uint64_t end_ms;     /* a step that ends after this time does not belong to the sitting */
 };
@@ -126,17 +129,47 @@ static void quote_change(struct motion *motion, struct answer before, struct ans
 
 /* --- Votes --- */
 
-/* The entry of a vote has the time of its opening, so its end needs a line. */
-static const char *describe_end(const struct minute_taker *taker, struct answer poll)
+/* Returns when a poll stopped taking ballots, or 0 if it is open. */
+static uint64_t end_of(struct answer poll)
 {
     uint64_t deadline_ms = answer_u64(poll, "closes_at");
     uint64_t counted_ms = answer_u64(poll, "closed_at");
+    return counted_ms < deadline_ms ? counted_ms : deadline_ms;
+}
+
+/* The entry of a vote has the time of its opening, so its end needs a line. */
+static const char *describe_end(const struct minute_taker *taker, struct answer poll)
+{
     return words_say(taker->scope, "minutes.open_until", "time",
-                     minute_taker_time(taker, counted_ms < deadline_ms ? counted_ms : deadline_ms));
+                     minute_taker_time(taker, end_of(poll)));
+}
+
+/* Adds a line for each delegate, with the members whose votes that delegate carried. */
+static void add_represented(struct minute_taker *taker, struct answer texts, struct answer poll)
+{
+    struct scope *scope = taker->scope;
+    if (answer_u64(poll, "delegation.carried.0") == 0) {
+        return;
+    }
+    struct answer by_delegate = compose_object(scope, NULL);
+    struct answer roll = minute_taker_list(taker, "poll.roll", "member",
+                                           PARAMS(param_text("id", answer_text(poll, "id"))),
+                                           VOTERS_MAX);
+    answer_foreach (voter, roll, "") {
+        if (answer_has(voter, "carried_by")) {
+            words_add(answer_field_array(by_delegate, answer_text(voter, "carried_by")),
+                      words_name(scope, WORDS_MEMBER, answer_text(voter, "member")));
+        }
+    }
+    answer_foreach_field (delegate, names, by_delegate, "") {
+        words_add(texts, words_say(scope, "minutes.represented", "name",
+                                   words_name(scope, WORDS_MEMBER, delegate), "names",
+                                   words_and_all(names)));
+    }
 }
 
 /* Adds the figures of a vote, and what was unusual. Omits them while they can still change. */
-static void add_tally(const struct minute_taker *taker, struct answer lines, struct answer poll,
+static void add_tally(struct minute_taker *taker, struct answer lines, struct answer poll,
                       struct answer tally)
 {
     const struct account account = account_of(poll, tally, WORDS_TITLES);
@@ -147,12 +180,13 @@ static void add_tally(const struct minute_taker *taker, struct answer lines, str
     words_add_all(texts, words_stages(account.question));
     words_add(texts, describe_end(taker, poll));
     words_add_all(texts, account_remarks(&account));
+    add_represented(taker, texts, poll);
     answer_foreach (line, texts, "") {
         words_add(lines, words_sentence(lines.scope, answer_text(line, "")));
     }
 }
 
-static void add_figures(const struct minute_taker *taker, struct answer lines, struct answer poll)
+static void add_figures(struct minute_taker *taker, struct answer lines, struct answer poll)
 {
     add_tally(taker, lines, poll, answer_at(poll, "questions.0"));
 }
@@ -172,7 +206,12 @@ static struct answer ask_poll(struct minute_taker *taker, struct answer item)
 /* Returns the poll of an item of the sitting, which lasts until that poll has ended. */
 static struct answer follow_poll(struct motion *motion, struct answer item)
 {
-    struct answer poll = ask_poll(motion->taker, item);
+    struct minute_taker *taker = motion->taker;
+    struct answer poll = ask_poll(taker, item);
+    uint64_t begin_ms = answer_u64(item, "time");
+    if (begin_ms >= answer_u64(taker->sitting, "until")) {
+        taker->overtime_ms = end_of(poll) > begin_ms ? end_of(poll) : begin_ms;
+    }
     uint64_t end_ms = answer_u64(poll, "closed_at") + CONSEQUENCE_MS;
     motion->end_ms = end_ms > motion->end_ms ? end_ms : motion->end_ms;
     return poll;
@@ -321,6 +360,18 @@ static struct answer add_attached(struct motion *motion, struct answer attached,
     return lines;
 }
 
+static void add_nomination(struct motion *motion, struct answer nomination, uint64_t time_ms)
+{
+    struct scope *scope = nomination.scope;
+    const char *author = answer_text(nomination, "history.0.author");
+    const char *candidate = answer_has(nomination, "member") ? answer_text(nomination, "member")
+                                                             : author;
+    const char *id = strcmp(candidate, author) == 0 ? "minutes.stood" : "minutes.nominated";
+    (void)add_entry(motion, time_ms,
+                    words_say(scope, id, "name", words_name(scope, WORDS_MEMBER, author),
+                              "candidate", words_name(scope, WORDS_MEMBER, candidate)));
+}
+
 static void add_attached_vote(struct motion *motion, struct answer item, struct answer attached)
 {
     struct answer poll = follow_poll(motion, item);
@@ -328,6 +379,27 @@ static void add_attached_vote(struct motion *motion, struct answer item, struct 
     add_figures(motion->taker, add_attached(motion, attached, time_ms, time_ms, verdict_of(poll)),
                 poll);
     words_add(motion->voted, answer_text(attached, "id"));
+}
+
+/* Returns the sentence for a step of an election. `poll` is missing for its nominations. */
+static const char *election_step(struct motion *motion, struct answer poll)
+{
+    struct scope *scope = motion->taker->scope;
+    struct answer tally = answer_at(poll, "questions.0");
+    if (poll.json == NULL) {
+        return words_say(scope, "minutes.nominations");
+    }
+    const char *id = motion->round;
+    if (answer_has(tally, "to_runoff") || answer_is(tally, "verdict.outcome", "tied")) {
+        motion->round = "minutes.runoff";
+    }
+    const struct account account = account_of(poll, tally, WORDS_TITLES);
+    struct answer winners = account_chosen(&account);
+    const char *verdict = verdict_of(poll);
+    if (answer_is(poll, "state", "closed") && answer_count(winners, "") > 0) {
+        verdict = words_say(scope, "decided.chosen", "winners", words_and_all(winners));
+    }
+    return words_say(scope, id, "verdict", verdict);
 }
 
 /* Adds a step of the motion itself. `proposal` is its revision then. */
@@ -341,7 +413,9 @@ static void add_own_step(struct motion *motion, struct answer item, struct answe
     motion->step = answer_u64(item, "step");
     struct answer poll = follow_poll(motion, item);
     const char *text = words_say(scope, is_changed ? "minutes.debate_revised" : "minutes.debate");
-    if (!answer_is(item, "poll", "")) {
+    if (answer_has(proposal, "election")) {
+        text = election_step(motion, poll);
+    } else if (!answer_is(item, "poll", "")) {
         text = words_say(scope, is_changed || is_amended ? "minutes.vote_amended" : "minutes.vote",
                          "verdict", verdict_of(poll));
     }
@@ -386,14 +460,16 @@ static void add_other_attached(struct motion *motion)
         PARAMS(param_text("main", answer_text(motion->proposal, "id"))), ATTACHED_MAX);
     answer_foreach (listed, all, "") {
         uint64_t time_ms = answer_u64(listed, "time");
-        uint64_t until_ms = answer_u64(taker->sitting, "until");
+        uint64_t until_ms = minute_taker_end_ms(taker);
         if (time_ms < answer_u64(taker->sitting, "at") || time_ms >= until_ms ||
             answer_contains(motion->voted, "", answer_text(listed, "id"))) {
             continue;
         }
         struct answer attached = ask_proposal(taker, answer_text(listed, "id"), 1);
         struct answer poll = ask_poll(taker, listed);
-        if (answer_is(poll, "state", "closed") && answer_u64(poll, "closed_at") < until_ms) {
+        if (answer_is(attached, "attachment.kind", "nomination")) {
+            add_nomination(motion, attached, time_ms);
+        } else if (answer_is(poll, "state", "closed") && answer_u64(poll, "closed_at") < until_ms) {
             add_figures(motion->taker,
                         add_attached(motion, attached, time_ms, until_ms, verdict_of(poll)), poll);
         } else {
@@ -411,6 +487,9 @@ static const char *enactment_of(const struct motion *motion, struct answer enact
     struct scope *scope = motion->taker->scope;
     if (answer_is(enact, "end", "done")) {
         *tone = "good";
+        if (answer_has(motion->proposal, "election")) {
+            return words_elected(answer_at(motion->proposal, "election"));
+        }
         return words_say(scope, "minutes.carried_out", "time",
                          minute_taker_time(motion->taker, answer_u64(enact, "until")));
     }
@@ -427,7 +506,16 @@ static size_t last_step_of(const struct motion *motion, struct answer steps)
     answer_foreach (step, steps, "") {
         last = answer_u64(step, "since") <= motion->first_ms ? step_index : last;
     }
-    return motion->step > 0 ? (size_t)motion->step - 1 : last;
+    if (motion->step > 0) {
+        last = (size_t)motion->step - 1;
+    }
+    /* The vote of an election can end without a poll, for example if nobody stands. */
+    struct answer next = answer_item(steps, last + 1);
+    if (answer_has(motion->proposal, "election") && answer_is(next, "kind", "vote") &&
+        !answer_is(next, "end", "") && answer_u64(next, "until") <= motion->end_ms) {
+        return last + 1;
+    }
+    return last;
 }
 
 static const char *result_of(const struct motion *motion, const char **tone)
@@ -448,6 +536,9 @@ static const char *result_of(const struct motion *motion, const char **tone)
                                                                            : "minutes.pending");
     }
     const char *id = words_id(scope, "minutes.end.", end);
+    if (answer_has(motion->proposal, "election") && strcmp(end, "rejected") == 0) {
+        id = "minutes.nobody_elected";
+    }
     if (id != NULL) {
         *tone = strcmp(end, "rejected") == 0 ? "bad" : "warn";
         return words_say(scope, id);
@@ -469,6 +560,7 @@ static struct answer motion_of(struct minute_taker *taker, const char *id, struc
                             .proposal = answer_at(first, "shown"),
                             .entries = compose_array(scope),
                             .voted = words_list(scope),
+                            .round = "minutes.ballot",
                             .first_ms = answer_u64(first, "time"),
                             .end_ms = answer_u64(taker->sitting, "until")};
     if (!answer_is(first, "proposal", id)) {

@@ -10,6 +10,8 @@ struct minute_taker {
     struct answer sitting; /* the answer to meeting.sitting */
     struct answer polls;   /* the ids of those that were read for the minutes so far */
     const char *zone;
+    /* If a step began after the meeting's time: when its last step began or its last vote ended. */
+    uint64_t overtime_ms;
     bool has_failed; /* a query has failed */
     bool is_cut;     /* the minutes omit something, because of a limit or archiving */
 };
@@ -21,6 +23,9 @@ struct answer minute_taker_list(struct minute_taker *taker, const char *method, 
 
 /* Returns the time of day, with the date if the meeting began on another day. */
 const char *minute_taker_time(const struct minute_taker *taker, uint64_t time_ms) MUST_USE;
+
+/* Returns the end of the sitting, with its overtime. */
+uint64_t minute_taker_end_ms(const struct minute_taker *taker) MUST_USE;
 
 /* Returns the lines of a member's text, without the blank lines. Shortens a long text. */
 struct answer minute_taker_quote(struct scope *scope, const char *text) MUST_USE;
