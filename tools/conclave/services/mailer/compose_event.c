@@ -5,6 +5,7 @@
 #include "client/words/account.h"
 #include "client/words/election.h"
 #include "client/words/name.h"
+#include "client/words/step.h"
 #include "client/words/time.h"
 #include "services/mailer/allowance.h"
 #include "services/mailer/draft.h"
@@ -81,6 +82,10 @@ static const char *say_proposal(struct draft *draft, struct answer item)
                        param_flag("brief", true)));
         kind = news_of_candidacy(election);
     }
+    if (is_of(item, "all.waits") && answer_has(proposal, "election") &&
+        answer_count(proposal, "debate.takes") > 0) {
+        kind = "all.nominate";
+    }
     if (answer_is(proposal, "about", member)) { /* the reader needs no note about that */
         (void)json_object_del(proposal.json, "about");
     }
@@ -90,6 +95,26 @@ static const char *say_proposal(struct draft *draft, struct answer item)
     return say_news(draft, kind, title, answer_text(item, "id"),
                     answer_u64(proposal, "step.meeting.next.at"),
                     page_of_subject(draft->scope, answer_text(item, "on")));
+}
+
+/* Tells the members that an election has ended without a vote, and why. */
+static const char *say_failed_election(struct draft *draft, struct answer item)
+{
+    struct scope *scope = draft->scope;
+    struct answer proposal = ask(draft, "proposal.get",
+                                 PARAMS(param_text("id", id_of(item)), param_flag("brief", true)));
+    if (!answer_has(proposal, "election") || answer_has(proposal, "poll") ||
+        !answer_is(proposal, "stage", "rejected") ||
+        !answer_is(draft->member, "status", "active")) {
+        return NULL;
+    }
+    const char *text = words_say(scope, "mail.election.failed", "title",
+                                 words_name(scope, WORDS_PROPOSAL, id_of(item)));
+    say(draft,
+        words_sentences(scope, text, words_step_why(answer_at(proposal, "step")),
+                        words_say(scope, "mail.election.again")),
+        page_of_subject(scope, answer_text(item, "on")));
+    return words_capital(scope, text);
 }
 
 /* Tells those who are invited of minutes or an adjournment. The item's id is a time, or 0. */
@@ -167,6 +192,9 @@ const char *compose_event(struct draft *draft, struct answer item)
     const char *on = answer_text(item, "on");
     if (is_of(item, "own.") || is_of(item, "about.") || is_of(item, "all.waits")) {
         return say_proposal(draft, item);
+    }
+    if (is_of(item, "all.no_ballot")) {
+        return say_failed_election(draft, item);
     }
     if (is_of(item, "meeting.")) {
         return say_sitting(draft, item);

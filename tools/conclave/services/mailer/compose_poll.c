@@ -126,7 +126,8 @@ static bool had_vote(struct draft *draft, struct answer proposal)
     struct answer steps = mailer_ask(draft->mailer, draft->scope, "proposal.steps",
                                      PARAMS(param_text("id", answer_text(proposal, "id"))));
     answer_foreach (step, steps, "items") {
-        if (answer_is(step, "kind", "vote") && !answer_is(step, "outcome", "")) {
+        if (answer_is(step, "kind", "vote") && !answer_is(step, "outcome", "") &&
+            !answer_is(step, "outcome", "no_meeting")) {
             return true;
         }
     }
@@ -166,8 +167,11 @@ const char *compose_vote(struct draft *draft, struct answer item, bool is_remind
     struct answer poll = ask_poll(draft, item);
     struct answer matter = ask_matter(draft, poll);
     bool is_further = matter.json != NULL && had_vote(draft, matter);
-    const char *title =
-        title_of(draft, poll, is_further ? words_say(scope, "mail.vote.further") : "");
+    const char *round = is_further ? words_say(scope, "mail.vote.further") : "";
+    if (answer_has(poll, "runoff")) {
+        round = words_say(scope, "mail.vote.runoff");
+    }
+    const char *title = title_of(draft, poll, round);
     struct answer lines = words_list(scope);
     struct builder text = builder_begin(scope);
     builder_add(&text, words_say(scope, is_reminder ? "mail.vote.missing" : "mail.vote.opened",
@@ -194,6 +198,9 @@ const char *compose_change(struct draft *draft, struct answer item)
     if (!answer_has(voter, is_extended ? "member" : "voted") || !answer_is(poll, "state", "open") ||
         answer_is(poll, "hidden.phase", "opening")) {
         return NULL;
+    }
+    if (is_extended && answer_has(poll, "presider_extends")) {
+        return NULL; /* a few more minutes in a room are over before anybody reads of them */
     }
     const char *title = title_of(draft, poll, "");
     say(draft,

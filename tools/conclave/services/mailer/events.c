@@ -114,6 +114,17 @@ static struct answer all_if_waiting(struct mailer *mailer, struct answer event)
                : words_list(event.scope);
 }
 
+/* If an election had a vote, the mail with its result has told that it failed. */
+static struct answer all_if_no_ballot(struct mailer *mailer, struct answer event)
+{
+    struct answer proposal = ask_proposal(mailer, event);
+    if (proposal.json == NULL ||
+        (answer_has(proposal, "election") && !answer_has(proposal, "poll"))) {
+        return answer_borrow(event.scope, NULL);
+    }
+    return words_list(event.scope);
+}
+
 static struct answer delegators(struct mailer *mailer, struct answer event)
 {
     struct answer ids = words_list(event.scope);
@@ -290,6 +301,8 @@ static const struct row rows[] = {
     {"proposal.changed", "stage", "accepted rejected", PROPOSAL(owners, "own.{stage}")},
     {"proposal.changed", "stage", "submitted voting accepted rejected withdrawn",
      PROPOSAL(affected, "about.{stage}")},
+    {"proposal.changed", "stage", "rejected", .find = all_if_no_ballot,
+     NEWS("results", "all.no_ballot", "proposal/{proposal}")},
     {"proposal.reviewed", PROPOSAL(owners, "own.{verdict}")},
     {"proposal.replaced", PROPOSAL(owners, "own.replaced")},
     {"proposal.shared", "state", "joined declined", PROPOSAL(owners, "own.{state}")},
@@ -318,7 +331,7 @@ static const struct row rows[] = {
 /* The kinds of items that get the marks of letters.h. */
 #define OUTCOMES                                                                              \
     "result all.rules own.accepted own.rejected own.not_enacted own.replaced about.accepted " \
-    "about.rejected office.held office.elected office.removed office.ended"
+    "all.no_ballot about.rejected office.held office.elected office.removed office.ended"
 #define MINOR_NEWS "own.approve vacancy.resigned vacancy.left"
 
 static bool has_word(const char *words, const char *word)
