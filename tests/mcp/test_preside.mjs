@@ -7,6 +7,7 @@ import { startAgent } from './support/session.mjs';
 const RULES = `title: Rules
 groups: {leader: {initial: [chair]}}
 powers: {meetings: [leader], preside: [leader], nodes: [leader]}
+room: {extend: 5m}
 policies: {majority: {method: yesno, pass: [1, 2, ">"]}}
 tracks:
   motion: {categories: [motion], steps: [{name: vote, kind: vote, policy: majority, open_for: 1h, meeting: {}}]}
@@ -29,6 +30,7 @@ test('a meeting is presided over and adjourned', { timeout: 300_000 }, async (t)
   await chair.call('meeting_attend', { id });
   assert.match(await run('meeting vote general'), /no item has the floor/);
   assert.match(await run('meeting next general'), /dues has the floor/);
+  assert.match(await run('meeting extend general'), /no vote is open/);
   assert.match(
     await run('meeting show general'),
     /Presiding\s+chair\s+Before the meeting now\s+dues/,
@@ -44,6 +46,10 @@ test('a meeting is presided over and adjourned', { timeout: 300_000 }, async (t)
   await until('the vote opens', async () =>
     /vote dues-vote/.test(await run('meeting show general')),
   );
+  assert.match(await run('meeting extend general'), /dues-vote now closes/);
+  const poll = await cluster.json(['poll', 'show', 'dues-vote']);
+  assert.equal(poll.closes_at - poll.opened_at, 65 * 60_000);
+  assert.match(await run('meeting extend general'), /extended already/);
   await chair.call('meeting_preside', { id, action: 'adjourn', at: '2090-01-10T12:00Z' });
   const [, next] = /Adjourned to .*2090.* \(meeting (\S+)\)/.exec(
     await run('meeting show general'),

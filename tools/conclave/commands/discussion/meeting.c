@@ -347,14 +347,21 @@ static int run_list(struct cli *cli)
     return listing_show(cli, &listing, PARAMS(param_if(!all, param_flag("coming", true))));
 }
 
-static void print_meeting(struct cli *cli, struct answer meeting, uint64_t now_ms)
+static void print_meeting(struct cli *cli, struct answer meeting, struct answer sitting)
 {
     const struct output *output = &cli->output;
     output_field(output, "meeting", answer_text(meeting, "id"));
     output_field(output, "title", answer_text(meeting, "title"));
-    output_field(output, "state", state_of(meeting, now_ms));
+    const char *state = state_of(meeting, own_clock_cluster_ms(cli));
+    uint64_t at_ms = begins_ms(meeting);
+    if (answer_has(sitting, "overtime_until") && answer_is(sitting, "state", "running")) {
+        state = answer_format(sitting,
+                              "in overtime: its last item can go on until {overtime_until:time}");
+        at_ms = answer_u64(sitting, "at");
+    }
+    output_field(output, "state", state);
     output_field(output, "reason", answer_text(meeting, "reason"));
-    output_field(output, "begins", begins_text(meeting.scope, begins_ms(meeting)));
+    output_field(output, "begins", begins_text(meeting.scope, at_ms));
     output_field(output, "lasts", lasts_cell(meeting, cli));
     output_field(output, "repeats", answer_text(meeting, "repeat"));
     output_field(output, "local", meeting_clock_text(meeting));
@@ -378,14 +385,16 @@ static void print_head(struct cli *cli, struct answer meeting, bool has_notes)
     const struct output *output = &cli->output;
     const char *id = answer_text(meeting, "id");
     struct answer topics = answer_at(meeting, "topics");
-    print_meeting(cli, meeting, own_clock_cluster_ms(cli));
+    struct answer sitting =
+        cli_ask(cli, "meeting.sitting", PARAMS(param_text("id", id)), .is_quiet = true);
+    print_meeting(cli, meeting, sitting);
     meeting_exceptions_print(cli, meeting, own_clock_cluster_ms(cli));
     output_print(output, OUTPUT_BOLD, "\nAgenda\n");
     meeting_topics_print(output, topics);
     if (answer_count(topics, "") == 0) {
         output_print(output, OUTPUT_DIM, "  none; conclave meeting agenda %s proposes one\n", id);
     }
-    meeting_sitting_print(cli, id);
+    meeting_sitting_print(cli, sitting);
     output_print(output, OUTPUT_BOLD, "\nNotes\n");
     if (!has_notes) {
         output_print(output, OUTPUT_DIM, "  none; conclave comment add meeting/%s writes some\n",
@@ -625,30 +634,7 @@ static const struct command meeting_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = meeting_leave_run},
-    {.verb = "next",
-     .summary = "Call the next item of a meeting (power preside)",
-     .usage = "ID [PROPOSAL]",
-     .details =
-         "If nobody is present who may preside over the item, any member who is may call it.",
-     .examples = "conclave meeting next annual\n",
-     .words_min = 1,
-     .words_max = 2,
-     .run = meeting_next_run},
-    {.verb = "vote",
-     .summary = "Open the vote on the current item (power preside)",
-     .usage = "ID [PROPOSAL]",
-     .examples = "conclave meeting vote annual\n",
-     .words_min = 1,
-     .words_max = 2,
-     .run = meeting_vote_run},
-    {.verb = "close",
-     .summary = "Close a running meeting (power preside)",
-     .usage = "ID",
-     .details = "Open votes run their time. Unfinished items come first at the next meeting.",
-     .examples = "conclave meeting close annual\n",
-     .words_min = 1,
-     .words_max = 1,
-     .run = meeting_close_run},
+    MEETING_PRESIDE_COMMANDS,
     {.verb = "adjourn",
      .summary = "Close a meeting, and call its continuation (power preside)",
      .usage = "ID --at TIME [--zone NAME]",

@@ -1,6 +1,7 @@
 /* See meeting_preside.h. */
 #include "commands/discussion/meeting_preside.h"
 
+#include "client/answer/pager.h"
 #include "client/words/words.h"
 #include "shared/discussion/meeting_clock.h"
 #include "shared/session/session.h"
@@ -46,6 +47,54 @@ int meeting_next_run(struct cli *cli)
 int meeting_vote_run(struct cli *cli)
 {
     return act_on_item(cli, true);
+}
+
+/* Returns the open poll of the item on the floor, or of a motion about it, or "". */
+static const char *find_floor_poll(struct cli *cli, struct answer floor)
+{
+    if (!answer_is(floor, "state", "motion")) {
+        return answer_text(floor, "poll");
+    }
+    struct pager attached = pager_open(cli_source(cli), "id", "proposal.list",
+                                       PARAMS(param_text("main", answer_text(floor, "proposal"))));
+    pager_foreach (motion, &attached) {
+        if (answer_is(motion, "stage", "voting")) {
+            return scope_copy(&cli->scope, slice_of_text(answer_text(motion, "poll")));
+        }
+    }
+    return "";
+}
+
+int meeting_extend_run(struct cli *cli)
+{
+    const char *id = args_word(&cli->args, 0);
+    struct answer sitting = cli_ask(cli, "meeting.sitting", PARAMS(param_text("id", id)));
+    const char *poll_id = find_floor_poll(cli, answer_at(sitting, "floor"));
+    TRY(cli->status);
+    if (poll_id[0] == '\0') {
+        return cli_error(
+            cli, CONCLAVE_WRONG_STAGE,
+            scope_format(&cli->scope, "`conclave meeting show %s` names the item on the floor", id),
+            "no vote is open in meeting %s", id);
+    }
+    struct answer poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", poll_id)));
+    TRY(cli->status);
+    if (answer_has(poll, "extensions")) {
+        return cli_error(cli, CONCLAVE_LIMIT_REACHED, "a vote can be extended only once",
+                         "%s was extended already", poll_id);
+    }
+    if (!answer_has(poll, "extend_until")) {
+        return cli_error(cli, CONCLAVE_NOT_CHAIR,
+                         "that needs `extend` in the key `room` of the constitution",
+                         "the rules allow no more time for %s", poll_id);
+    }
+    uint64_t closes_ms = answer_u64(poll, "extend_until");
+    struct answer reply =
+        cli_submit(cli, "poll.extend",
+                   PARAMS(param_text("id", poll_id), param_number("closes_at", closes_ms)));
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "%s now closes %s", poll_id,
+                                 until_both_time(&cli->scope, closes_ms)));
 }
 
 int meeting_close_run(struct cli *cli)

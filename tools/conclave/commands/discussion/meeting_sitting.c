@@ -49,11 +49,9 @@ static void print_line(const struct output *output, const char *text)
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
-void meeting_sitting_print(struct cli *cli, const char *id)
+void meeting_sitting_print(struct cli *cli, struct answer sitting)
 {
     const struct output *output = &cli->output;
-    struct answer sitting =
-        cli_ask(cli, "meeting.sitting", PARAMS(param_text("id", id)), .is_quiet = true);
     meeting_preside_print(cli, sitting);
     if (answer_count(sitting, "waiting") > 0) {
         output_print(output, OUTPUT_BOLD, "\nProposals that wait for a meeting\n");
@@ -64,9 +62,9 @@ void meeting_sitting_print(struct cli *cli, const char *id)
                 ? (answer_has(waiting, "carried") ? "carried over" : "")
                 : words_say(&cli->scope, "meeting.too_soon", "length",
                             words_length(&cli->scope, answer_u64(waiting, "notice_ms")));
-        print_line(output,
-                   words_note(&cli->scope, answer_format(waiting, "{proposal}: {title}"),
-                              words_commas(&cli->scope, answer_text(waiting, "step"), obstacle)));
+        print_line(output, words_note(&cli->scope, answer_format(waiting, "{proposal}: {title}"),
+                                      words_commas(&cli->scope, answer_text(waiting, "step"),
+                                                   obstacle, words_nominations_stay(waiting))));
     }
     if (answer_has(sitting, "more_waiting")) {
         print_line(output, "and more: conclave proposal list");
@@ -87,7 +85,7 @@ void meeting_sitting_print(struct cli *cli, const char *id)
         print_line(output, answer_text(quorum, ""));
     }
     output_print(output, OUTPUT_DIM, "  to be counted as present: conclave meeting attend %s\n",
-                 id);
+                 answer_text(sitting, "meeting"));
 }
 
 /* --- Minutes --- */

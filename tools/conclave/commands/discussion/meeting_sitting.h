@@ -9,8 +9,8 @@ int meeting_leave_run(struct cli *cli);
 int meeting_minutes_run(struct cli *cli);
 int meeting_write_minutes_run(struct cli *cli);
 
-/* Prints who is present at the current occurrence of a meeting, and the proposals that wait for it.
- * Prints nothing without a constitution. */
-void meeting_sitting_print(struct cli *cli, const char *id);
+/* Prints who is present at a meeting, and the proposals that wait for it. `sitting` is the answer
+ * to meeting.sitting. Prints nothing without a constitution. */
+void meeting_sitting_print(struct cli *cli, struct answer sitting);
 
 #endif

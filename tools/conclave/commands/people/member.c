@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "client/constitution/effect_preview.h"
+#include "client/constitution/effect_preview.h"
 #include "client/constitution/removal.h"
 #include "client/words/group.h"
 #include "common/base/state_version.h"
@@ -347,7 +348,8 @@ static int run_leave(struct cli *cli)
                                     .flags = "--yes",
                                     .why = "you cannot undo this",
                                     .what = "the consequences"};
-    words_add(consent.subject, words_say(&cli->scope, "leave.warning", "member", cli->author));
+    words_add(consent.subject, words_leaving(effect_preview_file(cli_source(cli)), cli->author));
+    TRY(cli->status);
     const struct param *fields = PARAMS(param_text("reason", args_text(&cli->args, "reason")));
     TRY(consent_check(cli, "member.leave", fields));
     words_add_all(consent.subject, removal_warnings_of(cli_source(cli), "member.revoke",

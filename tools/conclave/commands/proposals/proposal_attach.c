@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "client/words/attached.h"
+#include "client/words/name.h"
 #include "client/words/step.h"
 #include "common/codec/utf8.h"
 #include "shared/session/listing.h"
@@ -136,10 +137,16 @@ static const char *default_title(struct cli *cli, struct answer taken, struct an
 {
     struct scope *scope = taken.scope;
     const char *about = answer_text(proposal, "title");
-    const char *title = answer_is(taken, "kind", "amendment")
-                            ? words_say(scope, "attached.title.amendment", "main", about)
-                            : scope_format(scope, "%s: %s",
-                                           words_capital(scope, words_attached_kind(taken)), about);
+    const char *kind = words_capital(scope, words_attached_kind(taken));
+    /* The name of a step says less than the track's title, such as "Treat it as urgent". */
+    if (answer_is(taken, "kind", "motion") && !answer_is(taken, "title", "") &&
+        words_id(scope, "attached.motion.", answer_text(taken, "to")) == NULL) {
+        kind = words_of_title(scope, answer_text(taken, "title"));
+    }
+    const char *title = scope_format(scope, "%s: %s", kind, about);
+    if (answer_is(taken, "kind", "amendment")) {
+        title = words_say(scope, "attached.title.amendment", "main", about);
+    }
     if (member != NULL) {
         title = answer_text(
             cli_ask(cli, "member.get", PARAMS(param_text("id", member)), .is_quiet = true), "name");

@@ -35,7 +35,8 @@ void proposal_print_attached(struct cli *cli, struct answer proposal);
      .details = "TO is postpone, reject, a step of MAIN, or the track of the motion. "             \
                 "`proposal show MAIN` lists the possible motions. The motion is voted on before "  \
                 "MAIN and its amendments.",                                                        \
-     .examples = "conclave proposal motion P-001 postpone --body 'We need the figures first.'\n",  \
+     .examples = "conclave proposal motion P-001 postpone --body 'We need the figures first.'\n"   \
+                 "conclave proposal motion P-001 urgent\n",                                        \
      .options = proposal_reason_options, .words_min = 2, .words_max = 2, .run = proposal_motion},  \
     {.verb = "rival",                                                                              \
      .summary = "Add a rival text to the ballot of a proposal",                                    \

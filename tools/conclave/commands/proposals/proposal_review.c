@@ -4,10 +4,13 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/constitution/effect_preview.h"
+#include "client/constitution/planner.h"
 #include "client/words/step.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"
 #include "shared/proposals/consent.h"
+#include "shell/frame/warnings.h"
 
 #define REVISION_OPTION                                                            \
     {                                                                              \
@@ -86,6 +89,12 @@ static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *rev
                                  param_text("verdict", approves ? "approve" : "object"),
                                  param_text("reason", args_text(&cli->args, "reason")),
                                  param_number("revision", newest))));
+        const char *deadline = planner_call_deadline(effect_preview_file(cli_source(cli)),
+                                                     answer_at(proposal, "effects"));
+        TRY(cli->status);
+        if (approves && deadline[0] != '\0') {
+            warnings_now(cli, "%s", deadline);
+        }
     }
     return consent_ask(cli, answer_at(proposal, "effects"),
                        approves ? "Approve it?" : "Object to it?",

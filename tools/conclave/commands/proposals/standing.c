@@ -83,6 +83,7 @@ const char *standing_of_decision(struct answer decision)
     builder_add(&text,
                 words_verdict(answer_at(decision, "tally"), answer_text(decision, "outcome")));
     if (answer_is(decision, "outcome", "passed")) {
+        builder_add(&text, answer_has(decision, "tally.to_runoff") ? ", already chosen" : "");
         add_winners(&text, words_chosen(answer_at(decision, "tally")));
     }
     if (tie[0] != '\0') {

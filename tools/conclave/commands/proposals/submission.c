@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/constitution/effect_preview.h"
+#include "client/constitution/planner.h"
 #include "client/constitution/removal.h"
 #include "common/codec/utf8.h"
 #include "shared/session/session.h"
@@ -102,6 +103,10 @@ static int confirm(struct cli *cli, const struct submission *submission, const s
     const char *advice = removal_advice(file, answer_at(command, "effects"));
     if (advice[0] != '\0') {
         warnings_now(cli, "%s", advice);
+    }
+    const char *deadline = planner_call_deadline(file, effects);
+    if (deadline[0] != '\0') {
+        warnings_now(cli, "%s", deadline);
     }
     return consent_ask(cli, effects, submission->is_new ? "Submit it?" : "Revise it?", "--yes");
 }

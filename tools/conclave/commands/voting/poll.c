@@ -2,6 +2,7 @@
 
 #include "client/words/account.h"
 #include "client/words/hidden.h"
+#include "client/words/meeting.h"
 #include "client/words/outcome.h"
 #include "client/words/restore.h"
 #include "client/words/time.h"
@@ -162,7 +163,8 @@ static void print_poll(struct cli *cli, struct answer poll)
     output_field(output, "opened",
                  answer_format(poll, "{opened_at:time} by {author|the track} (log {index})"));
     if (answer_has(poll, "closed_at")) {
-        const char *early = words_closed_early(poll);
+        const char *early =
+            words_commas(poll.scope, words_closed_early(poll), words_room_vote(poll));
         const char *cause = answer_text(poll, "closed_by");
         output_field(output, "closed",
                      scope_format(poll.scope, "%s (%s)", end_of(poll, NULL),
@@ -175,7 +177,9 @@ static void print_poll(struct cli *cli, struct answer poll)
                answer_is(poll, "hidden.round", "1")) {
         const char *left =
             words_time_left(poll.scope, answer_u64(poll, "closes_at"), own_clock_cluster_ms(cli));
-        output_field(output, "closes", words_note(poll.scope, end_of(poll, NULL), left));
+        output_field(output, "closes",
+                     words_note(poll.scope, end_of(poll, NULL),
+                                scope_join(poll.scope, "; ", left, words_room_vote(poll))));
     }
     output_field(output, "restored", words_list_join(words_restored(poll), "; "));
     output_field(output, "outages", words_outages(poll));

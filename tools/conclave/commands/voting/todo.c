@@ -14,6 +14,7 @@
 #include "shell/terminal/text.h"
 #include "shell/arguments/until.h"
 #include "shared/todo/delegate.h"
+#include "shared/todo/meetings.h"
 #include "shared/todo/notices.h"
 #include "shared/todo/todo_item.h"
 #include "shared/receipts/lost.h"
@@ -157,6 +158,7 @@ static int run_todo(struct cli *cli)
     if (own) {
         delegate_add(cli, own_id, answer_at(answer, "items"));
         notices_add(cli, own_id, answer_at(answer, "items"), 0);
+        meetings_add_elections(cli, answer_at(answer, "items"));
         troubles = ask_troubles(cli, own_id, !cli->stale);
     }
     bool has_troubles = answer_count(troubles, "") > 0;

@@ -8,6 +8,8 @@
 #include "services/mcp/arguments.h"
 #include "services/mcp/confirm.h"
 #include "services/mcp/contributing.h"
+#include "client/constitution/effect_preview.h"
+#include "client/words/group.h"
 #include "client/words/words.h"
 #include "common/base/sha256.h"
 #include "common/schema/texts.h"
@@ -117,7 +119,8 @@ static bool confirm_end(struct agent *agent, const struct mcp_call *call,
     }
     struct builder message = builder_begin(arguments.scope);
     builder_format(&message, "An agent wants to end the membership of %s.\n%s\nIts reason: ", id,
-                   leaves ? words_say(arguments.scope, "leave.warning", "member", id) : "");
+                   leaves ? words_leaving(effect_preview_file(agent_source(agent, result)), id)
+                          : "");
     confirm_quote(&message, answer_text(arguments, "reason"), LIMIT_TITLE_BYTES);
     return (!mcp_can_ask(call->capabilities) || outbox_try(agent, sent, result)) &&
            confirm_message(call, &words, message.text, arguments.json, result);

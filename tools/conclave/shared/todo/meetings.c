@@ -1,6 +1,8 @@
 /* See meetings.h. */
 #include "shared/todo/meetings.h"
 
+#include "client/answer/fields.h"
+#include "client/words/meeting.h"
 #include "client/words/name.h"
 #include "client/words/time.h"
 #include "shared/session/session.h"
@@ -22,6 +24,7 @@ struct answer meetings_ask(struct cli *cli, struct answer item)
         if (answer_has(waiting, "has_notice") && !answer_contains(meeting, "agenda", topic)) {
             words_add(answer_at(meeting, "agenda"), topic);
         }
+        (void)json_object_set(answer_field_object(meeting, "waiting").json, topic, waiting.json);
     }
     answer_foreach (group, sitting, "elections") {
         (void)json_array_append_new(answer_at(meeting, "agenda").json,
@@ -68,8 +71,12 @@ struct answer meetings_lines(struct answer meeting, struct answer item)
                                 ? words_say(scope, "text.election", "group", group)
                                 : words_subject(scope, text);
         words_add(lines, topic_index == 0 ? words_say(scope, "mail.meeting.agenda") : "");
-        words_add(lines, scope_format(scope, "  %zu. %s", topic_index + 1,
-                                      title != NULL ? title : scope_safe(scope, text)));
+        const char *note =
+            words_nominations_stay(answer_field(answer_at(meeting, "waiting"), text));
+        words_add(
+            lines,
+            scope_format(scope, "  %zu. %s", topic_index + 1,
+                         words_note(scope, title != NULL ? title : scope_safe(scope, text), note)));
     }
     answer_foreach (time, item, "later") {
         words_add(lines, words_say(scope, "mail.meeting.later", "time", date_at(time, "")));
@@ -99,5 +106,21 @@ void meetings_add(struct cli *cli, struct answer item)
         (void)json_object_set(item.json, "lines",
                               meetings_lines(meetings_ask(cli, item), item).json);
         scope_clear(&names);
+    }
+}
+
+void meetings_add_elections(struct cli *cli, struct answer items)
+{
+    answer_foreach (item, items, "") {
+        if (!answer_is(item, "kind", "meeting")) {
+            continue;
+        }
+        answer_foreach (waiting, ask(cli, "meeting.sitting", item), "waiting") {
+            if (answer_has(waiting, "has_notice") && answer_has(waiting, "nominations")) {
+                words_add(answer_field_array(item, "elections"),
+                          words_note(item.scope, answer_text(waiting, "title"),
+                                     words_nominations_stay(waiting)));
+            }
+        }
     }
 }

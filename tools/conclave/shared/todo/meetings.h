@@ -14,4 +14,8 @@ struct answer meetings_lines(struct answer meeting, struct answer item);
 /* Sets the field `lines` of an item, if it is about a meeting. */
 void meetings_add(struct cli *cli, struct answer item);
 
+/* Adds `elections` to each meeting of a to-do list at which members can nominate candidates. The
+ * field has a line for each such election. */
+void meetings_add_elections(struct cli *cli, struct answer items);
+
 #endif

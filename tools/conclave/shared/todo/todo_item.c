@@ -101,9 +101,9 @@ void todo_print(const struct cli *cli, struct answer item, bool own, uint64_t no
         output, column + text_width(what) + gap_after(what, what_width),
         words_note(item.scope, answer_text(item, "title"),
                    words_commas(item.scope, account_notes_of(item), words_todo_note(item))));
-    answer_foreach (notice, item, "notices") {
+    answer_foreach (line, item, todo_is_meeting(item) ? "elections" : "notices") {
         output_print(output, OUTPUT_PLAIN, "%*s- ", (int)column, "");
-        output_words(output, column + strlen("- "), answer_text(notice, ""));
+        output_words(output, column + strlen("- "), answer_text(line, ""));
     }
     if (command[0] != '\0') {
         output_print(output, OUTPUT_PLAIN, "%*s", (int)column, "");
