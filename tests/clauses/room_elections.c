@@ -209,6 +209,21 @@ STORY(room_that_is_closed_early_leaves_the_election_to_the_post)
     expect_status(BOARD, "submitted at nominations");
 }
 
+STORY(room_carries_over_no_election_that_goes_to_the_post)
+{
+    found_club();
+    meet_annually("ada m1..m9");
+    take_up("ada", "annual", BOARD);
+    put_to_vote("ada", "annual", BOARD); /* nobody stands, so another election begins */
+    wait_for(MINUTE);
+    act("ada", "meeting.close", "{'id':'annual'}");
+    wait_for(MINUTE);
+    expect_status("election.board.2", "submitted at nominations");
+    struct answer sitting = stage_ask("meeting.sitting", "{'id':'annual'}");
+    assert_string_equal(answer_text(sitting, "state"), "over");
+    assert_int_equal(answer_count(sitting, "carried_over"), 0);
+}
+
 STORY(room_that_is_skipped_leaves_the_election_to_the_post)
 {
     write_in("meetings.annual", "skippable", "true");
