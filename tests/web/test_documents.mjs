@@ -137,7 +137,7 @@ async function findDate({ page, team, site, cluster }) {
   await fillIn(page, 'Options', dates.join('\n'));
   await press(page, 'Open the vote');
   await sees(page, 'The vote opens at once.');
-  await press(page, 'Open the vote');
+  await press(page, 'Yes: Open the vote');
   await sees(page, 'Result so far');
   assert.doesNotMatch(await page.$eval('main', (main) => main.innerText), /Would fail now/);
   const poll = new URL(page.url()).pathname.split('/').at(-1);

@@ -40,7 +40,7 @@ test('names and days are those that the reader means', { timeout: 300_000 }, asy
     await press(page, 'Bob');
     await press(page, 'Choose this proxy');
     await sees(page, 'What you sign');
-    await press(page, 'Choose this proxy');
+    await press(page, 'Yes: Choose this proxy');
     await sees(page, 'Bob votes for you.');
     await page.goto(`${site}/members/bob`);
     await page.waitForFunction(() => location.pathname === '/members/Bob');

@@ -138,7 +138,7 @@ async function keepDraftOfMeeting({ page, site }) {
   assert.deepEqual([await valueOf(page, 'Title'), await valueOf(page, 'Begins'), await valueOf(page, 'Agenda')], ['夏季会议', begins, 'Compost']);
   await press(page, 'Call the meeting');
   await sees(page, 'Everybody sees it in the calendar.');
-  await press(page, 'Call the meeting');
+  await press(page, 'Yes: Call the meeting');
   await sees(page, 'When and where');
   assert.equal(await textOf(page, 'h1'), '夏季会议');
   await page.goto(`${site}/chair/meeting`);

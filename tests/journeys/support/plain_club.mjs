@@ -39,7 +39,7 @@ export class PlainClub extends BrowserClub {
   async confirm(person, label, consequence) {
     await this.tap(person, label);
     await this.see(person, consequence);
-    await this.tap(person, label);
+    await this.tap(person, `Yes: ${label}`);
   }
 
   async fill({ page }, fields) {

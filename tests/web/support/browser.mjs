@@ -99,11 +99,12 @@ export async function choose(page, label, value) {
   }, value);
 }
 
-// Presses the button, reads the effect, and presses it again: the first time it only asks.
+// Presses the button, reads the effect, and confirms it.
 export async function confirm(page, label, effect) {
   await press(page, label);
   await sees(page, effect);
-  await press(page, label);
+  await sees(page, 'Nothing is sent yet.');
+  await press(page, `Yes: ${label}`);
 }
 
 // Signs in with a key file, as a person does on the page /account.

@@ -79,7 +79,7 @@ export function Signed({ kind, body }: { kind?: string; body: object }) {
  */
 export function Act<K extends Kind>({
   label,
-  confirm = label,
+  confirm = t('Yes: {action}', { action: label }),
   danger = false,
   main = false,
   atOnce = false,
@@ -150,6 +150,9 @@ export function Act<K extends Kind>({
           tabindex={-1}
           ref={panel}
         >
+          <p>
+            <strong>{t('Nothing is sent yet.')}</strong>
+          </p>
           <div class="stack">{children}</div>
           <details>
             <summary>{t('What you sign')}</summary>
