@@ -25,6 +25,7 @@ import { t } from './language.tsx';
 import { keysInForce } from './people.ts';
 import { urlOf } from './root.ts';
 import { sign, submitSigned } from './sign.ts';
+import { setWayBackDue } from './way_back.ts';
 
 /** The cluster allows 16. */
 const DEVICES_KEPT = 12;
@@ -97,14 +98,17 @@ async function add(device: Waiting, submit: (key: NewKey) => Promise<unknown>) {
 }
 
 /** Joins or signs in with a link. `name` corrects the name on an invitation. */
-export const joinWith = async (link: KeyPair, found: Whose, name?: string) =>
-  add(await unusedKey('enrol', found.member, name ?? found.name), (key) =>
+export async function joinWith(link: KeyPair, found: Whose, name?: string) {
+  if (!found.joined) setWayBackDue(found.member, true);
+  return add(await unusedKey('enrol', found.member, name ?? found.name), (key) =>
     submitBy(link, found.member, 'member.join', { ...key, device: deviceName(), name }),
   );
+}
 
 /** Asks to join, with an open link. */
 export async function askToJoin(link: KeyPair, found: Whose, name: string) {
   const device = await unusedKey('ask', null, name);
+  setWayBackDue(device.member, true);
   return add(device, (key) =>
     submitBy(link, found.member, 'member.ask', { ...key, id: device.member, name }),
   );
@@ -164,6 +168,7 @@ export async function ownerOf(kind: 'passkey' | 'code', spare: KeyPair) {
 export async function signInWith(kind: 'passkey' | 'code', spare: KeyPair) {
   const { member, name } = await ownerOf(kind, spare);
   const device = await unusedKey('enrol', member, name);
+  setWayBackDue(member, false);
   await add(device, (key) =>
     submitBy(spare, member, 'member.sign-in', { ...key, device: deviceName() }),
   );

@@ -6,7 +6,7 @@ import { keyText, type KeyPair, type Signer } from 'conclave-client/signer.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { storeAccess } from './database.ts';
 import { settleLanguage } from './language.tsx';
-import { isBorrowed, setTabMember, storeNothing, tabMember } from './storage.ts';
+import { isBorrowed, setTabMember, storeAgain, storeNothing, tabMember } from './storage.ts';
 
 /** A member's key, and when it was made. */
 export type Identity = Signer & { made: number };
@@ -170,9 +170,9 @@ export async function signWith({ member, publicKey, key, made }: Identity, takes
 }
 
 /** Uses a key without storing it. With null, the guest has gone, and this page signs nothing. */
-export function signAsGuest(guest: Identity | null) {
+export function signAsGuest(guest: Identity | null, values: Map<string, string>) {
   settleLanguage(false);
-  storeNothing();
+  storeNothing(values);
   current = guest;
   return read();
 }
@@ -182,6 +182,15 @@ export function switchTo(member: string) {
   settleLanguage(false);
   setTabMember(member);
   location.reload();
+}
+
+/** Does the same without a reload, which would end the visits of locked guests. */
+export function switchInPage(member: string) {
+  storeAgain();
+  setTabMember(member);
+  current = null;
+  for (const listener of listeners) listener(); // the page of the member before goes at once
+  return read();
 }
 
 /** Removes the member's waiting key from this browser. */

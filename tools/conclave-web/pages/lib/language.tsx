@@ -101,6 +101,10 @@ export async function loadSentences(path: string) {
 /** For a form that few people open, and whose sentences the first pages lack (build.mjs). */
 export const loadAllSentences = () => loadSentences('/any');
 
+/** Returns a module about keys with its sentences, which only the pages for joining have. */
+export const withKeySentences = async <Module,>(loading: Promise<Module>) =>
+  (await Promise.all([loading, loadSentences('/join')]))[0];
+
 /** Returns the message's texts at even places, and the names of its placeholders between them. */
 function partsOf(message: Message, count: unknown) {
   const found: string | Forms =

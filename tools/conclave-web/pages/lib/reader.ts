@@ -80,6 +80,10 @@ export const may = ({ chair, powers }: Reader, power: string, group?: string | n
   powers.includes(power) ||
   (Boolean(group) && powers.includes(`${power}:${group}`));
 
+/** Returns whether the reader holds a power, other than `polls`, which all members may hold. */
+export const isOfficer = ({ chair, powers }: Reader) =>
+  chair === true || powers.some((power) => power.split(':')[0] !== 'polls');
+
 /** Returns the groups G of the powers `power:G` in a list. */
 export const groupsUnder = (powers: string[], power: string) =>
   powers.filter((each) => each.startsWith(`${power}:`)).map((each) => each.slice(power.length + 1));

@@ -2,6 +2,7 @@
 import { receiptFile } from 'conclave-client/receipt_file.ts';
 import { get } from './api.ts';
 import { storeAccess } from './database.ts';
+import { identity } from './keys.ts';
 import { save } from './save.ts';
 import { isBorrowed, tabMember } from './storage.ts';
 
@@ -23,13 +24,17 @@ export type Receipt = {
 
 const withStore = storeAccess('conclave-receipts', 'receipts', { keyPath: 'id' });
 
-const ofGuest = new Map<string, Receipt>();
+/** The receipts of all who have borrowed this device. */
+const ofGuests = new Map<string, Receipt>();
 
 /** Returns the receipts of this tab's member, the newest first. Without any key, it returns all. */
 export async function savedReceipts(): Promise<Receipt[]> {
   const all = await withStore<Receipt[]>('readonly', (store) => store.getAll());
   const own = all.filter(({ member }) => member === (tabMember() ?? member));
-  const receipts = isBorrowed() ? [...ofGuest.values()] : own;
+  const guest = (await identity())?.member;
+  const receipts = isBorrowed()
+    ? [...ofGuests.values()].filter(({ member }) => member === guest)
+    : own;
   return receipts.sort((a, b) => Number(b.time) - Number(a.time));
 }
 
@@ -48,8 +53,10 @@ export const savedReceipt = (ballot: {
 }): Promise<Receipt | undefined> => withStore('readonly', (store) => store.get(idOf(ballot)));
 
 export async function keepReceipt(receipt: Receipt) {
-  if (isBorrowed()) ofGuest.set(receipt.id, receipt);
-  else await withStore('readwrite', (store) => store.put(receipt));
+  // A guest's receipt can arrive after the owner has taken the device back.
+  const isOwn = receipt.member === (tabMember() ?? receipt.member);
+  if (isOwn) await withStore('readwrite', (store) => store.put(receipt));
+  else ofGuests.set(receipt.id, receipt);
   return receipt;
 }
 

@@ -11,6 +11,7 @@ import { identityOf, markSeen } from './keys.ts';
 import { t } from './language.tsx';
 import { newPasskey } from './passkey.ts';
 import { submitOnce } from './submit_once.ts';
+import { setWayBackDue } from './way_back.ts';
 
 type Owner = Pick<Api.Member, 'id' | 'name'>;
 
@@ -30,6 +31,7 @@ export async function addPasskey(member: Owner) {
     spare: 'passkey',
     name: deviceName(),
   });
+  setWayBackDue(member.id, false);
 }
 
 /** Returns a new recovery code, which ends the old one. */

@@ -52,9 +52,8 @@ export function personal(name: string) {
   return owner === firstMember() ? name : `${name} of ${owner}`;
 }
 
-/** Keeps all later values in memory. After a reload the tab asks, so no guest acts as the owner. */
-export function storeNothing() {
-  const values = new Map<string, string>();
+/** Keeps later values in `values`. After a reload the tab asks, so no guest acts as the owner. */
+export function storeNothing(values: Map<string, string>) {
   setTabMember('');
   ifAllowed(() => localStorage.setItem(LENT, ''));
   memory = {
@@ -62,4 +61,9 @@ export function storeNothing() {
     setItem: (name, value) => values.set(name, value),
     removeItem: (name) => values.delete(name),
   };
+}
+
+/** Uses the browser's storage again, after a guest has given the device back. */
+export function storeAgain() {
+  memory = null;
 }

@@ -18,7 +18,7 @@ import {
   problemsOf,
   type Problems,
 } from '../lib/entries.ts';
-import { switchTo } from '../lib/keys.ts';
+import { handTo } from '../lib/guests.ts';
 import { t, tx } from '../lib/language.tsx';
 import { own } from '../lib/own.ts';
 import { isSecondRound } from '../lib/phase.ts';
@@ -32,7 +32,7 @@ import { HiddenAnswers } from './hidden_lazy.tsx';
 import { Icon } from './icon.tsx';
 import { lazy } from './lazy.tsx';
 import { Listed } from './listed.tsx';
-import { Failure } from './parts.tsx';
+import { Action, Failure } from './parts.tsx';
 import { Name } from './person.tsx';
 import { QuestionFields, VetoWarning } from './question.tsx';
 import { ReceiptOf } from './receipt.tsx';
@@ -125,14 +125,14 @@ function useSigning({ poll, voter: { member }, entries }: Props) {
 }
 
 const Voter = ({ voter }: { voter: Api.Voter }) => (
-  <p class="small">
-    {tx('You vote as {name}.', { name: <Name id={voter.member} /> })}{' '}
+  <div class="row small">
+    <p>{tx('You vote as {name}.', { name: <Name id={voter.member} /> })}</p>
     {!isBorrowed() && (
-      <button type="button" class="link" onClick={() => switchTo('')}>
+      <Action kind="link" run={() => handTo('')}>
         {t('Not you?')}
-      </button>
+      </Action>
     )}
-  </p>
+  </div>
 );
 
 const FinalWarning = ({ poll, entries }: Props) =>

@@ -3,8 +3,9 @@
 import { Component, type ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { reloadAll } from '../lib/answer.ts';
+import { useGuests } from '../lib/guests.ts';
 import { useIdentity, useStoredKeys, useWaiting } from '../lib/keys.ts';
-import { locale, t, tx } from '../lib/language.tsx';
+import { locale, t, tx, withKeySentences } from '../lib/language.tsx';
 import { watchState, type State } from '../lib/live.ts';
 import { reloadNames } from '../lib/names.ts';
 import { useFields } from '../lib/pages.ts';
@@ -12,6 +13,7 @@ import { standingWords } from '../lib/people.ts';
 import { useOwnItems, useReader, type Reader } from '../lib/reader.ts';
 import { isBorrowed } from '../lib/storage.ts';
 import { needsAction } from '../lib/todo.ts';
+import { useWayBackDue } from '../lib/way_back.ts';
 import { Brand, LanguageChoice, useHello } from './brand.tsx';
 import { Icon, type IconName } from './icon.tsx';
 import { lazy } from './lazy.tsx';
@@ -21,9 +23,15 @@ import { Face } from './person.tsx';
 import { IfRestored } from './restored.tsx';
 
 const GuestBar = lazy(async () => (await import('./borrowed.tsx')).GuestBar);
-const SharedBar = lazy(async () => (await import('./shared_browser.tsx')).SharedBar);
-const WhoIsIt = lazy(async () => (await import('./shared_browser.tsx')).WhoIsIt);
-const Awaited = lazy(async () => (await import('./shared_browser.tsx')).Awaited);
+const Leaving = lazy(async () => (await import('./borrowed.tsx')).Leaving);
+const Arriving = lazy(async () => (await import('./guest_pin.tsx')).Arriving);
+const Locking = lazy(async () => (await import('./guest_pin.tsx')).Locking);
+const LastStep = lazy(async () => (await withKeySentences(import('./spare_keys.tsx'))).LastStep);
+const WithoutKey = lazy(async () => (await import('./without_key.tsx')).WithoutKey);
+const sharedBrowser = () => withKeySentences(import('./shared_browser.tsx'));
+const SharedBar = lazy(async () => (await sharedBrowser()).SharedBar);
+const WhoIsIt = lazy(async () => (await sharedBrowser()).WhoIsIt);
+const Awaited = lazy(async () => (await sharedBrowser()).Awaited);
 
 /** The five places. Each has its own address first, and then those of the pages that lie in it. */
 const places = (): [IconName, string, string[]][] => [
@@ -158,10 +166,13 @@ const Count = ({ count, more }: { count: number; more: boolean }) =>
 /** Shown in place of pages that this reader may not see. */
 const MembersOnly = () => (
   <div class="stack entry">
-    <Heading title={t('For members')}>{t('Only members can read here.')}</Heading>
+    <Heading title={t('For members')}>
+      {t('Only members can read here.')} {t('This browser doesn’t know who you are.')}
+    </Heading>
     <a class="button main big" href="/sign-in">
       {t('Sign in')}
     </a>
+    <WithoutKey />
     <p class="small">{t('If you are new, ask a member for an invitation.')}</p>
   </div>
 );
@@ -193,28 +204,49 @@ function Me({ reader: { id, member, chair, applicant }, path }: { reader: Reader
 function Acting() {
   const who = useIdentity();
   const isShared = useStoredKeys().length > 1;
-  if (!who || !(isShared || isBorrowed())) return null;
+  const { guests } = useGuests();
+  if (!who || !(isShared || guests.size > 0)) return null;
+  const guest = isBorrowed() && guests.get(who.member);
   return (
     <aside class="acting screen-only" aria-label={t('Your account')}>
-      {isBorrowed() ? <GuestBar guest={who} /> : <SharedBar member={who.member} />}
+      {guest ? (
+        <GuestBar guest={guest} />
+      ) : (
+        <SharedBar member={who.member} hasGuests={guests.size > 0} />
+      )}
     </aside>
   );
 }
 
 /** Shows a page to those who may see it. */
 function Gate({ path, children }: { path: string; children?: ComponentChildren }) {
-  const isVisitor = useIdentity() === null;
+  const who = useIdentity();
+  const { guests, stage } = useGuests();
   const hasMembers = useStoredKeys().length > 0;
+  const hadGuests = useRef(false);
+  hadGuests.current ||= guests.size > 0;
   const waiting = useWaiting();
   const isPrivate = useHello()?.reads === 'members';
+  const isWayBackDue = useWayBackDue(who?.member ?? '');
   const isOpen = OPEN_PLACES.some((place) => isWithin(place, path));
-  const isAsked = isVisitor && hasMembers && (!isOpen || path === '/verify');
+  const page = () => {
+    const guest = who && isBorrowed() && guests.get(who.member);
+    // The pages for signing in first lead on to the page that the guest wanted.
+    if (guest && stage === 'arriving' && path !== '/sign-in') return <Arriving guest={guest} />;
+    if (guest && stage === 'locking') return <Locking guest={guest} />;
+    if (who === null && (hasMembers || hadGuests.current) && (!isOpen || path === '/verify'))
+      return <WhoIsIt />;
+    if (who === null && isPrivate && !isOpen) return <MembersOnly />;
+    // A vote comes first, and asks for the way back when the ballot is in.
+    if (isWayBackDue && !isOpen && !path.startsWith('/polls/')) return <LastStep />;
+    return children;
+  };
   return (
     <>
       {!isOpen &&
         !isBorrowed() &&
         waiting?.map((key) => <Awaited key={key.member} waiting={key} />)}
-      {isAsked ? <WhoIsIt /> : isVisitor && isPrivate && !isOpen ? <MembersOnly /> : children}
+      {page()}
     </>
   );
 }
@@ -223,6 +255,7 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
   const reader = useReader();
   const member = reader.id;
   const isVisitor = useIdentity() === null;
+  const { stage } = useGuests();
   const known = useRef(member);
   useEffect(() => {
     if (known.current === member) return;
@@ -240,6 +273,7 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
   const waiting = useOwnItems(todo?.items).filter((item) => needsAction(item, member));
   const isIn = (pages: string[]) => pages.some((page) => isWithin(page, path));
   const current = (...pages: string[]) => (isIn(pages) ? 'page' : undefined);
+  if (stage === 'leaving') return <Leaving />;
   if (isDoor(path)) return <>{children}</>;
   return (
     <div class="app">

@@ -1,21 +1,19 @@
 // Parts for a browser that several members use, or that has a key which waits.
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { PAUSE_FOR_OFFICERS_MS, useWhose } from '../lib/asking.ts';
 import { resumeFirst } from '../lib/cast.ts';
 import { whose } from '../lib/enrol.ts';
-import {
-  signWith,
-  switchTo,
-  useIdentity,
-  useStoredKeys,
-  type Identity,
-  type Waiting,
-} from '../lib/keys.ts';
+import { handTo, useGuests } from '../lib/guests.ts';
+import { signWith, useIdentity, useStoredKeys, type Identity, type Waiting } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { isBorrowed } from '../lib/storage.ts';
+import { lazy } from './lazy.tsx';
+import { NextVoter } from './next_voter.tsx';
 import { Heading, Status } from './parts.tsx';
 import { Name } from './person.tsx';
+
+const LockedGuests = lazy(async () => (await import('./guest_pin.tsx')).LockedGuests);
 
 const OCCASIONS = ['online', 'visibilitychange'];
 const RESEND_MS = 30_000; // no event says that the servers are back
@@ -37,17 +35,30 @@ function Switch({ to, look }: { to: Identity; look?: string }) {
   }, [member]);
   if (value === undefined && !problem) return null;
   return (
-    <button class={look} onClick={() => switchTo(member)}>
+    <button class={look} onClick={() => handTo(member)}>
       <span>{tx('I’m {name}', { name: value?.name || member })}</span>
     </button>
   );
 }
 
-/** Shows a button for each other member of this browser. */
+/** Shows a button for each other member of this browser, and for each locked guest. */
 export function Switches({ look }: { look?: string }) {
   const who = useIdentity();
   const others = useStoredKeys().filter(({ member }) => member !== who?.member);
-  return !isBorrowed() && others.map((key) => <Switch key={key.member} to={key} look={look} />);
+  const hasGuests = useGuests().guests.size > 0;
+  const hadGuests = useRef(false); // the list stays, to say why its last guest has gone
+  hadGuests.current ||= hasGuests;
+  // With guests there is no reload, so a change of members passes through "Who are you?", which
+  // drops the page and the answers of the member before.
+  if (isBorrowed() || (hasGuests && who)) return null;
+  return (
+    <>
+      {hadGuests.current && <LockedGuests look={look} />}
+      {others.map((key) => (
+        <Switch key={key.member} to={key} look={look} />
+      ))}
+    </>
+  );
 }
 
 export const WhoIsIt = () => (
@@ -60,8 +71,8 @@ export const WhoIsIt = () => (
   </div>
 );
 
-export const SharedBar = ({ member }: { member: string }) => (
-  <Status icon="people" action={<Switches />}>
+export const SharedBar = ({ member, hasGuests }: { member: string; hasGuests: boolean }) => (
+  <Status icon="people" action={hasGuests ? <NextVoter member={member} /> : <Switches />}>
     {tx('Signed in as {name}', {
       name: (
         <b>

@@ -8,14 +8,32 @@ import { useAnswer } from '../lib/answer.ts';
 import { keyOfCode } from '../lib/enrol.ts';
 import { t, tx } from '../lib/language.tsx';
 import { canAskForPasskey, hasPasskeys, passkeySecret } from '../lib/passkey.ts';
-import { may, useReader } from '../lib/reader.ts';
+import { isOfficer, may, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { save } from '../lib/save.ts';
+import { sparesInForce } from '../lib/people.ts';
 import { addCode, addPasskey } from '../lib/spare.ts';
 import { isBorrowed } from '../lib/storage.ts';
+import { codeSubject, setWayBackDue, useWayBackDue } from '../lib/way_back.ts';
 import { Icon } from './icon.tsx';
 import { IdInput } from './input.tsx';
+import { Heading } from './parts.tsx';
 import { Step } from './step.tsx';
+
+/**
+ * Returns the address of a draft in the member's own mail program (RFC 6068). The group's mailer
+ * must never get a code. The draft has no recipient, because an inviter may have given the address.
+ */
+function draftOf(assembly: string, title: string, code: string) {
+  const body = [
+    title,
+    code,
+    t('To get back in, open this link. Forward it to nobody: whoever has it can vote as you.'),
+    urlOf(`/sign-in#code=${code}`),
+  ].join('\r\n\r\n');
+  const subject = encodeURIComponent(codeSubject(assembly));
+  return `mailto:?subject=${subject}&body=${encodeURIComponent(body)}`;
+}
 
 /**
  * Shows a new recovery code, this one time. Printing the page prints only the code. Without `done`,
@@ -25,8 +43,16 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
   const assembly = useAnswer('', {}).value?.name ?? '';
   const title = t('Recovery code of {name} for {assembly}', { name, assembly });
   const use = t('To get back in, enter it at {address}', { address: urlOf('/sign-in') });
+  const reader = useReader();
+  const isOwnDevice = done !== undefined && !isBorrowed();
+  // An officer's mailbox would open the office too, and with `nodes` the backups.
+  const mayMail = isOwnDevice && reader.member !== undefined && !isOfficer(reader);
+  const kept = () => {
+    setWayBackDue(reader.id, false);
+    done?.();
+  };
   const restores =
-    may(useReader(), 'nodes') && done
+    may(reader, 'nodes') && done
       ? [t('It also restores our backups, from the next one on. Keep any older code until then.')]
       : [];
   const file = () =>
@@ -44,13 +70,29 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
         {restores.length > 0 && <p class="small">{restores}</p>}
       </div>
       <p>{t('You see it only now. Keep it like a house key: whoever has it can vote as you.')}</p>
+      {mayMail && (
+        <div class="stack tight">
+          <a class="button main" href={draftOf(assembly, title, code)}>
+            <Icon name="mail" />
+            {t('Mail it to myself')}
+          </a>
+          <p class="small">
+            {t('Send the draft to your own address. Whoever reads that mailbox can vote as you.')}
+          </p>
+        </div>
+      )}
+      {isOwnDevice && isOfficer(reader) && (
+        <p class="small">
+          {t('You hold an office, so print the code, and keep it out of your mail.')}
+        </p>
+      )}
       <div class="row wrap">
         <button onClick={() => print()}>{t('Print')}</button>
-        {done && !isBorrowed() && (
+        {isOwnDevice && (
           <button onClick={() => save('recovery-code.txt', file())}>{t('Save')}</button>
         )}
         {done && (
-          <button class="main" onClick={done}>
+          <button class={mayMail ? '' : 'main'} onClick={kept}>
             {t('I have kept it')}
           </button>
         )}
@@ -59,15 +101,57 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
   );
 }
 
+/** Lets a newcomer go on without a way back, after reading what that means. */
+function Decline({ member }: { member: string }) {
+  const [isAsked, setAsked] = useState(false);
+  if (!isAsked)
+    return (
+      <p>
+        <button class="link" onClick={() => setAsked(true)}>
+          {t('Go on without a way back')}
+        </button>
+      </p>
+    );
+  return (
+    <div class="ask bad" role="alert">
+      <p>
+        {t('If this browser forgets you, getting back in takes days, and you may miss a vote.')}
+      </p>
+      <div class="row">
+        <button class="danger" onClick={() => setWayBackDue(member, false)}>
+          {t('I accept that I may be locked out')}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** For a newcomer who left the page while it showed a code. A new code would end that one. */
+const KeptBefore = ({ member }: { member: string }) => (
+  <div class="note">
+    <p>{t('You got a recovery code before. If you have not kept it, get a new one.')}</p>
+    <div>
+      <button onClick={() => setWayBackDue(member, false)}>{t('I have kept it')}</button>
+    </div>
+  </div>
+);
+
 /** Offers a passkey or a code. It stays, to say so, after `isNeeded` has become false. */
-export function Offer({ member, isNeeded }: { member: Api.Member; isNeeded: boolean }) {
+export function Offer({ member, isNeeded }: { member: Api.MemberGetAnswer; isNeeded: boolean }) {
+  const isDue = useWayBackDue(member.id);
+  const canMail = !isOfficer(useReader());
   const [made, setMade] = useState<{ code?: string } | null>(null);
   const [isBusy, setBusy] = useState(false);
   if (!isNeeded && !made && !isBusy) return null;
   const make = (add: () => Promise<string | void>) => async () => {
     setBusy(true);
-    setMade({ code: (await add()) ?? undefined });
+    const code = await add().catch((problem: unknown) => {
+      setBusy(false);
+      throw problem;
+    });
+    setMade({ code: code ?? undefined });
   };
+  const hasCode = !isBusy && sparesInForce(member).some(({ purpose }) => purpose === 'code');
   if (made && !made.code)
     return (
       <p class="note good" role="status">
@@ -84,7 +168,8 @@ export function Offer({ member, isNeeded }: { member: Api.Member; isNeeded: bool
           <h2 id="spare-offer">{t('Get back in next time')}</h2>
           <p class="small">
             {t('This browser may forget you in a week.')}{' '}
-            {hasPasskeys() && t('A passkey lets you return with your face, fingerprint or PIN.')}
+            {hasPasskeys() && t('A passkey lets you return with your face, fingerprint or PIN.')}{' '}
+            {canMail && t('A recovery code can wait in your own mailbox.')}
           </p>
         </div>
       </div>
@@ -102,7 +187,22 @@ export function Offer({ member, isNeeded }: { member: Api.Member; isNeeded: bool
           />
         </div>
       )}
+      {isDue &&
+        !made &&
+        (hasCode ? <KeptBefore member={member.id} /> : <Decline member={member.id} />)}
     </section>
+  );
+}
+
+/** Stands in place of the pages until a newcomer has kept a way back, or declined it. */
+export function LastStep() {
+  const { id, member, chair } = useReader(); // `chair` is also known if the member cannot be loaded
+  return (
+    <div class="stack entry">
+      <Heading title={t('One last step')}>{t('You have joined. Now keep a way back in.')}</Heading>
+      {member && <Offer member={member} isNeeded />}
+      {!member && chair !== undefined && <Decline member={id} />}
+    </div>
   );
 }
 

@@ -1,7 +1,13 @@
-// Says who lets a member in who has no key, under this group's rules.
+// Says how a member without a key gets back in, and who confirms that under this group's rules.
 import { locale, t, tx } from '../lib/language.tsx';
+import { codeSubject } from '../lib/way_back.ts';
 import { capital } from '../lib/words.ts';
 import { useHello } from './brand.tsx';
+
+export function SearchYourMail() {
+  const subject = codeSubject(useHello()?.name ?? '');
+  return tx('Search your mail for “{subject}”, and open the link in it.', { subject });
+}
 
 export function WhoConfirms() {
   const groups = useHello()?.way_back?.titles;

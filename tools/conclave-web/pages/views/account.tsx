@@ -11,6 +11,7 @@ import { forget, useIdentity, type Identity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { hasPasskeys } from '../lib/passkey.ts';
 import { aboutMember, keysInForce, sparesInForce } from '../lib/people.ts';
+import { isOfficer, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { save } from '../lib/save.ts';
 import { addCode, addKeyFile, addPasskey, addSignInLink } from '../lib/spare.ts';
@@ -55,6 +56,7 @@ function StayingIn({ member, reload }: Own) {
   const [code, setCode] = useState('');
   const spares = sparesInForce(member);
   const hasCode = spares.some(({ purpose }) => purpose === 'code');
+  const hasOffice = isOfficer(useReader());
   const makeCode = () => addCode(member).then(setCode).then(reload);
   return (
     <Section title={t('Getting back in')}>
@@ -72,6 +74,9 @@ function StayingIn({ member, reload }: Own) {
           </KeyRow>
         ))}
       </ul>
+      {hasCode && hasOffice && !code && (
+        <p class="small">{t('You hold an office. If your code is in your mailbox, replace it.')}</p>
+      )}
       {code ? (
         <NewCode code={code} name={member.name || member.id} done={() => setCode('')} />
       ) : (

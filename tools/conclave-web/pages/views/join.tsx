@@ -8,7 +8,7 @@ import { useLoaded } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { askToJoin, joinWith, submitBy, whose } from '../lib/enrol.ts';
 import { useIdentity } from '../lib/keys.ts';
-import { locale, t, tx } from '../lib/language.tsx';
+import { loadAllSentences, locale, t, tx } from '../lib/language.tsx';
 import { hasWebAuthn } from '../lib/passkey.ts';
 import { callingName, NAME_MAX } from '../lib/people.ts';
 import { navigate, useFragment } from '../lib/router.ts';
@@ -27,7 +27,10 @@ import { Step } from '../parts/step.tsx';
 import { UnlessWaiting } from '../parts/waiting_key.tsx';
 import { WhoConfirms } from '../parts/way_back.tsx';
 
-const JoinBorrowed = lazy(async () => (await import('../parts/borrowed.tsx')).JoinBorrowed);
+const JoinBorrowed = lazy(async () => {
+  await loadAllSentences();
+  return (await import('../parts/borrowed.tsx')).JoinBorrowed;
+});
 
 /** `other` is the member who is signed in here, if that is somebody else. */
 type Props = { link: KeyPair; found: Whose; other: Whose | null; reload: () => Promise<void> };

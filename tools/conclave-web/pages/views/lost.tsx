@@ -22,7 +22,7 @@ import { Switches } from '../parts/shared_browser.tsx';
 import { WithCode, WithPasskey } from '../parts/spare_keys.tsx';
 import { Step } from '../parts/step.tsx';
 import { UnlessWaiting } from '../parts/waiting_key.tsx';
-import { WhoConfirms } from '../parts/way_back.tsx';
+import { SearchYourMail, WhoConfirms } from '../parts/way_back.tsx';
 
 /** Makes the key that the officers confirm. With the ticket of a mail, the mailer tells them. */
 async function askOfficers(member: string, ticket: string | null) {
@@ -121,6 +121,9 @@ function Begin({ member, ticket }: { member: string; ticket: string | null }) {
         {t('With a passkey, a recovery code or another device, it takes a moment.')}{' '}
         <a href="/sign-in">{t('Sign in')}</a>
       </Heading>
+      <p>
+        {t('Did you mail your code to yourself?')} <SearchYourMail />
+      </p>
       <h2>{t('If you have none of them')}</h2>
       <HowItGoes />
       {!wrongId(member) ? (

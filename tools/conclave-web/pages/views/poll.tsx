@@ -26,6 +26,7 @@ import { Name } from '../parts/person.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
 import { PollRestored } from '../parts/restored.tsx';
 import { Turnout } from '../parts/seats.tsx';
+import { SpareReminder } from '../parts/spare_offer.tsx';
 import { Voted } from './poll_voted.tsx';
 
 type Props = { poll: Api.Poll };
@@ -44,6 +45,7 @@ const PollRules = lazy(
   async () => (await import('../parts/poll_rules.tsx')).PollRules,
   <Waiting />,
 );
+const WithoutKey = lazy(async () => (await import('../parts/without_key.tsx')).WithoutKey);
 const Substitute = lazy(async () => (await import('../parts/delegations.tsx')).Substitute);
 
 /** Explains why the reader is not on the roll. */
@@ -103,11 +105,14 @@ function YourVote({ poll }: Props) {
   if (who) return <OwnBallot poll={poll} member={who.member} />;
   return (
     who === null && (
-      <p>
-        <a class="button main big" href="/sign-in">
-          {t('Sign in to vote')}
-        </a>
-      </p>
+      <div class="stack">
+        <p>
+          <a class="button main big" href="/sign-in">
+            {t('Sign in to vote')}
+          </a>
+        </p>
+        <WithoutKey />
+      </div>
     )
   );
 }
@@ -222,6 +227,7 @@ function Open({ poll }: Props) {
         <Warnings poll={poll} />
         {poll.hidden && <Progress poll={poll} />}
         <YourVote poll={poll} />
+        <SpareReminder />
       </div>
       <div class="stack wide aside">
         <div class="card flat turnout">

@@ -10,9 +10,11 @@ import { t, tx } from '../lib/language.tsx';
 import { useOwnBallot } from '../lib/own_ballot.ts';
 import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { deadlineOf } from '../lib/time.tsx';
+import { useWayBackDue } from '../lib/way_back.ts';
 import { Answers } from '../parts/answer.tsx';
 import { Counted, OwnAnswers } from '../parts/ballot.tsx';
 import { Icon } from '../parts/icon.tsx';
+import { NextVoter } from '../parts/next_voter.tsx';
 import { Turnout } from '../parts/seats.tsx';
 import { SpareOffer } from '../parts/spare_offer.tsx';
 
@@ -42,6 +44,7 @@ export function Voted({
   const own = useOwnBallot(poll, member);
   // Until it is loaded again, `own` may have the ballot that this one replaced.
   const [isCurrent, setIsCurrent] = useState(false);
+  const isWayBackDue = useWayBackDue(member);
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     heading.current?.focus({ preventScroll: true });
@@ -84,6 +87,7 @@ export function Voted({
         ) : (
           ballot && <OwnAnswers poll={poll} ballot={ballot} />
         )}
+        <SpareOffer />
         <p class="lead">
           {!isVoting(poll)
             ? t('The vote has closed.')
@@ -92,18 +96,20 @@ export function Voted({
               : t('The vote closes on {time} at the latest. Yours is final.', { time })}{' '}
           {hasSecond && t('A second round follows, in which you can change your answer.')}
         </p>
-        <NextVote member={member} poll={poll.id} />
-        <SpareOffer />
-        <div class="row">
-          <button onClick={leave}>
-            {poll.state !== 'open'
-              ? t('See the result')
-              : poll.hidden
-                ? t('See the vote')
-                : t('See the votes so far')}
-          </button>
-          {mayChange && <button onClick={change}>{t('Change my vote')}</button>}
-        </div>
+        {!isWayBackDue && <NextVote member={member} poll={poll.id} />}
+        {!isWayBackDue && (
+          <div class="row">
+            <button onClick={leave}>
+              {poll.state !== 'open'
+                ? t('See the result')
+                : poll.hidden
+                  ? t('See the vote')
+                  : t('See the votes so far')}
+            </button>
+            {mayChange && <button onClick={change}>{t('Change my vote')}</button>}
+            <NextVoter member={member} />
+          </div>
+        )}
         {ballot && <Counted poll={poll} ballot={ballot} />}
       </div>
     </div>

@@ -1,21 +1,24 @@
 // The ways back in for a member, after which the reader returns to the page that they came from.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { borrowWith } from '../lib/borrowing.ts';
 import { signInWith } from '../lib/enrol.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { rememberOrigin, returnToOrigin } from '../lib/return_to.ts';
+import { useFragment } from '../lib/router.ts';
 import { former, movedTo } from '../lib/site.ts';
 import { isBorrowed } from '../lib/storage.ts';
-import { borrowWith } from '../parts/borrowed.tsx';
 import { Capable } from '../parts/capable.tsx';
 import { Glyph, type IconName } from '../parts/icon.tsx';
 import { Heading } from '../parts/parts.tsx';
 import { Switches } from '../parts/shared_browser.tsx';
 import { WithCode, WithPasskey } from '../parts/spare_keys.tsx';
 import { UnlessWaiting } from '../parts/waiting_key.tsx';
+import { SearchYourMail } from '../parts/way_back.tsx';
 import { OtherDevice } from './sign_in_device.tsx';
 import { ImportKey } from './sign_in_file.tsx';
+import { MailedCode } from './sign_in_mailed.tsx';
 
 /** Shows one way to sign in. Its form appears when the reader chooses it. */
 const Way = ({
@@ -64,6 +67,12 @@ export const Ways = ({ since = 0 }: { since?: number }) => (
           label={t('Sign in with a passkey')}
           use={(key) => signInWith('passkey', key)}
         />
+        <p>
+          {t('Did you mail your code to yourself?')} <SearchYourMail />
+        </p>
+        <p>
+          {t('Did you join in another browser?')} {t('Then try that one first.')}
+        </p>
         <div>
           <Way icon="people" title={t('I’m borrowing this device')}>
             <p>
@@ -96,7 +105,7 @@ export const Ways = ({ since = 0 }: { since?: number }) => (
 );
 
 /** With `another` or `waiting` in the address, it is also for others than this tab's member. */
-export function SignIn({ search }: { search: URLSearchParams }) {
+function Chosen({ search }: { search: URLSearchParams }) {
   const who = useIdentity();
   const [first] = useState(who);
   const isAnother = search.has('another');
@@ -108,4 +117,25 @@ export function SignIn({ search }: { search: URLSearchParams }) {
     if (isIn) returnToOrigin();
   }, [isIn]);
   return !isIn && <Ways since={since} />;
+}
+
+/** Takes the code of a mailed link out of the address, where others could see or copy it. */
+function useMailedCode() {
+  const [, given] = /^#code=(.*)/.exec(useFragment()) ?? [];
+  const [code, setCode] = useState<string | undefined>(given);
+  useEffect(() => {
+    if (given === undefined) return;
+    setCode(given);
+    history.replaceState(history.state, '', location.pathname + location.search);
+  }, [given]);
+  return { code, dismiss: () => setCode(undefined) };
+}
+
+export function SignIn({ search }: { search: URLSearchParams }) {
+  const { code, dismiss } = useMailedCode();
+  return code === undefined ? (
+    <Chosen search={search} />
+  ) : (
+    <MailedCode code={code} dismiss={dismiss} />
+  );
 }
