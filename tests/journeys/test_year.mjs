@@ -34,6 +34,7 @@ async function pasteList(club, people) {
 async function join(club, person) {
   await club.go(person, await linkTo(club, person, /invites you/), `Join as ${person.name}`);
   await club.see(person, `Signed in as ${person.name}`);
+  await club.keepWayBack(person);
 }
 
 async function gather(_, club) {
@@ -92,7 +93,7 @@ async function move(club, mover, track, title, text) {
 }
 
 async function second(club, person, address, consequence) {
-  await club.go(person, address, 'Second it', 'Second it');
+  await club.go(person, address, 'Second it', 'Yes: Second it');
   await club.see(person, consequence);
 }
 

@@ -15,6 +15,7 @@ import { confirm, fillIn, inspect, launch, open, press, sees, waitFor } from './
 import { startMail } from './support/mail.mjs';
 import { addAuthenticator, clearStorage, lettersIn, linkIn, textOf } from './support/people.mjs';
 import { answerClub, editRule, tick } from './support/rules.mjs';
+import { declineWayBack } from './support/way_back.mjs';
 
 const DAY_MS = 86_400_000;
 const PHONE = { width: 390, height: 844 };
@@ -123,7 +124,7 @@ async function voteFromMail(club, person, subject, answer) {
     await tap(page, answer);
     await tap(page, `Cast my vote: ${answer}`);
     await sees(page, 'Your vote is in.');
-    await sees(page, 'Get back in next time');
+    await declineWayBack(page); // without a tap, because the vote is in
   });
   assert.deepEqual(inputs, Array(4).fill('pointerdown'), `the taps of ${person.name}`);
   assert.ok([...screens].some((screen) => screen.includes('Your vote is in.')), 'the screens were recorded');
@@ -390,6 +391,7 @@ async function proposeNewcomers(club) {
   await club.visit(noor, await club.mailedLink(noor, /^Ada Lind invites you/), async (page) => {
     await sees(page, `Noor, you can apply to join ${CLUB}.`);
     await press(page, `Join as ${noor.name}`);
+    await declineWayBack(page);
     await sees(page, 'You can apply for membership');
     await page.goto(`${club.site}/submit`);
     await sees(page, 'What happens then'); // the only kind of proposal that is open to her is chosen

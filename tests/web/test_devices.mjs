@@ -205,6 +205,7 @@ async function lend(world) {
   });
   await page.goto(`${site}/polls/secret`);
   await borrow(page, code);
+  await press(page, 'I am not at the meeting');
   await pick(page, 'No');
   await page.setOfflineMode(true);
   await press(page, 'Cast my vote: No');
@@ -217,6 +218,8 @@ async function lend(world) {
 
   await page.goto(`${site}/meetings/spring`); // without "Done"
   await borrow(page, code);
+  await press(page, 'I am not at the meeting'); // so she has no PIN, and idling signs her out
+  await sees(page, 'Who is here');
   await press(page, 'I am here');
   await sees(page, 'You are present');
   await page.evaluate(() => {

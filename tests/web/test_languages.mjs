@@ -9,6 +9,7 @@ import { Cluster } from '../process/support/cluster.mjs';
 import { fieldOf, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { arrive, FIRST_PAGE_BYTES } from './support/looks.mjs';
 import { askMailer, startMail } from './support/mail.mjs';
+import { declineWayBack } from './support/way_back.mjs';
 import { fill, fillOptions } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
@@ -184,6 +185,11 @@ async function checkOwnTitles({ browser, site, team }, page) {
   const secret = await invite(team, 'newcomer', WORDS.ar.name, { status: 'applicant' });
   const newcomer = await deviceOf(browser, 'ar', `${site}/join#${secret}`);
   await press(newcomer, WORDS.ar.join);
+  await newcomer.waitForSelector('#spare-offer');
+  await newcomer.reload(); // Home alone lacks the sentences of this step
+  await newcomer.waitForSelector('#spare-offer');
+  assert.deepEqual(await englishOn(newcomer, team), []);
+  await declineWayBack(newcomer);
   for (const [home, address] of [[page, '/notices'], [newcomer, '/submit']]) {
     await home.waitForSelector(`main li a[href="${address}"]`);
     assert.deepEqual(await englishOn(home, team), []);

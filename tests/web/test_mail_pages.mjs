@@ -7,6 +7,7 @@ import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { choose, fillIn, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
 import { askMailer, startMail, subscribe } from './support/mail.mjs';
+import { declineWayBack } from './support/way_back.mjs';
 import { Team } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
@@ -118,6 +119,7 @@ test('mail in the pages', async (t) => {
     await phone.evaluateOnNewDocument(() => Object.defineProperty(navigator, 'languages', { value: ['de'] }));
     await phone.goto(invitation.links[0]);
     await press(phone, 'Als Mira Primer beitreten');
+    await declineWayBack(phone);
     const language = () => JSON.parse(fs.readFileSync(path.join(cluster.data, 'mailer/mailbox', `${id}.json`), 'utf8')).language;
     const { id } = (await askMailer(site, team, 'ada', 'addresses')).items.find(({ address }) => address === 'mira@example.org');
     await until('German', () => language() === 'de');

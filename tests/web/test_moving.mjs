@@ -7,6 +7,7 @@ import { launch, open, press, sees, signIn, waitFor } from './support/browser.mj
 import { answers, startFollower, visit } from './support/following.mjs';
 import { faultsOf } from './support/looks.mjs';
 import { addAuthenticator, clearStorage, invite, textOf } from './support/people.mjs';
+import { declineWayBack } from './support/way_back.mjs';
 
 const VIEWS = [
   [390, 'light'],
@@ -79,6 +80,7 @@ test('members and invited people get from a former site to the present one', asy
   await press(mira, 'Open this page there');
   await arrives(mira, invitation.replace(old, present));
   await press(mira, 'Join as Mira Primer');
+  await declineWayBack(mira);
   await sees(mira, 'Signed in as');
 
   // Browsers keep keys apart by path too.

@@ -10,6 +10,7 @@ import { choose, confirm, fieldOf, launch, open, press, sees, waitFor } from './
 import { faultsOf } from './support/looks.mjs';
 import { pageModule } from './support/page_module.mjs';
 import { invite, textOf } from './support/people.mjs';
+import { declineWayBack } from './support/way_back.mjs';
 
 test('the pages write a join token as the command line does', async () => {
   const { joinTokenText } = await pageModule('lib/join_token.ts');
@@ -92,6 +93,7 @@ test('a group adds nodes from the pages', { timeout: 600_000 }, async (t) => {
     operator = await device(await invite(officer, site, 'Bob Sample'));
     await press(operator, 'Join as Bob Sample');
     await sees(operator, 'Signed in as');
+    await declineWayBack(operator);
     await operator.goto(`${site}/cluster`);
     await sees(operator, 'There is only one node.');
     assert.doesNotMatch(await textOf(operator), /Add a node/);

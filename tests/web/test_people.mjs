@@ -8,6 +8,7 @@ import { Cluster, until } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { fillIn, inspect, launch, open, press, sees, shows, signIn, waitFor } from './support/browser.mjs';
 import { addAuthenticator, clearStorage, invite, lettersIn, linkIn, startGroup, textOf } from './support/people.mjs';
+import { declineWayBack } from './support/way_back.mjs';
 
 const PASSPHRASE = 'correct horse';
 const VISITS = byTier(5, 12);
@@ -18,6 +19,7 @@ async function join({ chair, site, device }, name) {
   const page = await device(await invite(chair, site, name));
   await press(page, `Join as ${name}`);
   await sees(page, `Signed in as ${name}`);
+  await declineWayBack(page);
   return page;
 }
 

@@ -7,6 +7,7 @@ import ICAL from 'ical.js';
 import { Hosts } from '../process/support/hosts.mjs';
 import { fieldOf, launch, open, press, sees } from './support/browser.mjs';
 import { faultsOf, settled } from './support/looks.mjs';
+import { declineWayBack } from './support/way_back.mjs';
 import { Wire } from './support/wire.mjs';
 
 const ALL = [1, 2, 3];
@@ -36,6 +37,7 @@ test('a member of a private group subscribes', { timeout: 300_000 }, async (t) =
   const page = await open(browser, link, { width: 390 });
   await press(page, 'Join as Bob');
   await sees(page, 'Signed in as Bob');
+  await declineWayBack(page);
 
   async function get(n, target) {
     const wire = new Wire(t, siteOf(n));

@@ -15,7 +15,9 @@ async function join({ browser, chair, site, named }) {
   await browser.screenshot('invitation');
   assert.equal((await named(NAME))[0].joined, false);
   await browser.click(`Join as ${NAME}`);
-  await browser.sees('Get back in next time');
+  await browser.click('Go on without a way back');
+  await browser.click('I accept that I may be locked out');
+  await browser.sees(`, ${NAME}.`);
   assert.equal((await named(NAME))[0].joined, true);
 }
 

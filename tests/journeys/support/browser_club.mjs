@@ -4,6 +4,7 @@ import { launch, open } from '../../web/support/browser.mjs';
 import { SITE } from './internet.mjs';
 import { Agent } from './members.mjs';
 import { TimedClub } from './timed_club.mjs';
+import { keepMailedLink, loseStorageAndReturn } from '../../web/support/way_back.mjs';
 
 export class BrowserClub extends TimedClub {
   static async prepare(t, deb) {
@@ -31,6 +32,16 @@ export class BrowserClub extends TimedClub {
       height: 844,
     });
     return person.page;
+  }
+
+  // Ends a newcomer's first visit with the code in their own mailbox.
+  async keepWayBack(person) {
+    person.mailedLink = await keepMailedLink(await this.visit(person));
+  }
+
+  // The person's phone forgets them, and they come back by the link that they have kept.
+  async forgetAndReturn(person) {
+    await loseStorageAndReturn(await this.visit(person), person.mailedLink, person.name);
   }
 
   async picture({ page }, name) {

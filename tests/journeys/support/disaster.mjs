@@ -10,6 +10,7 @@ import { lettersIn, textOf } from '../../web/support/people.mjs';
 import { answerClub, tick } from '../../web/support/rules.mjs';
 import { LAB_ADDRESS } from './internet.mjs';
 import { setUpHosts } from './manual.mjs';
+import { declineWayBack } from '../../web/support/way_back.mjs';
 
 export const ROOF = 'Mend the roof';
 
@@ -48,6 +49,7 @@ export async function gather(club, firstLink, linkFor) {
   for (const person of club.people.slice(1)) {
     await press(await club.visit(person, await linkFor(person)), `Join as ${person.name}`);
     await sees(person.page, `Signed in as ${person.name}`);
+    await declineWayBack(person.page); // the stories decide who has a code
   }
   await aria.run('login', await linkFor(aria));
 }

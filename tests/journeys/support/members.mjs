@@ -9,6 +9,7 @@ import { home } from '../../hosts/support/assembly.mjs';
 import { binaryDirectory, run, sourceDirectory, until } from '../../process/support/cluster.mjs';
 import { fieldOf, launch, open, press, sees } from '../../web/support/browser.mjs';
 import { SITE } from './internet.mjs';
+import { keepMailedLink } from '../../web/support/way_back.mjs';
 
 const CONCLAVE = path.join(binaryDirectory, 'conclave');
 const inCheckout = (file) => path.join(sourceDirectory, file);
@@ -166,7 +167,8 @@ export class InBrowser extends Member {
     this.page = await open(browser, link, { width: 390, height: 844 });
     await press(this.page, `Join as ${this.name}`);
     await sees(this.page, `Signed in as ${this.name}`);
-    await this.page.goto(SITE);
+    await this.page.goto(SITE); // an open vote would come first
+    this.mailedLink = await keepMailedLink(this.page);
   }
 
   // Taps a link of the open page, as far as the pages can follow it without loading again.
