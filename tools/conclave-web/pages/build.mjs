@@ -95,7 +95,7 @@ page = page.replace('  </head>', `${preloads.join('')}  </head>`);
 // A catalogue has more bytes than a first page may have. So the pages with which people arrive get
 // a part of it, with the sentences of their own scripts. lib/language.tsx chooses the part.
 const LOADS_OWN_SENTENCES =
-  /^(views\/|parts\/(borrowed|document_add|guest_pin|shared_browser|spare_keys|withhold_form)\.|lib\/borrowing\.)/;
+  /^(views\/|parts\/(borrowed|delegations|document_add|guest_pin|shared_browser|spare_keys|withhold_form)\.|lib\/borrowing\.)/;
 function sourcesOf(entries) {
   const reached = new Set(entries.map(outputOf));
   for (const name of reached) {
@@ -108,9 +108,10 @@ function sourcesOf(entries) {
 }
 // app.tsx contains Home, which loads its own part when it is shown.
 const isOfHome = (file) => /^(views\/home|parts\/first_run)/.test(file);
+const isOfSignIn = (file) => file.startsWith('views/sign_in');
 const parts = {
   home: sourcesOf(['app.tsx']),
-  join: sourcesOf(['app.tsx', 'views/join.tsx', 'views/sign_in.tsx']),
+  join: sourcesOf(['app.tsx', 'views/join.tsx', ...sources().filter(isOfSignIn)]),
   poll: sourcesOf(['app.tsx', 'views/poll.tsx']).filter((file) => !isOfHome(file)),
   all: sources(),
 };

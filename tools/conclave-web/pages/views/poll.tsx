@@ -7,7 +7,7 @@ import { dismissCounted, useCast } from '../lib/cast.ts';
 import { useDraft } from '../lib/draft.ts';
 import { answersOf, entriesOf } from '../lib/entries.ts';
 import { useIdentity } from '../lib/keys.ts';
-import { t, tx } from '../lib/language.tsx';
+import { loadAllSentences, t, tx } from '../lib/language.tsx';
 import { useOwnBallot } from '../lib/own_ballot.ts';
 import { isOpening, isSecondRound } from '../lib/phase.ts';
 import { useReader, useReadsOnlyVotes } from '../lib/reader.ts';
@@ -46,7 +46,10 @@ const PollRules = lazy(
   <Waiting />,
 );
 const WithoutKey = lazy(async () => (await import('../parts/without_key.tsx')).WithoutKey);
-const Substitute = lazy(async () => (await import('../parts/delegations.tsx')).Substitute);
+const Substitute = lazy(async () => {
+  await loadAllSentences();
+  return (await import('../parts/delegations.tsx')).Substitute;
+});
 
 /** Explains why the reader is not on the roll. */
 function NotOnRoll({ poll }: Props) {

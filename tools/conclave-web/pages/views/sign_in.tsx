@@ -1,7 +1,7 @@
 // The ways back in for a member, after which the reader returns to the page that they came from.
+import type { KeyPair } from 'conclave-client/signer.ts';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { borrowWith } from '../lib/borrowing.ts';
 import { signInWith } from '../lib/enrol.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
@@ -11,14 +11,18 @@ import { former, movedTo } from '../lib/site.ts';
 import { isBorrowed } from '../lib/storage.ts';
 import { Capable } from '../parts/capable.tsx';
 import { Glyph, type IconName } from '../parts/icon.tsx';
+import { lazy } from '../parts/lazy.tsx';
 import { Heading } from '../parts/parts.tsx';
 import { Switches } from '../parts/shared_browser.tsx';
 import { WithCode, WithPasskey } from '../parts/spare_keys.tsx';
 import { UnlessWaiting } from '../parts/waiting_key.tsx';
 import { SearchYourMail } from '../parts/way_back.tsx';
-import { OtherDevice } from './sign_in_device.tsx';
-import { ImportKey } from './sign_in_file.tsx';
-import { MailedCode } from './sign_in_mailed.tsx';
+
+// These load after the page has appeared, because it is a first page for many.
+const OtherDevice = lazy(async () => (await import('./sign_in_device.tsx')).OtherDevice);
+const ImportKey = lazy(async () => (await import('./sign_in_file.tsx')).ImportKey);
+const MailedCode = lazy(async () => (await import('./sign_in_mailed.tsx')).MailedCode);
+const borrowWith = async (code: KeyPair) => (await import('../lib/borrowing.ts')).borrowWith(code);
 
 /** Shows one way to sign in. Its form appears when the reader chooses it. */
 const Way = ({
