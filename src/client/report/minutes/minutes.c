@@ -411,6 +411,11 @@ struct answer meeting_minutes_make(struct source *source,
     add_written(&taker, request->revision, minutes);
     const char *foot = words_sentences(scope, taker.is_cut ? words_say(scope, "minutes.cut") : "",
                                        words_say(scope, "minutes.source"));
-    compose_set(minutes, PARAMS(param_text("foot", foot)));
+    struct answer signers = words_list(scope);
+    if (is_over) {
+        words_add(signers, words_capital(scope, words_say(scope, "minutes.signer.presiding")));
+        words_add(signers, words_capital(scope, words_say(scope, "minutes.signer.writer")));
+    }
+    compose_set(minutes, PARAMS(compose_value("signers", signers), param_text("foot", foot)));
     return taker.has_failed || scope->failed ? answer_borrow(scope, NULL) : minutes;
 }

@@ -21,7 +21,7 @@ struct format {
     void (*escape)(struct buffer *out, const char *text);
     struct markup kind, title, written, record, section, heading, paragraph, foot;
     struct markup motion, motion_title, entries, entry, clock, entry_text, label, result;
-    struct list_markup facts, names, topics, lines, entry_quote, entry_lines;
+    struct list_markup facts, names, topics, lines, entry_quote, entry_lines, signers;
 };
 
 static const struct format markdown = {
@@ -45,6 +45,7 @@ static const struct format markdown = {
     .lines = {{"", ""}, {"\n", "\n"}},
     .entry_quote = {{"", ""}, {"\n  > ", "\n"}},
     .entry_lines = {{"\n", ""}, {"  - ", "\n"}},
+    .signers = {{"", ""}, {"\n", ": ______________________________\n"}},
 };
 
 static const struct format html = {
@@ -71,6 +72,7 @@ static const struct format html = {
     .lines = {{"", ""}, {"<p>", "</p>\n"}},
     .entry_quote = {{"<blockquote>", "</blockquote>"}, {"<p dir=\"auto\">", "</p>"}},
     .entry_lines = {{"", ""}, {"<p class=\"detail\">", "</p>"}},
+    .signers = {{"<ul class=\"signers\">\n", "</ul>\n"}, {"<li>", "</li>\n"}},
 };
 
 static const char style[] =
@@ -91,8 +93,11 @@ static const char style[] =
     "font-variant-numeric:tabular-nums}tr{break-inside:avoid}\n"
     "th,td{padding:.125rem .5rem;border-bottom:1px solid #8290a2;vertical-align:top}"
     "th:not([align]){text-align:start}\n"
-    ".entries>li{display:grid;grid-template-columns:3.5rem minmax(0,1fr);margin:.5rem 0}\n"
-    ".entries>li>:not(.clock){grid-column:2}.clock{font-variant-numeric:tabular-nums}\n"
+    /* A time hangs in the margin. A whole date is wider, so the text runs on after it. */
+    ".entries>li{display:flow-root;padding-inline-start:3.5rem;margin:.5rem 0}\n"
+    ".clock{float:inline-start;margin-inline:-3.5rem .5rem;font-variant-numeric:tabular-nums}\n"
+    ".signers{display:flex;gap:2rem;padding-top:4rem;break-inside:avoid;font-size:.875rem}"
+    ".signers li{flex:1;border-top:1px solid}\n"
     ".detail,.foot{font-size:.875rem}.detail{margin:0}.result{font-weight:700}\n"
     ".foot{margin-top:2rem;padding-top:.5rem;border-top:1px solid #8290a2}\n"
     "@page{margin:20mm;@bottom-center{content:counter(page) \" / \" counter(pages);"
@@ -232,6 +237,7 @@ static void put_minutes(const struct writer *writer, struct answer minutes)
         put_entries(writer, section);
         put(writer, format->section.after);
     }
+    put_list(writer, &format->signers, minutes, "signers");
     put_field(writer, format->foot, minutes, "foot");
 }
 

@@ -291,6 +291,7 @@ const struct shape shapes_of_reports[] = {
             "An officer's text, where one can be written"),
         F("record", TEXT, "The heading of the sections"),
         F("sections", LIST(NAMED("minutes_section")), ""),
+        F("signers", LIST(TEXT), "The labels of the lines for signatures on paper, once `final`"),
         F("foot", TEXT, "")),
     GATEWAY("minutes_section", "",
         F("id", WORD("attendance, agenda, motions, votes, polls, carried, notes or tasks"), ""),

@@ -37,7 +37,7 @@ const Entries = ({ entries = [] }: { entries?: Api.MinutesEntry[] }) =>
     <ul class="entries">
       {entries.map(({ clock, text, lines, ...entry }) => (
         <li>
-          <span class="soft">{clock}</span>
+          <span class="soft clock">{clock}</span>
           <div>
             <p>{text}</p>
             <Quote lines={entry.struck} label={entry.struck_label} />
@@ -105,7 +105,7 @@ const Part = ({ section }: { section: Api.MinutesSection }) => {
 };
 
 function Document({ minutes }: { minutes: Api.Minutes }) {
-  const { meeting, at, kind, title, facts, written, record, sections, foot } = minutes;
+  const { meeting, at, kind, title, facts, written, record, sections, signers, foot } = minutes;
   const takesText = written !== undefined;
   const sitting = useAnswer(takesText ? 'meetings/{id}/sitting' : null, { id: meeting, at }).value;
   const query = { meeting, at: String(at), format: 'markdown', zone: timeZone(), language };
@@ -144,6 +144,11 @@ function Document({ minutes }: { minutes: Api.Minutes }) {
       {sections.map((section) => (
         <Part key={section.id} section={section} />
       ))}
+      <div class="print-only">
+        <ul class="signers">
+          <Texts texts={signers} />
+        </ul>
+      </div>
     </div>
   );
 }
