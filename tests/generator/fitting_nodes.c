@@ -89,7 +89,8 @@ static bool append_setting(struct draft *draft, const char *name, struct buffer 
                                             {"mail_reply_to", "board@example.org"},
                                             {"mail_zone", "Europe/Berlin"},
                                             {"mail_texts", "yes"},
-                                            {"mail_defaults", "all"}};
+                                            {"mail_defaults", "all"},
+                                            {"privacy", "https://example.org/?page_id=3"}};
     const bool removes = chance(&draft->random, 30);
     if (same(name, "forget_site") || (same(name, "site") && !removes)) {
         fitting_append(text, "https://vote%u.example.org",

@@ -89,6 +89,8 @@
  *      `runoff` and `no_meeting` (governance/track/track.h)
  *    - a member's own act objects to their departure, which never retires a candidate
  *    - a running meeting keeps its place, and its debate waits only for amendments that are left
+ *    settings:
+ *    - a group can name its privacy notice (governance/cluster/hosting.h)
  *    imports:
  *    - imported polls and proposals keep their own dates and authors
  *      (governance/proposal/proposal.h)

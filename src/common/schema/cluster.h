@@ -27,7 +27,9 @@
     F(mail_texts, TEXT, OPTIONAL, 0, LIMIT_HOSTING_BYTES, \
       "yes or no: mails carry the texts of proposals. Unless set, only if `reads` is public") \
     F(mail_defaults, TEXT, OPTIONAL, 0, LIMIT_HOSTING_BYTES, \
-      "few or all: the mails of members who have not chosen. Unless set, all")
+      "few or all: the mails of members who have not chosen. Unless set, all") \
+    F(privacy, TEXT, OPTIONAL, 0, LIMIT_HOSTING_BYTES, \
+      "The https address of the group's privacy notice. `hello` shows it to everybody")
 
 #define CLUSTER_SET(F) \
     F(reads, WORD, OPTIONAL, 0, 0, "public or members") \
@@ -65,7 +67,7 @@
                  "than the former value (`bad_value`). This cannot be revoked.", \
       .example = "{'before': 3}") \
     C(cluster_describe, CLUSTER_DESCRIBE, "cluster.describe", STATE_VERSION_5, CHAIRS, \
-      .summary = "Change the group's name, logo, site, certificate or mail", \
+      .summary = "Change the group's name, logo, site, certificate, mail or privacy notice", \
       .details = \
           "At least one field is needed. The cluster's id stays, and so do all receipts. The " \
           "fields after `site` need version 6, and an empty text removes a setting. They are " \
@@ -75,7 +77,7 @@
           "`former_sites`. A fifth is refused (`limit_reached`) unless `forget_site` removes " \
           "one, which may be the site that this command replaces. A change of the site or of " \
           "these fields gives all members the notice `act`, also without a constitution, " \
-          "except for the first values that a sole member sets. The last two fields need " \
+          "except for the first values that a sole member sets. The last three fields need " \
           "version 7, under which a new cluster begins with `mail_defaults` few.", \
       .example = "{'name': 'Riverside Garden Club'}") \
     C(cluster_set, CLUSTER_SET, "cluster.set", STATE_VERSION_2, CHAIRS, \

@@ -169,6 +169,17 @@ bool hosting_is_https(struct slice text)
     return take(&text, "https://") && take_authority(&text) && is_path(text);
 }
 
+bool hosting_is_link(struct slice text)
+{
+    if (!take(&text, "https://") || !take_authority(&text)) {
+        return false;
+    }
+    if (take(&text, "/") || take(&text, "?") || take(&text, "#")) {
+        (void)take_all(&text, LETTERS DIGITS "-._~%/?#=&+,;:!()");
+    }
+    return text.size == 0;
+}
+
 bool hosting_is_relay(struct slice text)
 {
     return slice_is_text(text, "sendmail") ||

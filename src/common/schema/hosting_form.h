@@ -16,6 +16,9 @@ bool hosting_is_site(struct slice text);
 /* https://HOST[:PORT][/PATH] */
 bool hosting_is_https(struct slice text);
 
+/* An https address for people to open. It may have a query, a fragment and percent-encoding. */
+bool hosting_is_link(struct slice text);
+
 /* smtps://HOST:PORT, smtp://HOST:PORT, or the word "sendmail" */
 bool hosting_is_relay(struct slice text);
 

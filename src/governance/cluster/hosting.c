@@ -9,8 +9,10 @@
 #include "governance/state/query.h"
 #include "governance/trustee/trustee.h"
 
-#define HOSTING_VERSION      1u
-#define HOSTING_VERSION_MAIL 2u /* also has MAIL_TEXTS and MAIL_DEFAULTS; only if one is set */
+/* A record has the lowest version that can hold its values. */
+#define HOSTING_VERSION         1u
+#define HOSTING_VERSION_MAIL    2u /* adds MAIL_TEXTS and MAIL_DEFAULTS */
+#define HOSTING_VERSION_PRIVACY 3u /* adds PRIVACY */
 
 _Static_assert(LIMIT_FORMER_SITES < LABELS_MAX,
                "room for one more site, until the limit is checked");
@@ -26,6 +28,7 @@ enum setting_id {
     MAIL_ZONE,
     MAIL_TEXTS,
     MAIL_DEFAULTS,
+    PRIVACY,
     SETTINGS
 };
 
@@ -47,6 +50,7 @@ static const struct setting {
     [MAIL_TEXTS] = {FIELD_OF_BODY(mail_texts), hosting_is_yes_or_no, REFUSAL_MAIL_TEXTS_FORM},
     [MAIL_DEFAULTS] = {FIELD_OF_BODY(mail_defaults), hosting_is_few_or_all,
                        REFUSAL_MAIL_DEFAULTS_FORM},
+    [PRIVACY] = {FIELD_OF_BODY(privacy), hosting_is_link, REFUSAL_PRIVACY_FORM},
 };
 
 /* The slices point into the store or into a command. A value that is not set is empty. */
@@ -58,7 +62,14 @@ struct hosting {
 
 static size_t settings_in(uint8_t version)
 {
-    return version == HOSTING_VERSION ? MAIL_TEXTS : SETTINGS;
+    switch (version) {
+    case HOSTING_VERSION:
+        return MAIL_TEXTS;
+    case HOSTING_VERSION_MAIL:
+        return PRIVACY;
+    default:
+        return SETTINGS;
+    }
 }
 
 static enum conclave_code load(struct kv_transaction *transaction, struct hosting *hosting)
@@ -78,7 +89,7 @@ static enum conclave_code load(struct kv_transaction *transaction, struct hostin
         hosting->values[i] = decode_slice(&decoder);
     }
     labels_decode(&decoder, &hosting->former_sites);
-    bool is_known = version == HOSTING_VERSION || version == HOSTING_VERSION_MAIL;
+    bool is_known = version >= HOSTING_VERSION && version <= HOSTING_VERSION_PRIVACY;
     return decoder_done(&decoder) && is_known && hosting->former_sites.count <= LIMIT_FORMER_SITES
                ? CONCLAVE_OK
                : CONCLAVE_CORRUPT;
@@ -90,6 +101,9 @@ static enum conclave_code save(struct machine_context *context, const struct hos
     uint8_t version = HOSTING_VERSION;
     if (hosting->values[MAIL_TEXTS].size > 0 || hosting->values[MAIL_DEFAULTS].size > 0) {
         version = HOSTING_VERSION_MAIL;
+    }
+    if (hosting->values[PRIVACY].size > 0) {
+        version = HOSTING_VERSION_PRIVACY;
     }
     struct buffer *record = record_begin(context, version);
     for (size_t i = 0; i < settings_in(version); i++) {

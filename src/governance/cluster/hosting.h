@@ -1,6 +1,7 @@
 /* The settings that the services on all hosts follow, from STATE_VERSION_6 on: how gateways get
- * their certificate, how mail is sent, and which sites (site.h) the group has had. cluster.describe
- * changes them. Everybody who may read sees them, so none of them is a secret. */
+ * their certificate, how mail is sent, where the group's privacy notice is, and which sites
+ * (site.h) the group has had. cluster.describe changes them. Everybody who may read sees them, so
+ * none of them is a secret. */
 #ifndef GOVERNANCE_HOSTING_H
 #define GOVERNANCE_HOSTING_H
 

@@ -46,8 +46,8 @@ static void write_nodes(struct buffer *answer, const struct listed_nodes *list)
 static void write_hosting(struct buffer *answer, const msgpack_object *cluster)
 {
     static const char *const names[] = {
-        "site",      "former_sites",  "acme",      "acme_server", "proxies",      "mail_relay",
-        "mail_from", "mail_reply_to", "mail_zone", "mail_texts",  "mail_defaults"};
+        "site",      "former_sites",  "acme",      "acme_server", "proxies",       "mail_relay",
+        "mail_from", "mail_reply_to", "mail_zone", "mail_texts",  "mail_defaults", "privacy"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         const msgpack_object *value = query_map_value(cluster, names[i]);
         if (value != NULL) {

@@ -47,6 +47,10 @@ static void write_settings(struct buffer *answer, const struct view_cluster *clu
         codec_write_text(answer, "way_back");
         codec_write_object(answer, cluster->way_back);
     }
+    if (cluster->privacy.size > 0) { /* people must be able to read it before they join */
+        codec_write_text(answer, "privacy");
+        codec_write_string(answer, cluster->privacy);
+    }
 }
 
 void hello_handle(struct rpc_request *request)

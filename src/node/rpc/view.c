@@ -98,13 +98,15 @@ static enum conclave_code decode_cluster(struct view_cluster *cluster)
         {"cluster", CODEC_BYTES, false, offsetof(struct view_cluster, id), 0, 0},
         {"restored", CODEC_ANY, false, offsetof(struct view_cluster, restored), 0, 0},
         {"way_back", CODEC_MAP, false, offsetof(struct view_cluster, way_back), 0, 0},
+        {"privacy", CODEC_STRING, false, offsetof(struct view_cluster, privacy), 0, 0},
     };
     enum conclave_code rv = codec_parse(&cluster->tree, buffer_slice(&cluster->answer));
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL;
     }
     struct codec_error error;
-    rv = codec_decode_map(&cluster->tree.root, fields, 6, false, cluster, &error);
+    rv = codec_decode_map(&cluster->tree.root, fields, sizeof fields / sizeof *fields, false,
+                          cluster, &error);
     return rv == CONCLAVE_OK ? rv : CONCLAVE_INTERNAL;
 }
 

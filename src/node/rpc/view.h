@@ -30,7 +30,7 @@ struct view_cluster {
     struct slice id, name;
     const msgpack_object *restored; /* a map if the cluster was restored; else nil or NULL */
     const msgpack_object *way_back; /* NULL without a constitution */
-    struct slice acme;              /* empty: not set */
+    struct slice acme, privacy;     /* empty: not set */
     const msgpack_object *nodes;    /* an array of [id, peer address, client address, key or nil] */
     struct buffer answer;           /* the memory of the fields above */
     struct codec_tree tree;

@@ -233,6 +233,7 @@ static void an_upgraded_group_keeps_its_mails(void **state)
     machine_audit_open(&audited, NULL, 6);
     DESCRIBE("field_unknown", "{'mail_texts':'yes'}");
     DESCRIBE("field_unknown", "{'mail_defaults':'few'}");
+    DESCRIBE("field_unknown", "{'privacy':'https://example.org'}");
     DESCRIBE("ok", "{'mail_zone':'UTC'}");
     EXPECT("ok", "chair", "cluster.upgrade", "{'rules':7}");
     expect_unset("mail_defaults");
@@ -244,10 +245,31 @@ static void an_upgraded_group_keeps_its_mails(void **state)
     machine_close(&audited);
 }
 
+static void a_privacy_notice_has_an_https_address(void **state)
+{
+    (void)state;
+    expect_unset("privacy");
+    try_values("privacy", "privacy_form",
+               VALUES("https://example.org", "https://example.org:8443/erkl%C3%A4rung.pdf#2",
+                      "https://example.org/?page_id=3&lang=de", "http://example.org/privacy",
+                      "javascript:alert(1)", "//example.org", "example.org/privacy", "https://",
+                      "https://u:p@example.org/", "https://example.org@example.com/",
+                      "https://example.org/a b", "https://example.org/<b>",
+                      "https://example.org/\\u202e"),
+               3);
+    SHOWS("privacy", "'https://example.org/?page_id=3&lang=de'");
+    DESCRIBE("ok", "{'mail_defaults':''}");
+    SHOWS("privacy", "'https://example.org/?page_id=3&lang=de'");
+    DESCRIBE("ok", "{'privacy':'','mail_texts':'no'}");
+    expect_unset("privacy");
+    SHOWS("mail_texts", "'no'");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         KEYS_TEST(values_have_narrow_forms),
+        KEYS_TEST(a_privacy_notice_has_an_https_address),
         cmocka_unit_test(addresses_are_those_of_inet_pton),
         KEYS_TEST(settings_are_set_kept_and_removed),
         KEYS_TEST(former_sites_stay_until_they_are_forgotten),

@@ -29,7 +29,8 @@ const struct shape shapes_of_cluster[] = {
         MAY("mail_reply_to", TEXT, "Where answers to mails go"),
         MAY("mail_zone", TEXT, "The time zone of mails to members who have none"),
         MAY("mail_texts", WORD("yes or no"), "Whether mails carry the texts of proposals"),
-        MAY("mail_defaults", WORD("few or all"), "The mails of members who have not chosen")),
+        MAY("mail_defaults", WORD("few or all"), "The mails of members who have not chosen"),
+        MAY("privacy", TEXT, "The address of the group's privacy notice")),
 
     ANSWER("cluster.get",
         STATE_INDEX,

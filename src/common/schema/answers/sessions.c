@@ -43,6 +43,7 @@ const struct shape shapes_of_sessions[] = {
                                MAY("by", ID, "Only if reads are public")),
             "As in `cluster.get`"),
         MAY("way_back", NAMED("way_back"), ""),
+        MAY("privacy", TEXT, "The address of the group's privacy notice"),
         MAY("replaying", FLAG, "The node is starting, and does not know `restored` yet"),
         MAY("gateway_key", FLAG, "Only over HTTP: the gateway can read if only members may"),
         WORDS("catalogue")),

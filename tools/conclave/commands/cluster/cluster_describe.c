@@ -5,6 +5,7 @@
 
 #include "client/answer/builder.h"
 #include "common/base/state_version.h"
+#include "common/schema/hosting_form.h"
 #include "services/notify/mime.h"
 #include "shared/session/session.h"
 
@@ -37,6 +38,9 @@ const struct args_option cluster_describe_options[] = {
     {.name = "mail-defaults",
      .argument = "few|all",
      .help = "Which mails a member gets who has not chosen"},
+    {.name = "privacy",
+     .argument = "URL",
+     .help = "The https address of the group's privacy notice; empty: none"},
     ARGS_END};
 
 static const struct setting {
@@ -55,6 +59,7 @@ static const struct setting {
     {"mail-zone", "mail_zone", "mail zone", STATE_VERSION_6, false},
     {"mail-texts", "mail_texts", "mail texts", STATE_VERSION_7, false},
     {"mail-defaults", "mail_defaults", "mail defaults", STATE_VERSION_7, false},
+    {"privacy", "privacy", "privacy notice", STATE_VERSION_7, false},
 };
 
 #define SETTINGS (sizeof settings / sizeof *settings)
@@ -86,6 +91,11 @@ static int add_setting(struct cli *cli, const struct setting *setting, json_t *f
         return cli_usage(
             cli, "--%s: a URL cannot have a login or a query, because all members can read it",
             setting->option);
+    }
+    if (strcmp(setting->field, "privacy") == 0 && value[0] != '\0' &&
+        !hosting_is_link(slice_of_text(value))) {
+        return cli_usage(cli, "--privacy: give an address such as https://example.org/privacy, in "
+                              "ASCII and without spaces or a login");
     }
     /* The state machine takes only ASCII. Values other than mail addresses stay as they are. */
     value = mime_ascii_address(&cli->scope, value);

@@ -75,6 +75,10 @@ static void write_invitation(struct draft *draft)
                                                                : "mail.invitation.text";
     say(draft, words_say(scope, text, "inviter", inviter, "group", draft->group), NULL);
     say_link(draft, whose);
+    if (draft->privacy[0] != '\0') {
+        const char *words = words_say(scope, "mail.invitation.privacy", "group", draft->group);
+        say(draft, scope_format(scope, "%s\n%s", words, draft->privacy), NULL);
+    }
 }
 
 /* --- News and digests --- */
@@ -484,6 +488,7 @@ enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct 
     if (!draft.has_failed) {
         struct answer cluster = ask(&draft, "cluster.get", NULL);
         draft.group = safe(cluster, "name");
+        draft.privacy = answer_text(cluster, "privacy");
         draft.restored = answer_at(cluster, "restored");
         draft.has_texts = answer_has(cluster, "mail_texts")
                               ? answer_is(cluster, "mail_texts", "yes")

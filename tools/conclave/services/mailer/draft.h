@@ -12,6 +12,7 @@ struct draft {
     struct answer todo;     /* the member's list, once it was needed */
     struct answer restored; /* that field of cluster.get */
     const char *group;      /* the cluster's name */
+    const char *privacy;    /* the address of its privacy notice, or "" */
     uint64_t now_ms;
     bool has_texts; /* the group lets mails carry the texts of members */
     size_t quoted_bytes;
