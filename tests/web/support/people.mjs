@@ -1,6 +1,6 @@
 // Steps that tests of joining, signing in and recovery share.
 import path from 'node:path';
-import { Cluster } from '../../process/support/cluster.mjs';
+import { Cluster, until } from '../../process/support/cluster.mjs';
 import { fillIn, launch, open, press, sees, signIn, waitFor } from './browser.mjs';
 import { Team } from './world.mjs';
 
@@ -12,7 +12,7 @@ export async function startGroup(t, browserName = 'chrome', clusterOptions = {})
   t.after(() => team.close());
   await team.submit('chair', 'member.rename', { name: 'Ada Lind' });
   const site = cluster.webUrl().replace('127.0.0.1', 'localhost');
-  const browser = await launch(t, browserName);
+  const browser = await launch(t, browserName, { env: { ...process.env, ...clusterOptions.environment } }); // such as a shifted clock
   const pages = [];
   const device = async (address, options) => {
     pages.push(await open(await browser.createBrowserContext(), new URL(address, site).href, options));
@@ -23,6 +23,13 @@ export async function startGroup(t, browserName = 'chrome', clusterOptions = {})
   const member = async (id) => cluster.json(['member', 'show', id]);
   const named = async (name) => (await cluster.json(['member', 'list'])).items.filter((each) => each.name === name);
   return { cluster, team, site, chair, device, member, named, faults: () => pages.flatMap((page) => page.faults) };
+}
+
+// Sets a shifted clock, and waits until log time has followed.
+export async function reachOffset(cluster, clock, offsetMs) {
+  const reachedMs = Date.now() + offsetMs;
+  clock.set(offsetMs);
+  await until('the new time', async () => Number((await (await fetch(`${cluster.webUrl()}/api/v1/`)).json()).time) >= reachedMs);
 }
 
 export const textOf = (page) => page.evaluate(() => document.body.innerText);

@@ -2,6 +2,7 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from './answer.ts';
 import { get } from './api.ts';
+import { locale } from './language.tsx';
 import type { ClusterEvent } from './live.ts';
 import { list } from './pages.ts';
 import { changesMember } from './people.ts';
@@ -45,6 +46,12 @@ export const countOf = (totals: Api.MemberTotal[]) =>
 export function useCount(selection: Selection | null) {
   const totals = useTotals(selection);
   return totals && countOf(totals);
+}
+
+/** Returns the members in the alphabetical order of the reader's language. */
+export function byName(members: Api.Member[]) {
+  const { compare } = new Intl.Collator(locale, { numeric: true });
+  return [...members].sort((a, b) => compare(a.name || a.id, b.name || b.id));
 }
 
 /** Returns the words of a typed name that the cluster can search for. */

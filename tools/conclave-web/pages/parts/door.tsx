@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { Brand, LanguageChoice } from './brand.tsx';
 import { IfMoved } from './moved_lazy.tsx';
+import { PrivacyLink } from './privacy.tsx';
 
 /** `figure` is a picture of seats, and `caption` a sentence below it. */
 export const Door = ({
@@ -26,8 +27,9 @@ export const Door = ({
     <main id="main" class="stack" tabindex={-1}>
       <IfMoved />
       {children}
-      <div>
+      <div class="row wrap spread small">
         <LanguageChoice />
+        <PrivacyLink />
       </div>
     </main>
   </div>

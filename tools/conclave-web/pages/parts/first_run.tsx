@@ -2,30 +2,29 @@
 import type { ComponentChildren } from 'preact';
 import { useAnswer } from '../lib/answer.ts';
 import { useKept } from '../lib/kept.ts';
-import { locale, t } from '../lib/language.tsx';
+import { t } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { changesMember, onlyOperates } from '../lib/people.ts';
-import { useReader } from '../lib/reader.ts';
+import { useConstitution, useReader } from '../lib/reader.ts';
 import { Icon } from './icon.tsx';
 import { Item, Section } from './parts.tsx';
+import { PRIVACY_FROM } from './privacy.tsx';
 
 const opensPoll = ({ type }: ClusterEvent) => type === 'poll.opened';
 const changesNode = ({ type }: ClusterEvent) => type === 'node.changed';
 
 function Step({
   isDone,
-  number,
   ...item
 }: {
   isDone: boolean;
-  number: number;
   href: string;
   title: string;
   children: ComponentChildren;
 }) {
   const lead = (
     <span class={isDone ? 'glyph good' : 'glyph'} aria-hidden="true">
-      {isDone ? <Icon name="check" /> : number.toLocaleString(locale)}
+      {isDone && <Icon name="check" />}
     </span>
   );
   return <Item {...item} lead={lead} end={isDone && <span class="tag good">{t('Done')}</span>} />;
@@ -40,6 +39,7 @@ export function FirstRun() {
   const members = useAnswer(isShown ? 'members' : null, { limit: 10 }, changesMember).value;
   const polls = useAnswer(isShown ? 'polls' : null, { limit: 1 }, opensPoll).value;
   const nodes = useAnswer(isShown ? 'nodes' : null, {}, changesNode).value;
+  const version = Number(useConstitution().value?.rules);
   if (!isShown || !member || !start || !members) return null;
   const people = members.items.filter((each) => each.kind !== 'service' && !onlyOperates(each));
   const nodeCount = nodes?.items.filter(({ role }) => role === 'voter').length;
@@ -51,9 +51,8 @@ export function FirstRun() {
   );
   return (
     <Section title={t('Set up your group')} aside={close}>
-      <ol class="list">
+      <ol class="list first-steps">
         <Step
-          number={1}
           isDone={member.name !== '' && member.name !== member.id}
           href="/settings"
           title={t('Name the group, and yourself')}
@@ -61,7 +60,6 @@ export function FirstRun() {
           {t('Invitations show both names.')}
         </Step>
         <Step
-          number={2}
           isDone={isPrivate || hasChosen}
           href="/settings#reads"
           title={t('Choose who may read')}
@@ -70,35 +68,37 @@ export function FirstRun() {
             ? t('Only members can read.')
             : t('At the moment anybody can read, also who voted how.')}
         </Step>
+        {version >= PRIVACY_FROM && (
+          <Step
+            isDone={Boolean(start.privacy)}
+            href="/settings#privacy"
+            title={t('Link your privacy notice')}
+          >
+            {t('People can then read it before they join.')}
+          </Step>
+        )}
         <Step
-          number={3}
           isDone={(member.spares ?? []).some(({ purpose }) => purpose !== 'link')}
           href="/account"
           title={t('Keep a way back in')}
         >
           {t('A passkey or a recovery code helps if you lose this device.')}
         </Step>
-        <Step
-          number={4}
-          isDone={people.length > 1}
-          href="/people/invite"
-          title={t('Invite your people')}
-        >
+        <Step isDone={people.length > 1} href="/people/invite" title={t('Invite your people')}>
           {t('Paste the list of today’s members. Under a constitution, newcomers may need a vote.')}
         </Step>
         <Step
-          number={5}
           isDone={Boolean(polls?.items.length)}
           href="/chair/open-poll"
           title={t('Open a first vote')}
         >
           {t('Everybody whom you have invited by then can take part.')}
         </Step>
-        <Step number={6} isDone={false} href="/rules/start" title={t('Choose a constitution')}>
+        <Step isDone={false} href="/rules/start" title={t('Choose a constitution')}>
           {t('Until then, any chair can overrule everything.')}
         </Step>
         {nodeCount !== undefined && nodeCount < 3 && (
-          <Step number={7} isDone={false} href="/cluster#new-nodes" title={t('Add servers')}>
+          <Step isDone={false} href="/cluster#new-nodes" title={t('Add servers')}>
             {t('With three servers, voting goes on if one fails.')}
           </Step>
         )}

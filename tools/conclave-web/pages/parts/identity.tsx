@@ -1,4 +1,4 @@
-// The group's name and logo, and who may read.
+// The group's name and logo, who may read, and the address of its privacy notice.
 import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
@@ -7,12 +7,14 @@ import { t } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';
 import { Act } from './act.tsx';
 import { useHello } from './brand.tsx';
-import { Input } from './input.tsx';
+import { IdInput, Input } from './input.tsx';
 import { Field, Section } from './parts.tsx';
+import { PRIVACY_FROM } from './privacy.tsx';
 
 type Props = { cluster: Api.Paths['cluster'] };
 
 const LOGO_BYTES_MAX = 32 * 1024;
+const ADDRESS_BYTES_MAX = 254; // LIMIT_HOSTING_BYTES
 
 /** Returns the picture as the largest square PNG that fits. This also drops a photo's metadata. */
 async function logoOf(file: File) {
@@ -122,6 +124,41 @@ function Readers({ cluster }: Props) {
   );
 }
 
+/** Returns a typed address in ASCII. A refused command stays in the log, so a login is not sent. */
+function httpsAddress(typed: string) {
+  const url = URL.canParse(typed) ? new URL(typed) : null;
+  if (url?.protocol !== 'https:' || url.username || url.password)
+    throw new Error(t('Please enter an address that begins with https:// and has no password.'));
+  if (url.href.length > ADDRESS_BYTES_MAX) throw new Error(t('This address is too long.'));
+  return url.href;
+}
+
+function PrivacyNotice({ cluster }: Props) {
+  const [typed, setTyped] = useState(cluster.privacy ?? '');
+  const [saved, setSaved] = useState<string | null>(null);
+  const command = () => {
+    const privacy = typed.trim() && httpsAddress(typed.trim());
+    if (privacy === (cluster.privacy ?? '')) throw new Error(t('Nothing has changed.'));
+    return { kind: 'cluster.describe' as const, body: { privacy } };
+  };
+  return (
+    <Section title={t('Privacy notice')} id="privacy">
+      <p>
+        {t('Write on a page of your own who keeps members’ data, why, and for how long.')}{' '}
+        {t('Every page and each invitation will link to it.')}
+      </p>
+      <IdInput
+        label={t('Address of your privacy notice')}
+        inputmode="url"
+        value={typed}
+        change={setTyped}
+      />
+      <Act label={t('Save the address')} command={command} onDone={() => setSaved(typed)} atOnce />
+      <p role="status">{saved === typed && t('Your change is saved.')}</p>
+    </Section>
+  );
+}
+
 export function GroupIdentity() {
   const reader = useReader();
   const [isSaved, setSaved] = useState(false);
@@ -143,6 +180,9 @@ export function GroupIdentity() {
         </Section>
       )}
       <Readers cluster={cluster} />
+      {may(reader, 'nodes') && Number(cluster.rules) >= PRIVACY_FROM && (
+        <PrivacyNotice cluster={cluster} />
+      )}
     </>
   ) : null;
 }

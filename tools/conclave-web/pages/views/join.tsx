@@ -22,6 +22,7 @@ import { Input } from '../parts/input.tsx';
 import { lazy } from '../parts/lazy.tsx';
 import { Loaded } from '../parts/parts.tsx';
 import { Face } from '../parts/person.tsx';
+import { WhatIsKept } from '../parts/what_is_kept.tsx';
 import { Seats } from '../parts/seats.tsx';
 import { Step } from '../parts/step.tsx';
 import { UnlessWaiting } from '../parts/waiting_key.tsx';
@@ -139,6 +140,7 @@ function Invitation({ link, found, other, reload, borrow }: Props & { borrow: ()
           label={tx('Join as {name}', { name: corrected ?? found.name })}
           run={trying(reload, () => joinWith(link, found, corrected))}
         />
+        <WhatIsKept />
         <Terms found={found} />
         <button onClick={borrow}>{t('I’m borrowing this device')}</button>
         <details>
@@ -201,7 +203,7 @@ function OpenLink({ link, found, other, reload }: Props) {
       >
         <Input
           label={t('Your name')}
-          help={t('It stays on the group’s record for good. An officer will answer you.')}
+          help={t('An officer will answer you.')}
           value={name}
           change={setName}
           maxlength={NAME_MAX}
@@ -209,6 +211,7 @@ function OpenLink({ link, found, other, reload }: Props) {
           required
         />
       </Step>
+      <WhatIsKept />
       <p class="small">
         <a href="/sign-in">{t('I’m a member already')}</a>
       </p>

@@ -10,6 +10,7 @@ import { may, useReader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { fullTime } from '../lib/time.tsx';
 import { isWithheld } from '../lib/visible.ts';
+import { useHello } from '../parts/brand.tsx';
 import { Glyph, Icon } from '../parts/icon.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { Action, Item, Loaded, More, Section } from '../parts/parts.tsx';
@@ -78,7 +79,7 @@ const Revision = ({ id, author, time, text }: Api.MinutesRevision) => (
 
 /** A draft remembers the version that it corrects, so that it replaces no other one unseen. */
 function Editor({
-  sitting: { meeting: id, at },
+  sitting: { meeting: id, at, group },
   latest,
   reload,
 }: {
@@ -88,6 +89,7 @@ function Editor({
 }) {
   const name = `minutes ${useReader().id} ${id} ${at}`;
   const [draft, setDraft] = useKept<{ text: string; base: number } | null>(name, null);
+  const isPrivate = useHello()?.reads === 'members';
   const base = Number(latest?.id ?? 0);
   const before = isWithheld(latest?.text) ? '' : (latest?.text ?? '');
   if (!draft)
@@ -104,6 +106,13 @@ function Editor({
   };
   return (
     <>
+      {group && (
+        <p class="note warn">
+          {isPrivate
+            ? t('All members and applicants can read these minutes, not only those who met.')
+            : t('Anybody can read these minutes, not only those who met.')}
+        </p>
+      )}
       <Writing
         label={t('Minutes')}
         help={t(

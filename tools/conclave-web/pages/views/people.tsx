@@ -6,7 +6,14 @@ import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { useGroups, useGroupTitles } from '../lib/groups.ts';
 import { locale, t, tx } from '../lib/language.tsx';
-import { changesMembers, countOf, searchWords, useCount, useTotals } from '../lib/members.ts';
+import {
+  byName,
+  changesMembers,
+  countOf,
+  searchWords,
+  useCount,
+  useTotals,
+} from '../lib/members.ts';
 import { usePages } from '../lib/pages.ts';
 import { foldedName, kindWords, NAME_MAX, standingWords, statusWords } from '../lib/people.ts';
 import { useConstitution, useReader } from '../lib/reader.ts';
@@ -14,6 +21,7 @@ import { navigate } from '../lib/router.ts';
 import { useSettled } from '../lib/settled.ts';
 import { dateOf, dayAndMonth } from '../lib/time.tsx';
 import { hasExpired, mayInvite } from '../parts/expired_links.tsx';
+import { FormerMembers } from '../parts/former_members.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Choice } from '../parts/input.tsx';
 import { RefusedAddresses } from '../parts/member_address.tsx';
@@ -38,11 +46,6 @@ const FILTERS: Record<string, (member: Api.Member) => string[]> = {
   label: labels,
   invited: (member) => (isInvited(member) ? ['1'] : []),
 };
-
-function byName(members: Api.Member[]) {
-  const { compare } = new Intl.Collator(locale, { numeric: true });
-  return [...members].sort((a, b) => compare(a.name || a.id, b.name || b.id));
-}
 
 function find(members: Api.Member[], search: URLSearchParams) {
   const typed = foldedName(search.get('q') ?? '');
@@ -271,6 +274,7 @@ export function People({ search }: { search: URLSearchParams }) {
       </Heading>
       {problem && <Failure problem={problem} />}
       <Waiting reader={reader} />
+      <FormerMembers />
       <GroupCards />
       <RefusedAddresses />
       <section class="stack tight" aria-label={t('Everyone')}>

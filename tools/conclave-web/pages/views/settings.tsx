@@ -1,4 +1,4 @@
-// The names of the reader and of the group, its logo, and who may read.
+// The names of the reader and of the group, its logo, who may read, and its privacy notice.
 import { t } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
 import { GroupIdentity } from '../parts/identity.tsx';

@@ -25,6 +25,7 @@ import { EffectLines } from '../parts/effects.tsx';
 import { Choice, Input } from '../parts/input.tsx';
 import { ProposalLink } from '../parts/links.tsx';
 import { Failure, Field, Heading, Loaded } from '../parts/parts.tsx';
+import { WhatIsKept } from '../parts/what_is_kept.tsx';
 import { bytesOf, Writing } from '../parts/writing.tsx';
 import { chosenTrack, effectFields, firstRows, Placement, type Placed } from './submit_effects.tsx';
 
@@ -180,6 +181,8 @@ function Replaced({
   );
 }
 
+const ForApplicants = () => useReader().applicant && <WhatIsKept />;
+
 /**
  * Shows the fields that both forms have. `children` are additional fields, which few people need.
  * Under a constitution, `placement` comes first, and replaces the category.
@@ -223,6 +226,7 @@ const Fields = ({
       help={t('You can use Markdown: **bold**, and - for lists.')}
       wrong={faults.body}
     />
+    <ForApplicants />
     {!placement && (
       <Field
         label={t('Category')}
