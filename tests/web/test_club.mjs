@@ -41,6 +41,7 @@ const OFFICER = [
   ['/account', 'A vote has a result', (page) => press(page, 'Choose your emails')],
   ['/rules', 'What it takes to change a rule'],
   ['/rules', 'Put it in the draft', editFirstRule],
+  ['/meetings', 'Past meetings and their minutes'],
   ['/search?q=tanks', 'Can the reserve cover'],
   ['/notices', 'Mark all as read'],
   ['/withheld', 'A private phone number.'],

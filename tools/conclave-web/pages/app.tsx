@@ -44,6 +44,7 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/verify', async () => (await import('./views/verify.tsx')).Verify],
   ['/reports', async () => (await import('./views/reports.tsx')).Reports],
   ['/calendar', async () => (await import('./views/calendar.tsx')).Calendar],
+  ['/meetings', async () => (await import('./views/meetings.tsx')).Meetings],
   ['/meetings/:id', async () => (await import('./views/meeting.tsx')).Meeting],
   ['/meetings/:id/minutes', async () => (await import('./views/meeting_minutes.tsx')).Minutes],
   ['/meetings/:id/screen', async () => (await import('./views/meeting_screen.tsx')).Screen],

@@ -107,8 +107,8 @@ function sourcesOf(entries) {
   return [...reached].flatMap((name) => Object.keys(bundle.metafile.outputs[name]?.inputs ?? {}));
 }
 // app.tsx contains Home, which loads its own part when it is shown.
-const isOfHome = (file) => /^(views\/home|parts\/first_run)/.test(file);
 const isOfSignIn = (file) => file.startsWith('views/sign_in');
+const isOfHome = (file) => /^(views\/home|parts\/(first_run|home_|meeting_item))/.test(file);
 const parts = {
   home: sourcesOf(['app.tsx']),
   join: sourcesOf(['app.tsx', 'views/join.tsx', ...sources().filter(isOfSignIn)]),

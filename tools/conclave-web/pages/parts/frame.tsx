@@ -20,6 +20,7 @@ import { lazy } from './lazy.tsx';
 import { IfMoved } from './moved_lazy.tsx';
 import { Heading } from './parts.tsx';
 import { Face } from './person.tsx';
+import { PrivacyLink } from './privacy.tsx';
 import { IfRestored } from './restored.tsx';
 
 const GuestBar = lazy(async () => (await import('./borrowed.tsx')).GuestBar);
@@ -33,10 +34,11 @@ const SharedBar = lazy(async () => (await sharedBrowser()).SharedBar);
 const WhoIsIt = lazy(async () => (await sharedBrowser()).WhoIsIt);
 const Awaited = lazy(async () => (await sharedBrowser()).Awaited);
 
-/** The five places. Each has its own address first, and then those of the pages that lie in it. */
+/** The six places. Each has its own address first, and then those of the pages that lie in it. */
 const places = (): [IconName, string, string[]][] => [
   ['home', t('Home'), ['/']],
   ['vote', t('Proposals'), ['/proposals', '/polls', '/submit']],
+  ['calendar', t('Meetings'), ['/meetings']],
   ['decided', t('Decisions'), ['/decisions']],
   ['people', t('People'), ['/people', '/members', '/groups']],
   ['rules', t('Rules'), ['/rules', '/constitution', '/policies']],
@@ -325,6 +327,7 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
                 {name}
               </a>
             ))}
+            <PrivacyLink />
           </nav>
           <LanguageChoice />
         </footer>

@@ -9,7 +9,7 @@ import { t, tx } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';
 import { isAmong, may, useReader, type Reader } from '../lib/reader.ts';
 import { titleWords } from '../lib/steps.ts';
-import { dateOf, dateTime } from '../lib/time.tsx';
+import { dateOf, dateTime, fullTime } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
 import { Governed } from '../parts/governed.tsx';
 import { Input } from '../parts/input.tsx';
@@ -250,7 +250,14 @@ function About({ group }: { group: Api.Group }) {
                 </a>
               </p>
             ) : (
-              <p>{words?.election}</p>
+              // The gateway's sentence has the time in its own zone.
+              <p>
+                {election.next
+                  ? t('The next election begins on {time}.', {
+                      time: fullTime(Number(election.next)),
+                    })
+                  : words?.election}
+              </p>
             )}
           </Section>
         )}

@@ -16,11 +16,15 @@ import { Loaded, Section, Status } from '../parts/parts.tsx';
 import { IfLost } from '../parts/restored.tsx';
 import { SpareOffer } from '../parts/spare_offer.tsx';
 import { Troubles, useTroubles } from '../parts/troubles.tsx';
-import { Answered, Decided, NextMeeting } from './home_decided.tsx';
+import { Answered, Decided } from './home_decided.tsx';
 import { Todo } from './home_todo.tsx';
 import { UnderWay } from './home_under_way.tsx';
 
 const FirstRun = lazy(async () => (await import('../parts/first_run.tsx')).FirstRun);
+const NextMeeting = lazy(async () => (await import('../parts/home_meetings.tsx')).NextMeeting);
+const RunningMeetings = lazy(
+  async () => (await import('../parts/home_meetings.tsx')).RunningMeetings,
+);
 const MailOffer = lazy(async () => (await import('../parts/mail_offer.tsx')).MailOffer);
 
 /** Greets by the whole name, because its first word is the family name in many countries. */
@@ -98,7 +102,9 @@ function ForMember({ member }: { member: string }) {
   const items = useOwnItems(todo.value?.items);
   const restores = items.filter(({ kind }) => kind === 'restored');
   const waiting = items.filter((item) => needsAction(item, member) && !restores.includes(item));
-  const news = items.filter((item) => !needsAction(item, member));
+  const meetings = items.filter(({ kind }) => kind === 'meeting');
+  const running = meetings.filter(({ due }) => Number(due) <= Date.now());
+  const news = items.filter((item) => !needsAction(item, member) && !running.includes(item));
   const troubles = useTroubles()?.items ?? [];
   const losses = useLosses(useHello()?.restored ? member : '');
   const unlisted = losses.value?.filter(({ fate }) => fate !== 'open') ?? [];
@@ -106,16 +112,22 @@ function ForMember({ member }: { member: string }) {
   const readsLittle = useReadsOnlyVotes();
   // The list of first steps says what to do.
   const isStarting = count === 0 && reader.chair && !readKept('first steps hidden');
+  const isOnlyMeeting = count === 0 && running.length > 0;
   return (
     <>
       <header class="stack tight">
         <h1 tabindex={-1} data-title={t('Home')}>
           {me ? greeting(me.name || member) : t('Home')}
         </h1>
-        {!isStarting && <p class="lead">{todo.value && needsOf(count, todo.value.more)}</p>}
+        {!isStarting && !isOnlyMeeting && (
+          <p class="lead">{todo.value && needsOf(count, todo.value.more)}</p>
+        )}
       </header>
       <div class="columns">
         <div class="stack wide">
+          {meetings.length > 0 && (
+            <RunningMeetings todo={todo} meetings={meetings} running={running} />
+          )}
           {troubles.length > 0 && (
             <Section
               title={t('Trouble with the servers')}
@@ -138,7 +150,7 @@ function ForMember({ member }: { member: string }) {
                 waiting.length > 0 ? (
                   <Todo items={waiting} member={member} />
                 ) : (
-                  me && count === 0 && !isStarting && <Idle reader={reader} />
+                  me && count === 0 && !isStarting && !isOnlyMeeting && <Idle reader={reader} />
                 )
               }
             </Loaded>

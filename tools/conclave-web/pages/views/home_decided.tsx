@@ -1,18 +1,17 @@
-// The latest decisions, results of quick questions and the next meeting, on Home.
+// The latest decisions and results of quick questions, on Home.
 import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from '../lib/answer.ts';
-import { get, pathOf } from '../lib/api.ts';
+import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
 import { seatedOf } from '../lib/options.ts';
 import { useCloseProofs } from '../lib/own_proofs.ts';
-import { titleWords } from '../lib/steps.ts';
 import { isAdopted } from '../lib/tally.ts';
-import { dayAndMonth, DateTile, dayAndTime } from '../lib/time.tsx';
+import { dayAndMonth } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { TallyNotes } from '../parts/notes.tsx';
 import { DecisionItem, decisionPage, outcomeOf } from '../parts/outcome.tsx';
-import { Empty, Item, Loaded, Section } from '../parts/parts.tsx';
+import { Empty, Loaded, Section } from '../parts/parts.tsx';
 import { Faces } from '../parts/person.tsx';
 
 const SHOWN = 5;
@@ -96,55 +95,6 @@ export function Answered() {
   return (
     <Section title={t('Results of quick questions')}>
       <ul class="list bare">{value.map(itemOf)}</ul>
-    </Section>
-  );
-}
-
-/** Returns when a meeting is next, or 0. Its `next` stays until the planned end, even if closed. */
-async function nextTimeOf({ id, next }: Api.Meeting) {
-  const at = Number(next);
-  if (at > Date.now()) return at;
-  const sitting = await get('meetings/{id}/sitting', { id, at }).catch(() => null);
-  if (!sitting?.closed) return at;
-  const { items } = await get('meetings/{id}/occurrences', { id, limit: SHOWN });
-  return Number(items.find((each) => each.status !== 'cancelled' && Number(each.at) > at)?.at ?? 0);
-}
-
-async function loadComing() {
-  const { items } = await get('meetings', { coming: true, limit: 2 });
-  const all = items.map(async (meeting) => ({ meeting, at: await nextTimeOf(meeting) }));
-  return (await Promise.all(all)).filter(({ at }) => at > 0).sort((a, b) => a.at - b.at);
-}
-
-export function NextMeeting() {
-  const coming = useLoaded('coming meetings', loadComing, ({ type }) =>
-    type.startsWith('meeting.'),
-  );
-  if (!coming.value?.length) return null;
-  const [{ meeting, at }] = coming.value;
-  return (
-    <Section
-      title={t('Next meeting')}
-      aside={
-        <a class="link" href="/calendar">
-          {t('Calendar')}
-        </a>
-      }
-    >
-      <ul class="list">
-        <Item
-          lead={<DateTile at={at} />}
-          href={`/${pathOf('meetings', meeting.id)}`}
-          title={titleWords(meeting.id, meeting.title)}
-        >
-          {dayAndTime(at)}
-          {meeting.place && (
-            <small>
-              <bdi>{meeting.place}</bdi>
-            </small>
-          )}
-        </Item>
-      </ul>
     </Section>
   );
 }

@@ -5,10 +5,12 @@ import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { foldedName } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
 import { pageOf } from '../lib/todo.ts';
 import { Glyph, Icon, type IconName } from '../parts/icon.tsx';
-import { Empty, Heading, Item, Loaded } from '../parts/parts.tsx';
+import { Empty, Heading, Item, Loaded, Section } from '../parts/parts.tsx';
+import { PastMeetings } from '../parts/past_meetings.tsx';
 import { Face, Name } from '../parts/person.tsx';
 
 const PAGE = 25;
@@ -69,6 +71,12 @@ function Found({ found, words }: { found: Api.Found; words: string[] }) {
   );
 }
 
+/** Returns whether a word asks for minutes, which have no such word in their own texts. */
+function meansMinutes(word: string) {
+  const translated = t('minutes##all words, between spaces, by which people search for them');
+  return ['minutes', ...foldedName(translated).split(' ')].includes(foldedName(word));
+}
+
 function Results({ words, after }: { words: string[]; after?: string }) {
   const results = useLoaded(`search ${after} ${words.join(' ')}`, () => find(words, after));
   const [goesOn, setGoesOn] = useState(false);
@@ -77,7 +85,7 @@ function Results({ words, after }: { words: string[]; after?: string }) {
     <Loaded from={results}>
       {({ items, archived, next }) => (
         <>
-          {items.length === 0 && !goesOn && (
+          {items.length === 0 && !goesOn && !words.some(meansMinutes) && (
             <Empty>
               {next
                 ? t('Nothing was found so far, but there are more texts.')
@@ -137,6 +145,11 @@ export function Search({ search }: { search: URLSearchParams }) {
         </button>
       </form>
       <section class="stack tight narrow" aria-label={t('Results')} aria-live="polite">
+        {words.some(meansMinutes) && (
+          <Section title={t('Past meetings and their minutes')}>
+            <PastMeetings key={text} words={words.filter((word) => !meansMinutes(word))} />
+          </Section>
+        )}
         {words.length > 0 ? (
           <Results key={text} words={words} />
         ) : (
