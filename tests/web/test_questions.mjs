@@ -15,6 +15,7 @@ import { answerClub, editRule, tick } from './support/rules.mjs';
 const DAY_MS = 86_400_000;
 const YEAR = new Date().getFullYear() + 2;
 const NAMES = ['ada', 'ben', 'cleo', 'dan'];
+const PHONE_HEIGHT = 664; // what Safari leaves of a screen of 390 by 844 px
 const NO_PROXIES = 'Nobody can vote for somebody else.';
 const PROXIES = 'Proxies count, except in elections and secret votes.';
 const PUBLIC = 'Elections are public: we see who voted for whom.';
@@ -100,6 +101,7 @@ async function reviewOthers({ site, page }) {
       await looks(page, 'questions-association');
     }
     await press(page, 'Review the draft');
+    await press(page, 'Read all the rules');
     await sees(page, dates.length > 0 ? '18:30 in Europe/Berlin' : 'These rules fix no meeting.');
     await sees(page, elects ? 'Elections are secret.' : PROXIES);
     assert.doesNotMatch(await textOf(page), /undefined|NaN|\[object|no_quorum/, address);
@@ -108,7 +110,22 @@ async function reviewOthers({ site, page }) {
   assert.deepEqual(jargon, []);
 }
 
+// The review begins with the founder's answers, and ends with its button within two screens of a phone.
+async function fitsTwoScreens(page) {
+  await page.setViewport({ width: 390, height: PHONE_HEIGHT });
+  await sees(page, 'Is everybody invited?');
+  const text = await page.$eval('main', ({ innerText }) => innerText);
+  assert.match(
+    text,
+    /^Adopt the constitution\s+[^\n]*\s+Your answers\s+Annual meeting[^]*Board: ADA\s+3 seats · Term: 3 years[^]*Quorum: half of us/,
+  );
+  assert.doesNotMatch(text, /trustees|Wahl\n/);
+  const bottom = await page.$eval('main', (main) => main.getBoundingClientRect().bottom + scrollY);
+  assert.ok(bottom <= 2 * PHONE_HEIGHT, `the review ends at ${bottom} px`);
+}
+
 async function found({ site, page, ask }) {
+  await ask('member', 'rename', 'Abel Zorn'); // by its id, `chair` would come third
   await page.goto(`${site}/rules/start?template=club&review`);
   await press(page, 'Review the draft');
   assert.ok(
@@ -116,6 +133,15 @@ async function found({ site, page, ask }) {
       await fieldOf(page, 'Date and time')
     ).evaluate((field) => field === document.activeElement),
   );
+  await press(page, 'nobody yet');
+  await fieldOf(page, 'ADA');
+  assert.deepEqual(
+    await page.$$eval('dialog label:has([type=checkbox])', (all) =>
+      all.map((it) => it.innerText.trim()),
+    ),
+    ['Abel Zorn', 'ADA', 'BEN', 'CLEO', 'DAN'],
+  );
+  await page.keyboard.press('Escape');
   await answerClub(page, ['ADA']);
   await choose(page, 'Date and time', `${YEAR}-07-09T19:00`);
   await tick(page, 'Elect at the annual meeting');
@@ -136,6 +162,11 @@ async function found({ site, page, ask }) {
     'Elections are secret.',
     NO_PROXIES,
   );
+  await fitsTwoScreens(page);
+  await press(page, '3 warnings');
+  await sees(page, 'Abel Zorn runs enough trustees');
+  await press(page, 'Read all the rules');
+  await sees(page, 'Wahl');
   await assertPlainPage(page);
   await press(page, 'Adopt these rules');
   await sees(page, 'Version 1, in force');

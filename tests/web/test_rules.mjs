@@ -104,7 +104,7 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
     await press(ben, 'Add a group');
     await fillIn(ben, 'Name', 'Kassenprüfer');
     await press(ben, 'Put it in the draft');
-    await editRule(ben, 'Proposal', 'only say what we want', () => tick(ben, 'call meetings'));
+    await editRule(ben, 'Proposal', 'only record our decision', () => tick(ben, 'call meetings'));
     await editRule(ben, 'Proposal', 'no more time', () => fillIn(ben, 'How many', '2'));
     await ben.setViewport({ width: 320, height: 700 });
     assert.deepEqual(await inspect(ben), []);

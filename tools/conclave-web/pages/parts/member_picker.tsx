@@ -5,7 +5,7 @@ import { useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { membersSpelled } from '../lib/member_id.ts';
-import { searchWords } from '../lib/members.ts';
+import { byName, searchWords } from '../lib/members.ts';
 import { useSettled } from '../lib/settled.ts';
 import { Input } from './input.tsx';
 import { Failure } from './parts.tsx';
@@ -22,7 +22,7 @@ async function membersNamed(words: string) {
     after = page.next ?? page.items.at(-1)?.id;
     if (!page.more || !after) break;
   }
-  return [...found.values()].filter(({ status }) => status !== 'revoked');
+  return byName([...found.values()]).filter(({ status }) => status !== 'revoked');
 }
 
 /** `value` is the id of the chosen member, or ''. */

@@ -1,9 +1,11 @@
 // Choosing who holds a new group's seats first, and until when.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../../lib/answer.ts';
 import { get } from '../../lib/api.ts';
 import { useGroups } from '../../lib/groups.ts';
 import { t, tx } from '../../lib/language.tsx';
+import { byName } from '../../lib/members.ts';
 import { useNames } from '../../lib/names.ts';
 import { electionsOf } from '../../lib/rule_votes.ts';
 import { DAY_MS, withValue, type Group, type Rules } from '../../lib/rules.ts';
@@ -19,17 +21,19 @@ const SHOWN = 12;
 
 /** Returns the first members with this name who can hold an office. */
 async function findHolders(named: string) {
-  const found: string[] = [];
+  const found: Api.Member[] = [];
   for (let after: string | undefined; found.length < SHOWN;) {
     const page = await get('members', { named: named || undefined, after, limit: 200 });
     const fit = page.items.filter(
       ({ status, joined, kind }) => status === 'active' && joined !== false && kind !== 'service',
     );
-    found.push(...fit.map(({ id }) => id));
+    found.push(...fit);
     after = page.next ?? page.items.at(-1)?.id;
     if (!page.more) break;
   }
-  return found.slice(0, SHOWN);
+  return byName(found)
+    .slice(0, SHOWN)
+    .map(({ id }) => id);
 }
 
 function Picker({ chosen, set }: { chosen: string[]; set: (ids: string[]) => void }) {
@@ -61,7 +65,7 @@ function Picker({ chosen, set }: { chosen: string[]; set: (ids: string[]) => voi
 
 const idsOf = ({ initial = [] }: Group) =>
   initial.map((each) => (typeof each === 'string' ? each : each.id));
-const endOf = ({ initial: [first] = [] }: Group) =>
+export const endOf = ({ initial: [first] = [] }: Group) =>
   typeof first === 'object' ? first.until : undefined;
 const seated = (group: Group, ids: string[], until?: number): Group => ({
   ...group,
@@ -70,20 +74,26 @@ const seated = (group: Group, ids: string[], until?: number): Group => ({
 
 type Office = { name: string; group: Group };
 
-export function FirstHolders({ name, group }: Office) {
-  const { rules } = useEditing();
+/** Returns the names of a group's first holders. */
+export function useFirstHolders({ name, group }: Office) {
   const ids = idsOf(group);
   const nameOf = useNames(ids);
   // The first constitution keeps the members of a group that has the same name.
   const isKept = useGroups().some(({ id }) => id === name);
   const people = [...(isKept ? [t('those who are in it today')] : []), ...ids.map(nameOf)];
+  return allOf(people) || t('nobody yet');
+}
+
+export function FirstHolders({ name, group }: Office) {
+  const { rules } = useEditing();
+  const holders = useFirstHolders({ name, group });
   return tx('It starts with {people}.', {
     people: (
       <Value
         path={['groups', name, 'initial']}
         question={t('Who is in it first?')}
-        words={allOf(people) || t('nobody yet')}
-        start={ids}
+        words={holders}
+        start={idsOf(group)}
         apply={(chosen) => withValue(rules, ['groups', name], seated(group, chosen, endOf(group)))}
         editor={(chosen, set) => <Picker chosen={chosen} set={set} />}
       />

@@ -61,7 +61,7 @@ export function MeetingFields({
   );
 }
 
-function whenWords({ at = 0, repeat = 'never', zone, local }: Meeting) {
+export function whenWords({ at = 0, repeat = 'never', zone, local }: Meeting) {
   if (repeat === 'never') return fullTime(at);
   const offset = zone?.changes.findLast(([from]) => from <= at)?.[1] ?? zone?.offset ?? 0;
   return repetitionOf({ repeat, zone, at: String(local ?? at + offset * 1000) });

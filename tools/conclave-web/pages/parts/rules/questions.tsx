@@ -80,7 +80,7 @@ function OfficeQuestion({ name, group }: { name: string; group: Group }) {
   );
 }
 
-const allQuorums = ({ policies = {} }: Rules) =>
+export const allQuorums = ({ policies = {} }: Rules) =>
   Object.entries(policies).flatMap(([name, policy]) =>
     quorumsOf(name, policy).map((quorum) => ({ ...quorum, title: titleOf(name, policy) })),
   );

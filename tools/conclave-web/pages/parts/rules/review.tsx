@@ -13,6 +13,7 @@ import { sign, submitSigned } from '../../lib/sign.ts';
 import { Rewordings } from '../effects.tsx';
 import { Input } from '../input.tsx';
 import { Action, Loaded, Section } from '../parts.tsx';
+import { Answers } from './answers.tsx';
 import { Newcomers } from './newcomers.tsx';
 import { refusalWords, titleOf } from './words.ts';
 
@@ -30,16 +31,19 @@ export const Lines = ({ lines }: { lines: string[] }) => (
   </ul>
 );
 
-/** Shows the plan of a file and then `children`, or why the file cannot be adopted. */
+/** Shows what `children` make of the plan of a file, or why the file cannot be adopted. */
 function Planned({
   rules,
-  inForce,
   children,
-}: Omit<Draft, 'done'> & { children: ComponentChildren }) {
+}: {
+  rules: Rules;
+  children: (preview: Api.Preview) => ComponentChildren;
+}) {
   const { id } = useReader();
   const start = useAnswer('', {}).value;
   const checked = useLoaded(`plan of ${packedText(rules)}`, () => checkRules(id, rules));
-  const show = ({ refusal, effects, dangers = [], warnings = [], plan = [] }: Api.Preview) => {
+  const show = (preview: Api.Preview) => {
+    const { refusal } = preview;
     if (refusal || (rules.reads === 'members' && start?.gateway_key === false))
       return (
         <p class="note bad" role="alert">
@@ -50,39 +54,49 @@ function Planned({
               )}
         </p>
       );
-    const analysis = <Lines lines={inForce ? plan : plan.slice(effects.length)} />;
-    return (
-      <>
-        {dangers.length + warnings.length > 0 && (
-          <Section title={t('Look at this first')}>
-            <Lines lines={[...dangers, ...warnings]} />
-          </Section>
-        )}
-        {inForce && (
-          <Section title={t('What changes')}>
-            <Rewordings rules={checked.value?.rules ?? []} changes={effects} />
-          </Section>
-        )}
-        <details>
-          <summary>{t('Who could then do what')}</summary>
-          {analysis}
-        </details>
-        {children}
-      </>
-    );
+    return children(preview);
   };
   return <Loaded from={checked}>{show}</Loaded>;
 }
 
+const Folded = ({ title, children }: { title: string; children: ComponentChildren }) => (
+  <details>
+    <summary>{title}</summary>
+    {children}
+  </details>
+);
+
+/** Shows the founder's answers and any dangers, and folds the rest. `children` are the rules. */
 export function ReviewAdoption({ rules, done, children }: Draft & { children: ComponentChildren }) {
   const adopt = async () => {
     await send('constitution.apply', { file: rules });
     done();
     navigate('/rules');
   };
-  return (
-    <Planned rules={rules}>
-      {children}
+  const show = ({ effects, dangers = [], warnings = [], plan = [] }: Api.Preview) => (
+    <>
+      <Answers rules={rules} />
+      {dangers.length > 0 && (
+        <Section title={t('Before you adopt them')}>
+          <Lines lines={dangers} />
+        </Section>
+      )}
+      <div class="stack tight">
+        {warnings.length > 0 && (
+          <Folded
+            title={t(
+              { one: '{count} warning', other: '{count} warnings' },
+              { count: warnings.length },
+            )}
+          >
+            <Lines lines={warnings} />
+          </Folded>
+        )}
+        <Folded title={t('Who could then do what')}>
+          <Lines lines={plan.slice(effects.length)} />
+        </Folded>
+        <Folded title={t('Read all the rules')}>{children}</Folded>
+      </div>
       <Newcomers rules={rules} />
       <p class="note warn">
         {t(
@@ -92,7 +106,26 @@ export function ReviewAdoption({ rules, done, children }: Draft & { children: Co
       <Action kind="main" run={adopt}>
         {t('Adopt these rules')}
       </Action>
-    </Planned>
+    </>
+  );
+  return <Planned rules={rules}>{show}</Planned>;
+}
+
+function Changes({ effects, rules = [], dangers = [], warnings = [], plan = [] }: Api.Preview) {
+  return (
+    <>
+      {dangers.length + warnings.length > 0 && (
+        <Section title={t('Look at this first')}>
+          <Lines lines={[...dangers, ...warnings]} />
+        </Section>
+      )}
+      <Section title={t('What changes')}>
+        <Rewordings rules={rules} changes={effects} />
+      </Section>
+      <Folded title={t('Who could then do what')}>
+        <Lines lines={plan} />
+      </Folded>
+    </>
   );
 }
 
@@ -133,8 +166,9 @@ export function ReviewAmendment({ rules, inForce, done }: Draft & { inForce: InF
     await send('constitution.apply', { ...(await makeBody()), reason: title.trim() });
     finish('/rules');
   };
-  return (
-    <Planned rules={rules} inForce={inForce}>
+  const show = (preview: Api.Preview) => (
+    <>
+      <Changes {...preview} />
       <Input label={t('Title')} value={title} change={setTitle} />
       <Input
         as="textarea"
@@ -155,8 +189,9 @@ export function ReviewAmendment({ rules, inForce, done }: Draft & { inForce: InF
       {reader.powers.includes('rules') && (
         <Action run={apply}>{t('Change the rules now, without a vote')}</Action>
       )}
-    </Planned>
+    </>
   );
+  return <Planned rules={rules}>{show}</Planned>;
 }
 
 /** Without a constitution, a chair saves each changed policy and track. */

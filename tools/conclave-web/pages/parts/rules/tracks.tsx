@@ -245,7 +245,7 @@ function Allowed({ track: { may = [] }, path }: { track: Track; path: Path }) {
       <Value
         path={[...path, 'may']}
         question={question}
-        words={anyOf(may.map((each) => named(each)[1])) || t('only say what we want')}
+        words={anyOf(may.map((each) => named(each)[1])) || t('only record our decision')}
         start={may}
         apply={(chosen) =>
           withValue(rules, [...path, 'may'], chosen.length > 0 ? chosen : undefined)

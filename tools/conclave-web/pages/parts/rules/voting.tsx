@@ -66,21 +66,22 @@ function Setting<T>({
   );
 }
 
-function secrecyOf(rules: Rules) {
+export function secrecyOf(rules: Rules) {
   const modes = new Set(electionsOf(rules).map(({ hidden }) => hidden === 'secret'));
   return modes.size > 1 ? 'some' : [...modes].at(0);
 }
+
+export const secrecyOptions = (): [boolean | 'some', string][] => [
+  [true, t('Elections are secret.')],
+  [false, t('Elections are public: we see who voted for whom.')],
+  ['some', t('Only some elections are secret.')],
+];
 
 export function Secrecy({ isAsked }: { isAsked?: boolean }) {
   const { rules, base } = useEditing();
   const obstacle = useSecrecyObstacle(rules);
   const value = secrecyOf(rules);
   if (value === undefined) return null;
-  const options: [typeof value, string][] = [
-    [true, t('Elections are secret.')],
-    [false, t('Elections are public: we see who voted for whom.')],
-    ['some', t('Only some elections are secret.')],
-  ];
   return (
     <Setting
       isAsked={isAsked}
@@ -93,7 +94,7 @@ export function Secrecy({ isAsked }: { isAsked?: boolean }) {
       path={['policies']}
       isChanged={value !== secrecyOf(base)}
       value={value}
-      options={options.filter(([it]) => it === value || !it || (it === true && !obstacle))}
+      options={secrecyOptions().filter(([it]) => it === value || !it || (it === true && !obstacle))}
       apply={(chosen) => withSecrecy(rules, chosen === true)}
     />
   );
@@ -105,14 +106,15 @@ function proxyScope(rules: Rules) {
   return t('Proxies count in these votes: {kinds}.', { kinds: allOf([...titles]) });
 }
 
+export const proxyOptions = (): [Proxies, string][] => [
+  ['none', t('Nobody can vote for somebody else.')],
+  ['some', t('Proxies count in some votes.')],
+  ['all', t('Proxies count, except in elections and secret votes.')],
+];
+
 export function ProxyRule({ isAsked }: { isAsked?: boolean }) {
   const { rules, base } = useEditing();
   const value = proxiesOf(rules);
-  const options: [Proxies, string][] = [
-    ['none', t('Nobody can vote for somebody else.')],
-    ['some', t('Proxies count in some votes.')],
-    ['all', t('Proxies count, except in elections and secret votes.')],
-  ];
   const all = t('An absent member’s proxy also counts towards the quorum.');
   return (
     <Setting
@@ -123,7 +125,9 @@ export function ProxyRule({ isAsked }: { isAsked?: boolean }) {
       path={['tracks']}
       isChanged={value !== proxiesOf(base)}
       value={value}
-      options={options.filter(([it]) => it !== 'some' || [value, proxiesOf(base)].includes(it))}
+      options={proxyOptions().filter(
+        ([it]) => it !== 'some' || [value, proxiesOf(base)].includes(it),
+      )}
       apply={(chosen) => withProxies(rules, chosen, base)}
     />
   );
