@@ -998,6 +998,8 @@ export type HelloAnswer = {
     by?: string;
   };
   way_back?: WayBack;
+  /** The address of the group's privacy notice */
+  privacy?: string;
   /** The node is starting, and does not know `restored` yet */
   replaying?: boolean;
   /** Only over HTTP: the gateway can read if only members may */
@@ -1163,6 +1165,8 @@ export type ClusterGetAnswer = {
   mail_texts?: 'yes' | 'no';
   /** The mails of members who have not chosen */
   mail_defaults?: 'few' | 'all';
+  /** The address of the group's privacy notice */
+  privacy?: string;
   cluster: Hex;
   created: Time;
   chair: string;
@@ -3008,6 +3012,8 @@ export type Minutes = {
   /** The heading of the sections */
   record: string;
   sections: Array<MinutesSection>;
+  /** The labels of the lines for signatures on paper, once `final` */
+  signers: Array<string>;
   foot: string;
 };
 
@@ -3355,7 +3361,7 @@ export type ClusterArchiveBody = {
   before: number;
 };
 
-/** Change the group's name, logo, site, certificate or mail */
+/** Change the group's name, logo, site, certificate, mail or privacy notice */
 export type ClusterDescribeBody = {
   /** The group's name */
   name?: string;
@@ -3383,6 +3389,8 @@ export type ClusterDescribeBody = {
   mail_texts?: string;
   /** few or all: the mails of members who have not chosen. Unless set, all */
   mail_defaults?: string;
+  /** The https address of the group's privacy notice. `hello` shows it to everybody */
+  privacy?: string;
 };
 
 /** Change the settings of the cluster */
@@ -7848,6 +7856,8 @@ export type ClusterDescribeQuoted = {
   mail_texts?: string;
   /** few or all: the mails of members who have not chosen. Unless set, all */
   mail_defaults?: string;
+  /** The https address of the group's privacy notice. `hello` shows it to everybody */
+  privacy?: string;
 };
 
 export type ClusterUpgradeQuoted = {
@@ -9712,6 +9722,8 @@ export type Hosting = {
   mail_texts?: 'yes' | 'no';
   /** The mails of members who have not chosen */
   mail_defaults?: 'few' | 'all';
+  /** The address of the group's privacy notice */
+  privacy?: string;
 };
 
 export type Restorer = {

@@ -30,7 +30,7 @@ HelloAnswer = TypedDict("HelloAnswer", {"reads": Literal["public", "members"], "
     "name": str, "node": Integer, "version": str, "protocol": Integer, "leader": Integer,
     "nodes": list[tuple[Integer, str, str]], "time": Time, "clock": Time, "epoch": Hex,
     "acme": NotRequired[bool], "restored": NotRequired[HelloAnswer_Restored],
-    "way_back": NotRequired[WayBack], "replaying": NotRequired[bool],
+    "way_back": NotRequired[WayBack], "privacy": NotRequired[str], "replaying": NotRequired[bool],
     "gateway_key": NotRequired[bool], "words": NotRequired[Catalogue]})
 Status_Record_Diverged = TypedDict("Status_Record_Diverged", {"size": Integer, "own": Hex,
     "other": Hex})
@@ -128,14 +128,14 @@ ClusterGetAnswer = TypedDict("ClusterGetAnswer", {"index": Integer, "name": str,
     "mail_relay": NotRequired[str], "mail_from": NotRequired[str],
     "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str],
     "mail_texts": NotRequired[Literal["yes", "no"]], "mail_defaults": NotRequired[Literal["few",
-    "all"]], "cluster": Hex, "created": Time, "chair": str, "reads": Literal["public", "members"],
-    "auto_replace_s": Integer, "ballot_checks": Literal["every_node", "receiver"],
-    "confirm_joins": bool, "confirm_joins_off_by": NotRequired[str],
-    "way_back": NotRequired[WayBack], "constitution": Optional[ClusterGetAnswer_Constitution],
-    "words": NotRequired[ClusterWords], "archive_before": Integer, "nodes": list[tuple[Integer, str,
-    str, Optional[Hex]]], "digest": Hex, "time": Time, "rules": Integer,
-    "notices": ClusterGetAnswer_Notices, "counts": ClusterCounts,
-    "restored": Optional[ClusterGetAnswer_Restored]})
+    "all"]], "privacy": NotRequired[str], "cluster": Hex, "created": Time, "chair": str,
+    "reads": Literal["public", "members"], "auto_replace_s": Integer,
+    "ballot_checks": Literal["every_node", "receiver"], "confirm_joins": bool,
+    "confirm_joins_off_by": NotRequired[str], "way_back": NotRequired[WayBack],
+    "constitution": Optional[ClusterGetAnswer_Constitution], "words": NotRequired[ClusterWords],
+    "archive_before": Integer, "nodes": list[tuple[Integer, str, str, Optional[Hex]]],
+    "digest": Hex, "time": Time, "rules": Integer, "notices": ClusterGetAnswer_Notices,
+    "counts": ClusterCounts, "restored": Optional[ClusterGetAnswer_Restored]})
 CommentCountAnswer = TypedDict("CommentCountAnswer", {"index": Integer, "comments": Integer,
     "hidden": Integer, "questions": Integer, "concerns": Integer})
 CommentGetAnswer_Resolved = TypedDict("CommentGetAnswer_Resolved", {"by": str, "time": Time})
@@ -784,7 +784,7 @@ ClusterDescribeQuoted = TypedDict("ClusterDescribeQuoted", {"name": NotRequired[
     "acme": NotRequired[str], "acme_server": NotRequired[str], "proxies": NotRequired[str],
     "mail_relay": NotRequired[str], "mail_from": NotRequired[str],
     "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str],
-    "mail_texts": NotRequired[str], "mail_defaults": NotRequired[str]})
+    "mail_texts": NotRequired[str], "mail_defaults": NotRequired[str], "privacy": NotRequired[str]})
 ClusterUpgradeQuoted = TypedDict("ClusterUpgradeQuoted", {"rules": Integer})
 PollExtendQuoted = TypedDict("PollExtendQuoted", {"id": str, "closes_at": Time,
     "reason": NotRequired[str]})
@@ -1453,7 +1453,7 @@ MinutesSection = TypedDict("MinutesSection", {"id": Literal["attendance", "agend
 Minutes = TypedDict("Minutes", {"meeting": str, "at": int, "final": bool, "language": str,
     "kind": str, "title": str, "facts": list[str],
     "written": NotRequired[Optional[Minutes_Written]], "record": str,
-    "sections": list[MinutesSection], "foot": str})
+    "sections": list[MinutesSection], "signers": list[str], "foot": str})
 Plan_Rules = TypedDict("Plan_Rules", {"place": str, "old": str, "new": str})
 Plan = TypedDict("Plan", {"rules": list[Plan_Rules], "changes": list[str], "dangers": list[str],
     "lines": list[str], "warnings": NotRequired[list[str]]})
@@ -1502,7 +1502,7 @@ ClusterDescribeBody = TypedDict("ClusterDescribeBody", {"name": NotRequired[str]
     "acme": NotRequired[str], "acme_server": NotRequired[str], "proxies": NotRequired[str],
     "mail_relay": NotRequired[str], "mail_from": NotRequired[str],
     "mail_reply_to": NotRequired[str], "mail_zone": NotRequired[str],
-    "mail_texts": NotRequired[str], "mail_defaults": NotRequired[str]})
+    "mail_texts": NotRequired[str], "mail_defaults": NotRequired[str], "privacy": NotRequired[str]})
 EmptyResult = TypedDict("EmptyResult", {})
 ClusterSetBody = TypedDict("ClusterSetBody", {"reads": NotRequired[Literal["public", "members"]],
     "auto_replace_s": NotRequired[int], "ballot_checks": NotRequired[Literal["every_node",
