@@ -54,11 +54,32 @@ export function proxiesOf(rules: Rules): Proxies {
   return isAll && !allowing.some(({ track }) => track.elects) ? 'all' : 'some';
 }
 
+/** Returns the most proxies that one member carries in any vote, or undefined without a cap. */
+export function capOf(rules: Rules) {
+  const caps = votesOf(rules).flatMap(({ step: { delegation } }) =>
+    delegation ? [delegation.most ?? Infinity] : [],
+  );
+  const highest = Math.max(...caps);
+  return Number.isFinite(highest) ? highest : undefined;
+}
+
+export const withCap = (rules: Rules, most?: number) =>
+  votesOf(rules)
+    .filter(({ step }) => step.delegation)
+    .reduce((next, { path }) => withValue(next, [...path, 'delegation', 'most'], most), rules);
+
+/** Returns the key `delegation` for a vote that had none. It gets the cap of the other votes. */
+export function newDelegation(rules: Rules, base: Rules) {
+  const most = capOf(proxiesOf(rules) === 'none' ? base : rules);
+  return most ? { most } : {};
+}
+
 /** `some` restores the proxies of `base`. */
 export const withProxies = (rules: Rules, proxies: Proxies, base: Rules) =>
   votesOf(rules).reduce((next, { name, track, step, path, hidden }) => {
     const some = own(base.tracks, name)?.steps.find((it) => it.name === step.name)?.delegation;
-    const all = track.elects ? undefined : { ...step.delegation, quorum: true };
+    const allowed = step.delegation ?? newDelegation(rules, base);
+    const all = track.elects ? undefined : { ...allowed, quorum: true };
     const delegation = { none: undefined, some, all }[hidden === 'secret' ? 'none' : proxies];
     return withValue(next, [...path, 'delegation'], delegation);
   }, rules);

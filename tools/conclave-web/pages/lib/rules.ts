@@ -46,8 +46,9 @@ export type Step = {
   policies?: Record<string, string>;
   open_for?: number;
   extend?: number;
-  delegation?: { quorum?: boolean } | null;
-  meeting?: { name?: string };
+  delegation?: { quorum?: boolean; most?: number } | null;
+  meeting?: { name?: string; notice?: number };
+  notice?: number;
   after?: number;
   hidden?: string;
   least?: number;
@@ -76,6 +77,7 @@ export type Group = {
   pause?: boolean;
   inactive_after?: number;
   requires?: string[];
+  ends_with_required?: boolean;
   excludes?: string[];
   max_terms?: number;
   member_for?: number;
@@ -105,6 +107,8 @@ export type Rules = {
   policies?: Record<string, Policy>;
   tracks?: Record<string, Track>;
   meetings?: Record<string, Meeting>;
+  room?: { early_close?: number; extend?: number; overtime?: number; special_meeting?: number };
+  leavers_read?: boolean;
   second_call?: number;
   recovery?: { officers?: number; wait?: number };
   confirm_joins?: boolean;

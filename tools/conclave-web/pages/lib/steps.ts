@@ -4,6 +4,9 @@ import { language, t } from './language.tsx';
 import type { Tone } from './tone.ts';
 import { capital, message } from './words.ts';
 
+/** The most bytes of a proposal's title (LIMIT_TITLE_BYTES). */
+export const TITLE_MAX = 256;
+
 /** Returns a category as the track spells it, if the track lists it. The cluster ignores case. */
 export const listedCategory = ({ track }: Api.Track, category: string) =>
   track.categories.find((name) => name.toLowerCase() === category.trim().toLowerCase());
@@ -60,6 +63,9 @@ export const nameWords = (name: string): string =>
     ? t('Experts: {field}', { field: message(`builtin.name.${name.slice(7)}`) ?? name.slice(7) })
     : capital(message(`builtin.name.${name}`) ?? plainWords(name));
 
+/** Returns the name of the step that a proposal is in. A runoff repeats the step of its vote. */
+export const stepWords = ({ name, runoff }: Api.Step) => (runoff ? t('Runoff') : nameWords(name));
+
 /** Returns the title of a part of the rules, or else its name. Translates the templates' titles. */
 export function titleWords(name: string, title = '') {
   const isBuiltIn = title === plainWords(name);
@@ -67,6 +73,16 @@ export function titleWords(name: string, title = '') {
   const key = title.toLowerCase().replaceAll(/[ :]+/g, '-');
   return message(`builtin.title.${key}`) ?? (isBuiltIn ? nameWords(name) : title);
 }
+
+/** Says how many proxies one member can carry. */
+export const capWords = (count: number) =>
+  t(
+    {
+      one: 'One member can carry at most {count} proxy.',
+      other: 'One member can carry at most {count} proxies.',
+    },
+    { count },
+  );
 
 /** Returns the phase of a proposal, which is one of `phases`. */
 export function phaseOf({ stage, step }: Api.Proposal): string {

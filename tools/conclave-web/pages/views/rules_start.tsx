@@ -11,6 +11,7 @@ import { titleWords } from '../lib/steps.ts';
 import templates from '../lib/templates.json';
 import { Heading, Item, Loaded, Section } from '../parts/parts.tsx';
 import { DraftBar } from '../parts/rules/draft_bar.tsx';
+import { followingAnnual } from '../parts/rules/holders.tsx';
 import { InviteFirst } from '../parts/rules/newcomers.tsx';
 import { awaitedMeetings, Questions } from '../parts/rules/questions.tsx';
 import { ReviewAdoption } from '../parts/rules/review.tsx';
@@ -107,12 +108,15 @@ function Templates() {
   );
 }
 
-/** The state machine version that brought the power `depart` and other keys of the templates. */
-const TEMPLATES_FROM = 6;
+/** Returns the state machine version that brought the newest keys of a template. */
+function versionFor({ room, leavers_read: leaversRead, powers }: Rules) {
+  if (room || leaversRead !== undefined) return 7;
+  return powers?.depart ? 6 : 0;
+}
 
 function UpgradeFirst({ rules }: { rules: Rules }) {
   const cluster = useAnswer('cluster', {}, (event) => event.type === 'cluster.upgraded').value;
-  if (!rules.powers?.depart || !cluster || Number(cluster.rules) >= TEMPLATES_FROM) return null;
+  if (!cluster || Number(cluster.rules) >= versionFor(rules)) return null;
   return (
     <p class="note bad" role="alert">
       {t('These rules need newer servers. Ask whoever runs ours for an upgrade.')}
@@ -166,7 +170,8 @@ function Adapting({ name, search }: { name: string; search: URLSearchParams }) {
   if (obstacle === undefined) return null;
   // The kept draft stays secret, in case the founder invites more members and comes back.
   const possible = (file: Rules) => (obstacle ? withSecrecy(file, false) : file);
-  const change = (next: Rules) => keep(obstacle ? withSecrecy(next, true) : next);
+  const change = (next: Rules) =>
+    keep(followingAnnual(draft, obstacle ? withSecrecy(next, true) : next));
   const rules = possible(draft);
   const isDated = Object.values(rules.meetings ?? {}).every(({ at }) => at);
   const back = <a href={addressOf(name)}>{t('Back to the questions')}</a>;

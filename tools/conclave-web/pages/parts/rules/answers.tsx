@@ -40,7 +40,7 @@ function Quorums({ rules }: { rules: Rules }) {
   if (titles.size === 0) titles.set(quorumWords(), []);
   return [...titles].map(([words, kinds]) => (
     <Fact icon="pie" title={`${t('Quorum')}: ${words}`}>
-      {kinds.length > 0 && t('It applies to: {kinds}.', { kinds: allOf(kinds) })}
+      {kinds.length > 0 && t('It applies to: {kinds}.', { kinds: allOf([...new Set(kinds)]) })}
     </Fact>
   ));
 }

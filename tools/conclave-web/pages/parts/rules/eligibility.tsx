@@ -1,7 +1,7 @@
 // Who may hold a seat of a group, as sentences. Unused rules appear only while restructuring.
 import { t } from '../../lib/language.tsx';
 import type { Group, Path } from '../../lib/rules.ts';
-import { DurationValue, GroupsValue, NumberValue } from './editors.tsx';
+import { ChoiceValue, DurationValue, GroupsValue, NumberValue } from './editors.tsx';
 import { useEditing } from './value.tsx';
 import { allOf, groupWords } from './words.ts';
 
@@ -23,6 +23,17 @@ export function Eligibility({ group, path }: { group: Group; path: Path }) {
               ? t('To join, they must belong to {groups}.', named(requires))
               : t('They need no other group.')
           }
+        />
+      )}{' '}
+      {(group.ends_with_required ?? (requires.length > 0 && isRestructuring)) && (
+        <ChoiceValue
+          path={[...path, 'ends_with_required']}
+          question={t('What if they lose a seat that this one requires?')}
+          value={group.ends_with_required === true || undefined}
+          options={[
+            [true, t('If they lose a required seat, they lose this one too.')],
+            [undefined, t('If they lose a required seat, they keep this one.')],
+          ]}
         />
       )}{' '}
       {(excludes.length > 0 || isRestructuring) && (

@@ -7,6 +7,7 @@ import { useGroups } from '../../lib/groups.ts';
 import { t, tx } from '../../lib/language.tsx';
 import { byName } from '../../lib/members.ts';
 import { useNames } from '../../lib/names.ts';
+import { own } from '../../lib/own.ts';
 import { electionsOf } from '../../lib/rule_votes.ts';
 import { DAY_MS, withValue, type Group, type Rules } from '../../lib/rules.ts';
 import { longDate, toLocalInput } from '../../lib/time.tsx';
@@ -103,50 +104,73 @@ export function FirstHolders({ name, group }: Office) {
 
 const dayOf = (ms?: number) => (ms ? toLocalInput(ms).slice(0, 10) : '');
 
+const endOfDay = (day: string) => Date.parse(`${day}T23:59`);
+
 /**
- * Returns the last day of a term whose election closes the day after the annual meeting, or '' if
- * it is too late for that. The spare day allows for a leap year in the next term.
+ * Returns the end of a first term whose election takes place at the annual meeting, which is a week
+ * after it. Returns undefined if the rules do not elect there, or if the meeting comes too soon for
+ * its notice. The spare day is for adopting the rules.
  */
-function dayAfterElection(rules: Rules, name: string) {
+function endAfterAnnual(rules: Rules, name: string) {
   const at = rules.meetings?.annual?.at;
-  const vote = electionsOf(rules).find(({ track }) => track.elects?.group === name);
-  if (!at || !vote) return '';
-  const { steps, elects } = vote.track;
-  const length = steps
-    .slice(0, steps.indexOf(vote.step) + 1)
-    .reduce((sum, step) => sum + (step.open_for ?? step.at_most ?? 0), 0);
-  const begins = at + DAY_MS - length;
-  return begins > Date.now() ? dayOf(begins + (elects?.before ?? 0)) : '';
+  const vote = electionsOf(rules).find(
+    ({ track, step }) => track.elects?.group === name && step.meeting?.name === 'annual',
+  );
+  if (!at || !vote || at < Date.now() + (vote.step.meeting?.notice ?? 0) + DAY_MS) return undefined;
+  return endOfDay(dayOf(at + 7 * DAY_MS));
+}
+
+/**
+ * Returns the changed draft `next`, in which first terms follow the annual meeting. They do so from
+ * the start, until the founder chooses another end.
+ */
+export function followingAnnual(before: Rules, next: Rules) {
+  let rules = next;
+  for (const [name, group] of Object.entries(next.groups ?? {})) {
+    const was = own(before.groups, name);
+    if (!was || !group.term || idsOf(group).length === 0 || endOf(group) !== endOf(was)) continue;
+    if (idsOf(was).length === 0 || endOf(was) === endAfterAnnual(before, name)) {
+      const until = endAfterAnnual(next, name);
+      rules = withValue(rules, ['groups', name], seated(group, idsOf(group), until));
+    }
+  }
+  return rules;
 }
 
 export function FirstTermFields({ name, group, set }: Office & { set: (group: Group) => void }) {
-  const annual = dayAfterElection(useEditing().rules, name);
-  const isAnnual = annual !== '' && annual === dayOf(endOf(group));
-  const [typed, setTyped] = useState(dayOf(endOf(group)));
+  const annual = endAfterAnnual(useEditing().rules, name);
+  const isAnnual = annual !== undefined && annual === endOf(group);
+  // While a year is being typed, the field has a day that the draft cannot hold.
+  const [unfinished, setUnfinished] = useState('');
   const end = (day: string) => {
-    setTyped(day);
-    set(seated(group, idsOf(group), Math.max(0, Date.parse(`${day}T23:59`))));
+    const until = endOfDay(day) > 0 ? endOfDay(day) : undefined;
+    setUnfinished(until ? '' : day);
+    set(seated(group, idsOf(group), until));
   };
   return (
     <>
       {annual && (
-        <Tick isOn={isAnnual} change={(isOn) => end(isOn ? annual : '')}>
+        <Tick isOn={isAnnual} change={(isOn) => end(isOn ? dayOf(annual) : '')}>
           {t('Elect at the annual meeting')}
         </Tick>
+      )}
+      {isAnnual && (
+        <p class="small">
+          {t(
+            'We nominate and vote in the room, with a runoff if needed. The winners take over after {date}. If the meeting fails, we vote between meetings.',
+            { date: longDate(annual) },
+          )}
+        </p>
       )}
       <Input
         type="date"
         label={t('When does the first term end?')}
         help={
-          isAnnual
-            ? t(
-                'Voting is open during the meeting, and closes the day after. The winners take over after {date}.',
-                { date: longDate(endOf(group) ?? 0) },
-              )
-            : t('Leave it empty for a whole term. An election takes place in the weeks before.')
+          !isAnnual &&
+          t('Leave it empty for a whole term. An election takes place in the weeks before.')
         }
         min={dayOf(Date.now())}
-        value={typed}
+        value={dayOf(endOf(group)) || unfinished}
         change={end}
       />
     </>

@@ -115,6 +115,50 @@ function MeetingRule({ name, meeting }: { name: string; meeting: Meeting }) {
   );
 }
 
+function RoomRules() {
+  const { rules, isRestructuring } = useEditing();
+  const { room } = rules;
+  if (!room && !isRestructuring) return null;
+  return (
+    <Rule title={t('In the room')}>
+      <div class="rule-text">
+        <DurationValue
+          path={['room', 'early_close']}
+          question={t('How soon can a vote end if all who are present have voted?')}
+          value={room?.early_close}
+          none={t('Each vote runs its full time.')}
+          wording={(length) =>
+            t('After {length}, an open vote ends once all who are present have voted.', { length })
+          }
+        />{' '}
+        <DurationValue
+          path={['room', 'extend']}
+          question={t('How much time can the presiding member add to a vote?')}
+          value={room?.extend}
+          none={t('The presiding member cannot extend a vote.')}
+          wording={(length) =>
+            t('The presiding member can add {length} to a vote, once.', { length })
+          }
+        />{' '}
+        <DurationValue
+          path={['room', 'overtime']}
+          question={t('How long can the last item go on after the end?')}
+          value={room?.overtime}
+          none={t('A meeting ends on time.')}
+          wording={(length) => t('The last item can go on for {length} after the end.', { length })}
+        />{' '}
+        <DurationValue
+          path={['room', 'special_meeting']}
+          question={t('How long can a meeting last that a proposal calls?')}
+          value={room?.special_meeting}
+          none={t('A proposal can call meetings that repeat, of any length.')}
+          wording={(length) => t('A proposal can call one meeting, of up to {length}.', { length })}
+        />
+      </div>
+    </Rule>
+  );
+}
+
 export function Meetings() {
   const { rules, isRestructuring } = useEditing();
   const meetings = Object.entries(rules.meetings ?? {});
@@ -149,6 +193,7 @@ export function Meetings() {
       {meetings.map(([name, meeting]) => (
         <MeetingRule key={name} name={name} meeting={meeting} />
       ))}
+      <RoomRules />
     </RuleSection>
   );
 }

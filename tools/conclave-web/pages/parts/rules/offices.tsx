@@ -225,6 +225,15 @@ function Openness({ reads }: { reads: string }) {
           ]}
         />{' '}
         <ChoiceValue
+          path={['leavers_read']}
+          question={t('Can those who leave still read?')}
+          value={rules.leavers_read === false ? false : undefined}
+          options={[
+            [false, t('Whoever leaves loses their access at once.')],
+            [undefined, t('Whoever leaves can still read.')],
+          ]}
+        />{' '}
+        <ChoiceValue
           path={['confirm_joins']}
           question={t('Does somebody check who joins?')}
           value={rules.confirm_joins ?? false}

@@ -5,6 +5,7 @@ import { quorumsOf, withQuorum, type Quorum } from '../../lib/rule_votes.ts';
 import {
   DAY_MS,
   isSame,
+  valueAt,
   withValue,
   type Group,
   type Meeting,
@@ -89,16 +90,26 @@ export const allQuorums = ({ policies = {} }: Rules) =>
 function QuorumQuestion({ offered }: { offered: NonNullable<Quorum['needs']> }) {
   const { rules, base, change } = useEditing();
   const before = allQuorums(base).filter(({ needs }) => isSame(needs, offered));
-  const quorums = allQuorums(rules).filter(({ path }) =>
+  // The key `quorum` may be gone after the answer "any number", and must return with another one.
+  const keys = before
+    .filter(({ measure, path }) => !measure && valueAt(rules, path.slice(0, -1)))
+    .map((quorum) => ({ ...quorum, needs: undefined }));
+  const present = allQuorums(rules).filter(({ path }) =>
     before.some((it) => isSame(it.path, path)),
   );
+  const quorums = [
+    ...present,
+    ...keys.filter((key) => !present.some(({ path }) => isSame(path, key.path))),
+  ];
   if (quorums.length === 0) return null;
   const [{ needs }] = quorums;
   const set = (next: Quorum['needs']) =>
     change?.(quorums.reduce((changed, quorum) => withQuorum(changed, quorum, next), rules));
   const field = {
     label: t('Quorum'),
-    help: t('It applies to: {kinds}.', { kinds: allOf(quorums.map(({ title }) => title)) }),
+    help: t('It applies to: {kinds}.', {
+      kinds: allOf([...new Set(quorums.map(({ title }) => title))]),
+    }),
   };
   if (typeof needs === 'number' || typeof offered === 'number')
     return (

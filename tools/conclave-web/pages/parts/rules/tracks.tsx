@@ -3,7 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useGroups } from '../../lib/groups.ts';
 import { t, tx } from '../../lib/language.tsx';
 import { own } from '../../lib/own.ts';
-import { proxiesOf, votesOf } from '../../lib/rule_votes.ts';
+import { newDelegation, proxiesOf, votesOf } from '../../lib/rule_votes.ts';
 import {
   DAY_MS,
   freeName,
@@ -98,6 +98,17 @@ const Review = ({ step, path }: StepAt) =>
     ),
   });
 
+const Notice = ({ step, path }: StepAt) =>
+  tx('All members get {length} of notice of it.', {
+    length: (
+      <DurationValue
+        path={[...path, 'notice']}
+        question={t('How much notice do members get?')}
+        value={step.notice}
+      />
+    ),
+  });
+
 function Discussion({ step, path }: StepAt) {
   const { rules } = useEditing();
   // A longest time that was the shortest one stays so, and is never less.
@@ -139,12 +150,13 @@ function Discussion({ step, path }: StepAt) {
 
 /** A constitution says this once for all votes, so a step repeats it only if they differ. */
 function StepProxies({ step: { delegation }, path }: StepAt) {
-  const { rules, isFile, isRestructuring } = useEditing();
+  const { rules, base, isFile, isRestructuring } = useEditing();
   const isSecret = votesOf(rules).some((it) => it.hidden === 'secret' && isSame(it.path, path));
   if (isSecret && !delegation) return null;
   if (isFile && !isRestructuring && proxiesOf(rules) !== 'some') return null;
+  const allowed = delegation ?? newDelegation(rules, base);
   const counting = (quorum: boolean) =>
-    delegation && Boolean(delegation.quorum) === quorum ? delegation : { ...delegation, quorum };
+    delegation && Boolean(delegation.quorum) === quorum ? delegation : { ...allowed, quorum };
   return (
     <ChoiceValue
       path={[...path, 'delegation']}
@@ -316,7 +328,7 @@ const purposeWords = (purpose: string) =>
 
 /** Shows a step. A review with conditions or lazy consensus is not editable here. */
 function StepSentences({ step, path, words }: StepAt & { words?: Api.FlowStep }) {
-  const Sentence = SENTENCES[step.kind];
+  const Sentence = step.notice ? Notice : SENTENCES[step.kind];
   const isFixed = step.kind === 'review' && !step.approvals;
   return (
     <>

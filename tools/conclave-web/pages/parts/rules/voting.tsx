@@ -1,19 +1,23 @@
 // Whether elections are secret, and where proxies count: as questions, and as sentences.
+import type { ComponentChildren } from 'preact';
 import { useAnswer } from '../../lib/answer.ts';
 import { t } from '../../lib/language.tsx';
 import { countOf, useTotals } from '../../lib/members.ts';
 import {
+  capOf,
   electionsOf,
   proxiesOf,
   SECRET_LEAST,
   votesOf,
+  withCap,
   withProxies,
   withSecrecy,
   type Proxies,
 } from '../../lib/rule_votes.ts';
 import type { Rules } from '../../lib/rules.ts';
+import { capWords } from '../../lib/steps.ts';
 import { Section } from '../parts.tsx';
-import { ChoiceValue, OneOf } from './editors.tsx';
+import { ChoiceValue, NumberValue, OneOf } from './editors.tsx';
 import { Rule, RuleSection } from './row.tsx';
 import { useEditing } from './value.tsx';
 import { allOf, titleOf } from './words.ts';
@@ -41,11 +45,13 @@ function Setting<T>({
   isAsked,
   title,
   note,
+  more,
   ...choice
 }: Parameters<typeof ChoiceValue<T>>[0] & {
   isAsked?: boolean;
   title: string;
   note?: string;
+  more?: ComponentChildren;
   apply: (value: T) => Rules;
 }) {
   const { change } = useEditing();
@@ -54,6 +60,7 @@ function Setting<T>({
   return isAsked ? (
     <Section title={question}>
       <OneOf label={question} options={options} value={value} set={(it) => change?.(apply(it))} />
+      {more}
       {help}
     </Section>
   ) : (
@@ -61,6 +68,7 @@ function Setting<T>({
       <div class="rule-text">
         {options.length > 1 ? <ChoiceValue {...choice} /> : options[0][1]}
       </div>
+      {more}
       {help}
     </Rule>
   );
@@ -100,6 +108,24 @@ export function Secrecy({ isAsked }: { isAsked?: boolean }) {
   );
 }
 
+function ProxyCap() {
+  const { rules, base } = useEditing();
+  const most = capOf(rules);
+  return (
+    <div class="rule-text">
+      <NumberValue
+        path={['tracks']}
+        isChanged={most !== capOf(base)}
+        question={t('How many proxies can one member carry?')}
+        value={most}
+        words={most ? capWords(most) : t('One member can carry any number of proxies.')}
+        empty={t('Leave it empty for any number.')}
+        apply={(count) => withCap(rules, count || undefined)}
+      />
+    </div>
+  );
+}
+
 function proxyScope(rules: Rules) {
   const allowing = votesOf(rules).filter(({ step }) => step.delegation);
   const titles = new Set(allowing.map(({ name, track }) => titleOf(name, track)));
@@ -122,6 +148,7 @@ export function ProxyRule({ isAsked }: { isAsked?: boolean }) {
       title={t('Proxies')}
       question={t('Can members hand their vote to somebody?')}
       note={{ none: '', some: proxyScope(rules), all }[value]}
+      more={value !== 'none' && <ProxyCap />}
       path={['tracks']}
       isChanged={value !== proxiesOf(base)}
       value={value}
