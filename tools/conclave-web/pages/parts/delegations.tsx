@@ -9,7 +9,7 @@ import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { aboutMember } from '../lib/people.ts';
 import { useReader } from '../lib/reader.ts';
-import { nameWords, titleWords } from '../lib/steps.ts';
+import { capWords, nameWords, titleWords } from '../lib/steps.ts';
 import { dateTime, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from './act.tsx';
 import { Choice, IdInput, Input } from './input.tsx';
@@ -182,6 +182,17 @@ function useReach(member: string) {
   return { bound, tracks, polls, unchecked, canCount, isShown: canCount || hasGiven };
 }
 
+/** Warns of the lowest cap on proxies among these votes. */
+function Cap({ rules }: { rules: ({ most?: string } | null | undefined)[] }) {
+  const count = Math.min(...rules.map((rule) => Number(rule?.most ?? Infinity)));
+  if (count === Infinity) return null;
+  return (
+    <p class="small">
+      {capWords(count)} {t('If more members choose the same person, those who joined first count.')}
+    </p>
+  );
+}
+
 function NewDelegation({
   member,
   bound,
@@ -192,6 +203,7 @@ function NewDelegation({
   const [draft, setDraft] = useState(BLANK);
   const open = [...polls, ...unchecked].map(({ id, title }): [string, string] => [id, title]);
   const categories = tracks.flatMap(({ track }) => track.categories);
+  const votes = tracks.flatMap(({ track }) => track.steps.filter((it) => it.kind === 'vote'));
   const scopes: [string, string][] = [['all', t('All votes that allow proxies')]];
   if (!bound || categories.length > 0) scopes.push(['category', t('Votes of a category')]);
   if (open.length > 0) scopes.push(['poll', t('One vote')]);
@@ -242,6 +254,7 @@ function NewDelegation({
           value={draft.to}
           change={put('to')}
         />
+        <Cap rules={[...votes, ...polls].map(({ delegation }) => delegation)} />
         <Input
           type="datetime-local"
           label={t('Until (optional)')}
@@ -334,13 +347,16 @@ export function Substitute({ poll, member }: { poll: Api.Poll; member: string })
       </p>
     );
   return (
-    <p class="quiet small">
-      {found?.to
-        ? tx('If you do not vote, the vote of {name} counts for you too.', {
-            name: <Name id={found.to} />,
-          })
-        : t('Nobody votes for you here if you do not vote.')}{' '}
-      <a href="/account">{t('Change this')}</a>
-    </p>
+    <>
+      <p class="quiet small">
+        {found?.to
+          ? tx('If you do not vote, the vote of {name} counts for you too.', {
+              name: <Name id={found.to} />,
+            })
+          : t('Nobody votes for you here if you do not vote.')}{' '}
+        <a href="/account">{t('Change this')}</a>
+      </p>
+      {to && <Cap rules={[poll.delegation]} />}
+    </>
   );
 }

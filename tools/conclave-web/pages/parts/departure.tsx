@@ -8,8 +8,26 @@ import { useConstitution, useReader } from '../lib/reader.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Act } from './act.tsx';
 import { Input } from './input.tsx';
-import { Status } from './parts.tsx';
+import { Loaded, Status } from './parts.tsx';
 import { Name } from './person.tsx';
+
+/** Says what an active member loses by leaving. Only the rules tell whether reading ends. */
+function Losses() {
+  const { bound } = useReader();
+  const rules = useAnswer(bound ? 'constitution' : null, { words: undefined });
+  const stays = t(
+    'You lose your offices and all later votes, but can still read. Only the group can take you back.',
+  );
+  const ends = t(
+    'You lose your offices and all later votes. Your account is closed for good, so you can no longer read what only members can. You can return only by a new invitation.',
+  );
+  if (!bound) return <p>{stays}</p>;
+  return (
+    <Loaded from={rules}>
+      {({ file }) => <p>{file.leavers_read === false ? ends : stays}</p>}
+    </Loaded>
+  );
+}
 
 export const Leave = ({ isActive, onDone }: { isActive: boolean; onDone: () => void }) => (
   <Act
@@ -18,14 +36,12 @@ export const Leave = ({ isActive, onDone }: { isActive: boolean; onDone: () => v
     command={() => ({ kind: 'member.leave', body: {} })}
     onDone={onDone}
   >
-    <p>
-      {isActive
-        ? t(
-            'You lose your offices and all later votes, but can still read. Only the group can take you back.',
-          )
-        : t('Your account is closed for good. You can return only by a new invitation.')}{' '}
-      {t('Votes that you have cast stay valid.')}
-    </p>
+    {isActive ? (
+      <Losses />
+    ) : (
+      <p>{t('Your account is closed for good. You can return only by a new invitation.')}</p>
+    )}
+    <p>{t('Votes that you have cast stay valid.')}</p>
   </Act>
 );
 

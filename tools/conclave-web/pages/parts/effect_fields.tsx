@@ -1,10 +1,11 @@
 // The fields of one effect in the form of a proposal.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
 import { MEETING_MINUTES, type Row } from '../lib/effect_rows.ts';
 import { t } from '../lib/language.tsx';
 import { useNames } from '../lib/names.ts';
 import { keysInForce, NAME_MAX, sparesInForce } from '../lib/people.ts';
-import { dateTime, timeZone } from '../lib/time.tsx';
+import { dateTime, deadlineOf, exactLength, timeZone } from '../lib/time.tsx';
 import { Choice, Input } from './input.tsx';
 import { keyName } from './key_list.tsx';
 import { MemberPicker } from './member_picker.tsx';
@@ -41,26 +42,65 @@ function Device(props: Props) {
   );
 }
 
-const NewMeeting = ({ row, change }: Props) => (
-  <>
-    <Input label={t('Title of the meeting')} maxlength={200} {...valueField({ row, change })} />
-    <Input
-      type="datetime-local"
-      label={t('Begins')}
-      help={t('In your time zone, {zone}', { zone: timeZone() })}
-      value={row.begins ?? ''}
-      change={(begins) => change({ begins })}
-    />
-    <Input
-      type="number"
-      min={1}
-      label={t('Length in minutes')}
-      value={row.minutes ?? MEETING_MINUTES}
-      change={(minutes) => change({ minutes })}
-    />
-    <Input label={t('Place')} value={row.place ?? ''} change={(place) => change({ place })} />
-  </>
-);
+/** Returns the longest notice that a step needs of a meeting of all members. */
+function noticeOf({ tracks = {} }: Api.ConstitutionFile) {
+  let longest = 0;
+  for (const { steps } of Object.values(tracks))
+    for (const [at, { meeting }] of steps.entries()) {
+      const voters = [steps.slice(at).find(({ kind }) => kind === 'vote')?.by ?? []].flat();
+      const body = meeting?.group ?? (voters.length === 1 ? voters[0] : 'members');
+      if (body === 'members') longest = Math.max(longest, Number(meeting?.notice ?? 0));
+    }
+  return longest;
+}
+
+/** Says by when the proposal must pass, so that its meeting has enough notice. */
+function deadlineWords(noticeMs: number, begins = '') {
+  const length = exactLength(noticeMs);
+  const lastMs = Date.parse(begins) - noticeMs;
+  if (lastMs > Date.now())
+    return t(
+      'The meeting needs {length} of notice, so the last signature or vote is needed by {time}.',
+      { length, time: deadlineOf(lastMs) },
+    );
+  return t(
+    'The meeting needs {length} of notice after the last signature or vote. Choose a day that leaves time for both.',
+    { length },
+  );
+}
+
+function NewMeeting({ row, change }: Props) {
+  const file = useAnswer('constitution', { words: undefined }).value?.file;
+  const noticeMs = file ? noticeOf(file) : 0;
+  const longestMs = Number(file?.room?.special_meeting ?? 0);
+  const isTooEarly = Date.parse(row.begins ?? '') < Date.now() + noticeMs;
+  return (
+    <>
+      <Input label={t('Title of the meeting')} maxlength={200} {...valueField({ row, change })} />
+      <Input
+        type="datetime-local"
+        label={t('Begins')}
+        help={t('In your time zone, {zone}', { zone: timeZone() })}
+        value={row.begins ?? ''}
+        change={(begins) => change({ begins })}
+      />
+      {noticeMs > 0 && (
+        <p class={isTooEarly ? 'note warn' : 'note'} role="status">
+          {deadlineWords(noticeMs, row.begins)}
+        </p>
+      )}
+      <Input
+        type="number"
+        min={1}
+        label={t('Length in minutes')}
+        help={longestMs > 0 && t('It can last up to {length}.', { length: exactLength(longestMs) })}
+        value={row.minutes ?? MEETING_MINUTES}
+        change={(minutes) => change({ minutes })}
+      />
+      <Input label={t('Place')} value={row.place ?? ''} change={(place) => change({ place })} />
+    </>
+  );
+}
 
 function CalledMeeting(props: Props) {
   const meetings = useAnswer('meetings', { coming: true, limit: 1000 }).value?.items ?? [];

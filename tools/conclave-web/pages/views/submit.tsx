@@ -16,7 +16,7 @@ import { useProblem } from '../lib/problem.ts';
 import { isAmong, isOwner, useReader } from '../lib/reader.ts';
 import { useReviewers } from '../lib/reviewers.ts';
 import { navigate } from '../lib/router.ts';
-import { listedCategory, nameWords, titleWords } from '../lib/steps.ts';
+import { listedCategory, nameWords, TITLE_MAX, titleWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { AttachedTo } from '../parts/attached.tsx';
 import { Tick, toggled } from '../parts/choices.tsx';
@@ -31,7 +31,6 @@ import { chosenTrack, effectFields, firstRows, Placement, type Placed } from './
 
 const ADOPTED_SHOWN = 200;
 export const BODY_MAX = 65_536;
-const TITLE_MAX = 256;
 const NO_EFFECTS: string[] = [];
 
 export type Draft = Placed & { id: string; title: string; replaces: string; body: string };

@@ -19,13 +19,17 @@ const namesMember = (track?: Api.Track) =>
 export const chosenTrack = (tracks: Api.Track[], { category, track }: Placed) =>
   tracks.find((each) => (category ? listedCategory(each, category) : each.id === track));
 
+/** Returns whether a track can only call a meeting. Its form then asks for a single one. */
+const isPetition = (may: string[]) => may.length === 1 && may[0] === 'meeting.call';
+
+const PETITION: Row = { what: 'call', member: '' };
+
 /** Returns an empty row if a proposal on this track is of no use without effects. */
-export const firstRows = (chosen?: Api.Track): Row[] =>
-  chosen?.track.categories.length === 0 &&
-  chosen.track.may?.length &&
-  !chosen.track.may.includes('rules')
-    ? [{ what: '', member: '' }]
-    : [];
+export function firstRows(chosen?: Api.Track): Row[] {
+  const may = chosen?.track.may ?? [];
+  if (chosen?.track.categories.length || may.length === 0 || may.includes('rules')) return [];
+  return [isPetition(may) ? PETITION : { what: '', member: '' }];
+}
 
 /** Returns the fields `member` and `effects` of the command. Throws if an input is missing. */
 export function effectFields(track: Api.Track | undefined, { member, rows = [] }: Placed) {
@@ -49,6 +53,15 @@ export function Rows({
   const options = offers(may, groups);
   const change = (i: number, more: Partial<Row>) =>
     set(rows.map((row, j) => (i === j ? { ...row, ...more } : row)));
+  if (isPetition(may)) {
+    const row = { ...PETITION, ...rows.at(0), what: PETITION.what };
+    return (
+      <fieldset class="card">
+        <legend>{t('The meeting that you ask for')}</legend>
+        <EffectFields row={row} change={(more) => set([{ ...row, ...more }])} />
+      </fieldset>
+    );
+  }
   return (
     <>
       {may.includes('rules') && (
