@@ -3,7 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 
 type Steps = Api.TrackMap['steps'];
 
-const routesOf = (step: Steps[number]) => ('routes' in step ? step.routes : undefined);
+export const routesOf = (step: Steps[number]) => ('routes' in step ? step.routes : undefined);
 
 /** Returns whether any step has routes. */
 export const hasRoutes = (steps: Steps) => steps.some((step) => routesOf(step) !== undefined);

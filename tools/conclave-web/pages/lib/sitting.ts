@@ -4,12 +4,16 @@ import { useEffect } from 'preact/hooks';
 import { useAnswer, useLoaded, type Loading } from './answer.ts';
 import { get } from './api.ts';
 import type { ClusterEvent } from './live.ts';
+import { own } from './own.ts';
 import { readList } from './pages.ts';
 import { useReader } from './reader.ts';
 
 const DAY_MS = 86_400_000;
 const CLOCK_MARGIN_MS = 1000;
 const READ_MAX = 2000;
+
+/** How long a meeting's page shows the results after its end. */
+export const RESULTS_STAY_MS = 6 * 3_600_000;
 
 const movesProposals = ({ type }: ClusterEvent) =>
   /^(proposal\.|poll\.|decision\.|meeting\.floor)/.test(type);
@@ -32,14 +36,29 @@ export function useSitting(id: string | null) {
     { id: id ?? '', member: reader.id, words: true },
     (event) => event.meeting === id || movesProposals(event),
   );
-  const { arrival, at, until, floor } = loading.value ?? {};
-  useReloadAt(loading, [arrival, at, until, floor?.vote_from, floor?.anybody_from].map(Number));
+  const { arrival, at, until, overtime_until: overtime, floor } = loading.value ?? {};
+  const times = [arrival, at, until, overtime, floor?.vote_from, floor?.anybody_from];
+  useReloadAt(loading, times.map(Number));
   return loading;
 }
 
 /** Returns whether members can already record their attendance. */
 export const isOpen = ({ arrival }: Api.Sitting) =>
   arrival !== null && Number(arrival) <= Date.now();
+
+/** Returns whether the meeting runs, or is still finishing its last item. */
+export const isInSession = ({ state, floor, overtime_until: overtime }: Api.Sitting) =>
+  state === 'running' || floor !== undefined || overtime !== undefined;
+
+/** Returns a vote of a meeting. Arrivals change how many of its ballots are missing. */
+export function useRoomPoll(id: string) {
+  const loading = useAnswer(
+    'polls/{id}',
+    { id, words: undefined },
+    (event) => event.poll === id || event.type === 'meeting.attendance',
+  );
+  return loading.value;
+}
 
 export type Motion = { proposal: Api.Proposal; attached: Api.Proposal[] };
 
@@ -48,7 +67,9 @@ export type Business = {
   current: Motion[];
   /** The motions that need a second before the meeting can take them up. */
   unseconded: Api.Proposal[];
-  /** The other open votes, such as an election or a quick question. */
+  /** The seconded motions whose notice is still running. */
+  unnoticed: Motion[];
+  /** The other open votes, such as a postal election or a quick question. */
   polls: Api.PollSummary[];
   /** The results since the meeting began, the latest first. */
   decisions: Api.Decision[];
@@ -56,11 +77,16 @@ export type Business = {
   track: string | undefined;
 };
 
+async function loadDecisions(since: string) {
+  const { items } = await readList('decisions', { since }, 'id', READ_MAX);
+  return items.sort((a, b) => Number(b.index) - Number(a.index));
+}
+
 async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business> {
-  const [business, underway, decided, open, { file }] = await Promise.all([
+  const [business, underway, decisions, open, { file }] = await Promise.all([
     readList('meetings/{id}/business', { id, at }, 'id', READ_MAX),
     readList('proposals', { underway: true }, 'id', READ_MAX),
-    readList('decisions', { since: at }, 'id', READ_MAX),
+    loadDecisions(at),
     get('polls', { state: 'open', newest: true, limit: 20 }),
     get('constitution', { words: undefined }),
   ]);
@@ -70,23 +96,40 @@ async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business>
   const taken = new Set(business.items.map(({ proposal }) => proposal));
   const active = underway.items.filter(({ step }) => step?.state === 'active');
   const main = active.filter(({ attachment }) => !attachment);
-  const isCurrent = ({ id: proposal, step }: Api.Proposal) =>
-    step?.floor === id || (taken.has(proposal) && step?.kind !== 'review' && !step?.meeting);
+  const ruleOf = ({ track, step }: Api.Proposal) =>
+    own(file.tracks, track)?.steps.find(({ name }) => name === step?.name);
+  const isCurrent = (proposal: Api.Proposal) => {
+    const { step } = proposal;
+    if (step?.floor === id) return true;
+    // An item may have left the room for another step, such as a postal vote.
+    const rule = ruleOf(proposal);
+    if (rule && !rule.meeting) return false;
+    return taken.has(proposal.id) && step?.kind !== 'review' && !step?.meeting;
+  };
+  const current = active.filter(isCurrent);
+  const withAttached = (proposal: Api.Proposal) => ({
+    proposal,
+    attached: active
+      .filter(({ attachment }) => attachment?.main === proposal.id)
+      .sort((a, b) => Number(a.number) - Number(b.number)),
+  });
   const rank = ({ step }: Api.Proposal) => ['discussion', 'vote'].indexOf(step?.kind ?? '');
   return {
-    current: main
-      .filter(isCurrent)
+    // A motion of urgency is an item of its own, because its main proposal is not in the room yet.
+    current: current
+      .filter(({ attachment }) => !current.some((each) => each.id === attachment?.main))
       .sort((a, b) => rank(b) - rank(a) || Number(a.number) - Number(b.number))
-      .map((proposal) => ({
-        proposal,
-        attached: active.filter(({ attachment }) => attachment?.main === proposal.id),
-      })),
+      .map(withAttached),
+    unnoticed: main
+      .filter(({ track }) => tracks.some(([name]) => name === track))
+      .filter((proposal) => ruleOf(proposal)?.notice)
+      .map(withAttached),
     unseconded: main.filter(
       ({ step, track }) =>
         step?.kind === 'review' && step.number === '1' && tracks.some(([name]) => name === track),
     ),
     polls: open.items.filter((poll) => !business.items.some((item) => item.poll === poll.id)),
-    decisions: decided.items.sort((a, b) => Number(b.index) - Number(a.index)),
+    decisions,
     track: tracks.find(([, { categories, from }]) => categories && !from)?.[0],
   };
 }
@@ -97,3 +140,15 @@ export const useBusiness = (sitting: Api.Sitting) =>
     () => loadBusiness(sitting),
     movesProposals,
   );
+
+/**
+ * Returns the results of a meeting that has just ended, the latest first. By then its sitting is
+ * the next one, but the room still wants to read the result of the last item.
+ */
+export function useLastResults(meeting?: Api.Meeting) {
+  const began = Number(meeting?.previous ?? (meeting?.next ? 0 : meeting?.at));
+  const ended = began + Number(meeting?.for_ms);
+  const isRecent = ended <= Date.now() && Date.now() < ended + RESULTS_STAY_MS;
+  const key = isRecent ? `decisions since ${began}` : null;
+  return useLoaded(key, () => loadDecisions(String(began)), movesProposals).value ?? [];
+}

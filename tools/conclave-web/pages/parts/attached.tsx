@@ -8,8 +8,8 @@ import type { ClusterEvent } from '../lib/live.ts';
 import { useNames } from '../lib/names.ts';
 import { newId } from '../lib/new_id.ts';
 import { useFields, usePages } from '../lib/pages.ts';
-import { isAmong, type Reader } from '../lib/reader.ts';
-import { isCandidacy, nameWords, phaseOf, stageOf, titleWords } from '../lib/steps.ts';
+import { isAmong, useReader, type Reader } from '../lib/reader.ts';
+import { nameWords, phaseOf, stageOf, TITLE_MAX, titleWords } from '../lib/steps.ts';
 import { Act } from './act.tsx';
 import { Amended } from './amended.tsx';
 import { amends, EffectsOf } from './effects.tsx';
@@ -17,7 +17,8 @@ import { ProposalLink } from './links.tsx';
 import { MemberPicker } from './member_picker.tsx';
 import { Badge, Empty, Loaded, More, Section } from './parts.tsx';
 import { Name } from './person.tsx';
-import { useTrack } from './way.tsx';
+import { useGivesNotice, useTrack } from './way.tsx';
+import { bytesOf } from './writing.tsx';
 
 /** Returns the name of a kind of attached proposal. */
 function kindWords({ kind, to }: Api.Attaches) {
@@ -41,7 +42,7 @@ export const AttachedTo = ({ proposal: { attachment } }: { proposal: Api.Proposa
 
 // --- Attaching ---
 
-type Offer = { main: Api.Proposal; taken: Api.TakenTrack; reader: Reader };
+type Offer = { main: Api.Proposal; taken: Api.TakenTrack; attached: Api.Proposal[] };
 
 /** Returns the submission. Its id is random, because several members may submit at once. */
 const attaching = ({ main, taken }: Offer, title: string, member?: string) =>
@@ -51,37 +52,56 @@ const attaching = ({ main, taken }: Offer, title: string, member?: string) =>
   }) as const;
 
 function Motion(offer: Offer) {
-  const { taken } = offer;
-  const title = taken.title ? titleWords(taken.track, taken.title) : kindWords(taken);
+  const { main, taken } = offer;
+  const label = taken.title ? titleWords(taken.track, taken.title) : kindWords(taken);
+  const givesNotice = useGivesNotice(main);
+  // During the notice, the motion stands alone on an agenda, so its title names the proposal.
+  const named = `${label}: ${main.title}`;
+  const title = givesNotice && bytesOf(named) <= TITLE_MAX ? named : label;
   return (
-    <Act label={title} confirm={t('Make this motion')} command={() => attaching(offer, title)}>
+    <Act label={label} confirm={t('Make this motion')} command={() => attaching(offer, title)}>
       <p>
-        <b>{kindWords(taken)}</b>
+        <b>{givesNotice ? label : kindWords(taken)}</b>
       </p>
-      <p>{t('A motion is decided before the proposal and its amendments.')}</p>
+      <p>
+        {givesNotice
+          ? t('Once it is seconded, a meeting votes on whether to skip the rest of the notice.')
+          : t('A motion is decided before the proposal and its amendments.')}
+      </p>
+    </Act>
+  );
+}
+
+function Candidacy(offer: Offer) {
+  const { id } = useReader();
+  const name = useNames([id])(id);
+  const isStanding = offer.attached.some(
+    (each) => each.step?.option?.member === id && phaseOf(each) !== 'ended',
+  );
+  if (isStanding) return null;
+  const member = offer.taken.kind === 'candidacy' ? undefined : id;
+  return (
+    <Act
+      label={t('I stand')}
+      command={() => attaching(offer, t('Nomination of {name}', { name }), member)}
+    >
+      <p>{t('You become a candidate in this election.')}</p>
     </Act>
   );
 }
 
 function Nomination(offer: Offer) {
-  const { taken, reader } = offer;
-  const [chosen, setChosen] = useState('');
-  const isOwn = taken.kind === 'candidacy';
-  const member = isOwn ? reader.id : chosen;
+  const [member, setMember] = useState('');
   const name = useNames(member ? [member] : [])(member);
   const command = () => {
     if (!member) throw new Error(t('Choose the member whom you nominate.'));
-    return attaching(offer, t('Nomination of {name}', { name }), isOwn ? undefined : member);
+    return attaching(offer, t('Nomination of {name}', { name }), member);
   };
   return (
     <div class="stack grow">
-      {!isOwn && <MemberPicker label={t('Candidate')} value={chosen} change={setChosen} />}
-      <Act
-        label={isOwn ? t('Stand as a candidate') : t('Nominate')}
-        main
-        command={command}
-        onDone={() => setChosen('')}
-      >
+      <Candidacy {...offer} />
+      <MemberPicker label={t('Candidate')} value={member} change={setMember} />
+      <Act label={t('Nominate')} command={command} onDone={() => setMember('')}>
         <p>{tx('You nominate {name} in this election.', { name: <Name id={member} /> })}</p>
       </Act>
     </div>
@@ -91,7 +111,8 @@ function Nomination(offer: Offer) {
 function Offered(offer: Offer) {
   const { main, taken } = offer;
   if (taken.kind === 'motion') return <Motion {...offer} />;
-  if (isCandidacy(taken)) return <Nomination {...offer} />;
+  if (taken.kind === 'candidacy') return <Candidacy {...offer} />;
+  if (taken.kind === 'nomination') return <Nomination {...offer} />;
   const page = `/${pathOf('proposals', main.id, 'attach')}`;
   const label = taken.kind === 'amendment' ? t('Propose an amendment') : t('Add a rival text');
   const isOnlyOne = main.debate?.takes.filter(({ kind }) => kind === taken.kind).length === 1;
@@ -99,6 +120,20 @@ function Offered(offer: Offer) {
     <a class="button" href={`${page}?${new URLSearchParams({ track: taken.track })}`}>
       {isOnlyOne ? label : `${label} (${titleWords(taken.track, taken.title)})`}
     </a>
+  );
+}
+
+/** Shows the buttons with which the reader can attach proposals to `main`. */
+export function Offers({ main, attached }: Omit<Offer, 'taken'>) {
+  const reader = useReader();
+  const offered = (main.debate?.takes ?? []).filter(({ from }) => isAmong(reader, from));
+  if (offered.length === 0) return null;
+  return (
+    <div class="row screen-only">
+      {offered.map((taken) => (
+        <Offered key={taken.track} main={main} taken={taken} attached={attached} />
+      ))}
+    </div>
   );
 }
 
@@ -177,7 +212,9 @@ function Item({ item, canSecond }: { item: Api.Proposal; canSecond: boolean }) {
 
 const changesProposals = (event: ClusterEvent) => event.type.startsWith('proposal.');
 
-function Items({ main, reader }: { main: Api.Proposal; reader: Reader }) {
+/** Shows the proposals that are attached to this one, and the buttons that attach more. */
+export function Debate({ proposal: main, reader }: { proposal: Api.Proposal; reader: Reader }) {
+  const { debate, author, election } = main;
   const { loaded, showMore } = usePages('proposals', { main: main.id }, 'id', changesProposals);
   const todo = useFields(
     reader.id ? 'todo' : null,
@@ -192,35 +229,26 @@ function Items({ main, reader }: { main: Api.Proposal; reader: Reader }) {
   const canSecond = (item: Api.Proposal) =>
     Boolean((isCrowded && takesSponsors(item, reader)) || (item.step?.sponsors && isAsked(item)));
   return (
-    <Loaded from={loaded}>
-      {({ items, more }) => (
-        <>
-          {items.length > 0 ? (
-            <ul class="list bare">
-              {items.map((item) => (
-                <Item key={item.id} item={item} canSecond={canSecond(item)} />
-              ))}
-            </ul>
-          ) : (
-            main.election && <Empty>{t('Nobody has been nominated.')}</Empty>
-          )}
-          {more && <More show={showMore} />}
-        </>
-      )}
-    </Loaded>
-  );
-}
-
-/** Shows the proposals that are attached to this one, and the buttons that attach more. */
-export function Debate({ proposal, reader }: { proposal: Api.Proposal; reader: Reader }) {
-  const { debate, author, election } = proposal;
-  const offered = (debate?.takes ?? []).filter(({ from }) => isAmong(reader, from));
-  return (
     <Section
       title={election ? t('Candidates') : t('Amendments, motions and rival texts')}
       id="attached"
     >
-      <Items main={proposal} reader={reader} />
+      <Loaded from={loaded}>
+        {({ items, more }) => (
+          <>
+            {items.length > 0 ? (
+              <ul class="list bare">
+                {items.map((item) => (
+                  <Item key={item.id} item={item} canSecond={canSecond(item)} />
+                ))}
+              </ul>
+            ) : (
+              election && <Empty>{t('Nobody has been nominated.')}</Empty>
+            )}
+            {more && <More show={showMore} />}
+          </>
+        )}
+      </Loaded>
       {debate?.text_locked && author === reader.id && (
         <p class="small">
           {debate.locked
@@ -228,13 +256,7 @@ export function Debate({ proposal, reader }: { proposal: Api.Proposal; reader: R
             : t('You cannot revise your proposal now, because these have support.')}
         </p>
       )}
-      {offered.length > 0 && (
-        <div class="row screen-only">
-          {offered.map((taken) => (
-            <Offered key={taken.track} main={proposal} taken={taken} reader={reader} />
-          ))}
-        </div>
-      )}
+      <Offers main={main} attached={loaded.value?.items ?? []} />
     </Section>
   );
 }

@@ -72,8 +72,8 @@ export const Extend = ({ poll }: { poll: Api.Poll }) => (
         {reason && tx('The reason: {reason}', { reason })}
       </p>
     ))}
-    {isVoting(poll) && !(isSecondRound(poll) && poll.hidden?.phase === 'preparing') && (
-      <Offer poll={poll} />
-    )}
+    {isVoting(poll) &&
+      !poll.presider_extends &&
+      !(isSecondRound(poll) && poll.hidden?.phase === 'preparing') && <Offer poll={poll} />}
   </>
 );

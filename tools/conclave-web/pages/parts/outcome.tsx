@@ -1,5 +1,6 @@
 // A decision in one line, for Home and for the agenda of a meeting.
 import type * as Api from 'conclave-client/answers.ts';
+import type { ComponentChildren } from 'preact';
 import { pathOf } from '../lib/api.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { tallyTone } from '../lib/tone.ts';
@@ -20,7 +21,9 @@ export function outcomeOf({ tally: { words, unenacted } }: Api.Decision) {
   });
 }
 
-export const DecisionItem = ({ decision }: { decision: Api.Decision }) => (
+type ItemProps = { decision: Api.Decision; children?: ComponentChildren };
+
+export const DecisionItem = ({ decision, children }: ItemProps) => (
   <Item
     lead={
       <Glyph
@@ -38,5 +41,6 @@ export const DecisionItem = ({ decision }: { decision: Api.Decision }) => (
     <TallyNotes tally={decision.tally} />
     {decision.straw && decision.tally.method !== 'yesno' && `${t('Straw poll')} · `}
     {outcomeOf(decision)}
+    {children}
   </Item>
 );

@@ -14,6 +14,7 @@ import { Section, Status } from './parts.tsx';
 import { OpenConcerns, proposalsOf, ProposalTalk } from './proposal_talk.tsx';
 import { AboutQuestion } from './question.tsx';
 import { Remind } from './remind.tsx';
+import { RoomEnd } from './room_end.tsx';
 import { Share } from './share.tsx';
 import { Statement } from './statement.tsx';
 import { TallyOf } from './tally.tsx';
@@ -78,9 +79,12 @@ export function Warnings({ poll }: Props) {
       {isBinding && poll.state !== 'open' && <NextVote poll={poll} />}
       {isBinding && isVoting(poll) && !poll.casting && firstVoteOf(poll.id) !== poll.id && (
         <p class="note warn">
-          {t('This is a further vote. Ballots from earlier votes do not count here.')}
+          {poll.runoff
+            ? t('This is a runoff. Ballots from earlier votes do not count here.')
+            : t('This is a further vote. Ballots from earlier votes do not count here.')}
         </p>
       )}
+      <RoomEnd poll={poll} />
       {proposals.map((each) => (
         <OpenConcerns key={each.id} {...each} isNamed={proposals.length > 1} />
       ))}

@@ -8,14 +8,15 @@ import type { ClusterEvent } from '../lib/live.ts';
 import { isOpening } from '../lib/phase.ts';
 import { isManager, isOwner, maySome, type Reader } from '../lib/reader.ts';
 import { useReviewers } from '../lib/reviewers.ts';
-import { awaitsPoll, phaseOf } from '../lib/steps.ts';
+import { routesOf } from '../lib/routes.ts';
+import { awaitsPoll, phaseOf, titleWords } from '../lib/steps.ts';
 import { deadlineOf } from '../lib/time.tsx';
 import { capital } from '../lib/words.ts';
 import { ProposalLink } from './links.tsx';
 import { Listed } from './listed.tsx';
 import { Status } from './parts.tsx';
 import { Name } from './person.tsx';
-import { LastRoute } from './way.tsx';
+import { LastRoute, useGivesNotice, useTrack } from './way.tsx';
 
 const NAMED_MAX = 6;
 
@@ -269,7 +270,23 @@ const InDebate = ({ proposal: { debate } }: Props) => (
   </Status>
 );
 
-function AwaitsMeeting({ proposal: { step, words } }: Props) {
+/** Says how long an election at a meeting takes nominations, and what happens without one. */
+function ElectionInRoom({ proposal }: { proposal: Api.Proposal }) {
+  const { step, debate } = proposal;
+  const rule = useTrack(proposal)?.track.steps[Number(step?.number) - 1];
+  const hasOtherWay = rule && routesOf(rule)?.no_meeting && !step?.floor;
+  return (
+    <>
+      {Boolean(debate?.takes.length) &&
+        t('You can nominate candidates until its vote opens, also at the meeting.')}{' '}
+      {hasOtherWay && t('If the meeting does not hold it, we vote between meetings.')}
+    </>
+  );
+}
+
+function AwaitsMeeting({ proposal }: Props) {
+  const { step, words, election } = proposal;
+  const more = election && <ElectionInRoom proposal={proposal} />;
   const next = step?.meeting?.next;
   const id = step?.floor ?? next?.id;
   const action = id && <Button to={`/${pathOf('meetings', id)}`}>{t('Go to the meeting')}</Button>;
@@ -280,7 +297,20 @@ function AwaitsMeeting({ proposal: { step, words } }: Props) {
           {step.floor
             ? t('This is before the meeting now.')
             : t('This waits for its turn at the meeting.')}
-        </b>
+        </b>{' '}
+        {more}
+      </Status>
+    );
+  if (election && next)
+    return (
+      <Status icon="calendar" action={action}>
+        <b>
+          {tx('This election takes place at “{meeting}” on {time}.', {
+            meeting: <bdi>{titleWords(next.id, next.title)}</bdi>,
+            time: deadlineOf(Number(next.at)),
+          })}
+        </b>{' '}
+        {more}
       </Status>
     );
   return (
@@ -300,6 +330,7 @@ function Phase(props: Props) {
   const { id, step, poll, author } = proposal;
   const phase = phaseOf(proposal);
   const time = deadlineOf(Number(step?.due ?? 0));
+  const givesNotice = useGivesNotice(proposal);
   if (phase === 'ended') return <Ended {...props} />;
   if (phase === 'postponed')
     return (
@@ -331,6 +362,13 @@ function Phase(props: Props) {
   if (hasOwnRule && !step.stuck) return <ByConditions {...props} step={step} />;
   if (step?.kind === 'review' && !hasOwnRule && (!step.stuck || step.stuck === 'no_reviewers'))
     return <InReview {...props} step={step} />;
+  if (givesNotice)
+    return (
+      <Status icon="calendar">
+        <b>{t('A meeting can take it from {time}.', { time })}</b>{' '}
+        {t('Until then, all members have notice of it, and can decide whether to come.')}
+      </Status>
+    );
   if (proposal.debate?.waits_for || proposal.attachment?.queued) return <InDebate {...props} />;
   if (proposal.attachment?.qualified)
     return (
@@ -361,7 +399,7 @@ function Phase(props: Props) {
   if (phase === 'vote' && poll && !step?.waits)
     return (
       <InVote id={poll}>
-        {step?.casting && `${proposal.words?.waits_for ?? ''} `}
+        {(step?.casting ?? step?.runoff) && `${proposal.words?.waits_for ?? ''} `}
         {step ? t('The vote is open until {time}.', { time }) : t('The vote is open.')}
       </InVote>
     );

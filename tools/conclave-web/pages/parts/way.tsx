@@ -3,7 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
 import { t, tx } from '../lib/language.tsx';
 import { detoursFrom, hasRoutes, wayFrom } from '../lib/routes.ts';
-import { nameWords, phaseOf } from '../lib/steps.ts';
+import { nameWords, phaseOf, stepWords } from '../lib/steps.ts';
 import { dayAndMonth, exactLength, Time } from '../lib/time.tsx';
 import { capital, message } from '../lib/words.ts';
 import { Icon, type IconName } from './icon.tsx';
@@ -28,6 +28,12 @@ const ICONS: Record<TrackStep['kind'], IconName> = {
 /** Returns the track of a proposal, in the version with which the proposal began. */
 export const useTrack = ({ track, step }: Api.Proposal) =>
   useAnswer(step ? 'tracks/{id}' : null, { id: track, version: step?.version }).value;
+
+/** Returns whether a proposal is in a step that only gives notice of it. */
+export function useGivesNotice(proposal: Api.Proposal) {
+  const step = useTrack(proposal)?.track.steps[Number(proposal.step?.number) - 1];
+  return step?.kind === 'discussion' && step.notice !== undefined;
+}
 
 const useHistory = (id: string | null) =>
   useAnswer(
@@ -56,7 +62,7 @@ function costOf(step: TrackStep) {
 
 /** Returns how the line shows the present step or a future step. */
 const legAhead = (each: TrackStep, step: Api.Step, isNow: boolean): Leg => ({
-  name: nameWords(each.name),
+  name: isNow ? stepWords(step) : nameWords(each.name),
   note:
     isNow && step.state === 'active' && step.due !== '0'
       ? t('Until {date}', { date: dayAndMonth(Number(step.due)) })
@@ -67,10 +73,11 @@ const legAhead = (each: TrackStep, step: Api.Step, isNow: boolean): Leg => ({
 /** Returns the past steps, and then the steps that follow if each succeeds. */
 function legsByRoutes(step: Api.Step, steps: TrackStep[], history: Api.PastStep[]): Leg[] {
   const past = history
-    .filter(({ end }) => end !== '' && end !== 'restarted')
+    // A postal election passes over the steps of the room, which is no failure.
+    .filter(({ end, outcome }) => end !== '' && end !== 'restarted' && outcome !== 'no_meeting')
     .slice(-PAST_MAX)
     .map(({ step: name, end, outcome }): Leg => {
-      const isDone = end === 'done' || outcome === 'done' || outcome === 'passed';
+      const isDone = end === 'done' || ['done', 'passed', 'runoff'].includes(outcome);
       const notes: Record<string, string> = {
         late: t('Time ran out'),
         objected: t('Objections'),
@@ -153,6 +160,8 @@ function endWords({ end, by, words: worded }: Api.PastStep) {
     repeated: t('It was repeated.'),
     restarted: t('It began anew.'),
     withdrawn: t('The proposal was withdrawn.'),
+    runoff: t('It led to a runoff.'),
+    no_meeting: t('No meeting took it.'),
   };
   return words[end];
 }

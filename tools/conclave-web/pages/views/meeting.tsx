@@ -5,7 +5,14 @@ import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { may, useConstitution, useReader } from '../lib/reader.ts';
-import { isOpen, useReloadAt, useSitting } from '../lib/sitting.ts';
+import {
+  isInSession,
+  isOpen,
+  RESULTS_STAY_MS,
+  useLastResults,
+  useReloadAt,
+  useSitting,
+} from '../lib/sitting.ts';
 import { titleWords } from '../lib/steps.ts';
 import { fullTime, lengthOf, Time } from '../lib/time.tsx';
 import { repetitionOf } from '../lib/zone.ts';
@@ -17,13 +24,11 @@ import { Name } from '../parts/person.tsx';
 import { Subject } from '../parts/subject.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Withhold } from '../parts/withhold.tsx';
-import { Awaiting, Business } from './meeting_business.tsx';
-import { Closed, EndMeeting } from './meeting_presiding.tsx';
+import { Awaiting, Business, Results } from './meeting_business.tsx';
+import { Closed, EndMeeting, Overtime } from './meeting_presiding.tsx';
 import { Agenda, Attendance, heldSpan } from './meeting_record.tsx';
 import { OwnAttendance, Presence } from './meeting_sitting.tsx';
 import { PastMinutes } from './meeting_written.tsx';
-
-const RESULTS_STAY_MS = 6 * 3_600_000;
 
 function Place({ place }: { place: string }) {
   const isLink = /^https?:\/\//.test(place) && URL.canParse(place);
@@ -98,12 +103,10 @@ function About({ meeting }: { meeting: Api.Meeting }) {
   const sitting = useSitting(cluster?.constitution ? id : null).value;
   const page = `/${pathOf('meetings', id)}`;
   const isJustClosed = Date.now() < Number(sitting?.closed ?? 0) + RESULTS_STAY_MS;
-  const isAtWork =
-    sitting && (sitting.state === 'running' || sitting.floor !== undefined || isJustClosed);
-  useEffect(
-    () => rememberMeeting(isAtWork ? { page, untilMs: Number(sitting.until) } : null),
-    [sitting],
-  );
+  const isAtWork = sitting && (isInSession(sitting) || isJustClosed);
+  const untilMs = Number(sitting?.overtime_until ?? sitting?.until);
+  useEffect(() => rememberMeeting(isAtWork ? { page, untilMs } : null), [sitting]);
+  const lastResults = useLastResults(sitting ? meeting : undefined);
   const hasMotions = isAtWork || Boolean(sitting?.waiting.length);
   const elections = sitting?.elections ?? [];
   const span = cluster && !cluster.constitution && heldSpan(meeting);
@@ -128,11 +131,12 @@ function About({ meeting }: { meeting: Api.Meeting }) {
   return (
     <>
       <Heading title={<bdi>{titleWords(id, title)}</bdi>} actions={actions}>
-        {!sitting?.closed && <State meeting={meeting} />}
+        {!sitting?.closed && !sitting?.overtime_until && <State meeting={meeting} />}
       </Heading>
       {sitting?.closed && <Closed sitting={sitting} />}
+      {sitting && <Overtime sitting={sitting} />}
       {sitting && isOpen(sitting) && <OwnAttendance sitting={sitting} />}
-      {isAtWork && <Business sitting={sitting} />}
+      {isAtWork ? <Business sitting={sitting} /> : <Results decisions={lastResults} />}
       {sitting && isOpen(sitting) && <Presence sitting={sitting} />}
       {sitting?.may_close && <EndMeeting sitting={sitting} />}
       <div class="columns facts-first">

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { submitOnce } from '../lib/submit_once.ts';
-import { fullTime, Time, toLocalInput } from '../lib/time.tsx';
+import { clockTime, exactLength, fullTime, Time, toLocalInput } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
 import { Input } from '../parts/input.tsx';
 import { Action, Section, Status } from '../parts/parts.tsx';
@@ -36,22 +36,54 @@ export function CallItem({ sitting: { meeting: id, waiting } }: Props) {
   );
 }
 
-export function OpenVote({ meeting: id, floor }: { meeting: string; floor: Api.Floor }) {
+type OpenVoteProps = { meeting: string; floor: Api.Floor; item: Api.Proposal };
+
+export function OpenVote({ meeting: id, floor, item: { election, step } }: OpenVoteProps) {
   if (floor.state === 'voting') return null;
   if (floor.state === 'motion') return <p>{t('The motion about it is decided first.')}</p>;
   if (!floor.may_open_vote) return <p>{t('The member who presides will open the vote.')}</p>;
   if (Number(floor.vote_from) > Date.now())
     return <p>{tx('You can open the vote {time}.', { time: <Time at={floor.vote_from} /> })}</p>;
+  const body = { id, proposal: floor.proposal };
+  const label = step?.runoff ? t('Open the runoff') : t('Open the vote');
+  // Only the end of a debate or of the nominations needs a second thought.
+  if (floor.state === 'ready')
+    return (
+      <Action kind="main" run={() => submitOnce('meeting.open-vote', body)}>
+        {label}
+      </Action>
+    );
   return (
-    <Act
-      main
-      label={t('Open the vote')}
-      command={() => ({ kind: 'meeting.open-vote', body: { id, proposal: floor.proposal } })}
-    >
-      {t('This ends the debate, and the text can no longer be amended.')}
+    <Act main label={label} command={() => ({ kind: 'meeting.open-vote', body })}>
+      {election
+        ? t('This ends the nominations.')
+        : t('This ends the debate, and the text can no longer be amended.')}
     </Act>
   );
 }
+
+/** Gives a vote all the further time that the rules allow. That works only once. */
+export function AddTime({ poll }: { poll: Api.Poll }) {
+  if (!poll.presider_extends || !poll.extend_until) return null;
+  const latest = Number(poll.extend_until);
+  return (
+    <Action run={() => submitOnce('poll.extend', { id: poll.id, closes_at: latest })}>
+      {t('Add {length}', { length: exactLength(latest - Number(poll.closes_at)) })}
+    </Action>
+  );
+}
+
+/** Says that only the item on the floor can still be finished. */
+export const Overtime = ({ sitting: { overtime_until: until, closed } }: Props) =>
+  until &&
+  !closed && (
+    <Status tone="warn" icon="clock">
+      {t(
+        'The meeting’s time is over. We can finish the present item until {time}, but call no other.',
+        { time: clockTime(Number(until)) },
+      )}
+    </Status>
+  );
 
 export function EndMeeting({ sitting }: Props) {
   const { meeting: id, floor, waiting } = sitting;
@@ -61,7 +93,7 @@ export function EndMeeting({ sitting }: Props) {
   const advice = t('Choose a time after {time}.', { time: fullTime(earliestMs) });
   const consequences = (
     <>
-      <p>{t('Nothing more can begin in this meeting. An open vote runs its full time.')}</p>
+      <p>{t('Nothing more can begin in this meeting. An open vote goes on.')}</p>
       {(waiting.length > 0 || (floor && floor.state !== 'voting')) && (
         <p>{t('What is unfinished comes first at the next meeting.')}</p>
       )}

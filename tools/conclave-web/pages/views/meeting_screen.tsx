@@ -3,8 +3,17 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { isOpening } from '../lib/phase.ts';
 import { urlOf } from '../lib/root.ts';
-import { useBusiness, useSitting, type Motion } from '../lib/sitting.ts';
+import {
+  isInSession,
+  isOpen,
+  useBusiness,
+  useLastResults,
+  useRoomPoll,
+  useSitting,
+  type Motion,
+} from '../lib/sitting.ts';
 import { titleWords } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
 import { Markdown } from '../parts/markdown.tsx';
@@ -12,8 +21,10 @@ import { TallyNotes } from '../parts/notes.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
 import { Heading, Loaded } from '../parts/parts.tsx';
 import { Code } from '../parts/qr_code.tsx';
+import { RoomEnd } from '../parts/room_end.tsx';
 import { MotionTitle, Mover } from './meeting_business.tsx';
-import { Closed } from './meeting_presiding.tsx';
+import { Candidates, ElectionCount } from './meeting_election.tsx';
+import { Closed, Overtime } from './meeting_presiding.tsx';
 import { Quorum } from './meeting_sitting.tsx';
 
 type Props = { sitting: Api.Sitting };
@@ -21,14 +32,18 @@ type Props = { sitting: Api.Sitting };
 const LISTED_MAX = 3;
 
 function Turnout({ id }: { id: string }) {
-  const poll = useAnswer('polls/{id}', { id }, (event) => event.poll === id).value;
+  const poll = useRoomPoll(id);
   if (!poll) return null;
+  if (isOpening(poll)) return <p>{t('The vote has closed, and is being counted.')}</p>;
   return (
-    <p class="vote-open">
-      <b>{t('Vote now')}</b> ·{' '}
-      {t('{count} of {of} voted', { count: Number(poll.voted), of: Number(poll.roll.heads) })} ·{' '}
-      {tx('Closes {time}', { time: <Time at={poll.closes_at} /> })}
-    </p>
+    <>
+      <p class="vote-open">
+        <b>{t('Vote now')}</b> ·{' '}
+        {t('{count} of {of} voted', { count: Number(poll.voted), of: Number(poll.roll.heads) })} ·{' '}
+        {tx('Closes {time}', { time: <Time at={poll.closes_at} /> })}
+      </p>
+      <RoomEnd poll={poll} />
+    </>
   );
 }
 
@@ -44,9 +59,24 @@ function Question({ proposal, attached }: Motion) {
         <MotionTitle proposal={shown} />
       </h2>
       {step?.poll ? <Turnout id={step.poll} /> : <Mover proposal={shown} />}
-      {body && <Markdown text={body} />}
+      {shown.election && <Candidates proposal={shown} attached={attached} />}
+      {body && !shown.election && <Markdown text={body} />}
     </section>
   );
+}
+
+const Result = ({ decision }: { decision: Api.Decision }) => (
+  <section>
+    <bdi>{decision.tally.title}</bdi>
+    <TallyNotes tally={decision.tally} />
+    <h2>{outcomeOf(decision)}</h2>
+    <ElectionCount tally={decision.tally} />
+  </section>
+);
+
+function Ended({ sitting: { meeting: id } }: Props) {
+  const latest = useLastResults(useAnswer('meetings/{id}', { id }).value).at(0);
+  return latest ? <Result decision={latest} /> : null;
 }
 
 function Running({ sitting }: Props) {
@@ -62,19 +92,14 @@ function Running({ sitting }: Props) {
           <p>
             <bdi>{latest.tally.title}</bdi> · <b>{outcomeOf(latest)}</b>
             <TallyNotes tally={latest.tally} />
+            <ElectionCount tally={latest.tally} />
           </p>
         )}
       </>
     );
   return (
     <>
-      {latest && (
-        <section>
-          <bdi>{latest.tally.title}</bdi>
-          <TallyNotes tally={latest.tally} />
-          <h2>{outcomeOf(latest)}</h2>
-        </section>
-      )}
+      {latest && <Result decision={latest} />}
       {polls.slice(0, LISTED_MAX).map(({ id, title, straw }) => (
         <section key={id}>
           <bdi>{title}</bdi>
@@ -97,8 +122,9 @@ function Room({ sitting }: Props) {
             tx('Begins {time}', { time: <Time at={sitting.at} /> })}
         </Heading>
         {sitting.closed && <Closed sitting={sitting} />}
-        {(sitting.state === 'running' || sitting.floor) && <Running sitting={sitting} />}
-        {coming.length > 0 && (
+        <Overtime sitting={sitting} />
+        {isInSession(sitting) ? <Running sitting={sitting} /> : <Ended sitting={sitting} />}
+        {coming.length > 0 && !sitting.overtime_until && (
           <section class="coming">
             <b>{t('Motions to come')}</b>
             <ol>
@@ -112,7 +138,7 @@ function Room({ sitting }: Props) {
         )}
       </div>
       <div class="stack attendance">
-        <Quorum sitting={sitting} />
+        {isOpen(sitting) && <Quorum sitting={sitting} />}
         <Code text={urlOf(page)} label={t('Scan to take part')} />
         <p>{t('Scan to take part')}</p>
         <a href={page}>{t('Back to the meeting')}</a>

@@ -5,6 +5,7 @@ import { useAnswer } from '../lib/answer.ts';
 import { t } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';
 import { isAmong, useReader } from '../lib/reader.ts';
+import { isInSession } from '../lib/sitting.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Action, Badge, Loaded, More, Section } from '../parts/parts.tsx';
 import { Person } from '../parts/person.tsx';
@@ -83,7 +84,7 @@ export function Presence({ sitting }: Props) {
   return (
     <Section title={t('Who is here')} card>
       <Quorum sitting={sitting} />
-      {presiding && sitting.state === 'running' && (
+      {presiding && isInSession(sitting) && (
         <p class="row">
           {presiding.length > 0
             ? t('Presiding:')

@@ -2,7 +2,7 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { isNotFound } from 'conclave-client/problem.ts';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.ts';
+import { useAnswer, type Loading } from '../lib/answer.ts';
 import { dismissCounted, useCast } from '../lib/cast.ts';
 import { useDraft } from '../lib/draft.ts';
 import { answersOf, entriesOf } from '../lib/entries.ts';
@@ -280,10 +280,13 @@ function Closed({ poll, member }: OwnProps) {
 }
 
 export function Poll({ id }: { id: string }) {
-  const answer = useAnswer(
+  const answer: Loading<Api.Poll> = useAnswer(
     'polls/{id}',
     { id },
-    (event) => event.poll === id || event.type === 'proposal.enacted',
+    (event) =>
+      event.poll === id ||
+      event.type === 'proposal.enacted' ||
+      (event.type === 'meeting.attendance' && answer.value?.room_closes_from !== undefined),
   );
   const member = useIdentity()?.member ?? '';
   const sent = useCast(member, id);

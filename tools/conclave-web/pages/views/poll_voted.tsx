@@ -30,6 +30,15 @@ function NextVote({ member, poll }: { member: string; poll: string }) {
   return link && <p>{tx('Another vote needs you: {link}', { link })}</p>;
 }
 
+function endWords(poll: Api.Poll, mayChange: boolean) {
+  const time = deadlineOf(Number(poll.closes_at));
+  if (!isVoting(poll)) return t('The vote has closed.');
+  if (!mayChange) return t('The vote closes on {time} at the latest. Yours is final.', { time });
+  if (poll.room_closes_from)
+    return t('The vote ends once all who are present have voted. Until then you can change yours.');
+  return t('The vote closes on {time}. Until then you can change yours.', { time });
+}
+
 /** `sent` is the ballot that was just counted. `reload` loads the poll again. */
 export function Voted({
   poll,
@@ -64,7 +73,6 @@ export function Voted({
     saveDraft(member, poll, entries);
     leave();
   };
-  const time = deadlineOf(Number(poll.closes_at));
   return (
     <div class="voted">
       <figure class="deep">
@@ -89,11 +97,7 @@ export function Voted({
         )}
         <SpareOffer />
         <p class="lead">
-          {!isVoting(poll)
-            ? t('The vote has closed.')
-            : mayChange
-              ? t('The vote closes on {time}. Until then you can change yours.', { time })
-              : t('The vote closes on {time} at the latest. Yours is final.', { time })}{' '}
+          {endWords(poll, mayChange)}{' '}
           {hasSecond && t('A second round follows, in which you can change your answer.')}
         </p>
         {!isWayBackDue && <NextVote member={member} poll={poll.id} />}
