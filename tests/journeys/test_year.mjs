@@ -4,8 +4,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { runSteps } from '../hosts/support/steps.mjs';
+import { until } from '../process/support/cluster.mjs';
 import { choose, inspect, open, waitFor } from '../web/support/browser.mjs';
-import { lettersIn, linkIn, textOf } from '../web/support/people.mjs';
+import { clearStorage, lettersIn, linkIn, textOf } from '../web/support/people.mjs';
 import { answerClub, editRule, tick } from '../web/support/rules.mjs';
 import { getCode } from './support/disaster.mjs';
 import { SITE } from './support/internet.mjs';
@@ -19,6 +20,7 @@ const ACCOUNTS = 'Our accounts';
 const DUES = 'Raise the dues';
 const GATE = 'Paint the gate';
 const MAILS_MAX = 30;
+const FORCED_WAIT_MAX_MS = 20 * 60_000;
 
 const linkTo = async (club, { address }, subject) =>
   (await club.mail.next(address, subject)).links[0];
@@ -68,7 +70,7 @@ async function adoptRules(_, club) {
     new Date(value).getTime(),
   );
   await club.fill(alice, { 'Place (optional)': 'The boathouse' });
-  await tick(alice.page, 'Elect at the annual meeting');
+  await club.see(alice, 'We nominate and vote in the room');
   await club.tap(alice, 'Review the draft');
   await club.see(alice, 'Elections are secret.', 'The boathouse');
   await club.tap(alice, 'Adopt these rules');
@@ -97,50 +99,128 @@ async function second(club, person, address, consequence) {
   await club.see(person, consequence);
 }
 
+async function nominate(club, sponsor, { name }) {
+  await club.fill(sponsor, { Candidate: name });
+  const pick = await sponsor.page.waitForSelector(`.picks button ::-p-text(${name})`);
+  await pick.evaluate((each) => each.click());
+  await club.confirm(sponsor, 'Nominate', `You nominate ${name} in this election.`);
+  await waitFor(sponsor.page, 'the nomination', () => !document.querySelector('.ask'));
+}
+
 async function prepareMeeting(_, club) {
   const { alice, bob, cleo, dan, eve } = club;
   await club.passUntil(club.meetingMs - 19 * DAY_MS);
-  for (const { name } of [bob, cleo, dan, eve]) {
-    const sponsor = name === eve.name ? bob : alice; // each may nominate three
-    await club.go(sponsor, '/groups/board', 'Go to the running election');
-    await club.fill(sponsor, { Candidate: name });
-    await club.tap(sponsor, name);
-    await club.confirm(sponsor, 'Nominate', `You nominate ${name} in this election.`);
-    await waitFor(sponsor.page, 'the nomination', () => !document.querySelector('.ask'));
-  }
-  await club.mail.next(eve.address, /^You were nominated/);
+  await club.go(alice, '/groups/board', 'Go to the running election');
+  await club.see(alice, 'This election takes place at “Annual meeting”');
+  for (const candidate of [bob, cleo]) await nominate(club, alice, candidate);
+  await club.mail.next(cleo.address, /^You were nominated/);
   await move(club, cleo, 'accounts', ACCOUNTS, 'We took 100, and spent 80.');
   for (const [title, text] of [
     [DUES, 'The dues are 40 a year.'],
     [GATE, 'We paint it green.'],
   ]) {
     const address = await move(club, dan, 'resolution', title, text);
-    await second(club, eve, address, 'This waits for the meeting');
-    await club.see(eve, 'Propose an amendment');
+    await second(club, eve, address, 'A meeting can take it from');
   }
   await club.pass(14);
+  await club.go(eve, MEETING, GATE);
+  await club.see(eve, 'This waits for the meeting', 'Propose an amendment');
 }
 
-// Bob, Dan and Eve answer the question before the meeting, and its five minutes pass.
+// The founder was an officer from the start, so her code is on paper and not in her mailbox.
+async function returnByCode(club, person) {
+  await clearStorage(await club.visit(person));
+  await club.go(person, '/', 'Sign in', 'I have a recovery code');
+  await club.fill(person, { 'Recovery code': person.code });
+  await club.tap(person, 'Sign in with the code');
+  await club.see(person, 'Signed in as alice');
+}
+
+// All use their own phones at the same time, and no officer does anything for another member.
+async function loseStorage(t, club) {
+  await club.passUntil(club.meetingMs - 20 * MINUTES * DAY_MS);
+  const began = performance.now();
+  const [founder, ...invitees] = club.people;
+  await Promise.all([
+    returnByCode(club, founder),
+    ...invitees.map((person) => club.forgetAndReturn(person)),
+  ]);
+  const seconds = (performance.now() - began) / 1000;
+  t.diagnostic(`all were back after ${seconds.toFixed(1)} s`);
+  assert.ok(seconds < 60, `it took ${seconds} s`);
+}
+
+const ask = (club, words) => club.hosts[0].json(`sudo conclave ${words} --json`);
+const lastBusiness = async (club) => (await ask(club, 'meeting business annual')).items.at(-1);
+
+// Notes a time of the log during which the rules let the room do nothing else, and lets it pass.
+async function wait(club, what, fromMs, untilMs) {
+  (club.waits ??= []).push({ what, ms: Math.max(0, untilMs - fromMs) });
+  await club.passUntil(Math.max(untilMs, club.now));
+}
+
+// Waits until the vote on the item can be opened. `sinceMs` is the end of its last amendment's vote.
+async function waitForDebate(club, sinceMs) {
+  const page = await club.visit(club.alice, MEETING);
+  const found = await waitFor(page, 'the time from which the vote can be opened', () => {
+    const last = document.querySelector('.motion')?.lastElementChild;
+    if (last?.innerText.startsWith('Open the vote')) return Date.now();
+    return (
+      last?.innerText.startsWith('You can open') && Date.parse(last.querySelector('time').dateTime)
+    );
+  });
+  const untilMs = await found.jsonValue();
+  const title = await page.$eval('.motion h3', ({ innerText }) => innerText);
+  sinceMs ??= Number((await lastBusiness(club)).time);
+  await wait(club, `the debate on “${title}”`, sinceMs, untilMs);
+}
+
+// Waits for the end of a vote in which all have voted, and returns when the log closed it.
+async function waitForResult(club) {
+  const { poll: id } = await lastBusiness(club);
+  const poll = await ask(club, `poll show ${id}`);
+  const endMs = Number(poll.room_closes_from ?? poll.closes_at);
+  await wait(club, `the vote on “${poll.title}”`, Number(poll.opened_at), endMs);
+  const closed = await until(`the result of ${id}`, async () => {
+    const shown = await ask(club, `poll show ${id}`);
+    return shown.state === 'closed' && shown;
+  });
+  assert.equal(closed.closed_by, poll.hidden ? 'deadline' : 'settled');
+  return Number(closed.closed_at);
+}
+
+// All five answer the question before the meeting.
 async function voteInRoom(club, answers) {
-  for (const [i, person] of [club.bob, club.dan, club.eve].entries()) {
-    await club.go(person, MEETING, 'Vote now');
+  for (const [i, person] of club.people.entries()) {
+    await club.go(person, MEETING);
+    await club.see(
+      person,
+      i === 4 ? '1 vote is still missing.' : `${5 - i} votes are still missing.`,
+    );
+    await club.tap(person, 'Vote now');
     await club.vote(person, answers[i]);
     await club.tap(person, 'Back to the meeting');
-    await club.see(person, 'You voted');
+    if (i < 4) await club.see(person, 'You voted');
   }
-  await club.pass(5 * MINUTES);
+  return waitForResult(club);
 }
 
-async function openVote(club) {
+async function openVote(club, consequence = 'This ends the debate') {
   await club.go(club.alice, MEETING);
-  await club.confirm(club.alice, 'Open the vote', 'This ends the debate');
+  await club.confirm(club.alice, 'Open the vote', consequence);
+  await club.see(club.alice, 'Add 5 minutes');
 }
 
 async function watchScreen(club) {
   const page = await open(club.alice.phone, SITE + MEETING, { width: 1920, height: 1080 });
   await club.tap({ page }, 'Show on a big screen');
-  await club.see({ page }, 'We took 100', '0 of 5 voted', '5 of 5 present');
+  await club.see(
+    { page },
+    'We took 100',
+    '0 of 5 voted',
+    '5 votes are still missing.',
+    '5 of 5 present',
+  );
   const sizes = await page.$$eval('main :is(h2, p, li)', (all) =>
     all.map((each) => parseFloat(getComputedStyle(each).fontSize)),
   );
@@ -156,19 +236,24 @@ async function approveAccounts(_, club) {
     await club.go(person, MEETING, 'I am here');
     await club.see(person, 'You are present');
   }
-  assert.doesNotMatch(await textOf(dan.page), /Call “|Close the meeting/);
-  await club.tap(alice, `Call “${ACCOUNTS}”`);
+  // Anybody may call the election, because officers stand in it.
+  await club.see(dan, 'Call “Election: Board”');
+  assert.doesNotMatch(await textOf(dan.page), /Call “(?!Election)|Call another|Close the meeting/);
+  await club.tap(alice, 'Call another item', `Call “${ACCOUNTS}”`);
   await club.see(dan, 'The member who presides will open the vote.');
-  await club.pass(70 * MINUTES);
-  await openVote(club);
+  await waitForDebate(club);
+  await club.pass(70 * MINUTES); // the members go on talking, which no rule makes them do
+  await club.go(alice, MEETING, 'Open the vote');
+  await club.see(alice, 'Vote now');
   await watchScreen(club);
-  await voteInRoom(club, ['Yes', 'Yes', 'Yes']);
+  await voteInRoom(club, ['Yes', 'Yes', 'Yes', 'Yes', 'Yes']);
 }
 
 async function amendMotion(_, club) {
   const { alice, bob, eve } = club;
-  await club.go(alice, MEETING, `Call “${DUES}”`);
-  await club.see(alice, 'Adopted, 3 to 0');
+  await club.go(alice, MEETING, 'Call another item', `Call “${DUES}”`);
+  await club.see(alice, 'Adopted, 5 to 0', 'Read, discuss or amend it');
+  await waitForDebate(club);
   await club.go(eve, MEETING, 'Read, discuss or amend it', 'Propose an amendment');
   await club.fill(eve, {
     'Your change in a few words': 'Only 30',
@@ -176,25 +261,68 @@ async function amendMotion(_, club) {
   });
   await club.tap(eve, 'Submit the proposal', 'Yes, submit this');
   await second(club, bob, await submitted(eve), 'Go to the vote');
-  await club.see(alice, 'The motion about it is decided first.');
-  await voteInRoom(club, ['Yes', 'No', 'Yes']);
-  await club.pass(2 * MINUTES); // the shortest debate
+  await club.go(alice, MEETING);
+  await club.see(alice, 'The motion about it is decided first.', 'Add 5 minutes');
+  await waitForDebate(club, await voteInRoom(club, ['Yes', 'Yes', 'No', 'No', 'Yes']));
   await openVote(club);
-  await voteInRoom(club, ['Yes', 'Abstain', 'Yes']);
+  await voteInRoom(club, ['Yes', 'Yes', 'No', 'Abstain', 'Yes']);
   await club.go(eve, '/decisions', 'All');
   await club.see(eve, 'Only 30');
   assert.doesNotMatch(await textOf(eve.page), /Not enacted/);
 }
 
-async function elect(_, club) {
-  const { alice, bob, cleo, dan, eve } = club;
-  for (const person of [alice, bob, dan, eve]) {
-    await club.go(person, MEETING, 'Election: Board');
-    for (const { name } of person === eve ? [bob, eve] : [bob, cleo, dan])
-      await tick(person.page, name);
-    await club.tap(person, 'Review my ballot', 'Cast my vote');
+// Each of the five ticks the candidates of one list.
+async function voteInSecret(club, lists) {
+  for (const [i, person] of club.people.entries()) {
+    await club.go(person, MEETING, 'Vote now');
+    for (const { name } of lists[i]) await tick(person.page, name);
+    await club.see(person, 'secret');
+    if (lists[i].length > 1) await club.tap(person, 'Review my ballot', 'Cast my vote');
+    else await club.tap(person, `Cast my vote: ${lists[i][0].name}`);
     await club.see(person, 'Your vote is in.', 'secret');
   }
+  await waitForResult(club);
+}
+
+// Bob gets five ticks and Cleo three. Dan and Eve get two each, and Dan wins their runoff by three to two.
+async function elect(_, club) {
+  const { alice, bob, cleo, dan, eve } = club;
+  await club.go(alice, MEETING, 'Call “Election: Board”');
+  await club.see(alice, 'Candidates: Bob and Cleo');
+  await club.go(eve, MEETING);
+  await club.confirm(eve, 'I stand', 'You become a candidate in this election.');
+  await club.see(eve, 'Candidates: Bob, Cleo, and Eve');
+  await nominate(club, eve, dan);
+  await club.see(eve, 'Candidates: Bob, Cleo, Eve, and Dan');
+  await waitForDebate(club);
+  await openVote(club, 'This ends the nominations.');
+  await voteInSecret(club, [
+    [bob, cleo, dan],
+    [bob, cleo],
+    [bob, cleo, eve],
+    [bob, dan],
+    [bob, eve],
+  ]);
+  await club.go(alice, MEETING);
+  await club.see(alice, 'Elected so far: Bob and Cleo', 'Runoff between');
+  await club.tap(alice, 'Open the runoff');
+  await club.see(alice, 'Vote now');
+  await voteInSecret(club, [[dan], [dan], [eve], [dan], [eve]]);
+  await club.go(eve, MEETING);
+  await club.see(
+    eve,
+    'No motion is under way.',
+    'Votes: Dan 3 and Eve 2',
+    'Elected in all: Bob, Cleo, and Dan',
+  );
+}
+
+function addUpWaits(t, { waits }) {
+  for (const { what, ms } of waits) t.diagnostic(`${what}: ${Math.round(ms / 1000)} s`);
+  const totalMs = waits.reduce((sum, { ms }) => sum + ms, 0);
+  t.diagnostic(`forced waiting: ${(totalMs / 60_000).toFixed(1)} minutes`);
+  assert.equal(waits.length, 9, 'four debates and five votes');
+  assert.ok(totalMs <= FORCED_WAIT_MAX_MS);
 }
 
 async function adjourn(_, club) {
@@ -219,6 +347,7 @@ async function adjourn(_, club) {
   await club.fill(cleo, { Minutes: 'We thanked Alice.' });
   await club.tap(cleo, 'Publish the minutes');
   await club.see(cleo, 'signed by Cleo', 'We thanked Alice.', 'motion as amended: passed', GATE);
+  await club.see(cleo, 'Election: Board');
 }
 
 async function resume(_, club) {
@@ -232,7 +361,7 @@ async function resume(_, club) {
   await club.pass(2 * MINUTES);
   await club.go(bob, club.continuation);
   await club.confirm(bob, 'Open the vote', 'This ends the debate');
-  await club.confirm(bob, 'Close the meeting', 'An open vote runs its full time.');
+  await club.confirm(bob, 'Close the meeting', 'An open vote goes on.');
   await club.see(bob, 'The meeting is closed.');
   for (const person of [bob, dan]) {
     await club.go(person, club.continuation, 'Vote now');
@@ -274,8 +403,8 @@ async function changeTwoRules(_, club) {
 async function resign(_, club) {
   const { cleo } = club;
   await club.go(cleo, '/account');
-  await club.confirm(cleo, 'End my membership', 'You lose your offices');
-  await club.see(cleo, 'You have left the group.');
+  await club.confirm(cleo, 'End my membership', 'you can no longer read');
+  await club.see(cleo, 'Your membership was ended.');
 }
 
 async function losePhone(_, club) {
@@ -350,11 +479,13 @@ test('a club gets through its first year', async (t) => {
     ['the same list gives nobody a second seat', inviteAgain],
     ['a few answers make the rules, and all are told of the annual meeting', adoptRules],
     ['candidates, accounts and two motions wait for it', prepareMeeting],
+    ['every phone forgets its member, and all are back within a minute', loseStorage],
     ['a long debate on the accounts decides nothing else', approveAccounts],
     ['a motion is amended and adopted', amendMotion],
-    ['the board is elected in secret', elect],
+    ['the board is elected in the room, in secret and with a runoff', elect],
+    ['the rules have made the room wait for at most 20 minutes', addUpWaits],
     ['the meeting is adjourned, and the secretary writes its minutes', adjourn],
-    ['the other motion needs no call, and closing does not shorten its vote', resume],
+    ['the other motion needs no call, and closing does not end its vote', resume],
     ['two changes of the rules both take effect', changeTwoRules],
     ['an officer leaves the club', resign],
     ['a member loses her phone, and gets back in', losePhone],

@@ -124,6 +124,29 @@ async function fitsTwoScreens(page) {
   assert.ok(bottom <= 2 * PHONE_HEIGHT, `the review ends at ${bottom} px`);
 }
 
+// The first term ends a week after the annual meeting, unless the founder says otherwise or the meeting is too near.
+async function followMeeting(page) {
+  const endsOn = (day) =>
+    until(`the end "${day}"`, async () => {
+      const field = await fieldOf(page, 'When does the first term end?');
+      return (await field.evaluate(({ value }) => value)) === day;
+    });
+  await sees(page, 'We nominate and vote in the room');
+  await choose(page, 'Date and time', `${YEAR}-03-28T19:00`);
+  await endsOn(`${YEAR}-04-04`);
+  await choose(page, 'Date and time', new Date(Date.now() + 5 * DAY_MS).toISOString().slice(0, 16));
+  await endsOn('');
+  assert.doesNotMatch(await textOf(page), /Elect at the annual meeting/);
+  await choose(page, 'Date and time', `${YEAR}-05-01T19:00`);
+  await endsOn(`${YEAR}-05-08`);
+  await tick(page, 'Elect at the annual meeting');
+  await endsOn('');
+  await choose(page, 'Date and time', `${YEAR}-07-09T19:00`);
+  await endsOn('');
+  await tick(page, 'Elect at the annual meeting');
+  await sees(page, `The winners take over after July 16, ${YEAR}.`);
+}
+
 async function found({ site, page, ask }) {
   await ask('member', 'rename', 'Abel Zorn'); // by its id, `chair` would come third
   await page.goto(`${site}/rules/start?template=club&review`);
@@ -143,9 +166,9 @@ async function found({ site, page, ask }) {
   );
   await page.keyboard.press('Escape');
   await answerClub(page, ['ADA']);
-  await choose(page, 'Date and time', `${YEAR}-07-09T19:00`);
-  await tick(page, 'Elect at the annual meeting');
+  await followMeeting(page);
   await choose(page, 'How long is a term?', String(3 * 365 * DAY_MS));
+  await choose(page, 'Quorum', 'any number of us');
   await choose(page, 'Quorum', 'half of us');
   await looks(page, 'questions');
   await assertPlainPage(page);
@@ -171,12 +194,17 @@ async function found({ site, page, ask }) {
   await press(page, 'Adopt these rules');
   await sees(page, 'Version 1, in force');
   const { groups, meetings, policies } = (await ask('constitution', 'show')).file;
-  // The election begins 42 days before 31 July, and takes 21 days: its vote is from 3 to 10 July.
   assert.deepEqual(groups.board.initial, [
-    { id: 'ada', until: String(Date.UTC(YEAR, 6, 31, 21, 59)) },
+    { id: 'ada', until: String(Date.UTC(YEAR, 6, 16, 21, 59)) },
   ]);
   assert.equal(meetings.annual.at, String(Date.UTC(YEAR, 6, 9, 17)));
-  assert.deepEqual(policies.election.quorum, ['1', '2', 'heads']);
+  for (const name of ['election', 'meeting-election']) {
+    assert.deepEqual(policies[name].quorum, ['1', '2', 'heads']);
+    assert.equal(policies[name].hidden, 'secret');
+  }
+  assert.deepEqual(policies['meeting-election'].conditions, [
+    'present >= 1/2 of roll else no_quorum',
+  ]);
   assert.equal(policies['meeting-majority'].conditions[0], 'present >= 1/2 of roll else no_quorum');
   await page.goto(`${site}/account`);
   await looks(page, 'no-proxies', 'Your account');
@@ -205,6 +233,9 @@ async function elect({ site, page, as, ask, pass, vote }) {
   const id = 'election.board.1';
   for (const who of NAMES.slice(1)) await as(who, 'proposal', 'nominate', id, who, '--yes');
   assert.equal((await ask('proposal', 'show', id)).title, 'Wahl: Board');
+  await page.goto(`${site}/proposals/${id}`);
+  await looks(page, 'postal-election', 'Nominations are open until');
+  assert.doesNotMatch(await page.$eval('.steps', ({ textContent }) => textContent), /meeting/);
   await as('dan', 'delegate', 'ada');
   pass(14);
   await vote(`${id}-vote`, { ada: 'ben', ben: 'ben' }); // with dan's proxy, this would be a quorum

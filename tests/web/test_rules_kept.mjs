@@ -19,16 +19,18 @@ function makeFile() {
   const file = unpack(templates.association);
   const project = unpack(templates.project);
   const only = (parts, ...names) => Object.fromEntries(names.map((name) => [name, parts[name]]));
-  file.tracks = only(file.tracks, 'motion', 'refer', 'elect-president', 'nominate', 'amend');
-  file.policies = only(file.policies, 'majority', 'two-thirds', 'two-thirds-by-mail', 'election', 'second-vote');
+  file.tracks = only(file.tracks, 'motion', 'urgent', 'refer', 'elect-president', 'nominate', 'amend');
+  file.policies = only(file.policies, 'majority', 'two-thirds', 'two-thirds-by-mail', 'election', 'meeting-election', 'second-vote', 'urgency');
   file.tracks.motion.repeal = ['amend'];
-  file.tracks.motion.steps[1].takes = ['refer'];
+  file.tracks.motion.steps[2].takes = ['refer'];
   file.groups = { ...file.groups, pmc: { seats: 6, cap: 2, pause: true }, committers: {} };
   file.groups.president.initial = ['chair'];
+  Object.assign(file.groups.secretary, { requires: ['committers'], ends_with_required: true });
+  file.tracks.motion.steps[3].meeting.group = 'members';
   file.policies.consensus = project.policies.consensus;
   file.tracks.code = project.tracks.code;
   file.policies.election.hidden = 'secret';
-  Object.assign(file.tracks['elect-president'].steps[1], { least: 4, open_within: DAY_MS });
+  Object.assign(file.tracks['elect-president'].steps[3], { least: 4, open_within: DAY_MS });
   return file;
 }
 
@@ -91,7 +93,7 @@ test('the editor keeps the keys that it cannot edit', { timeout: 600_000 }, asyn
       const edited = keys.filter((key) => !(key.endsWith('.at_most') && keys.includes(key.replace('at_most', 'at_least'))));
       if (edited.length > 1 && edited.every((key) => /\.(delegation|hidden|least|open_within)\b/.test(key))) continue; // one answer for many votes
       assert.equal(edited.length, 1, `value ${at} changes: ${keys.join(', ')}`);
-      assert.doesNotMatch(edited[0], /\.(routes|takes|elects|effects|meeting|veto|holdover|least|open_within)\b/);
+      assert.doesNotMatch(edited[0], /\.(routes|takes|elects|effects|meeting|veto|holdover|least|open_within)(\.|$)/);
     }
   });
 
@@ -103,11 +105,21 @@ test('the editor keeps the keys that it cannot edit', { timeout: 600_000 }, asyn
     await editRule(ben, 'Committee', 'Any number can have the same affiliation.', () => fillIn(ben, fraction, '2'));
     await editRule(ben, 'Committee', 'They cannot take a break.', () => tick(ben, 'They can take a break, and return at will.'));
     await editRule(ben, 'Committee', 'They stay active if they miss votes.', () => fillIn(ben, 'Number', '3'));
+    await editRule(ben, 'In the room', 'The presiding member can add 5 minutes to a vote, once.', () => fillIn(ben, 'How many', '10'));
+    await editRule(ben, 'Motion', '10 days', () => fillIn(ben, 'How many', '14'));
+    await editRule(ben, 'Proxies', 'One member can carry at most 2 proxies.', () => fillIn(ben, 'Number', '3'));
+    await editRule(ben, 'Reading and joining', 'Whoever leaves loses their access at once.', () => tick(ben, 'Whoever leaves can still read.'));
+    await editRule(ben, 'Secretary', 'If they lose a required seat, they lose this one too.', () => tick(ben, 'If they lose a required seat, they keep this one.'));
     await editRule(ben, 'Majority', 'Votes can be changed.', async () => {}); // an untouched default is not written into the file
     await press(ben, 'Review the draft');
     await press(ben, 'Propose this change');
     await until('the proposal', () => /\/proposals\//.test(ben.url()));
     const { effects } = await cluster.json(['proposal', 'show', ben.url().split('/').at(-1)]);
+    expected.room.extend = '600000';
+    expected.tracks.motion.steps[1].notice = String(14 * DAY_MS);
+    for (const vote of [expected.tracks.motion.steps[3], expected.tracks.refer.steps[1]]) vote.delegation.most = '3';
+    delete expected.leavers_read;
+    delete expected.groups.secretary.ends_with_required;
     expected.groups.pmc = { seats: '6', cap: '1/3' };
     Object.assign(expected.groups.committee, { cap: '2', pause: true, inactive_after: '3' });
     assert.deepEqual(effects[0]['constitution.apply'].file, expected);

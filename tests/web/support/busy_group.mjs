@@ -31,7 +31,7 @@ export class BusyGroup {
   proposals = 0;
 
   static async start(t, template) {
-    const group = new BusyGroup();
+    const group = new this();
     const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-clock-'));
     group.clock = new Clock(path.join(directory, 'offset'));
     group.cluster = await Cluster.start(t, 3, {
