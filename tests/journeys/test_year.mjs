@@ -130,10 +130,10 @@ async function prepareMeeting(_, club) {
 // The founder was an officer from the start, so her code is on paper and not in her mailbox.
 async function returnByCode(club, person) {
   await clearStorage(await club.visit(person));
-  await club.go(person, '/', 'Sign in', 'I have a recovery code');
+  await club.go(person, MEETING, 'Sign in', 'I have a recovery code');
   await club.fill(person, { 'Recovery code': person.code });
   await club.tap(person, 'Sign in with the code');
-  await club.see(person, 'Signed in as alice');
+  await club.see(person, 'Signed in as alice', 'The boathouse');
 }
 
 // All use their own phones at the same time, and no officer does anything for another member.
