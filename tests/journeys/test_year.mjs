@@ -20,6 +20,11 @@ const ACCOUNTS = 'Our accounts';
 const DUES = 'Raise the dues';
 const GATE = 'Paint the gate';
 const MAILS_MAX = 30;
+// Everybody also gets these two warnings once, by keeping a code and by using it.
+const WAY_BACK_MAILS = [
+  'A recovery code was made for you in hive',
+  'A new device can vote for you in hive',
+];
 const FORCED_WAIT_MAX_MS = 20 * 60_000;
 
 const linkTo = async (club, { address }, subject) =>
@@ -468,7 +473,13 @@ async function countMails(t, club) {
   for (const { name, address } of people) {
     const subjects = mail.all(address).map(({ subject }) => subject);
     t.diagnostic(`${name} got ${subjects.length} mails`);
-    assert.ok(subjects.length <= MAILS_MAX, [name, ...subjects].join('\n'));
+    const counted = [...subjects];
+    for (const warning of WAY_BACK_MAILS) {
+      const at = counted.indexOf(warning);
+      assert.notEqual(at, -1, `${name} lacks: ${warning}`);
+      counted.splice(at, 1);
+    }
+    assert.ok(counted.length <= MAILS_MAX, [name, ...subjects].join('\n'));
   }
 }
 
