@@ -3,6 +3,7 @@
  * meeting. */
 #include "clauses/elections.h"
 #include "clauses/room.h"
+#include "client/words/option.h"
 
 #define BOARD     "election.board.1"
 #define PRESIDENT "election.president.1"
@@ -50,6 +51,12 @@ static void expect_ballot(const char *election, const char *who)
         builder_add_item(&names, " ", answer_text(option, "id"));
     }
     assert_string_equal(names.text, who);
+}
+
+static void expect_told(const char *candidate, const char *words)
+{
+    struct answer nomination = stage_ask("proposal.get", "{'id':'%s." BOARD "'}", candidate);
+    assert_string_equal(words_option_step(answer_at(nomination, "step")), words);
 }
 
 static void expect_next_holders(const char *group, const char *who)
@@ -119,6 +126,9 @@ STORY(room_keeps_the_winners_of_the_first_round)
     wait_for_count(BOARD);
     open_runoff("ada", BOARD);
     expect_ballot(BOARD, "m3 m4");
+    expect_told("m1", "has won a seat");
+    expect_told("m3", "is on the ballot");
+    expect_told("m5", "is out of the running");
     vote("m1..m4", "['m3']", BOARD);
     vote("m5..m9", "['m4']", BOARD);
     wait_for_count(BOARD);
@@ -130,6 +140,7 @@ STORY(room_puts_nobody_on_the_ballot_who_has_left)
     found_club();
     stand("m1..m4", BOARD);
     act("m4", "member.leave", "{}");
+    expect_told("m4", "is out of the running");
     meet_annually("ada m1..m3");
     take_up("ada", "annual", BOARD);
     put_to_vote("ada", "annual", BOARD);

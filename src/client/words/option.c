@@ -72,7 +72,8 @@ const char *words_option_step(struct answer step)
     if (!answer_has(step, "option.place")) {
         return "";
     }
-    const char *id = words_id(scope, "option.place.", answer_text(step, "option.place"));
+    const char *key = answer_has(step, "option.aside") ? "option.aside" : "option.place";
+    const char *id = words_id(scope, "option.place.", answer_text(step, key));
     return id == NULL ? ""
                       : words_note(scope, words_say(scope, id),
                                    answer_u64(step, "option.sponsors") == 0

@@ -2,6 +2,7 @@
 #include "governance/query/proposal/query_option.h"
 
 #include "governance/effect/effect_store.h"
+#include "governance/member/member.h"
 #include "governance/query/proposal/query_standing.h"
 #include "governance/workflow/attached/attached.h"
 #include "governance/workflow/attached/slate_vote.h"
@@ -70,6 +71,32 @@ static enum conclave_code find_place(struct kv_transaction *transaction,
     return code;
 }
 
+/* Sets `aside` to why a qualified option is not on the next ballot, or to "" if its place says
+ * all. */
+static enum conclave_code find_aside(struct kv_transaction *transaction,
+                                     const struct workflow_run *run, const char **aside)
+{
+    struct slate slate;
+    struct member nominee;
+    enum conclave_code code = slate_load(transaction, run->main, &slate);
+    if (store_failed(code)) {
+        return code;
+    }
+    const uint32_t index = slate_find(&slate, run->id);
+    *aside = "";
+    if (index < slate.from) {
+        *aside = "won";
+    } else if (slate.decided == 0 && index >= slate.to && index < slate.count) {
+        *aside = "out";
+    } else if (index == slate.count && run->nominee != 0) {
+        TRY(member_load(transaction, run->nominee, &nominee));
+        if (nominee.status == MEMBER_RETIRED || nominee.status == MEMBER_REVOKED) {
+            *aside = "out";
+        }
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code write_option(struct kv_transaction *transaction,
                                        const struct workflow_run *run, struct buffer *pairs)
 {
@@ -77,11 +104,18 @@ static enum conclave_code write_option(struct kv_transaction *transaction,
     const char *place = "";
     TRY(option_candidate(transaction, run->id, candidate));
     TRY(find_place(transaction, run, &place));
+    const char *aside = "";
+    if (option_is_qualified(run)) {
+        TRY(find_aside(transaction, run, &aside));
+    }
     codec_write_text(pairs, "option");
     struct codec_map map = codec_map_begin(pairs);
     pair_string_or_nil(pairs, "member", slice_of_text(candidate));
     pair_u64(pairs, "sponsors", run->sponsors);
     pair_string_or_nil(pairs, "place", slice_of_text(place));
+    if (aside[0] != '\0') {
+        pair_text(pairs, "aside", aside);
+    }
     codec_map_end(map);
     return CONCLAVE_OK;
 }

@@ -9036,6 +9036,8 @@ export type OptionStep = {
   sponsors: Integer;
   /** Once it has qualified: whether it fits on the ballot, before and after the vote opens */
   place: 'ready' | 'outside' | 'fixed' | 'left_out' | null;
+  /** Despite its `place`, it is on no further ballot: it has won a seat, or lost or left */
+  aside?: 'won' | 'out';
 };
 
 export type SlateOption = {

@@ -1134,7 +1134,8 @@ TakenTrack = TypedDict("TakenTrack", {"track": str, "title": str, "from": list[s
 Debate = TypedDict("Debate", {"takes": list[TakenTrack], "waits_for": Optional[str], "locked": bool,
     "text_locked": bool})
 OptionStep = TypedDict("OptionStep", {"member": Optional[str], "sponsors": Integer,
-    "place": Optional[Literal["ready", "outside", "fixed", "left_out"]]})
+    "place": Optional[Literal["ready", "outside", "fixed", "left_out"]],
+    "aside": NotRequired[Literal["won", "out"]]})
 SlateOption = TypedDict("SlateOption", {"proposal": str, "member": Optional[str]})
 Casting = TypedDict("Casting", {"won": list[SlateOption], "tied": list[SlateOption],
     "seats": Integer})
