@@ -91,7 +91,7 @@ STORY(an_election_with_a_runoff_in_overtime_is_told)
     wait_for_count(ELECTION);
     wait_for(MOMENT);
     expect_part(summary_of(ELECTION "-vote"), "so there is a runoff");
-    assert_string_equal(summary_of(ELECTION "-vote-2"), "chosen: m2 and m5");
+    assert_string_equal(summary_of(ELECTION "-vote-2"), "elected in all: m1, m2 and m5");
     expect_in_minutes("M6 nominated m5.");
     expect_in_minutes("Vote on the candidates (chosen: m1).");
     expect_in_minutes("Runoff (chosen: m2 and m5).");

@@ -318,7 +318,7 @@ async function elect(_, club) {
     eve,
     'No motion is under way.',
     'Votes: Dan 3 and Eve 2',
-    'Elected in all: Bob, Cleo, and Dan',
+    'Elected in all: Bob, Cleo and Dan',
   );
 }
 

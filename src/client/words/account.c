@@ -227,6 +227,10 @@ const char *account_summary(const struct account *account)
     if (answer_has(tally, "unenacted") || answer_is(tally, "verdict.outcome", "cancelled")) {
         return verdict_of(tally);
     }
+    const char *in_all = words_seated_in_all(tally);
+    if (in_all[0] != '\0') {
+        return in_all;
+    }
     if (answer_count(chosen, "") > 0) {
         return words_say(scope, "decided.chosen", "winners", words_and(chosen));
     }

@@ -71,6 +71,18 @@ const char *words_seated_instead(struct answer tally)
                    : "";
 }
 
+const char *words_seated_in_all(struct answer tally)
+{
+    bool has_earlier_winners =
+        answer_is(tally, "verdict.outcome", "passed") && !answer_has(tally, "to_runoff") &&
+        answer_count(tally, "election.skipped") == 0 &&
+        answer_count(tally, "election.seated") > answer_count(tally, "result.winners");
+    if (!has_earlier_winners) {
+        return "";
+    }
+    return about_members(answer_at(tally, "election"), "seated", "election.seated_in_all");
+}
+
 struct answer words_chosen(struct answer tally)
 {
     return answer_at(tally,

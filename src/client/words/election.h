@@ -22,6 +22,9 @@ const char *words_skipped(struct answer election);
  * "" if the count itself says who was seated. */
 const char *words_seated_instead(struct answer tally);
 
+/* Names the winners of all rounds after the last one, or returns "" if it had them all. */
+const char *words_seated_in_all(struct answer tally);
+
 /* Returns the ids of the winners, or of those whom an election has seated instead. */
 struct answer words_chosen(struct answer tally);
 

@@ -150,8 +150,10 @@ static const char *ending(struct words_question question)
     if (answer_is(outcome, "", "passed")) {
         text = with_runoff(tally, explain_passed(tally, text));
     }
+    text = scope_join(scope, "; ", words_note(scope, text, words_tie_note(tally)),
+                      words_seated_in_all(tally));
     return scope_join(
-        scope, "; ", words_note(scope, text, words_tie_note(tally)),
+        scope, "; ", text,
         scope_join(scope, "; ", words_seated_instead(tally), words_unenacted(question)));
 }
 

@@ -22,14 +22,26 @@ static bool is_all(struct answer share)
 
 /* --- Support --- */
 
+/* Returns the id of the message that says which options win by approval. */
+static const char *find_approval_message(const struct rule *rule)
+{
+    bool has_several = answer_u64(rule->question.tally, "seats") > 1;
+    if (answer_u64(rule->policy, "pass.0") == 0) {
+        return has_several ? "rule.best_win" : "rule.most_win";
+    }
+    if (has_several) {
+        return words_by_base(rule->policy, "rule.best_win_if.decisive", "rule.best_win_if.cast",
+                             "rule.best_win_if.eligible");
+    }
+    return words_by_base(rule->policy, "rule.most_win_if.decisive", "rule.most_win_if.cast",
+                         "rule.most_win_if.eligible");
+}
+
 static const char *approval(const struct rule *rule)
 {
     struct answer pass = answer_at(rule->policy, "pass");
     uint64_t most = answer_u64(rule->policy, "most");
-    const char *wins = answer_u64(pass, "0") == 0
-                           ? "rule.most_win"
-                           : words_by_base(rule->policy, "rule.most_win_if.decisive",
-                                           "rule.most_win_if.cast", "rule.most_win_if.eligible");
+    const char *wins = find_approval_message(rule);
     return words_sentences(rule->scope,
                            most == 0 ? words_say(rule->scope, "rule.choose_any")
                                      : words_count(rule->scope, "rule.choose", most),

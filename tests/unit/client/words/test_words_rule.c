@@ -72,7 +72,7 @@ static void approvals_and_scores(void **state)
            "'listed'}",
            "the ids of at most 2 options that you approve, such as x,y; `none` if you approve no "
            "option; or abstain",
-           "Every voter chooses up to 2 options. The one with the most votes wins. There are 2 "
+           "Every voter chooses up to 2 options. Those with the most votes win. There are 2 "
            "winners. Voters who want no option choose `none`. In a tie, the option that the poll "
            "lists first wins.");
     expect(OPTIONS "'seats': '1', 'none': null, ",

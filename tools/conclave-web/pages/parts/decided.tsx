@@ -21,6 +21,8 @@ function outcomeWords(tally: Api.Tally, date: string) {
   const { straw, verdict, options } = tally;
   if (verdict.outcome === 'cancelled') return t('Cancelled on {date}', { date });
   if (straw) return t('Straw poll of {date}', { date });
+  if (tally.to_runoff && verdict.outcome === 'passed')
+    return t('Elected before the runoff, on {date}', { date });
   if (tally.unenacted) return `${tally.words?.outcome ?? ''} · ${date}`;
   if (verdict.outcome === 'passed' || seatedOf(tally)) return t('We decided on {date}', { date });
   return options || ['no_quorum', 'tied', 'not_opened'].includes(verdict.outcome)
@@ -115,7 +117,7 @@ export function Ended({ poll }: { poll: Api.Poll }) {
     return name
       ? tx('{name} cancelled the vote on {time}.', { name, time })
       : tx('The vote was cancelled on {time}.', { time });
-  if (poll.closed_by === 'settled')
+  if (poll.closed_by === 'settled' && !poll.room_closes_from)
     return tx('The vote closed on {time}, when no further ballot could change it.', { time });
   return name
     ? tx('{name} closed the vote early, on {time}.', { name, time })

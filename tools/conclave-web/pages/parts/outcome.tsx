@@ -13,8 +13,11 @@ export const decisionPage = ({ poll, question }: Api.Decision) =>
   `/${pathOf('decisions', poll, question)}`;
 
 /** Returns the result in a few words. The name of each winner keeps its own direction. */
-export function outcomeOf({ tally: { words, unenacted } }: Api.Decision) {
-  if (!words?.chosen || unenacted) return <Quoting text={words?.summary} />;
+export function outcomeOf({ tally }: Api.Decision) {
+  const { words, unenacted, election } = tally;
+  const endsRunoff =
+    !tally.to_runoff && Number(election?.seated.length) > Number(words?.chosen?.length);
+  if (!words?.chosen || unenacted || endsRunoff) return <Quoting text={words?.summary} />;
   const parts = new Intl.ListFormat(locale).formatToParts(words.chosen);
   return tx('Chosen: {winners}', {
     winners: parts.map(({ type, value }) => (type === 'element' ? <bdi>{value}</bdi> : value)),

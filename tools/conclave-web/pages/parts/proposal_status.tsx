@@ -295,7 +295,7 @@ function AwaitsMeeting({ proposal }: Props) {
       <Status icon="people" action={action}>
         <b>
           {step.floor
-            ? t('This is before the meeting now.')
+            ? t('The meeting is dealing with this now.')
             : t('This waits for its turn at the meeting.')}
         </b>{' '}
         {more}

@@ -34,6 +34,13 @@ function sentenceOf({ questions: [tally], voted }: Api.Poll, from: string) {
   });
 }
 
+export function Closes({ poll }: { poll: Api.Poll }) {
+  const time = <Time at={poll.closes_at} />;
+  return poll.room_closes_from
+    ? tx('Closes {time} at the latest', { time })
+    : tx('Closes {time}', { time });
+}
+
 export function RoomEnd({ poll }: { poll: Api.Poll }) {
   if (poll.state !== 'open' || !poll.room_closes_from) return null;
   return <p role="status">{sentenceOf(poll, poll.room_closes_from)}</p>;

@@ -15,7 +15,7 @@ import { ProposalLink } from '../parts/links.tsx';
 import { DecisionItem } from '../parts/outcome.tsx';
 import { Badge, Empty, Item, Loaded, Section } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
-import { RoomEnd } from '../parts/room_end.tsx';
+import { Closes, RoomEnd } from '../parts/room_end.tsx';
 import { Candidates, ElectionCount } from './meeting_election.tsx';
 import { AddTime, CallItem, OpenVote } from './meeting_presiding.tsx';
 
@@ -43,7 +43,9 @@ function Voting({ id, presides }: { id: string; presides: boolean }) {
           {isAsked ? t('Vote now') : t('See the vote')}
         </a>
         {own?.voted && <Badge tone="good">{t('You voted')}</Badge>}
-        <span>{tx('Closes {time}', { time: <Time at={poll.closes_at} /> })}</span>
+        <span>
+          <Closes poll={poll} />
+        </span>
       </div>
       <RoomEnd poll={poll} />
       {poll.hidden && (

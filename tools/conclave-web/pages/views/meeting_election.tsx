@@ -44,7 +44,7 @@ export function Candidates({ proposal: { step }, attached }: Motion) {
   );
 }
 
-/** Shows each candidate's votes. After a runoff, it also names the winners of all votes. */
+/** Shows each candidate's votes. */
 export function ElectionCount({ tally: { election, options = [], result } }: { tally: Api.Tally }) {
   const approvals = result?.approvals;
   if (!election || !approvals) return null;
@@ -57,13 +57,6 @@ export function ElectionCount({ tally: { election, options = [], result } }: { t
       </>
     ));
   return (
-    <>
-      <small class="notes">{tx('Votes: {counts}', { counts: <Listed items={counts} /> })}</small>
-      {election.seated.length > result.winners.length && (
-        <small class="notes">
-          {tx('Elected in all: {names}', { names: <Names of={election.seated} /> })}
-        </small>
-      )}
-    </>
+    <small class="notes">{tx('Votes: {counts}', { counts: <Listed items={counts} /> })}</small>
   );
 }

@@ -3,6 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { useReader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { clockTime, exactLength, fullTime, Time, toLocalInput } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
@@ -11,13 +12,15 @@ import { Action, Section, Status } from '../parts/parts.tsx';
 
 type Props = { sitting: Api.Sitting };
 
-export function CallItem({ sitting: { meeting: id, waiting } }: Props) {
+export function CallItem({ sitting: { meeting: id, waiting, presiding = [] } }: Props) {
+  const reader = useReader();
+  const standsBy = presiding.length > 0 && !presiding.includes(reader.id);
   const [next, ...others] = waiting
     .filter((item) => item.may_take_up)
     .map(({ proposal, title }, place) => (
       <Action
         key={proposal}
-        kind={place === 0 ? 'main' : ''}
+        kind={place === 0 && !standsBy ? 'main' : ''}
         run={() => submitOnce('meeting.take-up', { id, proposal })}
       >
         <span>{tx('Call “{title}”', { title: <bdi>{title}</bdi> })}</span>
@@ -25,6 +28,13 @@ export function CallItem({ sitting: { meeting: id, waiting } }: Props) {
     ));
   return (
     <>
+      {next && standsBy && (
+        <p>
+          {t(
+            'Wait for the member who presides. So that nobody can hold it back, you could also call this item yourself.',
+          )}
+        </p>
+      )}
       {next}
       {others.length > 0 && (
         <details>

@@ -21,7 +21,7 @@ import { TallyNotes } from '../parts/notes.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
 import { Heading, Loaded } from '../parts/parts.tsx';
 import { Code } from '../parts/qr_code.tsx';
-import { RoomEnd } from '../parts/room_end.tsx';
+import { Closes, RoomEnd } from '../parts/room_end.tsx';
 import { MotionTitle, Mover } from './meeting_business.tsx';
 import { Candidates, ElectionCount } from './meeting_election.tsx';
 import { Closed, Overtime } from './meeting_presiding.tsx';
@@ -40,7 +40,7 @@ function Turnout({ id }: { id: string }) {
       <p class="vote-open">
         <b>{t('Vote now')}</b> ·{' '}
         {t('{count} of {of} voted', { count: Number(poll.voted), of: Number(poll.roll.heads) })} ·{' '}
-        {tx('Closes {time}', { time: <Time at={poll.closes_at} /> })}
+        <Closes poll={poll} />
       </p>
       <RoomEnd poll={poll} />
     </>
