@@ -11,12 +11,11 @@
          column_ < (table_)->columns + (table_)->column_count; column_++)
 
 /* "On" is missing, because it also means Ontario. */
-#define STATUSES                                                                                 \
-    PEOPLE_GONE                                                                                  \
-        " active current enabled member full applicant pending invited paid unpaid "             \
-        "suspended retired left former expired cancelled canceled disabled deactivated blocked " \
-        "banned "                                                                                \
-        "deleted removed archived aktiv ativo yes no y n true false 1 0 off"
+#define OTHER_STATUSES                                                                             \
+    " active current enabled member full applicant pending invited paid unpaid suspended retired " \
+    "left former expired cancelled canceled disabled deactivated blocked banned deleted removed "  \
+    "archived aktiv ativo yes no y n true false 1 0 off"
+#define STATUSES PEOPLE_GONE OTHER_STATUSES
 
 const struct list_field people_fields[PEOPLE_FIELDS] = {
     [PEOPLE_ID] = {"id member memberid handle login username"},

@@ -108,7 +108,9 @@ struct meeting_need meeting_need_of(const struct track *track, uint32_t step)
                                 .name = track->steps[step].meeting_name};
     const struct slice named = track->steps[step].meeting_group;
     if (named.size > 0) {
-        need.group = slice_is_text(named, GROUP_MEMBERS) ? (struct slice){0} : named;
+        if (!slice_is_text(named, GROUP_MEMBERS)) {
+            need.group = named;
+        }
         return need;
     }
     for (uint32_t i = 0; i < track->step_count; i++) {

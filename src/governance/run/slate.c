@@ -223,7 +223,7 @@ static enum conclave_code find_has_left(struct kv_transaction *transaction,
 
 enum conclave_code slate_drop_leavers(struct kv_transaction *transaction, struct slate *slate)
 {
-    struct slate_option leavers[LIMIT_OPTIONS];
+    struct slate_option leavers[LIMIT_OPTIONS] = {0};
     uint8_t left = 0;
     uint8_t to = slate->from;
     for (uint32_t i = slate->from; i < slate->to; i++) {

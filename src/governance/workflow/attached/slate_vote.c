@@ -114,7 +114,7 @@ static enum conclave_code draw_up(const struct workflow *workflow, const struct 
 {
     struct kv_transaction *transaction = workflow->context->transaction;
     const struct track *track = &workflow->version.track;
-    uint32_t numbers[LIMIT_OPTIONS];
+    uint32_t numbers[LIMIT_OPTIONS] = {0};
     uint32_t seats = 1;
     uint32_t places = 0;
     struct slice category = workflow->proposal.category;
