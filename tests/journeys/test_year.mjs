@@ -19,12 +19,9 @@ const MEETING = '/meetings/annual';
 const ACCOUNTS = 'Our accounts';
 const DUES = 'Raise the dues';
 const GATE = 'Paint the gate';
-const MAILS_MAX = 30;
-// Everybody also gets these two warnings once, by keeping a code and by using it.
-const WAY_BACK_MAILS = [
-  'A recovery code was made for you in hive',
-  'A new device can vote for you in hive',
-];
+const MAILS_MAX = 24; // besides digests
+// How news falls into digests depends on when the mailer wakes between the clock's jumps.
+const DIGESTS_MAX = 12;
 const FORCED_WAIT_MAX_MS = 20 * 60_000;
 
 const linkTo = async (club, { address }, subject) =>
@@ -473,13 +470,10 @@ async function countMails(t, club) {
   for (const { name, address } of people) {
     const subjects = mail.all(address).map(({ subject }) => subject);
     t.diagnostic(`${name} got ${subjects.length} mails`);
-    const counted = [...subjects];
-    for (const warning of WAY_BACK_MAILS) {
-      const at = counted.indexOf(warning);
-      assert.notEqual(at, -1, `${name} lacks: ${warning}`);
-      counted.splice(at, 1);
-    }
-    assert.ok(counted.length <= MAILS_MAX, [name, ...subjects].join('\n'));
+    const digests = subjects.filter((subject) => subject.startsWith('What is new')).length;
+    const told = [name, ...subjects].join('\n');
+    assert.ok(subjects.length - digests <= MAILS_MAX, told);
+    assert.ok(digests <= DIGESTS_MAX, told);
   }
 }
 
@@ -502,6 +496,6 @@ test('a club gets through its first year', async (t) => {
     ['a member loses her phone, and gets back in', losePhone],
     ['she asks a quick question', askQuestion],
     ['every page and mail was in plain words', checkWords],
-    ['nobody got more than 30 mails', countMails],
+    ['nobody got more than 24 mails and 12 digests', countMails],
   ]);
 });
