@@ -11,10 +11,10 @@ import { Chats, ROOM, SECRET, SERVICES } from './support/chats.mjs';
 
 const SITE = 'https://vote.example.org/club';
 const DAY = new Date(Date.now() + 30 * 86_400_000);
-const UNTIL = ['--until', `${DAY.toISOString().slice(0, 10)}T05:00Z`];
-const day = (fields) => DAY.toLocaleDateString('en-GB', { timeZone: 'UTC', ...fields });
+const UNTIL = ['--until', `${DAY.toISOString().slice(0, 16)}Z`];
+const day = (fields) => DAY.toLocaleString('en-GB', { timeZone: 'Asia/Tokyo', ...fields });
 const CANCELLED = 'Cancelled by chair, 30 days before its end.';
-const DEADLINE = `You can vote until ${day({ weekday: 'long' })}, ${day({ dateStyle: 'long' })}, 14:00 JST.`;
+const DEADLINE = `You can vote until ${day({ weekday: 'long' })}, ${day({ dateStyle: 'long' })}, ${day({ timeStyle: 'short' })} JST.`;
 const MORE = 'Votes, results and notices that are not shown here: ';
 const CHANGES_MAX = 100;
 const MARKUP = [
