@@ -202,7 +202,7 @@ function findInMinutes(text, decision) {
   if (decision.amends) return partOf(motions.flatMap(entriesOf), decision);
   const motion = motions.find((part) => part.split('\n')[0].includes(decision.title)) ?? '';
   const [head, ...entries] = entriesOf(motion);
-  const votes = entries.filter((entry) => entry.includes('Vote on the motion'));
+  const votes = entries.filter((entry) => /Vote on the (motion|candidates)|Runoff/.test(entry));
   return head + (votes[Math.max(ELECTIONS.indexOf(decision), 0)] ?? '');
 }
 

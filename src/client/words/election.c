@@ -29,7 +29,7 @@ static const char *about_members(struct answer election, const char *list, const
     struct scope *scope = election.scope;
     struct answer names = words_list(scope);
     answer_foreach (member, election, list) {
-        words_add(names, words_name(scope, WORDS_MEMBER, answer_text(member, "")));
+        words_add(names, words_name(scope, WORDS_SUBJECT, answer_text(member, "")));
     }
     return answer_count(names, "") == 0 ? ""
                                         : words_say(scope, id, "members", words_and_all(names));

@@ -369,7 +369,7 @@ static void add_nomination(struct motion *motion, struct answer nomination, uint
     const char *id = strcmp(candidate, author) == 0 ? "minutes.stood" : "minutes.nominated";
     (void)add_entry(motion, time_ms,
                     words_say(scope, id, "name", words_name(scope, WORDS_MEMBER, author),
-                              "candidate", words_name(scope, WORDS_MEMBER, candidate)));
+                              "candidate", words_name(scope, WORDS_SUBJECT, candidate)));
 }
 
 static void add_attached_vote(struct motion *motion, struct answer item, struct answer attached)
