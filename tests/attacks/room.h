@@ -41,8 +41,9 @@ static inline uint64_t room_deadline(const char *id)
 
 static inline void room_extend(const char *who, const char *id, uint64_t by_ms)
 {
+    const unsigned long long closes_ms = room_deadline(id) + by_ms;
     act(who, "poll.extend", "{'id':'%s','closes_at':%llu,'reason':'Slow'}", stage_poll_of(id),
-        (unsigned long long)(room_deadline(id) + by_ms));
+        closes_ms);
 }
 
 static inline void room_pulse(bool is_resumed)

@@ -101,7 +101,7 @@ struct audit_sitting *audit_convening_overtime(const struct audit_rights *rights
     const struct audit_file *file = rights->constitution == NULL ? NULL
                                                                  : rights->constitution->file;
     const int64_t overtime_ms = (int64_t)audit_file_room_ms(file, "overtime");
-    if (overtime_ms == 0 || now_ms < overtime_ms) {
+    if (file == NULL || overtime_ms == 0 || now_ms < overtime_ms) {
         return NULL;
     }
     const int64_t at_ms = current_of(meeting, now_ms - overtime_ms);
