@@ -187,6 +187,18 @@ STORY(departure_ends_with_the_members_own_ballot_proposal_or_comment)
     expect_member("m5", "status", "'retired'");
 }
 
+STORY(departure_from_version_6_ends_with_a_ballot_after_the_upgrade)
+{
+    stage_restart_at(6);
+    found("m1..m3", DEPART);
+    record("ada bob", "m2");
+    act("ada", "cluster.upgrade", "{'rules':7}");
+    propose("ada", "P", TEXT_ONLY);
+    vote("m2", "no", "P");
+    wait_for(15 * DAY);
+    expect_member("m2", "status", "'active'");
+}
+
 STORY(departure_strikes_no_candidate_out)
 {
     static const char election[] = "election.board.1";

@@ -167,6 +167,9 @@ static enum conclave_code enter_version(struct machine_context *context, struct 
 {
     bool had_tables = context->head.state_version >= STATE_VERSION_4;
     bool begins_packs = context->head.state_version < STATE_VERSION_5 && version >= STATE_VERSION_5;
+    if (context->head.state_version < STATE_VERSION_7) { /* it has kept no note of them */
+        context->head.may_have_departures = has_constitution(context);
+    }
     context->head.state_version = version;
     if (begins_packs) {
         TRY(set_packs_begin(context));

@@ -76,6 +76,7 @@ enum conclave_code departure_save(struct machine_context *context, struct slice 
         departure->timer_ms = tomorrow_ms < departure->until_ms ? tomorrow_ms : departure->until_ms;
         TRY(timer_set(context, departure->timer_ms, TIMER_DEPART, departure->member));
     }
+    context->head.may_have_departures = true;
     key_of_id(&key, KEY_DEPARTURE, id);
     departure_record_encode(record_begin(context, DEPARTURE_VERSION), departure);
     return store_put(context->transaction, &key, &context->record);
@@ -103,9 +104,9 @@ enum conclave_code departure_note_act(struct machine_context *context,
 {
     const struct slice id = command->envelope->author;
     struct departure_record departure;
-    if (!has_constitution(context) || context->head.state_version < STATE_VERSION_7 ||
+    if (!context->head.may_have_departures || context->head.state_version < STATE_VERSION_7 ||
         !is_sign_of_life(command->envelope->kind)) {
-        return CONCLAVE_OK;
+        return CONCLAVE_OK; /* every ballot comes here, so the usual case reads nothing */
     }
     TRY(departure_load(context->transaction, id, context->head.time_ms, &departure));
     if (!departure_is_under_way(&departure)) {

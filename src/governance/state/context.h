@@ -56,7 +56,8 @@ struct machine_head {
     uint32_t constitution; /* the version of the constitution in force; 0: there is none */
     /* From STATE_VERSION_7 on: log time was set back, and no pulse has followed (pulse.h). */
     bool awaits_pulse;
-    uint32_t silences; /* members who have missed a duty (member/silence.h) */
+    uint32_t silences;        /* members who have missed a duty (member/silence.h) */
+    bool may_have_departures; /* false: none was ever recorded (recovery/departure.h) */
 };
 
 struct enactment;

@@ -56,6 +56,7 @@ enum conclave_code head_load(struct kv_transaction *transaction, struct machine_
     if (head->state_version >= STATE_VERSION_7) {
         head->awaits_pulse = decode_u8(&decoder) != 0;
         head->silences = decode_u32(&decoder);
+        head->may_have_departures = decode_u8(&decoder) != 0;
     }
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
@@ -93,6 +94,7 @@ enum conclave_code head_save(struct machine_context *context)
     if (head->state_version >= STATE_VERSION_7) {
         encode_u8(record, head->awaits_pulse ? 1 : 0);
         encode_u32(record, head->silences);
+        encode_u8(record, head->may_have_departures ? 1 : 0);
     }
     struct key key;
     key_begin(&key, KEY_HEAD);
