@@ -16,7 +16,7 @@
 #include "client/list/saved_text.h"
 #include "shared/session/session.h"
 
-#define KEYS_MAX       32u   /* in one table of the form */
+#define KEYS_MAX       64u   /* in one table of the form */
 #define ENVELOPE_BYTES 4096u /* of a command, apart from the file and long texts */
 #define EFFECT_EXAMPLE "an effect such as {member.revoke: {id: $member}}"
 

@@ -131,6 +131,8 @@ static void a_misplaced_key_gets_advice(void **state)
     (void)state;
     assert_string_equal(read_text("GROUPS: {}").problems,
                         "1: \"GROUPS\" is not a key here: did you mean groups?");
+    assert_string_equal(read_text("tracks: {t: {steps: [{notise: 1d}]}}").problems,
+                        "1: \"notise\" is not a key here: did you mean notice?");
     assert_string_equal(
         read_text("tracks:\n t:\n  effects:\n  - member.revoke:\n    id: ada").problems,
         "5: \"id\" is not a command: if it is a field of the command above, indent it further");
