@@ -2,7 +2,7 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
-import { t } from '../lib/language.tsx';
+import { loadAllSentences, t } from '../lib/language.tsx';
 import { useMayEnd } from '../lib/own_ballot.ts';
 import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { useReader } from '../lib/reader.ts';
@@ -10,11 +10,11 @@ import { Carried } from './carried.tsx';
 import { Extend } from './extend.tsx';
 import { Opened } from './hidden_lazy.tsx';
 import { Insight } from './insight.tsx';
+import { lazy } from './lazy.tsx';
 import { Section, Status } from './parts.tsx';
 import { OpenConcerns, proposalsOf, ProposalTalk } from './proposal_talk.tsx';
 import { AboutQuestion } from './question.tsx';
 import { Remind } from './remind.tsx';
-import { RoomEnd } from './room_end.tsx';
 import { Share } from './share.tsx';
 import { Statement } from './statement.tsx';
 import { TallyOf } from './tally.tsx';
@@ -26,6 +26,11 @@ import { textsOfQuestion, Withhold } from './withhold.tsx';
 export { Decided, Ended } from './decided.tsx';
 
 type Props = { poll: Api.Poll };
+
+const RoomEnd = lazy(async () => {
+  await loadAllSentences();
+  return (await import('./room_end.tsx')).RoomEnd;
+});
 
 /** Says how many votes are missing. A secret vote needs some even without a quorum. */
 export function Quorum({ poll }: Props) {
@@ -84,7 +89,7 @@ export function Warnings({ poll }: Props) {
             : t('This is a further vote. Ballots from earlier votes do not count here.')}
         </p>
       )}
-      <RoomEnd poll={poll} />
+      {poll.state === 'open' && poll.room_closes_from && <RoomEnd poll={poll} />}
       {proposals.map((each) => (
         <OpenConcerns key={each.id} {...each} isNamed={proposals.length > 1} />
       ))}
