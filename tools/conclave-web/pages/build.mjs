@@ -95,7 +95,7 @@ page = page.replace('  </head>', `${preloads.join('')}  </head>`);
 // A catalogue has more bytes than a first page may have. So the pages with which people arrive get
 // a part of it, with the sentences of their own scripts. lib/language.tsx chooses the part.
 const LOADS_OWN_SENTENCES =
-  /^(views\/|parts\/(borrowed|delegations|document_add|guest_pin|room_end|shared_browser|spare_keys|withhold_form)\.|lib\/borrowing\.)/;
+  /^(views\/|parts\/(borrowed|decided|delegations|document_add|guest_pin|room_end|shared_browser|spare_keys|statement|withhold_form)\.|lib\/borrowing\.)/;
 function sourcesOf(entries) {
   const reached = new Set(entries.map(outputOf));
   for (const name of reached) {

@@ -16,17 +16,18 @@ import { OpenConcerns, proposalsOf, ProposalTalk } from './proposal_talk.tsx';
 import { AboutQuestion } from './question.tsx';
 import { Remind } from './remind.tsx';
 import { Share } from './share.tsx';
-import { Statement } from './statement.tsx';
 import { TallyOf } from './tally.tsx';
 import { Thread } from './thread.tsx';
 import { Ballots } from './voters.tsx';
 import { AboutOptions, Withdraw, Withdrawn } from './withdraw.tsx';
 import { textsOfQuestion, Withhold } from './withhold.tsx';
 
-export { Decided, Ended } from './decided.tsx';
-
 type Props = { poll: Api.Poll };
 
+const Statement = lazy(async () => {
+  await loadAllSentences();
+  return (await import('./statement.tsx')).Statement;
+});
 const RoomEnd = lazy(async () => {
   await loadAllSentences();
   return (await import('./room_end.tsx')).RoomEnd;

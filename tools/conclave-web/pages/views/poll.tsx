@@ -37,8 +37,12 @@ const around = () => import('../parts/poll_around.tsx');
 const Warnings = lazy(async () => (await around()).Warnings);
 const Quorum = lazy(async () => (await around()).Quorum);
 const Tools = lazy(async () => (await around()).Tools);
-const Decided = lazy(async () => (await around()).Decided);
-const Ended = lazy(async () => (await around()).Ended);
+async function decided() {
+  await loadAllSentences();
+  return import('../parts/decided.tsx');
+}
+const Decided = lazy(async () => (await decided()).Decided);
+const Ended = lazy(async () => (await decided()).Ended);
 const Results = lazy(async () => (await around()).Results, <Waiting />);
 const Rest = lazy(async () => (await around()).Rest, <Waiting />);
 const PollRules = lazy(
