@@ -9,7 +9,7 @@
 #include "governance/state/query.h"
 #include "governance/trustee/trustee.h"
 
-/* A record has the lowest version that can hold its values. */
+/* A record is written in the oldest format that has fields for all of its settings. */
 #define HOSTING_VERSION         1u
 #define HOSTING_VERSION_MAIL    2u /* adds MAIL_TEXTS and MAIL_DEFAULTS */
 #define HOSTING_VERSION_PRIVACY 3u /* adds PRIVACY */

@@ -498,8 +498,8 @@ static bool changes_title_or_times(const struct meeting_update_body *body)
 }
 
 /* Sets `may` to whether officers can set the place of a meeting that they cannot change otherwise.
- * They book the room for a meeting of the file. But a vote may have called one against them, so
- * there it takes `special_meeting`. */
+ * They always can if the constitution schedules it. A meeting that members have called may be
+ * aimed at the officers, so they can set its place only if `room.special_meeting` is set. */
 static enum conclave_code officers_may_place(const struct machine_context *context,
                                              const struct meeting *meeting, bool *may)
 {

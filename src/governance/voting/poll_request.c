@@ -46,9 +46,9 @@ static enum conclave_code choose_id(struct machine_context *context, struct slic
     return code;
 }
 
-/* Applies the file's key `room` to a vote at a meeting. A step or a policy with a rule of its own
- * keeps that. A hidden vote keeps its full time, or the last ballot before an early end could be
- * singled out. */
+/* Gives a vote at a meeting the early close and the extension from the constitution's `room`,
+ * unless its policy or step sets them itself. A hidden vote never closes early, because that could
+ * single out its last ballot. */
 static enum conclave_code draft_room(struct machine_context *context, struct poll *poll)
 {
     struct room_rules room;
