@@ -19,9 +19,7 @@ const MEETING = '/meetings/annual';
 const ACCOUNTS = 'Our accounts';
 const DUES = 'Raise the dues';
 const GATE = 'Paint the gate';
-const MAILS_MAX = 24; // besides digests
-// How news falls into digests depends on when the mailer wakes between the clock's jumps.
-const DIGESTS_MAX = 12;
+const MAILS_MAX = 30;
 const FORCED_WAIT_MAX_MS = 20 * 60_000;
 
 const linkTo = async (club, { address }, subject) =>
@@ -470,11 +468,12 @@ async function countMails(t, club) {
   for (const { name, address } of people) {
     const subjects = mail.all(address).map(({ subject }) => subject);
     t.diagnostic(`${name} got ${subjects.length} mails`);
-    const digests = subjects.filter((subject) => subject.startsWith('What is new')).length;
-    const told = [name, ...subjects].join('\n');
-    assert.ok(subjects.length - digests <= MAILS_MAX, told);
-    assert.ok(digests <= DIGESTS_MAX, told);
+    assert.ok(subjects.length <= MAILS_MAX, [name, ...subjects].join('\n'));
   }
+  // No digest comes only to repeat new rules, or to tell of a second after the decision.
+  const textsOf = (subject) => mail.all(club.eve.address, subject).map(({ text }) => text);
+  assert.match(textsOf(/has new rules$/).join(), /Alice put them in force, without a vote/);
+  assert.doesNotMatch(textsOf(/^What is new/).join(), /version 1 of the|supports your proposal/);
 }
 
 test('a club gets through its first year', async (t) => {
@@ -496,6 +495,6 @@ test('a club gets through its first year', async (t) => {
     ['a member loses her phone, and gets back in', losePhone],
     ['she asks a quick question', askQuestion],
     ['every page and mail was in plain words', checkWords],
-    ['nobody got more than 24 mails and 12 digests', countMails],
+    ['nobody got more than 30 mails', countMails],
   ]);
 });

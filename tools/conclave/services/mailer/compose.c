@@ -142,6 +142,29 @@ static bool is_untitled(struct answer item)
            answer_is(item, "kind", "apply") || answer_is(item, "kind", "restorer");
 }
 
+/* Returns whether the notices after the number `told` only repeat mails of results and of new
+ * rules, and the member has asked for one mail about a result and its consequences. */
+static bool notices_repeat_mails(struct draft *draft, uint64_t told)
+{
+    if (!letters_want_summaries(draft->mailer, draft->fields) ||
+        strcmp(mailbox_choice(draft->mailer, draft->fields, "results"), "off") == 0) {
+        return false;
+    }
+    struct answer page = ask(draft, "notice.list",
+                             PARAMS(param_text("unread", answer_text(draft->member, "id")),
+                                    param_text("after", scope_number(draft->scope, told)),
+                                    param_number("limit", NOTICES_SHOWN)));
+    if (answer_count(page, "items") == 0 || answer_has(page, "more")) {
+        return false;
+    }
+    answer_foreach (notice, page, "items") {
+        if (!answer_is(notice, "kind", "constitution") && !compose_result_has_told(draft, notice)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static const char *say_todo(struct draft *draft, struct answer wanted)
 {
     struct scope *scope = draft->scope;
@@ -151,6 +174,10 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
     }
     if (todo_is_meeting(item)) {
         return say_meeting(draft, wanted, item);
+    }
+    if (answer_is(item, "kind", "notices") &&
+        notices_repeat_mails(draft, answer_u64(wanted, "told"))) {
+        return NULL;
     }
     const char *member = answer_text(draft->member, "id");
     struct answer alone = answer_own(scope, json_pack("[O]", item.json));

@@ -72,6 +72,11 @@ static const char *say_proposal(struct draft *draft, struct answer item)
     if (!concerns || (is_stage && !answer_is(proposal, "stage", strchr(kind, '.') + 1))) {
         return NULL;
     }
+    bool is_decided = answer_is(proposal, "stage", "accepted") ||
+                      answer_is(proposal, "stage", "rejected");
+    if (is_of(item, "own.approve") && is_decided && answer_is(draft->letter, "kind", "digest")) {
+        return NULL; /* the author has heard of the decision since */
+    }
     if (is_stage && is_nomination) {
         if (!answer_is(proposal, "member", member) || !answer_is(proposal, "stage", "rejected")) {
             return NULL;
@@ -139,9 +144,14 @@ static const char *say_rules(struct draft *draft, struct answer item)
 {
     struct scope *scope = draft->scope;
     const char *subject = say_news(draft, "all.rules", "", "", 0, "/rules");
-    if (id_of(item)[0] != '\0' && answer_is(draft->member, "status", "active")) {
+    if (!answer_is(draft->member, "status", "active")) {
+        return subject;
+    }
+    if (id_of(item)[0] != '\0') {
         (void)say_news(draft, "all.changed_by", words_name(scope, WORDS_PROPOSAL, id_of(item)), "",
                        0, page_of_subject(scope, answer_text(item, "on")));
+    } else if (!answer_is(item, "id", "")) {
+        (void)say_news(draft, "all.by_hand", "", answer_text(item, "id"), 0, NULL);
     }
     return subject;
 }

@@ -11,6 +11,8 @@
 #include "client/words/time.h"
 #include "services/mailer/draft.h"
 
+#define ENACTED_SOON_MS 60000u /* a later enactment is news of its own */
+
 static struct answer ask_poll(struct draft *draft, struct answer item)
 {
     return ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
@@ -273,4 +275,21 @@ const char *compose_result(struct draft *draft, struct answer item)
         say(draft, words_say(scope, "mail.result.further"), answer_format(matter, "/polls/{poll}"));
     }
     return words_say(scope, "mail.result.subject", "title", title);
+}
+
+bool compose_result_has_told(struct draft *draft, struct answer notice)
+{
+    if (!answer_is(notice, "kind", "effect") || !answer_has(notice, "proposal")) {
+        return false;
+    }
+    struct answer proposal =
+        ask(draft, "proposal.get",
+            PARAMS(param_text("id", answer_text(notice, "proposal")), param_flag("brief", true)));
+    if (!answer_has(proposal, "poll")) {
+        return false;
+    }
+    struct answer poll =
+        ask(draft, "poll.get", PARAMS(param_text("id", answer_text(proposal, "poll"))));
+    return answer_u64(notice, "time") < answer_u64(poll, "closed_at") + ENACTED_SOON_MS &&
+           ask_voter(draft, poll).json != NULL;
 }

@@ -273,7 +273,8 @@ static const struct row rows[] = {
     {"poll.closed", ROLL("results", "result")},
     {"poll.extended", ROLL("votes", "extended")},
     {"option.withdrawn", ROLL("votes", "withdrawn")},
-    {"constitution.adopted", NEWS("results", "all.rules", "proposal/{proposal}")},
+    {"constitution.adopted",
+     .topic = "results", .kind = "all.rules", .on = "proposal/{proposal}", .id = "{by}"},
 
     {"member.joined", ACCOUNT(warn_joined)},
     {"member.key-added", ACCOUNT(warn_key)},

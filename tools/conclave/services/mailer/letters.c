@@ -281,7 +281,7 @@ static void add_item(struct answer letter, struct answer item)
     }
 }
 
-static bool wants_summaries(const struct mailer *mailer, struct answer fields)
+bool letters_want_summaries(const struct mailer *mailer, struct answer fields)
 {
     return strcmp(mailbox_choice(mailer, fields, "summaries"), "on") == 0;
 }
@@ -363,7 +363,7 @@ void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer 
         return;
     }
     uint64_t digest_ms = is_invitee ? 0 : digest_time(mailer, fields);
-    bool has_summaries = wants_summaries(mailer, fields);
+    bool has_summaries = letters_want_summaries(mailer, fields);
     bool can_wait = has_summaries && answer_has(item, "is_minor") && digest_ms != 0;
     bool is_now = (strcmp(choice, "now") == 0 && !can_wait) ||
                   (due_ms > now_ms && due_ms <= digest_ms);
@@ -434,7 +434,8 @@ static void add_todo(struct mailer *mailer, struct mailbox *box, struct answer i
          answer_is(item, "kind", "departure"))) {
         return;
     }
-    if (wants_summaries(mailer, mailbox_fields(item.scope, box)) && room_has_todo(mailer, item)) {
+    if (letters_want_summaries(mailer, mailbox_fields(item.scope, box)) &&
+        room_has_todo(mailer, item)) {
         return;
     }
     struct answer news = letters_make_item(item.scope, topic_of(item), answer_text(item, "kind"),

@@ -75,6 +75,9 @@ bool letters_have_reminded(struct answer fields, bool is_straw, uint64_t now_ms)
 struct answer letters_make_item(struct scope *scope, const char *topic, const char *kind,
                                 const char *on, const char *id);
 
+/* Returns whether the member with this mailbox has chosen summaries. */
+bool letters_want_summaries(const struct mailer *mailer, struct answer fields);
+
 /* Puts an item into a mail of its own or into the digest, as the member has chosen. An item does
  * not wait for a digest that comes after its deadline `due_ms` (0: none). */
 void letters_add_news(struct mailer *mailer, struct mailbox *box, struct answer item,

@@ -8,8 +8,6 @@
 #include "common/base/decimal.h"
 #include "shared/session/session.h"
 
-#define NOTICES_SHOWN 10u
-
 uint64_t notices_told(struct answer items)
 {
     static const char prefix[] = "notices  ";

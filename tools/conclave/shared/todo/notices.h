@@ -4,6 +4,8 @@
 
 #include "shell/frame/cli.h"
 
+#define NOTICES_SHOWN 10u
+
 /* Returns the number of the latest notice that the to-do items cover, or 0. `items` is an object
  * whose keys are "{kind} {on} {id}". */
 uint64_t notices_told(struct answer items);
