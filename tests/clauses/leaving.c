@@ -10,7 +10,8 @@
     "'text':{'categories':['text']," VOTE "},'admit':{'admits':true," VOTE "},"            \
     "'expel':{'effects':[{'member.revoke':{'id':'$member'}}],'recuse':true," VOTE "},"     \
     "'status':{'may':['%s']," VOTE "},'amend':{'may':['rules']," VOTE "}}}}"
-#define DEPART ",'depart':['board']"
+#define DEPART     ",'depart':['board']"
+#define RETIREMENT "{'id':'%s','status':'retired','reason':'Moved away'}"
 
 static void found(const char *members, const char *powers)
 {
@@ -210,6 +211,22 @@ STORY(departure_strikes_no_candidate_out)
     nominate_by("m2", "m1", election);
     wait_for(15 * DAY);
     expect_member("m1", "status", "'active'");
+}
+
+STORY(officer_retires_no_candidate)
+{
+    admit("bob cy m1..m9");
+    seat("board", "ada bob cy");
+    write_in("powers", "membership", "['board']");
+    write_in("powers", "rules", "['board']");
+    adopt("club");
+    wait_for((730 - 41) * DAY);
+    stand("m1", "election.board.1");
+    REFUSED("candidate_stays", act("ada", "member.update", RETIREMENT, "m1"));
+    act("ada", "member.update", RETIREMENT, "m2");
+    act("m1", "proposal.withdraw", "{'id':'m1.election.board.1'}");
+    act("ada", "member.update", RETIREMENT, "m1");
+    expect_member("m1", "status", "'retired'");
 }
 
 STORY(leaving_a_club_ends_reading_at_once)

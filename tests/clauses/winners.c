@@ -255,7 +255,7 @@ STORY(winners_without_a_seat_are_told_why)
     open_vote(FIRST, "m1..m3");
     vote("m4", "['m1','m2']", FIRST);
     vote("m5", "['m1']", FIRST);
-    act("ada", "member.update", "{'id':'m1','status':'retired'}");
+    act("m1", "member.leave", "{}");
     count_vote(FIRST, "['m1','m2','m3']");
     expect_holders("board", "m2 m3");
     expect_proposal("m1." FIRST, "step.reason", "'option_skipped'");

@@ -6,6 +6,7 @@
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/member/out.h"
+#include "governance/roster/eligibility.h"
 #include "governance/roster/holder.h"
 #include "governance/roster/member_change.h"
 #include "governance/run/review_sweep.h"
@@ -339,6 +340,22 @@ static enum conclave_code check_status(struct machine_context *context,
                         : refuse(context, REFUSAL_HISTORIC_CLOSED);
 }
 
+/* Refuses an officer who retires a candidate by hand, which would take them off the ballot. */
+static enum conclave_code check_not_struck_out(struct machine_context *context,
+                                               const struct plan *plan)
+{
+    const struct member *before = plan->change->before;
+    bool is_by_officer = plan->change->command->enactment == NULL && !plan->is_own;
+    bool retires = before != NULL && before->status != MEMBER_RETIRED &&
+                   plan->after.status == MEMBER_RETIRED;
+    if (context->head.state_version < STATE_VERSION_7 || !is_by_officer || !retires) {
+        return CONCLAVE_OK;
+    }
+    bool stands = false;
+    TRY(eligibility_is_candidate(context->transaction, before, &stands));
+    return stands ? refuse(context, REFUSAL_CANDIDATE_STAYS, .member = before->id) : CONCLAVE_OK;
+}
+
 /* Answers an effect that changes a revoked member. If it only takes something away, it has reached
  * its aim. Otherwise members could make a whole proposal fail by revoking their own keys. */
 static enum conclave_code check_revoked(struct machine_context *context, const struct plan *plan)
@@ -373,6 +390,7 @@ enum conclave_code member_change_apply(struct machine_context *context,
     bool registers = false;
     TRY(plan_change(context, &plan, &registers));
     TRY(check_status(context, change));
+    TRY(check_not_struck_out(context, &plan));
     if (before != NULL && before->status == MEMBER_REVOKED) {
         ASSERT(command->enactment != NULL);
         return check_revoked(context, &plan);
