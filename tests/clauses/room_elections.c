@@ -166,6 +166,43 @@ STORY(room_puts_nobody_into_the_runoff_who_has_left)
     expect_next_holders("board", "m1 m3 m5");
 }
 
+STORY(room_votes_on_a_finalist_whose_rival_has_left)
+{
+    write_in("tracks.election.steps.1.routes", "unopposed", "'enact'");
+    found_club();
+    stand("m1..m4", BOARD);
+    meet_annually("ada m1..m9");
+    take_up("ada", "annual", BOARD);
+    put_to_vote("ada", "annual", BOARD);
+    vote("m1..m4", "['m1','m2','m3']", BOARD);
+    vote("m5..m9", "['m1','m2']", BOARD);
+    wait_for_count(BOARD);
+    act("m4", "member.leave", "{}");
+    open_runoff("ada", BOARD);
+    expect_ballot(BOARD, "m3");
+}
+
+STORY(room_keeps_the_conditions_of_a_finalist)
+{
+    write_in("tracks", "outsider",
+             "{'effects':[{'option.add':{'member':'$member'}}],'steps':[],"
+             "'conditions':['yes >= 2/3 of roll']}");
+    write_in("tracks.election.steps.0", "takes", "['nominate','outsider']");
+    found_club();
+    stand("m1..m3", BOARD);
+    propose("m4", "m4." BOARD, TRACK("outsider") ABOUT("m4") MAIN(BOARD));
+    meet_annually("ada m1..m9");
+    take_up("ada", "annual", BOARD);
+    put_to_vote("ada", "annual", BOARD);
+    vote("m1..m9", "['m1','m2']", BOARD);
+    wait_for_count(BOARD);
+    open_runoff("ada", BOARD);
+    vote("m1..m9", "['m4']", BOARD); /* all who vote, but not two thirds of the 16 */
+    wait_for_count(BOARD);
+    expect_election(BOARD, "seated", "[]");
+    expect_status(BOARD, "submitted at floor-vote");
+}
+
 STORY(room_leaves_nobody_to_the_post_who_has_left)
 {
     found_club();

@@ -291,6 +291,10 @@ static bool is_skipped(const struct workflow *workflow, const struct slate *slat
         slate_find(slate, workflow->run.id) == slate->count) {
         return false;
     }
+    /* A finalist whose rival has left still needs the majority that the first vote has refused. */
+    if (slate->runoff_after != 0) {
+        return false;
+    }
     bool is_unopposed = slate->to - slate->from <=
                         slate->seats + (MUTANT(rival_overlooked) ? 1 : 0);
     return slate->count == 0 ||

@@ -191,7 +191,7 @@ static bool is_unopposed(const struct audit_authorship *proposal, const struct a
 {
     bool is_lone_rival = !is_election(proposal) && !slate->is_decided &&
                          !audit_slate_has(slate, proposal);
-    return slate->running <= slate->seats && !is_lone_rival &&
+    return slate->running <= slate->seats && !is_lone_rival && !slate->is_runoff &&
            value_get(value_get(proposal->run.step.map, "routes"), "unopposed") != NULL;
 }
 
@@ -268,7 +268,7 @@ enum conclave_code audit_slate_open(struct audit *audit, struct audit_authorship
     }
     for (uint32_t i = 0; !slate.is_casting && i < slate.running; i++) {
         question->options[i].conditions =
-            value_get(audit_steps_track(slate.options[i]), "conditions");
+            value_get(audit_steps_track(slate.options[slate.won + i]), "conditions");
     }
     return keep(audit, proposal, &slate);
 }
