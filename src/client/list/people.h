@@ -136,6 +136,8 @@ const char *people_fold(struct scope *scope, const char *prefix, const char *tex
 /* Programs have any names, and share the address of whoever runs them. */
 #define PEOPLE_PROGRAMS "model service"
 
+#define PEOPLE_YES "yes y true 1 on active ja wahr vrai oui verdadero sim verdadeiro نعم ✓ ✔"
+
 /* A remark that begins with one of these words means that somebody has left. */
 #define PEOPLE_GONE                                                                      \
     "resigned deceased died expelled lapsed inactive ausgetreten verstorben gekündigt " \
@@ -152,6 +154,8 @@ const char *people_tidy(struct scope *scope, const char *text);
 /* The two halves of people_guess_field. */
 unsigned people_field_of_title(struct slice title);
 bool people_denies_vote(struct slice remark);
+/* Returns whether a row's name is a heading such as "Former members". */
+bool people_heads_no_voters(const char *name);
 /* Returns whether a title is about something else than membership, as "Email status" is. */
 bool people_is_other_subject(struct slice title);
 /* Returns whether a value is a word for a member with a vote, such as "active". */

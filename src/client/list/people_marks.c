@@ -31,10 +31,12 @@
 #define LEFT_PARTS                                                                                \
     " left | leaving |archived|archiviert|arquivado|deceased| died |death| dead |resign|retired"  \
     "|expelled|suspended|suspension|terminat|cancel|lapsed|expired|delet|removed|inactiv|inaktiv" \
-    "|inativ|deactivated|disabled|blocked|banned| former | ended | end date | exit |withdr"       \
+    "|inativ|deactivated|disabled|blocked|banned|revoked|entzogen| former | ended | end date | "  \
+    "exit |withdr"                                                                                \
     "|austritt|ausgetreten|ausgeschieden|verstorben|todes|sterbe|kündig|passiv|ehemalig|ruhend"  \
     "|falecid|óbito|saída|desligad|suspenso|وفاة|استقال"
-#define MEMBER_PARTS "member|mitglied|sócio| socio |associad|membro|عضو"
+#define MEMBER_PARTS  "member|mitglied|sócio| socio |associad|membro|عضو"
+#define MEMBERS_PARTS "members |mitglieder | sócios | membros "
 #define MEMBER_STATUS_PARTS \
     " type |typ |art |categor|kategorie| class | level | tipo | enabled | is | current |نوع"
 #define MEMBER_LEFT_PARTS " end | until | bis |ende | fim "
@@ -150,6 +152,13 @@ bool people_denies_vote(struct slice remark)
     return list_is_word(phrase, PEOPLE_GONE);
 }
 
+bool people_heads_no_voters(const char *name)
+{
+    char phrase[PHRASE_BYTES];
+    phrase_of(slice_of_text(name), phrase);
+    return has_part(phrase, MEMBERS_PARTS) && (has_part(phrase, LEFT_PARTS) || is_negated(phrase));
+}
+
 unsigned people_guess_field(struct slice title, struct slice value)
 {
     unsigned field = people_field_of_title(title);
@@ -169,6 +178,7 @@ struct marking {
     const struct list *list;
     struct answer places;   /* by title and value in lower case: the position in `marks` */
     struct answer statuses; /* by title: the last row that has a value in this column of status */
+    const char *heading;    /* above the present row, as "Former members"; or NULL */
     struct people_mark *marks;
     size_t count;
     struct people_mark *of_row[ROW_MARKS_MAX];
@@ -235,6 +245,12 @@ static bool means_none(const char *text)
     return people_truth(text) == 0 || text[strspn(text, "0.,")] == '\0';
 }
 
+/* Returns whether a weight is 0, or has words in place of a number. */
+static bool is_doubtful_weight(const char *text)
+{
+    return means_none(text) || people_has_letter(slice_of(text, strcspn(text, "123456789")));
+}
+
 static void mark_cell(struct marking *marking, const struct list_cell *cell)
 {
     const char *title = list_title(marking->list, cell);
@@ -246,12 +262,16 @@ static void mark_cell(struct marking *marking, const struct list_cell *cell)
         add_mark(marking, title, text, !is_clear);
     } else if (cell->field == PEOPLE_LEFT && !means_none(text)) {
         add_mark(marking, title, is_date(text) ? PEOPLE_ANY_DATE : text, true);
-    } else if (cell->field == PEOPLE_WEIGHT && means_none(text)) {
+    } else if (cell->field == PEOPLE_WEIGHT && is_doubtful_weight(text)) {
         add_mark(marking, title, text, true);
+    } else if (cell->field == PEOPLE_KIND && people_denies_vote(slice_of_text(text))) {
+        add_mark(marking, "kind", text, true);
     } else if (cell->field >= PEOPLE_FIRST_NAME && cell->field <= PEOPLE_LAST_NAME) {
         const char *remark = strpbrk(text, "([");
         if (remark != NULL && people_denies_vote(slice_of_text(remark))) {
             add_mark(marking, "name", remark, true);
+        } else if (people_denies_vote(slice_of_text(text))) {
+            add_mark(marking, "name", text, true);
         }
     }
 }
@@ -286,6 +306,9 @@ static void mark_row(struct marking *marking, size_t i, struct listed *person)
     for (size_t j = 0; j < row->cell_count; j++) {
         mark_cell(marking, &list_cells(marking->list, row)[j]);
     }
+    if (marking->heading != NULL) {
+        add_mark(marking, "heading", marking->heading, true);
+    }
     note_statuses(marking, i);
     answer_foreach_field (title, last, marking->statuses, "") {
         if (json_integer_value(last.json) != (json_int_t)i) {
@@ -307,16 +330,26 @@ static void mark_row(struct marking *marking, size_t i, struct listed *person)
     scope_clear(&marking->round);
 }
 
-/* Beside "Voting member", a plain "Member" may have no vote. */
-static void doubt_plain_members(const struct marking *marking)
+/* Notes the heading that a row is. A heading without a doubt ends the one before it. */
+static void follow_headings(struct marking *marking, const struct listed *person)
+{
+    char phrase[PHRASE_BYTES];
+    phrase_of(slice_of_text(person->name), phrase);
+    if (person->address[0] == '\0' && has_part(phrase, MEMBERS_PARTS)) {
+        marking->heading = people_heads_no_voters(person->name) ? person->name : NULL;
+    }
+}
+
+/* Doubts the values `weak` in each column that also has one of the values `strong`. */
+static void doubt_beside(const struct marking *marking, const char *weak, const char *strong)
 {
     const struct people_mark *end = marking->marks + marking->count;
     for (struct people_mark *mark = marking->marks; mark < end; mark++) {
-        if (!list_is_word(mark->value, MEMBER)) {
+        if (!list_is_word(mark->value, weak)) {
             continue;
         }
         for (const struct people_mark *other = marking->marks; other < end; other++) {
-            if (strcmp(other->title, mark->title) == 0 && list_is_word(other->value, VOTING)) {
+            if (strcmp(other->title, mark->title) == 0 && list_is_word(other->value, strong)) {
                 mark->is_doubt = true;
             }
         }
@@ -343,9 +376,11 @@ void people_mark_rows(struct scope *scope, const struct list *list, struct liste
         }
     }
     for (size_t i = 0; i < list_row_count(list); i++) {
+        follow_headings(&marking, &people[i]);
         if (people[i].verdict != PEOPLE_NO_PERSON && list_row(list, i)->cell_count > 0) {
             mark_row(&marking, i, &people[i]);
         }
     }
-    doubt_plain_members(&marking);
+    doubt_beside(&marking, MEMBER, VOTING);
+    doubt_beside(&marking, "x", PEOPLE_YES); /* beside a tick, a cross means no */
 }

@@ -31,8 +31,7 @@ int people_truth(const char *text)
     if (strchr(text, '(') != NULL) { /* "active (until May)" */
         return -1;
     }
-    if (list_is_word(
-            text, "yes y true x 1 on active ja wahr vrai oui verdadero sim verdadeiro نعم ✓ ✔")) {
+    if (list_is_word(text, "x " PEOPLE_YES)) {
         return 1;
     }
     return people_is_nothing(text) ||
@@ -175,6 +174,7 @@ static bool is_remark(struct scope *scope, const char *name, bool others_have_ad
     const char *first = scope_copy(scope, slice_of(name, strcspn(name, " ")));
     return strspn(name, "([") > 0 || list_is_word(name, TOTALS " member " HEADINGS) ||
            (list_is_word(first, TOTALS " " HEADINGS) && !list_is_word(first, "sum soma")) ||
+           people_heads_no_voters(name) ||
            (others_have_addresses && strpbrk(name, "0123456789") != NULL);
 }
 

@@ -91,6 +91,11 @@ static void a_row_without_a_vote_is_marked(void **state)
         {"Notes", "pays cash", "has no vote"},
         {"Bemerkung", "", "nicht stimmberechtigt"},
         {"Type", "Family", "Non-voting"},
+        {"Voting", "✓", "X"},
+        {"Voting rights revoked", "no", "yes"},
+        {"kind", "person", "Non-voting"},
+        {"Votes", "1", "keine"},
+        {"Votes", "2 shares", "deceased"},
     };
     for (size_t i = 0; i < COUNT(columns); i++) {
         struct scope scope = {0};
@@ -138,6 +143,20 @@ static void rows_share_a_mark(void **state)
         read_rows(&scope,
                   "Name,Status\nAnn Lee (Annie),active\nCy Old (non-voting),active\nTotal,\n"),
         "Ann Lee (Annie); Cy Old (non-voting) [name=(non-voting)]; no-person");
+    scope_clear(&scope);
+}
+
+static void a_heading_marks_the_rows_below_it(void **state)
+{
+    (void)state;
+    struct scope scope = {0};
+    assert_string_equal(read_rows(&scope, "Name,Email\nAnn Lee,a@example.org\n"
+                                          "Non-voting members,\nBo Ray,b@example.org\nCy Old,\n"
+                                          "Members,\nDi Fox,d@example.org\n"
+                                          "Ed Roe - no vote,e@example.org\n"),
+                        "Ann Lee; no-person; Bo Ray [heading=Non-voting members]; "
+                        "Cy Old [heading=Non-voting members]; no-person; Di Fox; "
+                        "Ed Roe - no vote [name=Ed Roe - no vote]");
     scope_clear(&scope);
 }
 
@@ -202,6 +221,7 @@ int main(void)
         cmocka_unit_test(a_row_without_a_vote_is_marked),
         cmocka_unit_test(other_columns_mark_nobody),
         cmocka_unit_test(rows_share_a_mark),
+        cmocka_unit_test(a_heading_marks_the_rows_below_it),
         cmocka_unit_test(no_doubt_is_lost_among_too_many),
         cmocka_unit_test(the_header_is_found),
         cmocka_unit_test(no_person_is_taken_for_the_header),

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "client/constitution/effect_preview.h"
-#include "client/constitution/effect_preview.h"
 #include "client/constitution/removal.h"
 #include "client/words/group.h"
 #include "common/base/state_version.h"
