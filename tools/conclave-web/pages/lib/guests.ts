@@ -1,6 +1,6 @@
 // The members who have borrowed this device. They are only in the page's memory, so a reload ends
 // all their visits. borrowing.ts changes this state, and is loaded only for a guest.
-import { useEffect, useState } from 'preact/hooks';
+import { followed } from './followed.ts';
 import { unconfirmed } from './draft.ts';
 import { switchInPage, switchTo, type Identity } from './keys.ts';
 import { t } from './language.tsx';
@@ -25,11 +25,8 @@ export type Stage = 'arriving' | 'locking' | 'leaving' | null;
 /** By member. All are locked, except the one whose key the tab uses. */
 export const guests = new Map<string, Guest>();
 let stage: Stage = null;
-const listeners = new Set<() => void>();
-
-export function guestsChanged() {
-  for (const listener of [...listeners]) listener();
-}
+const { changed: guestsChanged, useChanges } = followed();
+export { guestsChanged };
 
 export function setStage(next: Stage) {
   stage = next;
@@ -38,14 +35,7 @@ export function setStage(next: Stage) {
 
 /** Returns the guests and the stage, and renders the component again when they change. */
 export function useGuests() {
-  const [, render] = useState(0);
-  useEffect(() => {
-    const listener = () => render((count) => count + 1);
-    listeners.add(listener);
-    return () => {
-      listeners.delete(listener);
-    };
-  }, []);
+  useChanges();
   return { guests, stage };
 }
 

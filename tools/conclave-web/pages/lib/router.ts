@@ -1,6 +1,7 @@
 // Follows links between pages without a request for a new document.
 import { options, type VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
+import { followed } from './followed.ts';
 import { ROOT } from './root.ts';
 
 /**
@@ -10,10 +11,7 @@ import { ROOT } from './root.ts';
  */
 type Arrival = { by: 'load' | 'link' | 'history'; scroll: number; from: string };
 
-const listeners = new Set<() => void>();
-const changed = () => {
-  for (const listener of listeners) listener();
-};
+const { changed, useChanges } = followed();
 
 /**
  * The scroll position at which each page of the history was left, by the number that is stored in
@@ -62,14 +60,7 @@ const belowRoot = (path: string) =>
 
 /** Returns the present address. */
 export function useLocation() {
-  const [, render] = useState(0);
-  useEffect(() => {
-    const listener = () => render((count) => count + 1);
-    listeners.add(listener);
-    return () => {
-      listeners.delete(listener);
-    };
-  }, []);
+  useChanges();
   return {
     path: (belowRoot(location.pathname) ?? location.pathname).replace(/(?<=.)\/+$/, ''),
     search: new URLSearchParams(location.search),

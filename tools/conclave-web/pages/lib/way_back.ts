@@ -1,9 +1,9 @@
 // What the pages know about a member's way back in, for the day on which this browser forgets them.
-import { useEffect, useState } from 'preact/hooks';
+import { followed } from './followed.ts';
 import { storedName } from './root.ts';
 import { ifAllowed, isBorrowed } from './storage.ts';
 
-const listeners = new Set<() => void>();
+const { changed, useChanges } = followed();
 
 const nameOf = (member: string) => storedName(`conclave-way-back-due ${member}`);
 
@@ -13,19 +13,12 @@ export function setWayBackDue(member: string, isDue: boolean) {
     if (isDue) localStorage.setItem(nameOf(member), '');
     else localStorage.removeItem(nameOf(member));
   });
-  for (const listener of [...listeners]) listener();
+  changed();
 }
 
 /** Returns true while that last step of joining is open. */
 export function useWayBackDue(member: string) {
-  const [, render] = useState(0);
-  useEffect(() => {
-    const listener = () => render((count) => count + 1);
-    listeners.add(listener);
-    return () => {
-      listeners.delete(listener);
-    };
-  }, []);
+  useChanges();
   return !isBorrowed() && ifAllowed(() => localStorage.getItem(nameOf(member))) !== null;
 }
 
