@@ -52,12 +52,11 @@ export const isInSession = ({ state, floor, overtime_until: overtime }: Api.Sitt
 
 /** Returns a vote of a meeting. Arrivals change how many of its ballots are missing. */
 export function useRoomPoll(id: string) {
-  const loading = useAnswer(
+  return useAnswer(
     'polls/{id}',
     { id, words: undefined },
     (event) => event.poll === id || event.type === 'meeting.attendance',
   );
-  return loading.value;
 }
 
 export type Motion = { proposal: Api.Proposal; attached: Api.Proposal[] };

@@ -7,10 +7,11 @@ import { whose } from '../lib/enrol.ts';
 import { handTo, useGuests } from '../lib/guests.ts';
 import { signWith, useIdentity, useStoredKeys, type Identity, type Waiting } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
+import { useProblem } from '../lib/problem.ts';
 import { isBorrowed } from '../lib/storage.ts';
 import { lazy } from './lazy.tsx';
 import { NextVoter } from './next_voter.tsx';
-import { Heading, Status } from './parts.tsx';
+import { Failure, Heading, Status } from './parts.tsx';
 import { Name } from './person.tsx';
 
 const LockedGuests = lazy(async () => (await import('./guest_pin.tsx')).LockedGuests);
@@ -22,6 +23,7 @@ const RESEND_MS = 30_000; // no event says that the servers are back
 function Switch({ to, look }: { to: Identity; look?: string }) {
   const { member } = to;
   const { value, problem } = useLoaded(`holder ${member}`, () => whose(to));
+  const [refusal, setRefusal] = useProblem();
   // A signed ballot expires, so it cannot wait for its member to return.
   useEffect(() => {
     const resend = () => resumeFirst(member).catch(console.warn);
@@ -35,9 +37,12 @@ function Switch({ to, look }: { to: Identity; look?: string }) {
   }, [member]);
   if (value === undefined && !problem) return null;
   return (
-    <button class={look} onClick={() => handTo(member)}>
-      <span>{tx('I’m {name}', { name: value?.name || member })}</span>
-    </button>
+    <>
+      <button class={look} onClick={() => handTo(member).catch(setRefusal)}>
+        <span>{tx('I’m {name}', { name: value?.name || member })}</span>
+      </button>
+      {refusal && <Failure problem={refusal} />}
+    </>
   );
 }
 

@@ -13,7 +13,7 @@ import { Offers } from '../parts/attached.tsx';
 import { Glyph, Icon } from '../parts/icon.tsx';
 import { ProposalLink } from '../parts/links.tsx';
 import { DecisionItem } from '../parts/outcome.tsx';
-import { Badge, Empty, Item, Loaded, Section } from '../parts/parts.tsx';
+import { Badge, Empty, Failure, Item, Loaded, Section } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { Closes, RoomEnd } from '../parts/room_end.tsx';
 import { Candidates, ElectionCount } from './meeting_election.tsx';
@@ -26,13 +26,13 @@ const proposalPage = (id: string) => `/${pathOf('proposals', id)}`;
 /** Shows the button for an open vote, and when it ends. */
 function Voting({ id, presides }: { id: string; presides: boolean }) {
   const reader = useReader();
-  const poll = useRoomPoll(id);
+  const { value: poll, problem, reload } = useRoomPoll(id);
   const own = useAnswer(
     reader.active ? 'polls/{id}/roll' : null,
     { id, member: reader.id, words: undefined },
     (event) => event.poll === id && event.member === reader.id,
   ).value?.items[0];
-  if (!poll) return null;
+  if (!poll) return problem && <Failure problem={problem} retry={reload} />;
   if (isOpening(poll))
     return <p role="status">{t('The vote has closed, and is being counted.')}</p>;
   const isAsked = own !== undefined && !own.voted;

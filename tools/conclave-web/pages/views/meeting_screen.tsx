@@ -19,7 +19,7 @@ import { Time } from '../lib/time.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { TallyNotes } from '../parts/notes.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
-import { Heading, Loaded } from '../parts/parts.tsx';
+import { Failure, Heading, Loaded } from '../parts/parts.tsx';
 import { Code } from '../parts/qr_code.tsx';
 import { Closes, RoomEnd } from '../parts/room_end.tsx';
 import { MotionTitle, Mover } from './meeting_business.tsx';
@@ -32,8 +32,8 @@ type Props = { sitting: Api.Sitting };
 const LISTED_MAX = 3;
 
 function Turnout({ id }: { id: string }) {
-  const poll = useRoomPoll(id);
-  if (!poll) return null;
+  const { value: poll, problem, reload } = useRoomPoll(id);
+  if (!poll) return problem && <Failure problem={problem} retry={reload} />;
   if (isOpening(poll)) return <p>{t('The vote has closed, and is being counted.')}</p>;
   return (
     <>
