@@ -10,10 +10,10 @@ import { SearchYourMail } from './way_back.tsx';
 
 /** Stands below "Sign in" on a page that needs a key. Signing in then leads back to that page. */
 export function WithoutKey() {
-  const { path } = useLocation();
+  const address = useLocation().path + location.search;
   useEffect(() => {
-    if (path !== '/') rememberWanted(path);
-  }, [path]);
+    if (address !== '/') rememberWanted(address);
+  }, [address]);
   return (
     <div class="stack">
       <Facts>
@@ -24,7 +24,7 @@ export function WithoutKey() {
           {t('Only that browser knows you. Copy this link, and open it there.')}
         </Fact>
       </Facts>
-      <PassLink label={t('Link to this page')} link={urlOf(path)} message="" />
+      <PassLink label={t('Link to this page')} link={urlOf(address)} message="" />
     </div>
   );
 }
