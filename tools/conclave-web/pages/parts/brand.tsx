@@ -1,9 +1,9 @@
 // What the frame and the door share: the group's name and logo, and the choice of a language.
 import { useEffect } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
+import { useGuests } from '../lib/guests.ts';
 import { chooseLanguage, language, LANGUAGES, t, type Language } from '../lib/language.tsx';
 import { useLogo } from '../lib/logo.ts';
-import { isBorrowed } from '../lib/storage.ts';
 import { setTitle } from '../lib/title.ts';
 
 /** Returns what everybody may know of the cluster. */
@@ -36,7 +36,7 @@ export function Brand() {
 /** Chooses the language. Translated pages always have the note that a model made them. */
 export function LanguageChoice({ hasNote = language !== 'en' }: { hasNote?: boolean }) {
   const tags = Object.keys(LANGUAGES) as Language[];
-  if (isBorrowed()) return null; // the reload would sign the guest out
+  if (useGuests().guests.size > 0) return null; // the reload would sign the guests out
   return (
     <div class="row wrap">
       <select

@@ -63,7 +63,7 @@ const NewPin = ({
   <WithPin
     label={label}
     help={t(
-      'Choose 4 to 8 digits. On this device they replace your code, while this page is open.',
+      'Choose 4 to 8 digits. On this device they replace your code, while this page is open. You then stay here, locked, for up to four idle hours.',
     )}
     use={async (pin) => {
       choosePin(guest, pin);

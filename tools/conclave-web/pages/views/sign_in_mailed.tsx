@@ -69,6 +69,11 @@ function Offered({ code }: { code: string }) {
             label={t('I’m borrowing this device')}
             run={enterBy(() => borrowWith(found.key))}
           />
+          <p class="small">
+            {t(
+              'This link has your code, and stays in the history of this browser. If you borrow the device, delete it there, or get a new code later.',
+            )}
+          </p>
         </>
       )}
     </>
