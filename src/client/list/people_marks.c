@@ -245,10 +245,13 @@ static bool means_none(const char *text)
     return people_truth(text) == 0 || text[strspn(text, "0.,")] == '\0';
 }
 
-/* Returns whether a weight is 0, or has words in place of a number. */
+/* Returns whether a weight is 0, or a remark such as "keine" or "deceased". */
 static bool is_doubtful_weight(const char *text)
 {
-    return means_none(text) || people_has_letter(slice_of(text, strcspn(text, "123456789")));
+    char phrase[PHRASE_BYTES];
+    phrase_of(slice_of_text(text), phrase);
+    return means_none(text) || has_part(phrase, NEGATION_PARTS) ||
+           people_denies_vote(slice_of_text(text));
 }
 
 static void mark_cell(struct marking *marking, const struct list_cell *cell)
