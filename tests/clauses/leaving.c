@@ -223,6 +223,7 @@ STORY(officer_retires_no_candidate)
     wait_for((730 - 41) * DAY);
     stand("m1", "election.board.1");
     REFUSED("candidate_stays", act("ada", "member.update", RETIREMENT, "m1"));
+    REFUSED("candidate_stays", act("ada", "member.update", "{'id':'m1','status':'applicant'}"));
     act("ada", "member.update", RETIREMENT, "m2");
     act("m1", "proposal.withdraw", "{'id':'m1.election.board.1'}");
     act("ada", "member.update", RETIREMENT, "m1");

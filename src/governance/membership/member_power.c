@@ -340,15 +340,15 @@ static enum conclave_code check_status(struct machine_context *context,
                         : refuse(context, REFUSAL_HISTORIC_CLOSED);
 }
 
-/* Refuses an officer who retires a candidate by hand, which would take them off the ballot. */
+/* Refuses an officer who ends a candidate's membership by hand, which would cost the candidate the
+ * place on the ballot, or the seat. */
 static enum conclave_code check_not_struck_out(struct machine_context *context,
                                                const struct plan *plan)
 {
     const struct member *before = plan->change->before;
     bool is_by_officer = plan->change->command->enactment == NULL && !plan->is_own;
-    bool retires = before != NULL && before->status != MEMBER_RETIRED &&
-                   plan->after.status == MEMBER_RETIRED;
-    if (context->head.state_version < STATE_VERSION_7 || !is_by_officer || !retires) {
+    bool ends = before != NULL && member_may_hold(before) && !member_may_hold(&plan->after);
+    if (context->head.state_version < STATE_VERSION_7 || !is_by_officer || !ends) {
         return CONCLAVE_OK;
     }
     bool stands = false;

@@ -210,12 +210,12 @@ static void check_update(struct use *use)
                              !audit_groups_take(person) && !has_application(use, person);
     forbid(use, status != NULL && person->historic != value_is(status, "historic"),
            "historic members stay historic, and there are no new ones");
-    bool retires_other = value_is(status, "retired") && person != use->command->author &&
-                         (person->active || person->suspended || person->applies);
+    bool ends_other = (value_is(status, "retired") || value_is(status, "applicant")) &&
+                      person != use->command->author && audit_groups_take(person);
     forbid(use,
-           retires_other && !is_effect(use) && use->audit->links.rules >= AUDIT_RULES_FAILURES &&
+           ends_other && !is_effect(use) && use->audit->links.rules >= AUDIT_RULES_FAILURES &&
                audit_is_candidate(use->audit, person),
-           "no officer retires a candidate");
+           "no officer ends a candidate's membership");
     bool changes_groups = need_groups(use, person);
     if (status != NULL || sets_more) {
         need_membership(use, retires_applicant);
