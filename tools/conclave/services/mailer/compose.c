@@ -158,7 +158,10 @@ static bool notices_repeat_mails(struct draft *draft, uint64_t told)
         return false;
     }
     answer_foreach (notice, page, "items") {
-        if (!answer_is(notice, "kind", "constitution") && !compose_result_has_told(draft, notice)) {
+        bool rules_mail_has_told =
+            answer_is(notice, "kind", "constitution") &&
+            (answer_has(notice, "proposal") || answer_is(notice, "reason", ""));
+        if (!rules_mail_has_told && !compose_result_has_told(draft, notice)) {
             return false;
         }
     }

@@ -290,6 +290,7 @@ bool compose_result_has_told(struct draft *draft, struct answer notice)
     }
     struct answer poll =
         ask(draft, "poll.get", PARAMS(param_text("id", answer_text(proposal, "poll"))));
-    return answer_u64(notice, "time") < answer_u64(poll, "closed_at") + ENACTED_SOON_MS &&
+    return answer_is(poll, "questions.0.verdict.outcome", "passed") &&
+           answer_u64(notice, "time") < answer_u64(poll, "closed_at") + ENACTED_SOON_MS &&
            ask_voter(draft, poll).json != NULL;
 }
