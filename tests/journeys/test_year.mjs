@@ -474,6 +474,10 @@ async function countMails(t, club) {
   const textsOf = (subject) => mail.all(club.eve.address, subject).map(({ text }) => text);
   assert.match(textsOf(/has new rules$/).join(), /Alice put them in force, without a vote/);
   assert.doesNotMatch(textsOf(/^What is new/).join(), /version 1 of the|supports your proposal/);
+  const withAmendment = textsOf(/^What is new/).filter((text) =>
+    /Eve proposed to amend/.test(text),
+  );
+  assert.equal(withAmendment.length, 1, 'a notice is mailed once');
 }
 
 test('a club gets through its first year', async (t) => {

@@ -178,9 +178,15 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
     if (todo_is_meeting(item)) {
         return say_meeting(draft, wanted, item);
     }
-    if (answer_is(item, "kind", "notices") &&
-        notices_repeat_mails(draft, answer_u64(wanted, "told"))) {
-        return NULL;
+    uint64_t told = 0;
+    if (answer_is(item, "kind", "notices")) {
+        /* A mail has all notices so far, so it may have told some before they became an item. */
+        uint64_t mailed = answer_u64(draft->fields, "notice");
+        told = answer_u64(wanted, "told") > mailed ? answer_u64(wanted, "told") : mailed;
+        if (mailed == answer_u64(item, "id") || notices_repeat_mails(draft, told)) {
+            return NULL;
+        }
+        mailer_set_number(draft->letter, "notice", answer_u64(item, "id"));
     }
     const char *member = answer_text(draft->member, "id");
     struct answer alone = answer_own(scope, json_pack("[O]", item.json));
@@ -191,7 +197,7 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
         delegate_add(draft->mailer->cli, member, alone);
         title = say_vote(draft, item, is_reminder);
     } else {
-        notices_add(draft->mailer->cli, member, alone, answer_u64(wanted, "told"));
+        notices_add(draft->mailer->cli, member, alone, told);
         mailer_set(
             item, "title",
             json_string(is_untitled(item) ? "" : words_of_title(scope, safe(item, "title"))));

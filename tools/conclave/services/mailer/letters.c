@@ -463,6 +463,7 @@ void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer i
         if (answer_is(item, "kind", "restored")) {
             skips_old = true;
             (void)json_object_del(box->json, "seen");
+            (void)json_object_del(box->json, "notice");
             (void)letter_add(mailer, items.scope, box, "restored", "restored",
                              mailer_now_ms(mailer));
         }

@@ -11,6 +11,7 @@
  *     items             of news and digests: [{kind, on, id, topic, is_straw}]. `topic` is one of
  *                       mailbox_choices. Besides the kinds of the to-do list, there are "result",
  *                       "receipt", "extended", "withdrawn" and those of events.c
+ *     notice            the number of the latest notice in its text
  *     room              of a meeting's summary: {meeting, at}
  *     what, to, about   of warnings. One without `to` becomes a copy for each address when it
  *                       is due

@@ -11,6 +11,7 @@
  *     language, zone, choices
  *     counts, nonces    see allowance.h
  *     seen              [time, index, position] of the last event that changed the mailbox
+ *     notice            the number of the latest notice that a mail has told
  *     status            the member's status, as last told
  *     meetings          by id: [until, 1, what was told], which expires as in allowance.h
  *     threads           the subjects on which the member has commented or voted, which expire too

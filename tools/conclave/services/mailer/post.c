@@ -65,6 +65,9 @@ static void record_letter(struct mailer *mailer, struct mailbox *box, struct ans
     }
     if (is_sent) {
         report_sent(mailer, letter);
+        if (answer_has(letter, "notice")) {
+            mailer_set_number(fields, "notice", answer_u64(letter, "notice"));
+        }
     } else if (!result->silent) {
         fprintf(mailer->cli->output.error, "conclave: the relay %s a mail to %s with %s\n",
                 wait_ms > 0 ? "deferred" : "refused", post->member, result->problem);
