@@ -333,7 +333,8 @@ static void mark_row(struct marking *marking, size_t i, struct listed *person)
     scope_clear(&marking->round);
 }
 
-/* Notes the heading that a row is. A heading without a doubt ends the one before it. */
+/* Remembers a row such as "Former members" as the heading of the rows below it. A row such as
+ * "Active members" clears that heading. */
 static void follow_headings(struct marking *marking, const struct listed *person)
 {
     char phrase[PHRASE_BYTES];

@@ -63,8 +63,8 @@ const char *compose_vote(struct draft *draft, struct answer listed, bool is_remi
 const char *compose_result(struct draft *draft, struct answer item);
 const char *compose_receipt(struct draft *draft, struct answer item);
 
-/* Returns whether the notice is of an enactment that came with the result of one of the member's
- * votes. The mail of that result has told the effect. */
+/* Returns whether the mail with a vote's result has already told this member what the notice says:
+ * that a proposal has passed and taken effect. */
 bool compose_result_has_told(struct draft *draft, struct answer notice);
 
 /* Tells the roll of a later deadline, and those who have voted of an option that was withdrawn. */
