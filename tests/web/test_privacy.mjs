@@ -10,7 +10,7 @@ import { until } from '../process/support/cluster.mjs';
 import { fillIn, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { faultsOf } from './support/looks.mjs';
 import { startMail } from './support/mail.mjs';
-import { reachOffset, startGroup, textOf } from './support/people.mjs';
+import { passDeadline, startGroup, textOf } from './support/people.mjs';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
@@ -160,7 +160,7 @@ for (const template of ['club', 'association'])
         await as(officer, 'departure', 'record', id, '--reason', 'Moved away');
     // The wait begins again if the cluster misses a day of it.
     for (let day = 1; day <= 14; day++)
-      await reachOffset(cluster, clock, day * (DAY_MS + MINUTE_MS));
+      await passDeadline(cluster, clock, day * (DAY_MS + MINUTE_MS));
     for (const id of GONE)
       await until(`${id} has left, and reads on`, () =>
         as(id, 'member', 'show', id).then(({ status }) => status === 'retired'),

@@ -25,11 +25,18 @@ export async function startGroup(t, browserName = 'chrome', clusterOptions = {})
   return { cluster, team, site, chair, device, member, named, faults: () => pages.flatMap((page) => page.faults) };
 }
 
-// Sets a shifted clock, and waits until log time has followed.
+// Sets a shifted clock, and waits until the gateway's node reports the new time. The leader may notice it a second later.
 export async function reachOffset(cluster, clock, offsetMs) {
   const reachedMs = Date.now() + offsetMs;
   clock.set(offsetMs);
   await until('the new time', async () => Number((await (await fetch(`${cluster.webUrl()}/api/v1/`)).json()).time) >= reachedMs);
+}
+
+// Sets a shifted clock past a deadline, and waits until the log has an entry of the new time.
+export async function passDeadline(cluster, clock, offsetMs) {
+  const reachedMs = Date.now() + offsetMs;
+  clock.set(offsetMs);
+  await until('an entry of the new time', async () => Number((await cluster.json(['log', '--limit', '1'])).items[0].time) >= reachedMs);
 }
 
 export const textOf = (page) => page.evaluate(() => document.body.innerText);
