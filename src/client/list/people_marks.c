@@ -31,10 +31,9 @@
 #define LEFT_PARTS                                                                                \
     " left | leaving |archived|archiviert|arquivado|deceased| died |death| dead |resign|retired"  \
     "|expelled|suspended|suspension|terminat|cancel|lapsed|expired|delet|removed|inactiv|inaktiv" \
-    "|inativ|deactivated|disabled|blocked|banned|revoked|entzogen| former | ended | end date | "  \
-    "exit |withdr"                                                                                \
-    "|austritt|ausgetreten|ausgeschieden|verstorben|todes|sterbe|kündig|passiv|ehemalig|ruhend"  \
-    "|falecid|óbito|saída|desligad|suspenso|وفاة|استقال"
+    "|inativ|deactivated|disabled|blocked|banned|revoked|entzogen| former | ended | end date "    \
+    "| exit |withdr|austritt|ausgetreten|ausgeschieden|verstorben|todes|sterbe|kündig|passiv"    \
+    "|ehemalig|ruhend|falecid|óbito|saída|desligad|suspenso|وفاة|استقال"
 #define MEMBER_PARTS  "member|mitglied|sócio| socio |associad|membro|عضو"
 #define MEMBERS_PARTS "members |mitglieder | sócios | membros "
 #define MEMBER_STATUS_PARTS \
