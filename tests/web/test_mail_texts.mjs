@@ -98,6 +98,32 @@ async function keepPrivate(world) {
   assert.doesNotMatch((await openVote(world, 'private')).text, /Prague/);
 }
 
+async function skipRepeats({ cluster, clock, team, next }) {
+  const vote = { name: 'vote', kind: 'vote', policy: 'most', open_for: 9 * DAY_MS };
+  const file = {
+    title: 'Bylaws',
+    groups: { board: { initial: ['chair'] }, wardens: { title: 'Wardens' } },
+    powers: { polls: ['board'], 'group:wardens': ['board'] },
+    policies: { most: { method: 'yesno', pass: [1, 2, '>'] } },
+    tracks: { amend: { may: ['rules'], steps: [vote] } },
+  };
+  await team.submit('chair', 'constitution.apply', { file });
+  await next('ada', /has new rules$/);
+  await team.submit('chair', 'group.add', { group: 'wardens', members: ['bob'], reason: 'Keen.' });
+  const questions = [{ id: 'q', title: 'Tea', policy: 'most' }];
+  await team.submit('chair', 'poll.open', {
+    id: 'tea',
+    title: 'Tea',
+    questions,
+    open_for_ms: 9 * DAY_MS,
+  });
+  await next('ada', /Tea/); // so the mailer has seen the notices
+  await setTime(cluster, clock, DAY_MS + 60_000);
+  const { text } = await next('ada', /^What is new/);
+  assert.match(text, /Wardens/);
+  assert.doesNotMatch(text, /version 1 of the/);
+}
+
 test('mails carry the conversation', { timeout: 600_000 }, async (t) => {
   const world = await begin(t);
   await t.test('a vote has its question, and its text if allowed', () => carryTexts(world));
@@ -105,5 +131,8 @@ test('mails carry the conversation', { timeout: 600_000 }, async (t) => {
   await t.test('authors and participants hear of comments', () => tellComments(world));
   await t.test('a private group that has not chosen sends no texts', async (t) =>
     keepPrivate(await begin(t)),
+  );
+  await t.test('a digest with other notices does not repeat the mail of new rules', async (t) =>
+    skipRepeats(await begin(t)),
   );
 });

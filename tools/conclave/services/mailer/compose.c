@@ -142,30 +142,29 @@ static bool is_untitled(struct answer item)
            answer_is(item, "kind", "apply") || answer_is(item, "kind", "restorer");
 }
 
-/* Returns whether the notices after the number `told` only repeat mails of results and of new
- * rules, and the member has asked for one mail about a result and its consequences. */
-static bool notices_repeat_mails(struct draft *draft, uint64_t told)
+/* Skips the notices after the number `told` that only repeat mails of results and of new rules, if
+ * the member has asked for one mail about a result and its consequences. Stops at the first that is
+ * news. Returns the number of the last one that it has skipped, or else `told`. */
+static uint64_t skip_repeated_notices(struct draft *draft, uint64_t told)
 {
     if (!letters_want_summaries(draft->mailer, draft->fields) ||
         strcmp(mailbox_choice(draft->mailer, draft->fields, "results"), "off") == 0) {
-        return false;
+        return told;
     }
     struct answer page = ask(draft, "notice.list",
                              PARAMS(param_text("unread", answer_text(draft->member, "id")),
                                     param_text("after", scope_number(draft->scope, told)),
                                     param_number("limit", NOTICES_SHOWN)));
-    if (answer_count(page, "items") == 0 || answer_has(page, "more")) {
-        return false;
-    }
     answer_foreach (notice, page, "items") {
         bool rules_mail_has_told =
             answer_is(notice, "kind", "constitution") &&
             (answer_has(notice, "proposal") || answer_is(notice, "reason", ""));
         if (!rules_mail_has_told && !compose_result_has_told(draft, notice)) {
-            return false;
+            break;
         }
+        told = answer_u64(notice, "number");
     }
-    return true;
+    return told;
 }
 
 static const char *say_todo(struct draft *draft, struct answer wanted)
@@ -183,10 +182,13 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
         /* A mail has all notices so far, so it may have told some before they became an item. */
         uint64_t mailed = answer_u64(draft->fields, "notice");
         told = answer_u64(wanted, "told") > mailed ? answer_u64(wanted, "told") : mailed;
-        if (mailed == answer_u64(item, "id") || notices_repeat_mails(draft, told)) {
+        uint64_t latest = answer_u64(item, "id");
+        uint64_t skipped = skip_repeated_notices(draft, told);
+        if (mailed == latest || (skipped > told && skipped >= latest)) {
             return NULL;
         }
-        mailer_set_number(draft->letter, "notice", answer_u64(item, "id"));
+        told = skipped;
+        mailer_set_number(draft->letter, "notice", latest);
     }
     const char *member = answer_text(draft->member, "id");
     struct answer alone = answer_own(scope, json_pack("[O]", item.json));
