@@ -9,11 +9,11 @@ import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
 import { Clock } from '../process/support/clock.mjs';
-import { Cluster, until } from '../process/support/cluster.mjs';
+import { Cluster } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { confirm, fillIn, inspect, launch, open, press, sees, waitFor } from './support/browser.mjs';
 import { startMail } from './support/mail.mjs';
-import { addAuthenticator, clearStorage, lettersIn, linkIn, textOf } from './support/people.mjs';
+import { addAuthenticator, clearStorage, lettersIn, linkIn, reachOffset, textOf } from './support/people.mjs';
 import { answerClub, editRule, tick } from './support/rules.mjs';
 import { declineWayBack } from './support/way_back.mjs';
 
@@ -79,8 +79,7 @@ class Club {
   // Returns when the gateway tells pages the new time, because it caches its answers for a second.
   async pass(days, sinceMs = this.now()) {
     this.offsetMs = sinceMs + days * DAY_MS + 60_000 - Date.now();
-    this.clock.set(this.offsetMs);
-    await until('the new time', async () => Number((await (await fetch(`${this.cluster.webUrl()}/api/v1/`)).json()).time) > sinceMs + days * DAY_MS);
+    await reachOffset(this.cluster, this.clock, this.offsetMs);
   }
 }
 

@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { decode } from '../chaos/lib/rpc.mjs';
+import { allNodesReach } from '../mcp/support/time.mjs';
 import { sourceDirectory, until } from '../process/support/cluster.mjs';
 import {
   choose,
@@ -54,6 +55,7 @@ class Room extends BusyGroup {
     for (const page of Object.values(this.pages)) await page.goto('about:blank');
     this.offsetMs += Math.max(0, ms - Date.now());
     this.clock.set(this.offsetMs);
+    await allNodesReach(this.cluster, ms);
     await until('the new time', async () => Number((await this.get('')).time) >= ms);
     await until('the gateway checks tokens by the new time', () => this.acceptsNewTime());
   }

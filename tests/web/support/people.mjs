@@ -1,5 +1,6 @@
 // Steps that tests of joining, signing in and recovery share.
 import path from 'node:path';
+import { setTime } from '../../mcp/support/time.mjs';
 import { Cluster, until } from '../../process/support/cluster.mjs';
 import { fillIn, launch, open, press, sees, signIn, waitFor } from './browser.mjs';
 import { Team } from './world.mjs';
@@ -25,10 +26,10 @@ export async function startGroup(t, browserName = 'chrome', clusterOptions = {})
   return { cluster, team, site, chair, device, member, named, faults: () => pages.flatMap((page) => page.faults) };
 }
 
-// Sets a shifted clock, and waits until the gateway's node reports the new time. The leader may notice it a second later.
+// Sets a shifted clock, and waits until every node goes by it, and the gateway tells it to pages.
 export async function reachOffset(cluster, clock, offsetMs) {
   const reachedMs = Date.now() + offsetMs;
-  clock.set(offsetMs);
+  await setTime(cluster, clock, offsetMs);
   await until('the new time', async () => Number((await (await fetch(`${cluster.webUrl()}/api/v1/`)).json()).time) >= reachedMs);
 }
 
