@@ -142,9 +142,11 @@ static bool is_untitled(struct answer item)
            answer_is(item, "kind", "apply") || answer_is(item, "kind", "restorer");
 }
 
-/* Skips the notices after the number `told` that only repeat mails of results and of new rules, if
- * the member has asked for one mail about a result and its consequences. Stops at the first that is
- * news. Returns the number of the last one that it has skipped, or else `told`. */
+/* A member who wants summaries has already had a mail about each result and each change of rules.
+ * A digest need not repeat the notices about those.
+ *
+ * `told` is the number of the last notice that the member knows. Returns that number, advanced past
+ * the repeats that follow it directly. */
 static uint64_t skip_repeated_notices(struct draft *draft, uint64_t told)
 {
     if (!letters_want_summaries(draft->mailer, draft->fields) ||
