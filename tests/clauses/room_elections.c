@@ -182,6 +182,25 @@ STORY(room_votes_on_a_finalist_whose_rival_has_left)
     expect_ballot(BOARD, "m3");
 }
 
+STORY(room_votes_again_on_refused_candidates_whose_rival_has_left)
+{
+    write_in("tracks.election.steps.1.routes", "unopposed", "'enact'");
+    write_in("tracks.election.steps.1.routes", "failed", "'floor-vote'");
+    found_club();
+    stand("m1..m4", BOARD);
+    meet_annually("ada m1..m9");
+    take_up("ada", "annual", BOARD);
+    put_to_vote("ada", "annual", BOARD);
+    vote("m1..m3", "['m1']", BOARD);
+    vote("m4..m6", "['m2']", BOARD);
+    vote("m7..m9", "['m3']", BOARD);
+    act("m4", "member.leave", "{}");
+    wait_for_count(BOARD);
+    open_runoff("ada", BOARD);
+    expect_ballot(BOARD, "m1 m2 m3");
+    expect_status(BOARD, "voting at floor-vote");
+}
+
 STORY(room_keeps_the_conditions_of_a_finalist)
 {
     write_in("tracks", "outsider",

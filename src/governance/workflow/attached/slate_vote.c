@@ -291,8 +291,10 @@ static bool is_skipped(const struct workflow *workflow, const struct slate *slat
         slate_find(slate, workflow->run.id) == slate->count) {
         return false;
     }
-    /* A finalist whose rival has left still needs the majority that the first vote has refused. */
-    if (slate->runoff_after != 0) {
+    /* Candidates who have not passed a vote still need a majority, also if their rivals have left.
+     * Those in a casting vote have passed. */
+    bool has_lost_rivals = slate->to - slate->from < slate->count;
+    if (has_lost_rivals && slate->decided == 0 && slate->casting == 0) {
         return false;
     }
     bool is_unopposed = slate->to - slate->from <=

@@ -191,7 +191,9 @@ static bool is_unopposed(const struct audit_authorship *proposal, const struct a
 {
     bool is_lone_rival = !is_election(proposal) && !slate->is_decided &&
                          !audit_slate_has(slate, proposal);
-    return slate->running <= slate->seats && !is_lone_rival && !slate->is_runoff &&
+    bool has_passed = slate->is_decided || slate->is_casting;
+    bool had_rivals = slate->running < slate->count;
+    return slate->running <= slate->seats && !is_lone_rival && (has_passed || !had_rivals) &&
            value_get(value_get(proposal->run.step.map, "routes"), "unopposed") != NULL;
 }
 
