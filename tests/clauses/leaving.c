@@ -230,6 +230,30 @@ STORY(officer_retires_no_candidate)
     expect_member("m1", "status", "'retired'");
 }
 
+STORY(officer_retires_no_candidate_who_has_become_an_applicant)
+{
+    stage_restart_at(6);
+    admit("bob cy m1");
+    act("ada", "constitution.apply",
+        "{'file':{'title':'Club','groups':{'board':{'seats':3,'term':%llu,"
+        "'initial':['ada','bob','cy']}},"
+        "'powers':{'rules':['board'],'membership':['board'],'nodes':['board']},"
+        "'policies':{'p':{'title':'Majority','method':'yesno','pass':[1,2,'>']},"
+        "'e':{'title':'Election','method':'approval','pass':[1,2,'>']}},"
+        "'tracks':{'amend':{'may':['rules']," VOTE "},"
+        "'election':{'elects':{'group':'board','before':%llu},'steps':["
+        "{'name':'nominations','kind':'discussion','at_least':%llu,'at_most':%llu,'late':'next',"
+        "'takes':['nominate']},{'name':'vote','kind':'vote','policy':'e','open_for':86400000}]},"
+        "'nominate':{'effects':[{'option.add':{'member':'$member'}}],'steps':[]}}}}",
+        (unsigned long long)(365 * DAY), (unsigned long long)(30 * DAY),
+        (unsigned long long)(14 * DAY), (unsigned long long)(14 * DAY));
+    wait_for((365 - 29) * DAY);
+    stand("m1", "election.board.1");
+    act("ada", "member.update", "{'id':'m1','status':'applicant'}"); /* version 6 allows that */
+    act("ada", "cluster.upgrade", "{'rules':7}");
+    REFUSED("candidate_stays", act("ada", "member.update", RETIREMENT, "m1"));
+}
+
 STORY(leaving_a_club_ends_reading_at_once)
 {
     admit("bob cy m1");

@@ -347,7 +347,8 @@ static enum conclave_code check_not_struck_out(struct machine_context *context,
 {
     const struct member *before = plan->change->before;
     bool is_by_officer = plan->change->command->enactment == NULL && !plan->is_own;
-    bool ends = before != NULL && member_may_hold(before) && !member_may_hold(&plan->after);
+    bool ends = before != NULL && before->status != MEMBER_RETIRED &&
+                before->status != plan->after.status && !member_may_hold(&plan->after);
     if (context->head.state_version < STATE_VERSION_7 || !is_by_officer || !ends) {
         return CONCLAVE_OK;
     }

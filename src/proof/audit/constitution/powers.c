@@ -210,8 +210,9 @@ static void check_update(struct use *use)
                              !audit_groups_take(person) && !has_application(use, person);
     forbid(use, status != NULL && person->historic != value_is(status, "historic"),
            "historic members stay historic, and there are no new ones");
-    bool ends_other = (value_is(status, "retired") || value_is(status, "applicant")) &&
-                      person != use->command->author && audit_groups_take(person);
+    bool retires = value_is(status, "retired") && (audit_groups_take(person) || person->applies);
+    bool demotes = value_is(status, "applicant") && audit_groups_take(person);
+    bool ends_other = (retires || demotes) && person != use->command->author;
     forbid(use,
            ends_other && !is_effect(use) && use->audit->links.rules >= AUDIT_RULES_FAILURES &&
                audit_is_candidate(use->audit, person),
