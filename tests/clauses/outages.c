@@ -317,6 +317,19 @@ STORY(an_election_that_was_not_counted_keeps_its_candidates)
     expect_holders("board", "ada bob m1");
 }
 
+STORY(silent_trustees_make_nobody_unopposed)
+{
+    write_in("tracks.election.steps.3.routes", "unopposed", "'enact'");
+    begin_nominations();
+    stand("bob cy m1", ELECTION);
+    wait_for_step(ELECTION);
+    wait_for(MOMENT);
+    act("cy", "member.leave", "{}");
+    wait_for(4 * DAY); /* the trustees make no key */
+    expect_status(ELECTION, "voting at vote");
+    assert_int_equal(answer_count(ask_poll(ELECTION), "questions.0.options"), 3);
+}
+
 STORY(silent_trustees_do_not_freeze_the_candidates_for_ever)
 {
     begin_nominations();

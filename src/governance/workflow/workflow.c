@@ -222,7 +222,8 @@ static enum conclave_code vote_again(struct workflow *workflow)
 }
 
 /* Draws up the slate again, without those who may no longer stand. A vote that follows a count
- * keeps the options which that count has left. */
+ * keeps the options which that count has left. So does a vote that could be skipped as unopposed,
+ * because a smaller slate would let the failure seat the remaining candidates. */
 static enum conclave_code elect_again(struct workflow *workflow)
 {
     struct slate slate;
@@ -231,7 +232,9 @@ static enum conclave_code elect_again(struct workflow *workflow)
     if (store_failed(code)) {
         return code;
     }
-    if (slate.casting == 0 && slate.decided == 0 && slate.runoff_after == 0) {
+    const struct track_step *step = &workflow->version.track.steps[workflow->run.step];
+    bool follows_count = slate.casting != 0 || slate.decided != 0 || slate.runoff_after != 0;
+    if (!follows_count && step_route_written(step, ROUTE_UNOPPOSED) == ROUTE_DEFAULT) {
         TRY(slate_release(workflow));
     }
     workflow->run.begun[workflow->run.step]++;

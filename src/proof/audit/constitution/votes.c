@@ -338,7 +338,9 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
         matter->in_force = false;
     } else if (is_uncounted_election(audit, proposal, outcome)) {
         const struct audit_slate *slate = proposal->slate;
-        if (slate != NULL && !slate->is_casting && !slate->is_runoff && !slate->is_decided) {
+        const msgpack_object *routes = value_get(run->step.map, "routes");
+        if (slate != NULL && !slate->is_casting && !slate->is_runoff && !slate->is_decided &&
+            value_get(routes, "unopposed") == NULL) {
             audit_slate_release(audit, proposal);
         }
         run->begun[run->place]++;
