@@ -4,12 +4,23 @@ import base64
 import itertools
 import os
 import re
+import time
 from unittest import mock
 
-from conclave import Conclave, Key, verify_receipt
+from conclave import Conclave, Key, Problem, verify_receipt
 from conclave._voter import Voter
 from support import CA, CHAIR, PATIENCE, SETTING, URLS, ClusterTest, command_line, connect
 from support import local, numbers
+
+
+def lets_strangers_read(url):
+    try:
+        connect(url, key=None).get("members")
+    except Problem as problem:
+        if problem.code != "proof_needed":
+            raise
+        return False
+    return True
 
 
 class Member(ClusterTest):
@@ -21,6 +32,15 @@ class Member(ClusterTest):
     def join(self, link, file="key", **options):
         options = {"ca": CA, "patience": PATIENCE, **options}
         return Conclave.join(link, self.directory / file, **options)
+
+    def make_reads_public(self):
+        """Waits for each gateway, because it may keep the old setting for some seconds."""
+        self.chair.submit("cluster.set", {"reads": "public"})
+        deadline = time.monotonic() + PATIENCE
+        for url in (*URLS, SETTING["plain"]):
+            while not lets_strangers_read(url):
+                self.assertLess(time.monotonic(), deadline, f"{url} still refuses strangers")
+                time.sleep(0.05)
 
     def test_joins_with_a_key_that_the_command_line_can_use(self):
         member, link = self.invite("--site", URLS[1])
@@ -113,7 +133,7 @@ class Member(ClusterTest):
         reader, stranger = connect(key=self.admit()), connect(key=None)
         ids = [self.admit().member for _ in range(4)]
         start = self.chair.submit("cluster.set", {"reads": "members"})["index"]
-        self.addCleanup(self.chair.submit, "cluster.set", {"reads": "public"})
+        self.addCleanup(self.make_reads_public)
         nginx = SETTING["nginx"]
         password = {"Authorization": f"Basic {base64.b64encode(nginx['login'].encode()).decode()}"}
         poll = self.open_poll()
