@@ -27,6 +27,7 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
         audit_replay_open_in(&made->replay, options->store);
     }
     made->proof_only = options->proof_only;
+    made->threads = options->threads;
     audit_replayed_open(&made->replayed);
     made->replay.key_checks = made->key_checks;
     made->people.heap = options->heap;

@@ -19,7 +19,7 @@
  *
  * Pass the entries in order (audit_entry), then the published decisions (audit_decision), then call
  * audit_finish. The first error ends the audit, and the fault has its place and reason. This code
- * uses neither files nor the network, and starts no threads.
+ * uses neither files nor the network, and starts threads only if its options allow that.
  */
 #ifndef AUDIT_AUDIT_H
 #define AUDIT_AUDIT_H
@@ -151,6 +151,7 @@ struct audit_options {
     struct kv *store;
     struct paged *heap; /* allocator of the auditor's records; NULL: ordinary memory */
     bool proof_only;    /* skip the auditor's own recount; read keys from the replayed state */
+    unsigned threads;   /* for the proofs of secret ballots; 0 or 1: only the caller's */
 };
 
 /* Starts an audit. Errors: NO_MEMORY. */

@@ -30,6 +30,7 @@ struct audit_replayed {
 
 struct audit {
     bool proof_only;
+    unsigned threads;
     struct audit_replayed replayed;
     bool has_cluster; /* the genesis command has been read */
     bool wants_cluster;

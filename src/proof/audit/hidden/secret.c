@@ -5,7 +5,7 @@
  * result decides the poll, that is no fault of the nodes. So the auditor records who signed it, and
  * goes on with that result, as the cluster has. */
 #include "common/base/sha256.h"
-#include "common/hidden/secret_ballot.h"
+#include "common/hidden/secret_batch.h"
 #include "common/hidden/secret_result.h"
 #include "proof/audit/core.h"
 #include "proof/audit/measures.h"
@@ -86,11 +86,28 @@ bool audit_secret_quorate(const struct audit_poll *poll, unsigned question, uint
 
 /* --- The box --- */
 
-/* Checks the proofs of the last ballot of each member, and adds up the valid ones. */
+/* Checks the proofs of these ballots, adds up the valid ones, and empties the batch. */
+static enum conclave_code add_batch(struct audit *audit, struct secret_count *count,
+                                    struct secret_batch *batch)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    secret_batch_check(batch, secret_count_election(count), audit->threads);
+    for (size_t i = 0; code == CONCLAVE_OK && i < batch->count; i++) {
+        const struct secret_check *check = &batch->checks[i];
+        audit->summary.proven_ballots++;
+        audit->summary.void_ballots += !check->valid;
+        code = secret_count_add_ballot(count, check->member, check->ballot, check->valid);
+    }
+    secret_batch_clear(batch);
+    return code;
+}
+
+/* Counts the last ballot of each member. */
 static enum conclave_code fill_box(struct audit *audit, const struct audit_poll *poll)
 {
     struct audit_work_of_trustees *work = poll->hidden->work;
     uint8_t hash[CURVE_WORD_BYTES];
+    struct secret_batch batch = {.count = 0};
     struct buffer members;
     struct buffer note;
     buffer_init(&members, LIMIT_HIDDEN_ROLL * sizeof(uint32_t));
@@ -103,13 +120,13 @@ static enum conclave_code fill_box(struct audit *audit, const struct audit_poll 
         struct audit_hidden_ballot cast;
         struct slice ballot;
         code = audit_hidden_read(audit, poll, audit_number_at(&members, i), &cast, &note, &ballot);
-        if (code == CONCLAVE_OK) {
-            bool valid = secret_ballot_valid(ballot, secret_count_election(work->count), id);
-            audit->summary.proven_ballots++;
-            audit->summary.void_ballots += !valid;
-            code = secret_count_add_ballot(work->count, id, ballot, valid);
+        code = code == CONCLAVE_OK ? secret_batch_add(&batch, id, ballot) : code;
+        if (code == CONCLAVE_OK && batch.count == SECRET_BATCH_BALLOTS) {
+            code = add_batch(audit, work->count, &batch);
         }
     }
+    code = code == CONCLAVE_OK ? add_batch(audit, work->count, &batch) : code;
+    secret_batch_clear(&batch);
     buffer_close(&note);
     buffer_close(&members);
     return code == CONCLAVE_OK ? secret_count_end_ballots(work->count, hash) : code;

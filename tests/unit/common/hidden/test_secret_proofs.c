@@ -8,6 +8,7 @@
 
 #include "common/hidden/decryption.h"
 #include "common/hidden/secret_ballot.h"
+#include "common/hidden/secret_batch.h"
 #include "common/hidden/shuffle.h"
 #include "support/keyholders.h"
 #include "unit/support/spoiled_words.h"
@@ -73,6 +74,28 @@ static void a_changed_or_copied_ballot_is_refused(void **state)
     cells[1] = cells[2]; /* each has a valid proof of its own, and the sum stays */
     cells[2] = first;
     assert_false(ballot_accepted(words, NULL));
+}
+
+static void a_batch_judges_each_ballot_alike_on_any_number_of_threads(void **state)
+{
+    (void)state;
+    static const unsigned threads[] = {0, 1, 3, 1000};
+    struct secret_batch batch = {.count = 0};
+    begin("tea");
+    struct slice words = cast((struct secret_choices){{0, 1, 0, 1}, {2, 1, 3}});
+    for (size_t round = 0; round < sizeof threads / sizeof threads[0]; round++) {
+        for (size_t i = 0; i < 7; i++) {
+            struct slice member = slice_of_text(i % 2 == 0 ? "ada" : "bob");
+            assert_int_equal(secret_batch_add(&batch, member, words), CONCLAVE_OK);
+        }
+        assert_int_equal(secret_batch_add(&batch, slice_of(NULL, 0), slice_of(NULL, 0)),
+                         CONCLAVE_OK);
+        secret_batch_check(&batch, &election, threads[round]);
+        for (size_t i = 0; i < 8; i++) {
+            assert_int_equal(batch.checks[i].valid, i % 2 == 0);
+        }
+        secret_batch_clear(&batch);
+    }
 }
 
 static bool shuffle_accepted(struct slice words, void *context)
@@ -187,6 +210,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_ballot_is_valid_exactly_if_its_cells_are_legal),
         cmocka_unit_test(a_changed_or_copied_ballot_is_refused),
+        cmocka_unit_test(a_batch_judges_each_ballot_alike_on_any_number_of_threads),
         cmocka_unit_test(a_changed_shuffle_is_refused),
         cmocka_unit_test(a_shuffle_encrypts_again_and_reaches_every_order),
         cmocka_unit_test(a_changed_decryption_is_refused),

@@ -306,7 +306,8 @@ static int run_audit(struct verify *verify)
     const struct audit_options options = {.cluster_id = wish->cluster_id,
                                           .store = cached != NULL ? cached : verify->scratch.store,
                                           .heap = verify->scratch.heap,
-                                          .proof_only = verify->dispute != NULL || continues};
+                                          .proof_only = verify->dispute != NULL || continues,
+                                          .threads = portable_processors()};
     if (audit_open_with(&options, &verify->audit) != CONCLAVE_OK) {
         return verify_out_of_memory(verify);
     }

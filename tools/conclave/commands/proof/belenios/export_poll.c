@@ -6,7 +6,8 @@
 #include <sys/stat.h>
 
 #include "common/base/plural.h"
-#include "common/hidden/secret_ballot.h"
+#include "common/base/portable.h"
+#include "common/hidden/secret_batch.h"
 #include "common/json/convert.h"
 #include "shell/files/directory.h"
 #include "shell/files/out_stream.h"
@@ -23,6 +24,7 @@ struct poll_export {
     uint8_t bytes[LIMIT_COMMAND_BYTES]; /* of the field that was read last */
     struct pedersen ceremony;
     struct secret_count *count;
+    struct secret_batch batch; /* ballots that are read, but not yet checked */
     uint32_t ballots, valid, mixes;
     struct secret_result result;
     const char *path;
@@ -174,29 +176,46 @@ static int write_setup(struct poll_export *export)
     return 0;
 }
 
-static int write_ballots(struct poll_export *export)
+/* Checks the ballots of the batch, writes the valid ones, and empties it. */
+static int write_batch(struct poll_export *export)
 {
     const struct secret_election *election = secret_count_election(export->count);
-    struct pager box = pager_open(cli_source(export->cli), "member", "poll.box",
-                                  PARAMS(param_text("id", export->id)));
-    pager_foreach (item, &box) {
-        struct slice member = slice_of_text(answer_text(item, "member"));
-        struct slice ballot = bytes_at(export, item, "hidden");
-        bool valid = secret_ballot_valid(ballot, election, member);
-        enum conclave_code code = secret_count_add_ballot(export->count, member, ballot, valid);
+    secret_batch_check(&export->batch, election, portable_processors());
+    for (size_t i = 0; i < export->batch.count; i++) {
+        const struct secret_check *check = &export->batch.checks[i];
+        enum conclave_code code =
+            secret_count_add_ballot(export->count, check->member, check->ballot, check->valid);
         if (code != CONCLAVE_OK) {
             return not_proven(export, code, "it has more ballots than voters");
         }
         export->ballots++;
-        if (valid) {
+        if (check->valid) {
             export->valid++;
             belenios_archive_event(&export->archive, "Ballot",
-                                   belenios_ballot(election, member, ballot));
+                                   belenios_ballot(election, check->member, check->ballot));
+        }
+    }
+    secret_batch_clear(&export->batch);
+    return 0;
+}
+
+static int write_ballots(struct poll_export *export)
+{
+    struct pager box = pager_open(cli_source(export->cli), "member", "poll.box",
+                                  PARAMS(param_text("id", export->id)));
+    pager_foreach (item, &box) {
+        if (secret_batch_add(&export->batch, slice_of_text(answer_text(item, "member")),
+                             bytes_at(export, item, "hidden")) != CONCLAVE_OK) {
+            return cli_no_memory(export->cli);
+        }
+        if (export->batch.count == SECRET_BATCH_BALLOTS) {
+            TRY(write_batch(export));
         }
     }
     if (box.code != CONCLAVE_OK) {
         return export->cli->status;
     }
+    TRY(write_batch(export));
     uint8_t box_hash[CURVE_WORD_BYTES];
     if (secret_count_end_ballots(export->count, box_hash) != CONCLAVE_OK) {
         return cli_no_memory(export->cli);
@@ -348,6 +367,7 @@ int belenios_export_poll(struct cli *cli, const char *poll, const char *director
     export->out.whole.fd = -1;
     int status = write_archive(export, directory);
     out_stream_close(&export->out);
+    secret_batch_clear(&export->batch);
     secret_count_close(export->count);
     return status;
 }
