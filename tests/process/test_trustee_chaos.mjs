@@ -1,5 +1,6 @@
 // Kills nodes and trustees (kill -9) in every phase of sealed, two-round and secret polls. In each poll a minority of the trustees is also lost
 // for good, at a phase that the seed chooses. Every poll must open, and count each voter's last acknowledged ballot once.
+// belenios-tool checks the count of each secret poll.
 //
 // CONCLAVE_CHAOS_SEED fixes victims and answers, but not the kernel's scheduling. CONCLAVE_CHAOS_NODES is 3 (the default) or 5.
 import assert from 'node:assert/strict';
@@ -7,7 +8,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Random } from '../chaos/lib/random.mjs';
-import { Cluster, run } from './support/cluster.mjs';
+import { Cluster, run, sourceDirectory } from './support/cluster.mjs';
 import { byTier } from './support/tier.mjs';
 import { Assembly, yesNo } from './support/trustees.mjs';
 
@@ -100,9 +101,9 @@ class Nemesis {
   }
 }
 
-// Lets every voter vote, and some twice. Returns the last acknowledged answers, true for yes or for x before y.
+// Lets every voter vote, the first and some others twice. Returns the last acknowledged answers, true for yes or for x before y.
 async function voteAll(assembly, nemesis, random, poll, isRanked) {
-  const answers = Object.values(assembly.keys).map((key) => ({ key, all: Array.from({ length: random.between(1, 2) }, () => random.chance(0.5)) }));
+  const answers = Object.values(assembly.keys).map((key, i) => ({ key, all: Array.from({ length: i === 0 ? 2 : random.between(1, 2) }, () => random.chance(0.5)) }));
   await Promise.all(answers.map(async ({ key, all }) => {
     for (const answer of all) {
       const text = isRanked ? (answer ? 'q=x>y' : 'q=y>x') : (answer ? 'q=yes' : 'q=no');
@@ -111,6 +112,17 @@ async function voteAll(assembly, nemesis, random, poll, isRanked) {
     }
   }));
   return answers.map(({ all }) => all.at(-1));
+}
+
+// Expects belenios-tool to accept the poll's archive, and to find these answers in it.
+async function checkWithBelenios(assembly, poll, isRanked, answers) {
+  const directory = path.join(assembly.cluster.directory, `${poll}-archive`);
+  await assembly.json(['export', '--belenios', poll, directory]);
+  const { status, out, error } = await run(path.join(sourceDirectory, 'tools/check-belenios'), [directory]);
+  assert.equal(status, 0, out + error);
+  const [result] = JSON.parse(out.trim().split('\n').at(-1)).result;
+  const sides = isRanked ? [0, 1].map((option) => result.filter((ranks) => ranks[option] === 1).length) : result.slice(1);
+  assert.deepEqual(sides, [true, false].map((side) => answers.filter((answer) => answer === side).length));
 }
 
 async function holdPoll(assembly, random, poll, kind, lostAt) {
@@ -137,6 +149,7 @@ async function holdPoll(assembly, random, poll, kind, lostAt) {
   } finally {
     await nemesis.end();
   }
+  if (KINDS[kind].flags.includes('--secret')) await checkWithBelenios(assembly, poll, kind === 'ranked', rounds[0]);
 }
 
 const nodes = Number(process.env.CONCLAVE_CHAOS_NODES ?? 3);

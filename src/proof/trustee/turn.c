@@ -5,10 +5,10 @@
 
 #include "common/base/mutant.h"
 #include "common/codec/writer.h"
-#include "common/hidden/secret_ballot.h"
+#include "common/hidden/secret_batch.h"
 #include "proof/audit/value.h"
 
-#define CELLS_A_TURN 48u /* checking one takes about 2 ms */
+#define CELLS_A_TURN 48u /* for each thread; checking one takes 1 to 2 ms */
 
 /* --- Queries --- */
 
@@ -79,7 +79,13 @@ static bool read_task(const msgpack_object *item, struct trustee_task *task)
                               .attempt = value_u64(value_get(item, "attempt"), 0),
                               .closes_at_ms = value_u64(value_get(item, "closes_at"), UINT64_MAX)};
     for (enum trustee_due due = TRUSTEE_DUE_JOIN; due <= TRUSTEE_DUE_COUNT; due++) {
-        task->due = value_is(value_get(item, "due"), dues[due]) ? due : task->due;
+        if (dues[due] != NULL && value_is(value_get(item, "due"), dues[due])) {
+            task->due = due;
+        }
+    }
+    if (task->due == TRUSTEE_DUE_NOTHING && task->secret &&
+        value_is(value_get(item, "phase"), "open") && value_true(value_get(item, "seated"))) {
+        task->due = TRUSTEE_DUE_CHECK;
     }
     return value_copy_id(task->poll, bytes_of(item, "poll"));
 }
@@ -285,40 +291,110 @@ static enum conclave_code make_share(struct trustee_turn *turn, const struct att
     return CONCLAVE_OK;
 }
 
+/* --- Checking secret ballots --- */
+
+/* A page of the box. */
+struct page {
+    struct reply reply;
+    const msgpack_object *items;
+    uint32_t checked; /* so many of its first items have a verdict */
+    bool ends_box;    /* no ballot follows these */
+};
+
+/* Reads the ballots after the member `after`, and checks as many new ones as a turn has time for.
+ * Moves `after` to the last one that has a verdict. The caller closes the reply in any case. */
+static enum conclave_code check_page(const struct trustee_turn *turn,
+                                     const struct secret_election *election, unsigned threads,
+                                     char after[LIMIT_ID_BYTES + 1], struct page *page)
+{
+    struct trustee_verdicts *verdicts = &turn->counting->verdicts;
+    struct secret_batch batch = {.count = 0};
+    size_t most = (1 + CELLS_A_TURN / (election->cells + 1)) * (size_t)(threads > 0 ? threads : 1);
+    most = most < SECRET_BATCH_BALLOTS ? most : SECRET_BATCH_BALLOTS;
+    enum conclave_code code = ask(
+        turn->state, (struct query){"poll.box", "id", turn->task->poll, after, LIMIT_PAGE_ITEMS},
+        &page->reply);
+    page->items = value_get(&page->reply.tree.root, "items");
+    page->checked = 0;
+    while (code == CONCLAVE_OK && page->checked < value_count(page->items) && batch.count < most) {
+        const msgpack_object *item = value_item(page->items, page->checked++);
+        struct slice member = bytes_of(item, "member");
+        struct slice ballot = bytes_of(item, "hidden");
+        if (!value_copy_id(after, member)) {
+            code = CONCLAVE_BAD_VALUE;
+        } else if (trustee_verdicts_find(verdicts, election, member, ballot) == TRUSTEE_UNCHECKED) {
+            code = secret_batch_add(&batch, member, ballot);
+        }
+    }
+    secret_batch_check(&batch, election, threads);
+    for (size_t i = 0; code == CONCLAVE_OK && i < batch.count; i++) {
+        const struct secret_check *check = &batch.checks[i];
+        code = trustee_verdicts_add(verdicts, election, check->member, check->ballot, check->valid);
+    }
+    secret_batch_clear(&batch);
+    page->ends_box = page->checked == value_count(page->items) &&
+                     !value_true(value_get(&page->reply.tree.root, "more"));
+    return code;
+}
+
+/* Checks the next ballots of an open poll. It takes one thread, because the node on this host needs
+ * the processors for the voters. */
+static enum conclave_code check_ahead(struct trustee_turn *turn, const struct attempt *attempt)
+{
+    char *after = turn->counting->checked_after;
+    struct terms terms;
+    struct secret_election election;
+    struct page page;
+    TRY(terms_read(&terms, attempt->terms));
+    if (!terms.secret) {
+        return CONCLAVE_BAD_VALUE;
+    }
+    secret_election_init(&election, &terms);
+    enum conclave_code code = check_page(turn, &election, 1, after, &page);
+    if (page.ends_box) {
+        after[0] = '\0';
+    } else {
+        turn->outcome = TRUSTEE_BUSY;
+    }
+    reply_close(&page.reply);
+    return code;
+}
+
 /* --- Counting a secret poll --- */
+
+void trustee_counting_restart(struct trustee_counting *counting)
+{
+    secret_count_close(counting->count);
+    *counting = (struct trustee_counting){.verdicts = counting->verdicts};
+}
 
 void trustee_counting_close(struct trustee_counting *counting)
 {
-    secret_count_close(counting->count);
-    *counting = (struct trustee_counting){.count = NULL};
+    trustee_counting_restart(counting);
+    trustee_verdicts_close(&counting->verdicts);
 }
 
-/* Checks the next ballots of the box, and adds them up. */
+/* Adds up the next ballots of the box. */
 static enum conclave_code add_ballots(const struct trustee_turn *turn)
 {
     struct trustee_counting *counting = turn->counting;
     const struct secret_election *election = secret_count_election(counting->count);
-    struct reply page;
-    enum conclave_code code =
-        ask(turn->state,
-            (struct query){"poll.box", "id", turn->task->poll, counting->after,
-                           1 + CELLS_A_TURN / (election->cells + 1)},
-            &page);
-    const msgpack_object *items = value_get(&page.tree.root, "items");
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(items); i++) {
-        struct slice member = bytes_of(value_item(items, i), "member");
-        struct slice ballot = bytes_of(value_item(items, i), "hidden");
-        code = value_copy_id(counting->after, member)
-                   ? secret_count_add_ballot(counting->count, member, ballot,
-                                             secret_ballot_valid(ballot, election, member))
-                   : CONCLAVE_BAD_VALUE;
+    struct page page;
+    enum conclave_code code = check_page(turn, election, turn->threads, counting->after, &page);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < page.checked; i++) {
+        struct slice member = bytes_of(value_item(page.items, i), "member");
+        struct slice ballot = bytes_of(value_item(page.items, i), "hidden");
+        enum trustee_verdict verdict =
+            trustee_verdicts_find(&counting->verdicts, election, member, ballot);
+        ASSERT(verdict != TRUSTEE_UNCHECKED);
+        code = secret_count_add_ballot(counting->count, member, ballot, verdict == TRUSTEE_VALID);
     }
-    if (code == CONCLAVE_OK && !value_true(value_get(&page.tree.root, "more"))) {
+    if (code == CONCLAVE_OK && page.ends_box) {
         code = secret_count_end_ballots(counting->count, counting->box);
         counting->has_box = true;
         counting->after[0] = '\0';
     }
-    reply_close(&page);
+    reply_close(&page.reply);
     return code;
 }
 
@@ -423,6 +499,8 @@ static enum conclave_code take_step(struct trustee_turn *turn, const struct atte
         return make_stage(turn, attempt, PEDERSEN_DEAL);
     case TRUSTEE_DUE_CONFIRM:
         return make_stage(turn, attempt, PEDERSEN_CONFIRM);
+    case TRUSTEE_DUE_CHECK:
+        return check_ahead(turn, attempt);
     case TRUSTEE_DUE_SHARE:
         return make_share(turn, attempt);
     case TRUSTEE_DUE_COUNT:
@@ -459,7 +537,7 @@ enum conclave_code trustee_take_turn(struct trustee_turn *turn)
     code = code == CONCLAVE_OK ? turn->body->status : code;
     reply_close(&attempt.reply);
     if (code != CONCLAVE_OK) {
-        trustee_counting_close(turn->counting);
+        trustee_counting_restart(turn->counting);
     }
     return code;
 }

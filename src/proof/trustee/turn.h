@@ -5,11 +5,15 @@
  * trustee_tasks, and calls trustee_take_turn for each. If that gives a command, the caller first
  * syncs the poll's notes, and then sends it. A command that is made again after a crash reveals
  * nothing new, because the notes tie each step to the inputs that it had the first time.
+ *
+ * Most of the work in a secret poll is checking the proofs of its ballots. That needs no secret, so
+ * it begins while the poll is open, and the count at the close only checks what is still unknown.
  */
 #ifndef TRUSTEE_TURN_H
 #define TRUSTEE_TURN_H
 
 #include "common/hidden/secret_count.h"
+#include "proof/trustee/verdicts.h"
 
 #define TRUSTEE_HASH_BYTES 32u
 
@@ -25,6 +29,7 @@ enum trustee_due {
     TRUSTEE_DUE_JOIN,
     TRUSTEE_DUE_DEAL,
     TRUSTEE_DUE_CONFIRM,
+    TRUSTEE_DUE_CHECK, /* a secret poll is open: check its ballots, and send nothing */
     TRUSTEE_DUE_SHARE,
     TRUSTEE_DUE_COUNT
 };
@@ -61,7 +66,14 @@ struct trustee_counting {
     bool has_box;
     uint8_t box[TRUSTEE_HASH_BYTES];
     char after[LIMIT_ID_BYTES + 1]; /* the last ballot that was added, or then the last step */
+
+    /* While the poll is open, the trustee goes through its box again and again. */
+    char checked_after[LIMIT_ID_BYTES + 1]; /* the last ballot of this pass; "": none yet */
+    struct trustee_verdicts verdicts;
 };
+
+/* Makes the count begin again, but keeps the verdicts. */
+void trustee_counting_restart(struct trustee_counting *counting);
 void trustee_counting_close(struct trustee_counting *counting);
 
 enum trustee_outcome {
@@ -83,6 +95,7 @@ struct trustee_turn {
     const struct trustee_task *task;
     uint64_t now_ms;  /* by the trustee's own clock */
     bool nodes_agree; /* every node was asked after the close, and none has shown a fork */
+    unsigned threads; /* for checking ballots after the close; 0 or 1: only the caller's */
     struct trustee_notes *notes;
     struct trustee_counting *counting;
     struct buffer *body; /* empty. It may get a share or a seed, so the caller wipes it. */
@@ -93,8 +106,10 @@ struct trustee_turn {
     char liar[LIMIT_ID_BYTES + 1]; /* a trustee whose step it has found to be false; "": none */
 };
 
-/* Takes about 100 ms at most, or a second for the largest shuffle. Returns an error of a query,
- * BAD_VALUE if an answer makes no sense, or NO_MEMORY. The counting then begins again. */
+/* Takes about 100 ms at most, or a second for the largest shuffle. TRUSTEE_DUE_CHECK uses neither
+ * `secret`, `random` nor `notes`, and ends a pass through the box with TRUSTEE_WAITS. Returns an
+ * error of a query, BAD_VALUE if an answer makes no sense, or NO_MEMORY. The counting then begins
+ * again. */
 enum conclave_code trustee_take_turn(struct trustee_turn *turn) MUST_USE;
 
 #endif

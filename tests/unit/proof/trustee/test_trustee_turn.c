@@ -75,6 +75,7 @@ static enum trustee_outcome play(struct player *player)
                                 .task = &player->task,
                                 .now_ms = machine_now(&scene) - player->behind_ms,
                                 .nodes_agree = !player->has_not_asked,
+                                .threads = 2,
                                 .notes = &player->notes,
                                 .counting = &player->counting,
                                 .body = &body};
@@ -295,6 +296,79 @@ static void a_false_shuffle_is_named_and_passed_over(void **state)
     scene_expect_decision("q", "{'outcome':'passed','tally.result.winners':['b']}");
 }
 
+static void ballots_are_checked_once_and_before_the_close(void **state)
+{
+    (void)state;
+    hold_poll(SECRET, SCENE_YES);
+    assert_string_equal(scene_cast("dee", 1, HIDDEN_FLAW_GARBLED, SCENE_YES), "");
+    const struct trustee_notes before = first->notes;
+    for (unsigned pass = 0; pass < 2; pass++) {
+        assert_int_equal(play(first), TRUSTEE_WAITS);
+        assert_int_equal(first->counting.verdicts.count, 4);
+    }
+    assert_memory_equal(&first->notes, &before, sizeof before);
+    reach_deadline();
+    play_on(2); /* the second trustee has checked nothing ahead, and must get the same result */
+    assert_int_equal(first->counting.verdicts.count, 4);
+    scene_expect_decision("q", "{'tally.yes':[2,2],'tally.no':[1,1],'hidden.void':1}");
+}
+
+static void a_verdict_does_not_pass_to_another_ballot(void **state)
+{
+    (void)state;
+    hold_poll(SECRET, SCENE_YES);
+    assert_string_equal(scene_cast("dee", 1, HIDDEN_FLAW_GARBLED, SCENE_YES), "");
+    play_on(3);
+    assert_string_equal(scene_cast("dee", 2, HIDDEN_FLAWLESS, SCENE_NO), "");
+    assert_string_equal(scene_cast("cy", 2, HIDDEN_FLAW_GARBLED, SCENE_YES), "");
+    assert_string_equal(scene_cast("chair", 1, HIDDEN_FLAW_COPIED, SCENE_YES), "");
+    reach_deadline();
+    play_on(3);
+    assert_int_equal(first->counting.verdicts.count, 7);
+    scene_expect_decision("q", "{'tally.yes':[1,1],'tally.no':[2,2],'hidden.void':2}");
+}
+
+static void a_box_takes_many_turns_with_ballots_behind_and_ahead(void **state)
+{
+    (void)state;
+    char member[16];
+    scene_admit(60);
+    scene_open(SECRET, SCENE_YESNO);
+    play_on(3);
+    for (unsigned half = 0; half < 2; half++) {
+        for (unsigned i = half; i < 60; i += 2) {
+            (void)snprintf(member, sizeof member, "m%u", i);
+            scene_vote(member, i < 40 ? SCENE_YES : SCENE_NO);
+        }
+        assert_int_equal(play(first), TRUSTEE_WAITS);
+        assert_int_equal(first->counting.verdicts.count, 30 * (half + 1));
+    }
+    reach_deadline();
+    play_on(2);
+    assert_int_equal(first->counting.verdicts.count, 60);
+    scene_expect_decision("q", "{'tally.yes':[40,40],'tally.no':[20,20],'hidden.void':0}");
+}
+
+static void a_verdict_holds_only_for_its_election_member_and_bytes(void **state)
+{
+    (void)state;
+    struct trustee_verdicts *verdicts = &first->counting.verdicts;
+    const struct secret_election tea = {.fingerprint = "tea"}, coffee = {.fingerprint = "coffee"};
+    const struct slice ada = slice_of_text("ada"), words = slice_of_text("words");
+    assert_int_equal(trustee_verdicts_add(verdicts, &tea, ada, words, true), CONCLAVE_OK);
+    assert_int_equal(trustee_verdicts_add(verdicts, &tea, words, ada, false), CONCLAVE_OK);
+    assert_int_equal(trustee_verdicts_find(verdicts, &tea, ada, words), TRUSTEE_VALID);
+    assert_int_equal(trustee_verdicts_find(verdicts, &tea, words, ada), TRUSTEE_VOID);
+    assert_int_equal(trustee_verdicts_find(verdicts, &coffee, ada, words), TRUSTEE_UNCHECKED);
+    assert_int_equal(trustee_verdicts_find(verdicts, &tea, slice_of_text("bob"), words),
+                     TRUSTEE_UNCHECKED);
+    assert_int_equal(trustee_verdicts_find(verdicts, &tea, ada, slice_of_text("sword")),
+                     TRUSTEE_UNCHECKED);
+    assert_int_equal(
+        trustee_verdicts_find(verdicts, &tea, slice_of_text("ad"), slice_of_text("awords")),
+        TRUSTEE_UNCHECKED);
+}
+
 #define TEST(name_) cmocka_unit_test_setup_teardown(name_, set_up, tear_down)
 
 int main(void)
@@ -310,6 +384,10 @@ int main(void)
         TEST(it_never_counts_two_boxes),
         TEST(the_secret_alone_opens_a_sealed_poll_but_no_secret_one),
         TEST(a_false_shuffle_is_named_and_passed_over),
+        TEST(ballots_are_checked_once_and_before_the_close),
+        TEST(a_verdict_does_not_pass_to_another_ballot),
+        TEST(a_box_takes_many_turns_with_ballots_behind_and_ahead),
+        TEST(a_verdict_holds_only_for_its_election_member_and_bytes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,6 +10,7 @@
 #include "common/base/clock.h"
 #include "common/base/logger.h"
 #include "common/base/memory.h"
+#include "common/base/portable.h"
 #include "shell/files/kept_file.h"
 #include "proof/audit/value.h"
 #include "services/trustee/enrolment.h"
@@ -21,6 +22,8 @@
 #define CLOCK_LOOK_MS  1000u /* the clock may be set while a poll waits for it */
 #define PAUSE_MIN_MS   1000u /* after a failed step; doubles, because the log keeps refusals */
 #define PAUSE_MAX_MS   600000u
+#define CHECKING_MS    20u
+#define REST_FACTOR    20u /* the rest after a pass through a box, relative to its `reread_ms` */
 #define NEVER          UINT64_MAX
 
 /* A poll that has a task or notes. */
@@ -34,6 +37,10 @@ struct job {
     uint64_t turn_ms;    /* monotonic time of its next turn; NEVER: until wake_jobs */
     uint64_t pause_ms;
     enum trustee_outcome outcome; /* of its last turn */
+
+    /* About the last pass through the box of an open poll: */
+    uint64_t pass_leaves; /* size of the replay when it began */
+    uint64_t reread_ms;   /* the time of its turns that found no new ballot */
 };
 
 struct service {
@@ -109,8 +116,10 @@ static enum conclave_code list_task(void *context, const struct trustee_task *ta
         return CONCLAVE_NO_MEMORY;
     }
     if (task->due != job->task.due || task->attempt != job->task.attempt) {
-        trustee_counting_close(&job->counting);
-        *job = (struct job){.next = job->next, .due_leaves = service->follower.replay.leaves};
+        trustee_counting_restart(&job->counting);
+        *job = (struct job){.next = job->next,
+                            .counting = job->counting,
+                            .due_leaves = service->follower.replay.leaves};
     }
     job->task = *task;
     job->listed = true;
@@ -306,6 +315,7 @@ static void take_turn(struct service *service, struct job *job)
                                 .task = &job->task,
                                 .now_ms = clock_wall_ms(&clock_system),
                                 .nodes_agree = service->survey.agreed_leaves >= job->due_leaves,
+                                .threads = portable_processors(),
                                 .notes = &secrets->poll.notes,
                                 .counting = &job->counting,
                                 .body = &body};
@@ -324,6 +334,41 @@ static void take_turn(struct service *service, struct job *job)
     sodium_memzero(secrets->random, sizeof secrets->random);
 }
 
+/* Checks the next ballots of an open poll, without loading any secret. A new pass through the box
+ * begins only when the log has grown, and after a rest, so that a large box costs little. */
+static void check_ballots(struct service *service, struct job *job)
+{
+    const struct trustee_state state = {&service->follower.replay, query_replay};
+    if (job->outcome != TRUSTEE_BUSY) {
+        if (job->pass_leaves == service->follower.replay.leaves) {
+            job->turn_ms = NEVER;
+            return;
+        }
+        job->pass_leaves = service->follower.replay.leaves;
+        job->reread_ms = 0;
+    }
+    struct buffer body;
+    buffer_init(&body, LIMIT_COMMAND_BYTES); /* stays empty, so it needs no memory */
+    struct trustee_turn turn = {.state = &state,
+                                .trustee = service->home->id,
+                                .task = &job->task,
+                                .counting = &job->counting,
+                                .body = &body};
+    size_t known = job->counting.verdicts.count;
+    uint64_t begun_ms = now_ms();
+    enum conclave_code code = trustee_take_turn(&turn);
+    job->outcome = turn.outcome;
+    if (job->counting.verdicts.count == known) {
+        job->reread_ms += now_ms() - begun_ms;
+    }
+    if (code != CONCLAVE_OK) {
+        job->pass_leaves = 0;
+        pause_job(job, "the ballots cannot be checked before the close", conclave_code_text(code));
+    } else if (turn.outcome != TRUSTEE_BUSY) {
+        job->turn_ms = now_ms() + REST_FACTOR * job->reread_ms;
+    }
+}
+
 /* Erases the notes of a poll that has ended in the covered replay. Returns whether they are gone.
  */
 static bool erase_notes(const struct service *service, struct job *job)
@@ -337,6 +382,11 @@ static bool erase_notes(const struct service *service, struct job *job)
     return code != CONCLAVE_IO;
 }
 
+static bool is_checking(const struct job *job)
+{
+    return job->listed && job->task.due == TRUSTEE_DUE_CHECK;
+}
+
 /* Does the next piece of a job. Returns false if the job has ended. */
 static bool run_job(struct service *service, struct job *job)
 {
@@ -345,6 +395,10 @@ static bool run_job(struct service *service, struct job *job)
     if (job->listed && (job->task.due == TRUSTEE_DUE_NOTHING ||
                         job->sent_index > service->follower.replay.index)) {
         job->turn_ms = NEVER;
+        return remains;
+    }
+    if (is_checking(job)) {
+        check_ballots(service, job);
         return remains;
     }
     enum conclave_code code = home_read_notes(home, job->task.poll);
@@ -363,12 +417,14 @@ static bool run_job(struct service *service, struct job *job)
     return remains;
 }
 
-/* Gives each job that is due one turn. Returns the time of the next one. */
+/* Gives each job that is due one turn. Returns the time of the next one. Checking the ballots of
+ * open polls stops after CHECKING_MS, so that it never delays a key or a count for long. */
 static uint64_t run_jobs(struct service *service)
 {
     struct follower *follower = &service->follower;
     uint64_t agreed_leaves = service->survey.agreed_leaves;
     uint64_t next_ms = NEVER;
+    uint64_t checking_ends_ms = now_ms() + CHECKING_MS;
     survey_settle(&service->survey, follower);
     if (service->survey.agreed_leaves != agreed_leaves) {
         wake_jobs(service);
@@ -379,7 +435,9 @@ static uint64_t run_jobs(struct service *service)
     for (struct job **link = &service->jobs; may_act && *link != NULL && follower->client != NULL &&
                                              follower->fork.size == 0 && !follower->stopped;) {
         struct job *job = *link;
-        if (job->turn_ms <= now_ms() && !run_job(service, job)) {
+        bool has_turn = job->turn_ms <= now_ms() &&
+                        (!is_checking(job) || now_ms() < checking_ends_ms);
+        if (has_turn && !run_job(service, job)) {
             remove_job(link);
         } else {
             next_ms = job->turn_ms < next_ms ? job->turn_ms : next_ms;
