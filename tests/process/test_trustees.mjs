@@ -47,6 +47,21 @@ test('trustees of a cluster with TLS that only members may read', async (t) => {
     assert.ok(fs.readFileSync(link).every((byte) => byte === 0));
   });
 
+  await t.test('the ballots of two open polls are checked, a second vote too, and again after a restart', async () => {
+    const checked = (poll, count) => new RegExp(`checked the ballots so far" poll=${poll} ballots=${count}$`, 'm');
+    const polls = ['first', 'second'];
+    for (const poll of polls) await assembly.hold(poll, '--secret');
+    for (const trustee of TRUSTEES) for (const poll of polls) await assembly.says(trustee, checked(poll, 3));
+    await cluster.json(['vote', 'first', 'q=yes']);
+    for (const trustee of TRUSTEES) await assembly.says(trustee, checked('first', 4));
+    const logged = assembly.log('trustee1').length;
+    await cluster.local('restart', 'trustee1');
+    await assembly.until('trustee1 has checked the last ballots again', () => checked('first', 3).test(assembly.log('trustee1').slice(logged)));
+    assert.deepEqual(await assembly.released('first'), []);
+    await assembly.close('first');
+    await assembly.passes('first'); // `second` stays open, and must not keep the trustees busy
+  });
+
   await t.test('an idle trustee takes no processor time to speak of', async () => {
     const ticks = () => fs.readFileSync(`/proc/${assembly.pid('trustee1')}/stat`, 'utf8').split(' ').slice(13, 15).reduce((sum, one) => sum + Number(one), 0);
     const [before, begun] = [ticks(), Date.now()];

@@ -2,6 +2,7 @@
 #include "common/hidden/secret_batch.h"
 
 #include <pthread.h>
+#include <signal.h>
 #include <stdatomic.h>
 
 #include "common/base/memory.h"
@@ -58,10 +59,14 @@ void secret_batch_check(struct secret_batch *batch, const struct secret_election
     struct work work = {.batch = batch, .election = election};
     pthread_t others[SECRET_BATCH_BALLOTS];
     size_t started = 0;
+    sigset_t all, before; /* only the caller's thread handles signals */
+    (void)sigfillset(&all);
+    (void)pthread_sigmask(SIG_SETMASK, &all, &before);
     while (started + 1 < threads && started + 1 < batch->count &&
            pthread_create(&others[started], NULL, check_ballots, &work) == 0) {
         started++;
     }
+    (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
     (void)check_ballots(&work);
     while (started > 0) {
         int error = pthread_join(others[--started], NULL);

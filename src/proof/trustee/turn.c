@@ -9,6 +9,7 @@
 #include "proof/audit/value.h"
 
 #define CELLS_A_TURN 48u /* for each thread; checking one takes 1 to 2 ms */
+#define PAGES_A_TURN 32u /* of the box; reading one takes about 1 ms */
 
 /* --- Queries --- */
 
@@ -293,47 +294,65 @@ static enum conclave_code make_share(struct trustee_turn *turn, const struct att
 
 /* --- Checking secret ballots --- */
 
-/* A page of the box. */
-struct page {
-    struct reply reply;
-    const msgpack_object *items;
-    uint32_t checked; /* so many of its first items have a verdict */
-    bool ends_box;    /* no ballot follows these */
-};
-
-/* Reads the ballots after the member `after`, and checks as many new ones as a turn has time for.
- * Moves `after` to the last one that has a verdict. The caller closes the reply in any case. */
-static enum conclave_code check_page(const struct trustee_turn *turn,
-                                     const struct secret_election *election, unsigned threads,
-                                     char after[LIMIT_ID_BYTES + 1], struct page *page)
+static enum conclave_code ask_box(const struct trustee_turn *turn, const char *after,
+                                  struct reply *page)
 {
-    struct trustee_verdicts *verdicts = &turn->counting->verdicts;
+    return ask(turn->state,
+               (struct query){"poll.box", "id", turn->task->poll, after, LIMIT_PAGE_ITEMS}, page);
+}
+
+/* Reads the next page of this pass, and adds ballots without a verdict until the batch has `most`.
+ * Sets `ends_pass` if it has reached the end of the box. */
+static enum conclave_code collect_unchecked(const struct trustee_turn *turn,
+                                            const struct secret_election *election, size_t most,
+                                            struct secret_batch *batch, bool *ends_pass)
+{
+    struct trustee_counting *counting = turn->counting;
+    struct reply page;
+    uint32_t read = 0;
+    enum conclave_code code = ask_box(turn, counting->checked_after, &page);
+    const msgpack_object *items = value_get(&page.tree.root, "items");
+    for (; code == CONCLAVE_OK && read < value_count(items) && batch->count < most; read++) {
+        struct slice member = bytes_of(value_item(items, read), "member");
+        struct slice ballot = bytes_of(value_item(items, read), "hidden");
+        if (!value_copy_id(counting->checked_after, member)) {
+            code = CONCLAVE_BAD_VALUE;
+        } else if (trustee_verdicts_find(&counting->verdicts, election, member, ballot) ==
+                   TRUSTEE_UNCHECKED) {
+            code = secret_batch_add(batch, member, ballot);
+        }
+    }
+    *ends_pass = read == value_count(items) && !value_true(value_get(&page.tree.root, "more"));
+    reply_close(&page);
+    return code;
+}
+
+/* Goes on with the pass through the box, and checks as many new ballots as a turn has time for. */
+static enum conclave_code check_ballots(const struct trustee_turn *turn,
+                                        const struct secret_election *election, unsigned threads,
+                                        bool *ends_pass)
+{
+    struct trustee_counting *counting = turn->counting;
     struct secret_batch batch = {.count = 0};
     size_t most = (1 + CELLS_A_TURN / (election->cells + 1)) * (size_t)(threads > 0 ? threads : 1);
     most = most < SECRET_BATCH_BALLOTS ? most : SECRET_BATCH_BALLOTS;
-    enum conclave_code code = ask(
-        turn->state, (struct query){"poll.box", "id", turn->task->poll, after, LIMIT_PAGE_ITEMS},
-        &page->reply);
-    page->items = value_get(&page->reply.tree.root, "items");
-    page->checked = 0;
-    while (code == CONCLAVE_OK && page->checked < value_count(page->items) && batch.count < most) {
-        const msgpack_object *item = value_item(page->items, page->checked++);
-        struct slice member = bytes_of(item, "member");
-        struct slice ballot = bytes_of(item, "hidden");
-        if (!value_copy_id(after, member)) {
-            code = CONCLAVE_BAD_VALUE;
-        } else if (trustee_verdicts_find(verdicts, election, member, ballot) == TRUSTEE_UNCHECKED) {
-            code = secret_batch_add(&batch, member, ballot);
-        }
+    enum conclave_code code = CONCLAVE_OK;
+    *ends_pass = false;
+    for (unsigned pages = 0;
+         code == CONCLAVE_OK && !*ends_pass && batch.count < most && pages < PAGES_A_TURN;
+         pages++) {
+        code = collect_unchecked(turn, election, most, &batch, ends_pass);
     }
     secret_batch_check(&batch, election, threads);
     for (size_t i = 0; code == CONCLAVE_OK && i < batch.count; i++) {
         const struct secret_check *check = &batch.checks[i];
-        code = trustee_verdicts_add(verdicts, election, check->member, check->ballot, check->valid);
+        code = trustee_verdicts_add(&counting->verdicts, election, check->member, check->ballot,
+                                    check->valid);
     }
     secret_batch_clear(&batch);
-    page->ends_box = page->checked == value_count(page->items) &&
-                     !value_true(value_get(&page->reply.tree.root, "more"));
+    if (*ends_pass) {
+        counting->checked_after[0] = '\0';
+    }
     return code;
 }
 
@@ -341,23 +360,17 @@ static enum conclave_code check_page(const struct trustee_turn *turn,
  * the processors for the voters. */
 static enum conclave_code check_ahead(struct trustee_turn *turn, const struct attempt *attempt)
 {
-    char *after = turn->counting->checked_after;
     struct terms terms;
     struct secret_election election;
-    struct page page;
+    bool ends_pass;
     TRY(terms_read(&terms, attempt->terms));
     if (!terms.secret) {
         return CONCLAVE_BAD_VALUE;
     }
     secret_election_init(&election, &terms);
-    enum conclave_code code = check_page(turn, &election, 1, after, &page);
-    if (page.ends_box) {
-        after[0] = '\0';
-    } else {
-        turn->outcome = TRUSTEE_BUSY;
-    }
-    reply_close(&page.reply);
-    return code;
+    TRY(check_ballots(turn, &election, 1, &ends_pass));
+    turn->outcome = ends_pass ? TRUSTEE_WAITS : TRUSTEE_BUSY;
+    return CONCLAVE_OK;
 }
 
 /* --- Counting a secret poll --- */
@@ -379,22 +392,27 @@ static enum conclave_code add_ballots(const struct trustee_turn *turn)
 {
     struct trustee_counting *counting = turn->counting;
     const struct secret_election *election = secret_count_election(counting->count);
-    struct page page;
-    enum conclave_code code = check_page(turn, election, turn->threads, counting->after, &page);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < page.checked; i++) {
-        struct slice member = bytes_of(value_item(page.items, i), "member");
-        struct slice ballot = bytes_of(value_item(page.items, i), "hidden");
+    struct reply page;
+    enum conclave_code code = ask_box(turn, counting->after, &page);
+    const msgpack_object *items = value_get(&page.tree.root, "items");
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(items); i++) {
+        struct slice member = bytes_of(value_item(items, i), "member");
+        struct slice ballot = bytes_of(value_item(items, i), "hidden");
         enum trustee_verdict verdict =
             trustee_verdicts_find(&counting->verdicts, election, member, ballot);
-        ASSERT(verdict != TRUSTEE_UNCHECKED);
-        code = secret_count_add_ballot(counting->count, member, ballot, verdict == TRUSTEE_VALID);
+        if (verdict == TRUSTEE_UNCHECKED || !value_copy_id(counting->after, member)) {
+            code = CONCLAVE_BAD_VALUE; /* the count begins again, with a whole pass */
+        } else {
+            code =
+                secret_count_add_ballot(counting->count, member, ballot, verdict == TRUSTEE_VALID);
+        }
     }
-    if (code == CONCLAVE_OK && page.ends_box) {
+    if (code == CONCLAVE_OK && !value_true(value_get(&page.tree.root, "more"))) {
         code = secret_count_end_ballots(counting->count, counting->box);
         counting->has_box = true;
         counting->after[0] = '\0';
     }
-    reply_close(&page.reply);
+    reply_close(&page);
     return code;
 }
 
@@ -465,7 +483,12 @@ static enum conclave_code count(struct trustee_turn *turn, const struct attempt 
     bool added = false;
     turn->outcome = TRUSTEE_BUSY;
     if (counting->count == NULL) {
+        counting->checked_after[0] = '\0'; /* a pass from before the close may miss ballots */
         return secret_count_open(&counting->count, attempt->terms, &attempt->ceremony);
+    }
+    if (!counting->has_verdicts) {
+        return check_ballots(turn, secret_count_election(counting->count), turn->threads,
+                             &counting->has_verdicts);
     }
     if (!counting->has_box) {
         return add_ballots(turn);

@@ -63,11 +63,12 @@ struct trustee_notes {
 /* How far the count of a secret poll has come. It begins as zeros, and need not survive a crash. */
 struct trustee_counting {
     struct secret_count *count;
+    bool has_verdicts; /* on all ballots of the closed box */
     bool has_box;
     uint8_t box[TRUSTEE_HASH_BYTES];
     char after[LIMIT_ID_BYTES + 1]; /* the last ballot that was added, or then the last step */
 
-    /* While the poll is open, the trustee goes through its box again and again. */
+    /* The trustee passes through the box again and again, and once more after the close. */
     char checked_after[LIMIT_ID_BYTES + 1]; /* the last ballot of this pass; "": none yet */
     struct trustee_verdicts verdicts;
 };
@@ -106,10 +107,10 @@ struct trustee_turn {
     char liar[LIMIT_ID_BYTES + 1]; /* a trustee whose step it has found to be false; "": none */
 };
 
-/* Takes about 100 ms at most, or a second for the largest shuffle. TRUSTEE_DUE_CHECK uses neither
- * `secret`, `random` nor `notes`, and ends a pass through the box with TRUSTEE_WAITS. Returns an
- * error of a query, BAD_VALUE if an answer makes no sense, or NO_MEMORY. The counting then begins
- * again. */
+/* Takes about 100 ms at most, or a second for the largest ballots and shuffles. TRUSTEE_DUE_CHECK
+ * uses neither `secret`, `random` nor `notes`, and ends a pass through the box with TRUSTEE_WAITS.
+ * Returns an error of a query, BAD_VALUE if an answer makes no sense, or NO_MEMORY. The counting
+ * then begins again. */
 enum conclave_code trustee_take_turn(struct trustee_turn *turn) MUST_USE;
 
 #endif

@@ -4,9 +4,10 @@
 #include "proof/trustee/turn.h"
 #include "unit/support/hidden_scene.h"
 
-#define SEALED    "'hidden':'sealed'"
-#define SECRET    "'hidden':'secret'"
-#define TURNS_MAX 200u
+#define SEALED       "'hidden':'sealed'"
+#define SECRET       "'hidden':'secret'"
+#define TURNS_MAX    200u
+#define PAGE_BALLOTS 7u
 
 struct player {
     const char *id;
@@ -53,6 +54,16 @@ static void fork_log(void **state)
 static enum conclave_code query(void *context, const char *method, struct slice params,
                                 struct buffer *answer)
 {
+    /* The last param of poll.box is its limit, 1000. A small one gives the box several pages. */
+    uint8_t small[128];
+    if (strcmp(method, "poll.box") == 0) {
+        assert_in_range(params.size, 3, sizeof small);
+        assert_memory_equal(params.data + params.size - 3, "\xcd\x03\xe8", 3);
+        memcpy(small, params.data, params.size);
+        small[params.size - 2] = 0;
+        small[params.size - 1] = PAGE_BALLOTS;
+        params = slice_of(small, params.size);
+    }
     return machine_ask_packed(context, slice_of_text(method), params, answer);
 }
 

@@ -22,7 +22,7 @@
 #define CLOCK_LOOK_MS  1000u /* the clock may be set while a poll waits for it */
 #define PAUSE_MIN_MS   1000u /* after a failed step; doubles, because the log keeps refusals */
 #define PAUSE_MAX_MS   600000u
-#define CHECKING_MS    20u
+#define REST_MAX_MS    10000u
 #define REST_FACTOR    20u /* the rest after a pass through a box, relative to its `reread_ms` */
 #define NEVER          UINT64_MAX
 
@@ -40,6 +40,7 @@ struct job {
 
     /* About the last pass through the box of an open poll: */
     uint64_t pass_leaves; /* size of the replay when it began */
+    size_t pass_verdicts; /* their number when it began */
     uint64_t reread_ms;   /* the time of its turns that found no new ballot */
 };
 
@@ -104,7 +105,7 @@ static void remove_job(struct job **link)
 static void wake_jobs(const struct service *service)
 {
     for (struct job *job = service->jobs; job != NULL; job = job->next) {
-        job->turn_ms = job->turn_ms == NEVER ? 0 : job->turn_ms;
+        job->turn_ms = job->turn_ms == NEVER ? now_ms() : job->turn_ms;
     }
 }
 
@@ -345,6 +346,7 @@ static void check_ballots(struct service *service, struct job *job)
             return;
         }
         job->pass_leaves = service->follower.replay.leaves;
+        job->pass_verdicts = job->counting.verdicts.count;
         job->reread_ms = 0;
     }
     struct buffer body;
@@ -364,9 +366,15 @@ static void check_ballots(struct service *service, struct job *job)
     if (code != CONCLAVE_OK) {
         job->pass_leaves = 0;
         pause_job(job, "the ballots cannot be checked before the close", conclave_code_text(code));
-    } else if (turn.outcome != TRUSTEE_BUSY) {
-        job->turn_ms = now_ms() + REST_FACTOR * job->reread_ms;
+        return;
     }
+    if (turn.outcome != TRUSTEE_BUSY && job->counting.verdicts.count > job->pass_verdicts) {
+        LOG_INFO("checked the ballots so far", FIELD_TEXT("poll", job->task.poll),
+                 FIELD_U64("ballots", job->counting.verdicts.count));
+    }
+    uint64_t rest_ms = turn.outcome == TRUSTEE_BUSY ? 0 : REST_FACTOR * job->reread_ms;
+    job->turn_ms = now_ms() + (rest_ms < REST_MAX_MS ? rest_ms : REST_MAX_MS);
+    job->pause_ms = 0;
 }
 
 /* Erases the notes of a poll that has ended in the covered replay. Returns whether they are gone.
@@ -382,11 +390,6 @@ static bool erase_notes(const struct service *service, struct job *job)
     return code != CONCLAVE_IO;
 }
 
-static bool is_checking(const struct job *job)
-{
-    return job->listed && job->task.due == TRUSTEE_DUE_CHECK;
-}
-
 /* Does the next piece of a job. Returns false if the job has ended. */
 static bool run_job(struct service *service, struct job *job)
 {
@@ -395,10 +398,6 @@ static bool run_job(struct service *service, struct job *job)
     if (job->listed && (job->task.due == TRUSTEE_DUE_NOTHING ||
                         job->sent_index > service->follower.replay.index)) {
         job->turn_ms = NEVER;
-        return remains;
-    }
-    if (is_checking(job)) {
-        check_ballots(service, job);
         return remains;
     }
     enum conclave_code code = home_read_notes(home, job->task.poll);
@@ -417,32 +416,46 @@ static bool run_job(struct service *service, struct job *job)
     return remains;
 }
 
-/* Gives each job that is due one turn. Returns the time of the next one. Checking the ballots of
- * open polls stops after CHECKING_MS, so that it never delays a key or a count for long. */
+static bool may_act(const struct service *service)
+{
+    const struct follower *follower = &service->follower;
+    /* The log of a lone signer must first be compared with those of the other endpoints. */
+    return !trust_is_in_doubt(&follower->trust) &&
+           (follower->trust.signers.count > 1 || service->survey.agreed_leaves > 0) &&
+           follower->client != NULL && follower->fork.size == 0 && !follower->stopped;
+}
+
+/* Gives each job that is due one turn. Returns the time of the next one. Open polls come last,
+ * because nobody waits for them yet: the one that has waited longest gets a turn if nothing else is
+ * due. */
 static uint64_t run_jobs(struct service *service)
 {
-    struct follower *follower = &service->follower;
     uint64_t agreed_leaves = service->survey.agreed_leaves;
     uint64_t next_ms = NEVER;
-    uint64_t checking_ends_ms = now_ms() + CHECKING_MS;
-    survey_settle(&service->survey, follower);
+    struct job *open = NULL;
+    survey_settle(&service->survey, &service->follower);
     if (service->survey.agreed_leaves != agreed_leaves) {
         wake_jobs(service);
     }
-    /* The log of a lone signer must first be compared with those of the other endpoints. */
-    bool may_act = !trust_is_in_doubt(&follower->trust) &&
-                   (follower->trust.signers.count > 1 || service->survey.agreed_leaves > 0);
-    for (struct job **link = &service->jobs; may_act && *link != NULL && follower->client != NULL &&
-                                             follower->fork.size == 0 && !follower->stopped;) {
+    for (struct job **link = &service->jobs; *link != NULL && may_act(service);) {
         struct job *job = *link;
-        bool has_turn = job->turn_ms <= now_ms() &&
-                        (!is_checking(job) || now_ms() < checking_ends_ms);
-        if (has_turn && !run_job(service, job)) {
+        if (job->listed && job->task.due == TRUSTEE_DUE_CHECK) {
+            open = open == NULL || job->turn_ms < open->turn_ms ? job : open;
+            link = &job->next;
+        } else if (job->turn_ms <= now_ms() && !run_job(service, job)) {
             remove_job(link);
         } else {
             next_ms = job->turn_ms < next_ms ? job->turn_ms : next_ms;
             link = &job->next;
         }
+    }
+    if (open != NULL && may_act(service)) {
+        uint64_t open_ms = open->turn_ms;
+        if (open_ms <= now_ms() && next_ms > now_ms()) {
+            check_ballots(service, open);
+        }
+        /* After a turn this time is past, so the next round looks at the other open polls. */
+        next_ms = open_ms < next_ms ? open_ms : next_ms;
     }
     uint64_t survey_ms = service->survey.count > 0 ? now_ms() + SURVEY_LOOK_MS : NEVER;
     return survey_ms < next_ms ? survey_ms : next_ms;
