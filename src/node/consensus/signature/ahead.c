@@ -84,8 +84,12 @@ static uint32_t count_waiting(const struct replica *replica)
 {
     const struct signature_ahead *ahead = &replica->signatures.ahead;
     uint32_t commands = 0;
-    for (unsigned i = 0; i < AHEAD_ENTRIES && ahead->index > replica->state.applied_index; i++) {
-        commands += is_waiting(replica, ahead->started[i].index) ? ahead->started[i].commands : 0;
+    for (unsigned i = 0; i < AHEAD_ENTRIES && replica->state.applied_index + i < ahead->index;
+         i++) {
+        size_t place = (ahead->index - i) % AHEAD_ENTRIES;
+        if (is_waiting(replica, ahead->started[place].index)) {
+            commands += ahead->started[place].commands;
+        }
     }
     return commands;
 }

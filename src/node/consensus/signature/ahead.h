@@ -9,7 +9,9 @@
 
 #include "node/consensus/signature/job.h"
 
-#define AHEAD_ENTRIES 128u /* most entries that are checked but not applied */
+/* The most entries that are checked but not applied. These must be more than one iteration of the
+ * event loop applies, or the threads would be idle meanwhile if entries have few commands. */
+#define AHEAD_ENTRIES 1024u
 
 struct signature_ahead {
     uint64_t index; /* last entry whose checks have started, or that needs none */

@@ -144,6 +144,20 @@ static void each_node_checks_a_command_once(void **state)
     }
 }
 
+static void a_node_that_is_far_behind_checks_each_command_once_and_ahead(void **state)
+{
+    (void)state;
+    const unsigned entries = AHEAD_ENTRIES + 100;
+    world_isolate(world, follower);
+    for (unsigned i = 0; i < entries; i++) {
+        expect_reply(vote(leader, &world->chair), "unknown_poll");
+    }
+    world_heal(world);
+    assert_true(world_await_equal(world, 10 * TIMEOUT_MS));
+    assert_int_equal(checks_of(follower), entries);
+    assert_int_equal(metric_value(&world->nodes[follower].replica->metrics.checks_applying), 0);
+}
+
 static void the_leader_drops_a_forwarded_forgery(void **state)
 {
     (void)state;
@@ -335,6 +349,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(each_node_checks_a_command_once, 5),
+        TEST(a_node_that_is_far_behind_checks_each_command_once_and_ahead, 5),
         TEST(the_leader_drops_a_forwarded_forgery, 4),
         TEST(the_leader_drops_a_forwarded_forgery, 5),
         TEST(a_leader_that_lags_blames_nobody, 5),
