@@ -147,13 +147,34 @@ static void encrypt(const struct measurement *measurement, struct slice member,
     ballot->size = measurement->election.ballot_bytes;
 }
 
+/* Approves as many options as there are seats, which follow each other in a ring. */
+static void write_approvals(struct buffer *answers, const struct options *options, uint32_t number)
+{
+    codec_write_array(answers, 1);
+    codec_write_map(answers, 2);
+    codec_write_text(answers, "q");
+    codec_write_text(answers, "q1");
+    codec_write_text(answers, "a");
+    codec_write_array(answers, options->seats);
+    for (unsigned i = 0; i < options->seats; i++) {
+        char id[16];
+        unsigned first = number % 2 == 0 ? 0 : number / 2; /* so that there is no tie */
+        (void)snprintf(id, sizeof id, "o%u", (first + i) % options->options + 1);
+        codec_write_text(answers, id);
+    }
+}
+
 static void write_ballot(void *context, const char *member, uint32_t number, struct buffer *body)
 {
     const struct measurement *measurement = context;
     struct buffer answers, ballot;
     buffer_init(&answers, LIMIT_BALLOT_BYTES);
     buffer_init(&ballot, LIMIT_BALLOT_BYTES);
-    requests_write_answers(&answers, measurement->cluster->options->options, number);
+    if (measurement->terms.secret && measurement->terms.questions[0].method == TERMS_APPROVAL) {
+        write_approvals(&answers, measurement->cluster->options, number);
+    } else {
+        requests_write_answers(&answers, measurement->cluster->options->options, number);
+    }
     codec_write_map(body, measurement->hiding != NULL ? 4 : 2);
     codec_write_text(body, "poll");
     codec_write_text(body, measurement->poll);
@@ -196,8 +217,13 @@ static bool rest(struct measurement *measurement)
 static bool cast(struct measurement *measurement)
 {
     static struct load_result result;
-    const struct load_config config =
-        load_of(measurement, &measurement->ballots, measurement->cluster->options->connections[0]);
+    const struct options *options = measurement->cluster->options;
+    struct load_config config =
+        load_of(measurement, &measurement->ballots, options->connections[0]);
+    if (options->cast_seconds > 0) {
+        config.rate = measurement->ballots.count;
+        config.rate_seconds = options->cast_seconds;
+    }
     load_run(&config, &result, NULL, NULL, NULL);
     return result.accepted == measurement->ballots.count ||
            fail("not all ballots were accepted: ",
@@ -255,6 +281,17 @@ static bool measure_stage(struct measurement *measurement, const char *name,
     return measurement->stage_succeeded;
 }
 
+/* Runs a stage without other ballots, and adds its time. */
+static bool measure_alone(struct measurement *measurement, const char *name,
+                          bool (*stage)(struct measurement *measurement))
+{
+    measurement->stage = stage;
+    run_stage(measurement);
+    json_object_set_new(measurement->figures, name,
+                        json_pack("{s:I}", "us", (json_int_t)measurement->stage_us));
+    return measurement->stage_succeeded;
+}
+
 /* Every second voter of a yes or no says yes (requests_write_answers). */
 static bool check_result(struct measurement *measurement)
 {
@@ -276,17 +313,21 @@ static bool measure(struct measurement *measurement)
         !open_polls(measurement) || (measurement->hiding != NULL && !read_terms(measurement))) {
         return false;
     }
+    json_object_set_new(measurement->figures, "poll", json_string(measurement->poll));
     const struct roll_plan plan = {cluster->id,         &cluster->voters, cluster->chair,
                                    &cluster->chair_key, write_ballot,     measurement};
     requests_make_for_roll(&measurement->ballots, &plan);
+    if (cluster->options->rate == 0) {
+        return measure_alone(measurement, "cast", cast) &&
+               measure_alone(measurement, "decide", decide) && check_result(measurement);
+    }
     return measure_stage(measurement, "before", rest) && measure_stage(measurement, "cast", cast) &&
            measure_stage(measurement, "decide", decide) && check_result(measurement);
 }
 
 bool hidden_measure(struct cluster *cluster)
 {
-    if (cluster->options->rate == 0 || cluster->options->rate > 1000 ||
-        cluster->options->questions != 1) {
+    if (cluster->options->rate > 1000 || cluster->options->questions != 1) {
         return fail("--hidden needs a --rate of at most 1000, and one question", "");
     }
     static struct measurement measurement;

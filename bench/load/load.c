@@ -143,7 +143,8 @@ static void link_send(struct worker *worker, struct link *link, uint32_t request
 
 static uint64_t due_us(const struct shared *shared, uint64_t number)
 {
-    return shared->begin_us + number * 1000000u / shared->config->rate;
+    uint64_t seconds = shared->config->rate_seconds > 0 ? shared->config->rate_seconds : 1;
+    return shared->begin_us + number * seconds * 1000000u / shared->config->rate;
 }
 
 /* Takes the number of the next request, which no other thread gets. Returns false if there is none,

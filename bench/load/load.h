@@ -31,7 +31,8 @@ struct load_config {
     unsigned endpoint_count;
     unsigned connections;
     unsigned pipeline;
-    unsigned rate; /* requests per second; 0: a closed loop */
+    unsigned rate;         /* requests per second; 0: a closed loop */
+    unsigned rate_seconds; /* if not 0, `rate` is for so many seconds */
     unsigned threads;
     const char *ca_path; /* PEM file with the CA of the nodes' certificates; NULL: no TLS */
     const struct request_set *requests;

@@ -44,6 +44,7 @@ static const char help_text[] =
     "--options)\n"
     "  --seats N            winners of each question with options (default 1)\n"
     "  --hidden MODE        instead, measure one poll: sealed, secret or no (bench/run hidden)\n"
+    "  --cast-seconds N     spreads the ballots of that poll over N seconds (default: a burst)\n"
     "  --polls N            polls open at once, one ballot after the other (default 1)\n"
     "  --voters N           members that vote, one after the other (default 10000)\n"
     "  --requests N         requests to make ready (default: enough for the time)\n"
@@ -194,6 +195,8 @@ static bool parse_option(struct options *options, int option, const char *text)
     case 'H':
         options->hidden = text;
         return parse_word("--hidden", text, hidden_modes, 3, &value);
+    case 'D':
+        return parse_number("--cast-seconds", text, 1, 600, &options->cast_seconds);
     case 'o':
         return parse_number("--polls", text, 1, CLUSTER_POLLS_MAX, &options->polls);
     case 'R':
@@ -250,6 +253,7 @@ bool options_parse(struct options *options, int argc, char **argv, bool *help)
         {"pids", required_argument, NULL, 'i'},
         {"json", required_argument, NULL, 'j'},
         {"hidden", required_argument, NULL, 'H'},
+        {"cast-seconds", required_argument, NULL, 'D'},
         {"help", no_argument, NULL, 'h'},
         {NULL, 0, NULL, 0},
     };

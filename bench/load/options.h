@@ -38,10 +38,11 @@ struct options {
     unsigned connection_count;
     unsigned pipeline;
     unsigned questions;
-    unsigned options;   /* options of each question, which the ballots rank; 0: yes or no */
-    unsigned seats;     /* of each question with options */
-    const char *policy; /* NULL: simple-majority, or ranked for questions with options */
-    const char *hidden; /* "sealed", "secret" or "no": measure such a poll (hidden.h); or NULL */
+    unsigned options;      /* options of each question, which the ballots rank; 0: yes or no */
+    unsigned seats;        /* of each question with options */
+    const char *policy;    /* NULL: simple-majority, or ranked for questions with options */
+    const char *hidden;    /* "sealed", "secret" or "no": measure such a poll (hidden.h); or NULL */
+    unsigned cast_seconds; /* over which its ballots are spread; 0: as fast as possible */
     unsigned polls;
     unsigned reads_percent; /* share of reads in mixed requests */
     unsigned rate;          /* requests per second of an open loop; 0: a closed loop */

@@ -31,9 +31,9 @@ const POLLS = [
 async function measureOnce(poll, { opens, seconds, rate, clients }) {
   const cluster = await startCluster({ trustees: true });
   const values = { ...poll, target: 'all', repeat: opens + 1, seconds, rate, connections: clients };
-  const { open_us: opensUs, ...stages } = JSON.parse(await cluster.generate(values));
+  const { open_us: opensUs, before, cast, decide } = JSON.parse(await cluster.generate(values));
   const [first, ...later] = opensUs.map((us) => us / 1e6);
-  return { open: { first, usual: median(later), longest: Math.max(...later) }, ...stages };
+  return { open: { first, usual: median(later), longest: Math.max(...later) }, before, cast, decide };
 }
 
 async function measure({ name, ...poll }, options) {

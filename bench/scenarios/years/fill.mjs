@@ -9,10 +9,12 @@ import { FIRST_DAY_MS, Life, YEAR_DAYS } from './life.mjs';
 
 const FACTS = 'facts.json'; // written last, so it marks a complete copy
 
-const folderOf = (data, years) => path.join(data, `year-${years}`);
+export const folderOf = (data, years) => path.join(data, `year-${years}`);
 const copy = (from, to) => succeed('cp', ['--archive', '--no-target-directory', from, to]);
 
 export const isFilled = (data, years) => fs.existsSync(path.join(folderOf(data, years), FACTS));
+
+export const factsOf = (folder) => JSON.parse(fs.readFileSync(path.join(folder, FACTS), 'utf8'));
 
 export async function fill(data, ages) {
   const hive = new Hive(temporaryDirectory(), await takePorts(), FIRST_DAY_MS - HOUR_MS);
@@ -40,6 +42,6 @@ export async function revive(data, years) {
   const directory = temporaryDirectory();
   await copy(folderOf(data, years), directory);
   await succeed('sync', ['--file-system', directory]); // or the node's start would write the copy
-  const { port, timeMs } = JSON.parse(fs.readFileSync(path.join(directory, FACTS), 'utf8'));
+  const { port, timeMs } = factsOf(directory);
   return Object.assign(new Hive(directory, port, timeMs), { day: years * YEAR_DAYS });
 }

@@ -17,6 +17,7 @@ export class Hive {
   #keys = new Map();
   #connections = new Map(); // by node
   commands = 0;
+  programs = common.programs;
 
   constructor(directory, port, timeMs) {
     Object.assign(this, { directory, port, endpoint: `127.0.0.1:${port + 101}` });
@@ -64,7 +65,7 @@ export class Hive {
   }
 
   launch(name, args, member = 'leader') {
-    return new Program(built(name, common.programs), args, this.as(member));
+    return new Program(built(name, this.programs), args, this.as(member));
   }
 
   conclave(...args) {
