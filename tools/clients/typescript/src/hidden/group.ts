@@ -7,6 +7,13 @@ import { bytesToHex, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 export const { Point } = ed25519;
 export type Point = typeof Point.BASE;
 
+/**
+ * The window of the library's tables for constant-time multiplication. It builds a table in one
+ * piece, which freezes a slow phone with its default of 6 bits. This table is a third as large.
+ */
+export const WINDOW_BITS = 4;
+Point.BASE.precompute(WINDOW_BITS);
+
 /** Reduces a number to a scalar. */
 export const scalar = (number: bigint) => Point.Fn.create(number);
 export const randomScalar = () => scalar(bytesToNumberLE(randomBytes(64)));

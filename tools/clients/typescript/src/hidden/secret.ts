@@ -6,7 +6,15 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type * as Api from '../answers.ts';
 import { boundsOf, cellsOf, isRanking, ranksOf } from './choices.ts';
-import { hashScalar, keyPoint, Point, pointText, randomScalar, scalar } from './group.ts';
+import {
+  hashScalar,
+  keyPoint,
+  Point,
+  pointText,
+  randomScalar,
+  scalar,
+  WINDOW_BITS,
+} from './group.ts';
 import type { SecretQuestion, Terms } from './terms.ts';
 
 /** The longest time for which the calculation holds up a page. */
@@ -160,7 +168,7 @@ export async function secretBallot(terms: Terms, member: string, answers: Api.An
   const fingerprint = btoa(String.fromCharCode(...digest)).replace('=', '');
   const credential = G.multiply(hashScalar(`conclave credential v1|${fingerprint}|${member}`));
   const maker = {
-    key: keyPoint(terms.key).precompute(6),
+    key: keyPoint(terms.key).precompute(WINDOW_BITS),
     voter: `${fingerprint}|${textOf(credential.toBytes())}`,
     pause: newPause(),
   };
