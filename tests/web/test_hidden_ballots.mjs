@@ -22,27 +22,31 @@ const { verifyReceipt } = await clientModule('verify/receipt.ts');
 const HOUR_MS = 3_600_000;
 const OPTIONS = ['a', 'b', 'c'].map((id) => ({ id, title: id.toUpperCase() }));
 
-test('elections, cells and embedded rankings are those of the vectors', () => {
+test('elections, cells and embedded rankings are those of the vectors', async () => {
   const vectors = JSON.parse(fs.readFileSync(path.join(sourceDirectory, 'tests/unit/common/hidden/noble.json'), 'utf8'));
   const terms = readTerms(Uint8Array.from(Buffer.from(vectors.terms, 'hex')));
   assert.equal(electionOf(terms), vectors.election);
   for (const { answers, values } of vectors.choices) {
     assert.deepEqual(terms.questions.map((question, at) => (isRanking(question) ? ranksOf : cellsOf)(question, answers[at].a)), values);
   }
-  for (const { ranks, point } of vectors.embeddings) assert.equal(Buffer.from(embed(ranks).toBytes()).toString('hex'), point);
+  for (const { ranks, point } of vectors.embeddings) assert.equal(Buffer.from((await embed(ranks)).toBytes()).toString('hex'), point);
 });
 
-test('the time that embedding takes does not show how soon a ranking has found its point', () => {
-  const counterOf = (ranks) => embed(ranks).toBytes()[0];
-  const timeOf = (ranks) => Math.min(...Array.from({ length: 5 }, () => {
-    const before = process.cpuUsage();
-    embed(ranks);
-    const { user, system } = process.cpuUsage(before);
-    return user + system;
-  }));
+test('the time that embedding takes does not show how soon a ranking has found its point', async () => {
+  const counterOf = async (ranks) => (await embed(ranks)).toBytes()[0];
+  const timeOf = async (ranks) => {
+    const times = [];
+    while (times.length < 5) {
+      const before = process.cpuUsage();
+      await embed(ranks);
+      const { user, system } = process.cpuUsage(before);
+      times.push(user + system);
+    }
+    return Math.min(...times);
+  };
   const [early, late] = [[1, 0, 0], [1, 1, 3]];
-  assert.deepEqual([early, late].map(counterOf), [0, 98]);
-  assert.ok(timeOf(late) < 3 * timeOf(early));
+  assert.deepEqual(await Promise.all([early, late].map(counterOf)), [0, 98]);
+  assert.ok(await timeOf(late) < 3 * await timeOf(early));
 });
 
 const PASS = { pass: [1, 2, '>'] };

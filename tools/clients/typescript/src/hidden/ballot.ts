@@ -2,7 +2,7 @@
 import type * as Api from '../answers.ts';
 import { refusalOf, type Author } from './check.ts';
 import { sealedBallot } from './sealed.ts';
-import { secretBallot } from './secret.ts';
+import { secretBallot, type OnProgress } from './secret.ts';
 import type { Terms } from './terms.ts';
 
 /** The error for answers that the poll does not take. Its message names the cluster's refusal. */
@@ -10,12 +10,13 @@ export class BadAnswers extends Error {}
 
 /**
  * Checks the answers, and encrypts them. `terms` come from `signedTerms`. `earlier` is the member's
- * present ballot in the poll, or null.
+ * present ballot in the poll, or null. `onProgress` is called only for a secret ballot.
  */
 export async function hiddenBallot(
   { poll, terms, earlier }: { poll: Api.Poll; terms: Terms; earlier: Api.Ballot | null },
   author: Author,
   answers: Api.AnswerInput[],
+  onProgress?: OnProgress,
 ) {
   const refusal = refusalOf(poll, author, answers);
   if (refusal) throw new BadAnswers(refusal);
@@ -26,7 +27,7 @@ export async function hiddenBallot(
     key: terms.key,
     hidden:
       terms.mode === 'secret'
-        ? await secretBallot(terms, member, answers)
+        ? await secretBallot(terms, member, answers, onProgress)
         : sealedBallot(terms, member, answers, author.by),
   };
 }

@@ -27,11 +27,12 @@ const PADDING_BITS = 14n;
  */
 const CANDIDATES = 64;
 
-/**
- * What the answers of one ballot share. `voter` ties their proofs to the election and the member.
- * `pause` lets other tasks run, if they have waited for long.
- */
-type Maker = { key: Point; voter: string; pause: () => Promise<void> };
+/** Gets the finished part of a ballot, up to 1. The values are the same for all answers. */
+export type OnProgress = (fraction: number) => void;
+/** Counts finished steps, and lets other tasks run if they have waited for long. */
+type Advance = (steps: number) => Promise<void>;
+/** What the answers of one ballot share. `voter` ties their proofs to the election and member. */
+type Maker = { key: Point; voter: string; advance: Advance };
 /** The randomness of a ciphertext, and the number that it contains. */
 type Opening = [r: bigint, contents: number];
 
@@ -72,13 +73,13 @@ function encrypt(key: Point, r: bigint, contents: bigint) {
 }
 
 /** Proves that one of the ciphertexts with these openings contains 0, without showing which. */
-async function proveZero({ key, pause }: Maker, prefix: string, openings: Opening[]) {
+async function proveZero({ key, advance }: Maker, prefix: string, openings: Opening[]) {
   const branches = [];
   for (const [r, contents] of openings) {
-    await pause();
     const [w, challenge] = [randomScalar(), randomScalar()];
     const commitments = encrypt(key, w, BigInt(contents) * challenge);
     branches.push({ r, contents, w, challenge, commitments });
+    await advance(1);
   }
   const real = branches.find(({ contents }) => contents === 0);
   if (!real) throw new Error('the answer is not allowed');
@@ -92,11 +93,12 @@ async function proveZero({ key, pause }: Maker, prefix: string, openings: Openin
 }
 
 async function summedAnswer(maker: Maker, question: SecretQuestion, a: Api.ChoiceInput) {
-  const { key, voter } = maker;
+  const { key, voter, advance } = maker;
   const cells = [];
   for (const value of cellsOf(question, a)) {
     const r = randomScalar();
     const cipher = encrypt(key, r, BigInt(value));
+    await advance(1);
     const isBit = await proveZero(maker, `prove|${voter}|${textOf(...cipher)}|`, [
       [r, value],
       [r, value - 1],
@@ -122,7 +124,7 @@ async function summedAnswer(maker: Maker, question: SecretQuestion, a: Api.Choic
 }
 
 /** Returns the first point of the group whose y coordinate begins with these bytes. */
-export function embed(ranks: number[]) {
+export async function embed(ranks: number[], advance?: Advance) {
   let y = bytesToNumberBE(Uint8Array.from(ranks)) << PADDING_BITS;
   let found: Point | undefined;
   for (let tried = 0; !found || tried % CANDIDATES > 0; y++) {
@@ -134,23 +136,39 @@ export function embed(ranks: number[]) {
     }
     tried++;
     if (point.isTorsionFree()) found ??= point;
+    // A longer search is not counted, because the progress must not depend on the ranking.
+    await advance?.(tried <= CANDIDATES ? 1 : 0);
   }
   return found;
 }
 
-function rankedAnswer({ key, voter }: Maker, question: SecretQuestion, a: Api.ChoiceInput) {
+async function rankedAnswer(maker: Maker, question: SecretQuestion, a: Api.ChoiceInput) {
+  const { key, voter, advance } = maker;
   const [r, w] = [randomScalar(), randomScalar()];
-  const message = embed(ranksOf(question, a));
+  const message = await embed(ranksOf(question, a), advance);
   const cipher = [G.multiply(r).toBytes(), key.multiply(r).add(message).toBytes()];
   const statement = textOf(key.toBytes(), ...cipher);
   const challenge = hashScalar(`raweg|${voter}|${statement}|${textOf(G.multiply(w).toBytes())}`);
   return [...cipher, wordOf(challenge), wordOf(scalar(w - r * challenge))];
 }
 
-/** Returns a `pause` for Maker. It uses a message, because browsers delay timers in hidden tabs. */
-function newPause() {
+/** Returns the steps of an answer: its candidates for a point, or its calls of `encrypt`. */
+function stepsOf(question: SecretQuestion) {
+  if (isRanking(question)) return CANDIDATES;
+  const { min, max } = boundsOf(question);
+  const allowed = max - min + 1;
+  // Each cell has a ciphertext and two branches. Then follow the branches of the last two proofs.
+  return 3 * cellsOf(question, 'abstain').length + (1 + allowed) + 2;
+}
+
+/** Returns an Advance. It waits for a message, because browsers delay timers in hidden tabs. */
+function newAdvance({ questions }: Terms, onProgress?: OnProgress): Advance {
+  const total = questions.reduce((sum, question) => sum + stepsOf(question), 0);
+  let done = 0;
   let since = performance.now();
-  return async () => {
+  return async (steps) => {
+    done += steps;
+    if (steps > 0) onProgress?.(done / total);
     if (performance.now() - since < SLICE_MS) return;
     const { port1, port2 } = new MessageChannel();
     await new Promise((resolve) => {
@@ -163,15 +181,20 @@ function newPause() {
 }
 
 /** Returns the field `hidden` of a secret ballot. It does not check the answers: see check.ts. */
-export async function secretBallot(terms: Terms, member: string, answers: Api.AnswerInput[]) {
+export async function secretBallot(
+  terms: Terms,
+  member: string,
+  answers: Api.AnswerInput[],
+  onProgress?: OnProgress,
+) {
+  const advance = newAdvance(terms, onProgress);
   const digest = sha256(utf8ToBytes(electionOf(terms)));
   const fingerprint = btoa(String.fromCharCode(...digest)).replace('=', '');
   const credential = G.multiply(hashScalar(`conclave credential v1|${fingerprint}|${member}`));
-  const maker = {
-    key: keyPoint(terms.key).precompute(WINDOW_BITS),
-    voter: `${fingerprint}|${textOf(credential.toBytes())}`,
-    pause: newPause(),
-  };
+  await advance(0); // the first multiplication has built the table of G
+  const key = keyPoint(terms.key).precompute(WINDOW_BITS, false);
+  await advance(0);
+  const maker = { key, voter: `${fingerprint}|${textOf(credential.toBytes())}`, advance };
   const words = [];
   for (const question of terms.questions) {
     const a = answers.find(({ q }) => q === question.id)?.a;
