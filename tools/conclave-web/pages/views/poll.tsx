@@ -1,7 +1,7 @@
 // A poll: its question, the member's ballot, the count, and all votes with their reasons.
 import type * as Api from 'conclave-client/answers.ts';
 import { isNotFound } from 'conclave-client/problem.ts';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useAnswer, type Loading } from '../lib/answer.ts';
 import { dismissCounted, useCast } from '../lib/cast.ts';
 import { useDraft } from '../lib/draft.ts';
@@ -305,6 +305,8 @@ export function Poll({ id }: { id: string }) {
     wasCounted.current = isCounted;
   }, [isCounted]);
   const poll = answer.value;
+  // The same element is not rendered again, so a ballot on its way renders only its own card.
+  const open = useMemo(() => poll && <Open poll={poll} />, [poll]);
   if (!poll)
     return (
       <>
@@ -319,5 +321,5 @@ export function Poll({ id }: { id: string }) {
       </>
     );
   if (isCounted) return <Voted poll={poll} sent={sent.pending} reload={answer.reload} />;
-  return poll.state === 'open' ? <Open poll={poll} /> : <Closed poll={poll} member={member} />;
+  return poll.state === 'open' ? open : <Closed poll={poll} member={member} />;
 }
