@@ -28,6 +28,8 @@ export type Cast = {
   state: 'encrypting' | 'sending' | 'waiting' | 'counted' | 'refused';
   pending: Pending;
   problem?: Problem;
+  /** The finished part of a secret ballot, up to 1. */
+  fraction?: number;
 };
 
 /** The latest ballot of each poll that this window sent. */
@@ -77,14 +79,16 @@ const askBeforeLeaving = (event: Event) => event.preventDefault();
 
 /** Encrypts a ballot as soon as the poll has its key. Only the encrypted ballot is stored. */
 async function castHidden(poll: Api.Poll, member: string, entries: Entries) {
+  if (casts.get(keyOf(member, poll.id))?.state === 'encrypting') return; // a second tap
   const ballot = { member, poll: poll.id, title: poll.title };
   const shown = poll.hidden?.mode === 'sealed' ? entries : undefined;
   const pending = { ...ballot, command: '', entries: shown };
-  become({ state: 'encrypting', pending });
+  const onProgress = (fraction: number) => become({ state: 'encrypting', pending, fraction });
+  onProgress(0);
   addEventListener('beforeunload', askBeforeLeaving);
   try {
     const { encryptFor } = await import('./poll_key.ts');
-    const body = await encryptFor(poll, member, answersOf(poll.questions, entries));
+    const body = await encryptFor(poll, member, answersOf(poll.questions, entries), onProgress);
     deliver({ ...keepPending(ballot, await signFor(member, 'ballot.cast', body)), entries: shown });
   } catch (error) {
     const problem =

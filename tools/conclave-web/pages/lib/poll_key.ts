@@ -3,6 +3,7 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { BadAnswers, hiddenBallot } from 'conclave-client/hidden/ballot.ts';
 import { refuseKey, signedKey, voterOf } from 'conclave-client/hidden/poll_key.ts';
+import type { OnProgress } from 'conclave-client/hidden/secret.ts';
 import { FalseTerms, type Terms, type Trustee } from 'conclave-client/hidden/terms.ts';
 import { isTemporary, patiently, Problem } from 'conclave-client/problem.ts';
 import { anchorOf } from './anchor.ts';
@@ -113,11 +114,16 @@ const gather = (poll: Api.Poll, member: string) =>
   }, Infinity);
 
 /** Returns the body of a ballot.cast with these answers. `poll` is what the voter has seen. */
-export async function encryptFor(poll: Api.Poll, id: string, answers: Api.AnswerInput[]) {
+export async function encryptFor(
+  poll: Api.Poll,
+  id: string,
+  answers: Api.AnswerInput[],
+  onProgress: OnProgress,
+) {
   const [{ terms, doubt }, { earlier, ...author }] = await gather(poll, id);
   if (doubt) throw new Problem({ code: 'trustees_changed', status: 422 }); // trustee_check.tsx asks
   try {
-    return await hiddenBallot({ poll, terms, earlier }, author, answers);
+    return await hiddenBallot({ poll, terms, earlier }, author, answers, onProgress);
   } catch (error) {
     if (!(error instanceof BadAnswers)) throw error;
     throw new Error(

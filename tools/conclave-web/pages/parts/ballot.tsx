@@ -351,8 +351,10 @@ export function Ballot({
   useLayoutEffect(() => {
     if (sent?.state === 'sending' || sent?.state === 'encrypting') stay();
     if (sent) setIsReviewing(false);
-  }, [sent]);
+  }, [sent?.state]);
   const words = stateWords(poll, sent).join(' ');
+  const isLocking =
+    sent?.state === 'encrypting' && poll.hidden?.mode === 'secret' && poll.hidden.phase === 'open';
   const tone = sent?.state === 'refused' ? 'bad' : sent?.state === 'waiting' ? 'warn' : '';
   const change = (next: Entries | null) => {
     if (sent) dismiss(member, poll.id);
@@ -374,9 +376,10 @@ export function Ballot({
       tabindex={-1}
       ref={place}
     >
-      <p role="status" class={words ? `note ${tone}` : 'hidden'}>
+      <p id="ballot-state" role="status" class={words ? `note ${tone}` : 'hidden'}>
         {words}
       </p>
+      {isLocking && <progress value={sent.fraction} aria-labelledby="ballot-state" />}
       {poll.hidden?.phase === 'open' && <TrusteeCheck poll={poll} />}
       {sent && sent.state !== 'refused' ? (
         sent.pending.entries && (
