@@ -33,7 +33,12 @@ async function measureOnce(poll, { opens, seconds, rate, clients }) {
   const values = { ...poll, target: 'all', repeat: opens + 1, seconds, rate, connections: clients };
   const { open_us: opensUs, before, cast, decide } = JSON.parse(await cluster.generate(values));
   const [first, ...later] = opensUs.map((us) => us / 1e6);
-  return { open: { first, usual: median(later), longest: Math.max(...later) }, before, cast, decide };
+  return {
+    open: { first, usual: median(later), longest: Math.max(...later) },
+    before,
+    cast,
+    decide,
+  };
 }
 
 async function measure({ name, ...poll }, options) {
