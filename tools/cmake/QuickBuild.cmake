@@ -17,6 +17,4 @@ precompile_headers(conclave_governance conclave_audit conclave_consensus conclav
 precompile_headers(conclave_cli conclave_report conclave_words conclave_web HEADERS jansson.h)
 
 # The command line spends its time in the libraries below it, or waits for the cluster.
-foreach(LAYER IN ITEMS cli report)
-    target_compile_options(conclave_${LAYER} PRIVATE "$<$<CONFIG:Release>:-O1>")
-endforeach()
+target_compile_options(conclave_cli PRIVATE "$<$<CONFIG:Release>:-O1>")
