@@ -14,7 +14,7 @@
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
 
-#define PAGE_BYTES   2048u
+#define PAGE_BYTES   4096u
 #define EXTENT_BYTES 256u /* the size of an array's first extent */
 #define EXTENTS      32u  /* enough for a terabyte */
 
@@ -129,7 +129,8 @@ static struct page *find_page(struct pool *pool, uint64_t number)
     return load_page(pool, *slot, number) ? *slot : NULL;
 }
 
-/* Reads bytes of the pool into `out`, or writes those of `in`. If both are NULL, writes zeros. */
+/* Reads bytes of the pool into `out`, or writes those of `in`. If both are NULL, writes zeros.
+ * Uses memmove, because gcc would turn memcpy into `rep movsq`, which is slow for a few bytes. */
 static void access_pool(struct pool *pool, uint64_t address, size_t size, uint8_t *out,
                         const uint8_t *in)
 {
@@ -140,9 +141,9 @@ static void access_pool(struct pool *pool, uint64_t address, size_t size, uint8_
         if (page == NULL) {
             pool->failed = true;
         } else if (out != NULL) {
-            memcpy(out + done, page->bytes + start, part);
+            memmove(out + done, page->bytes + start, part);
         } else if (in != NULL) {
-            memcpy(page->bytes + start, in + done, part);
+            memmove(page->bytes + start, in + done, part);
             page->is_dirty = true;
         } else {
             memset(page->bytes + start, 0, part);
@@ -209,8 +210,8 @@ static size_t extent_of(uint64_t offset)
 }
 
 /* Like access_pool, for bytes of an array whose extents are allocated. */
-static void access_array(const struct spill *spill, uint64_t offset, size_t size, uint8_t *out,
-                         const uint8_t *in)
+static inline void access_array(const struct spill *spill, uint64_t offset, size_t size,
+                                uint8_t *out, const uint8_t *in)
 {
     for (size_t done = 0, part; done < size; done += part) {
         size_t extent = extent_of(offset + done);

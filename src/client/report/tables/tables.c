@@ -63,7 +63,7 @@ uint64_t hashes_get(struct hashes *hashes, uint64_t key)
 void hashes_set(struct hashes *hashes, uint64_t key, uint64_t value)
 {
     ASSERT(value != 0);
-    if (4 * hashes->used >= 3 * hashes->capacity) {
+    if (5 * hashes->used >= 4 * hashes->capacity) {
         grow(hashes);
     }
     struct slot slot;
