@@ -111,9 +111,10 @@ static json_t *packed_cursor(struct pager *pager)
 static void move_cursor(struct pager *pager)
 {
     /* The cursor has its own reference, because the caller may remove items from the page. */
-    json_t *next = pager->query.packed != NULL
-                       ? packed_cursor(pager)
-                       : json_incref(convert_next_page(pager->page.json, pager->cursor));
+    json_t *next = json_incref(convert_next_page(pager->page.json, pager->cursor));
+    if (next == NULL && pager->query.packed != NULL) {
+        next = packed_cursor(pager);
+    }
     if (next != NULL && (next = scope_json(pager->query.scope, next)) == NULL) {
         fail_for_memory(pager);
     }

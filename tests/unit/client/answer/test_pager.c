@@ -227,6 +227,37 @@ static void items_can_stay_packed(void **state)
     }
 }
 
+/* Answers the first query with an empty page that names the next one. */
+static enum conclave_code answer_after_a_gap(void *context, const char *method, struct slice packed,
+                                             struct slice *answer)
+{
+    struct node *node = context;
+    if (node->query_count > 0) {
+        return answer_page(context, method, packed, answer);
+    }
+    json_t *page = json_pack("{s:[], s:b, s:s}", "items", "more", true, "next", "p2");
+    const char *what;
+    assert_true(convert_to_msgpack(&node->packed, page, &what));
+    json_decref(page);
+    node->query_count++;
+    *answer = buffer_slice(&node->packed);
+    return node->packed.status;
+}
+
+static void packed_items_continue_after_an_empty_page(void **state)
+{
+    struct node *node = *state;
+    struct source_packed page;
+    size_t count = 0;
+    node->source.send = answer_after_a_gap;
+    struct pager polls = pager_open(&node->source, "id", "poll.list", .packed = &page);
+    while (pager_next(&polls)) {
+        count += page.count;
+    }
+    assert_int_equal(polls.code, CONCLAVE_OK);
+    assert_int_equal(count, POLL_COUNT - 2);
+}
+
 static void log_entries_continue_at_the_next_index(void **state)
 {
     struct node *node = *state;
@@ -250,6 +281,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(all_pages_are_read, open_node, close_node),
         cmocka_unit_test_setup_teardown(items_can_stay_packed, open_node, close_node),
+        cmocka_unit_test_setup_teardown(packed_items_continue_after_an_empty_page, open_node,
+                                        close_node),
         cmocka_unit_test_setup_teardown(log_entries_continue_at_the_next_index, open_node,
                                         close_node),
         cmocka_unit_test_setup_teardown(events_continue_at_a_place_in_the_log, open_node,
