@@ -91,7 +91,7 @@ conclave_layer(client/view DEPENDS conclave_answer conclave_json conclave_librar
 conclave_layer(client/trouble DEPENDS conclave_view conclave_words conclave_answer conclave_library conclave_codec conclave_base PkgConfig::JANSSON)
 conclave_layer(client/constitution DEPENDS conclave_answer conclave_words conclave_tally conclave_base PkgConfig::JANSSON)
 conclave_layer(client/report
-    DEPENDS conclave_answer conclave_words conclave_constitution conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON
+    DEPENDS conclave_answer conclave_words conclave_constitution conclave_fetch conclave_library conclave_json conclave_codec conclave_base PkgConfig::JANSSON
             PkgConfig::CMARK PkgConfig::UTF8PROC PkgConfig::XXHASH Threads::Threads)
 conclave_layer(proof/backup DEPENDS conclave_auth conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 if(NOT CONCLAVE_SERVERS)

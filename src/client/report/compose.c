@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/json/convert.h"
+
 /* Checks the result of a function of Jansson. */
 static void check(struct scope *scope, int result)
 {
@@ -149,4 +151,10 @@ struct param compose_text_at(const char *key, struct answer from, const char *pa
 struct param compose_number_at(const char *key, struct answer from, const char *path)
 {
     return param_number(key, answer_u64(from, path));
+}
+
+const char *compose_packed_text(struct scope *scope, const msgpack_object *item, const char *path)
+{
+    const msgpack_object *value = peek_at(item, path);
+    return value == NULL ? "" : answer_text(answer_own(scope, convert_to_json(value)), "");
 }

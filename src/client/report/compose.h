@@ -7,6 +7,7 @@
 #include "client/answer/answer.h"
 #include "client/answer/params.h"
 #include "client/answer/long_list.h"
+#include "client/library/peek.h"
 
 /* Returns an object with these fields (NULL: none), which are texts, numbers, flags or JSON. */
 struct answer compose_object(struct scope *scope, const struct param *fields) MUST_USE;
@@ -38,5 +39,8 @@ struct param compose_number_or_null(const char *key, bool is_known, uint64_t num
 /* Return a field with the text or the number at a path of an answer. */
 struct param compose_text_at(const char *key, struct answer from, const char *path);
 struct param compose_number_at(const char *key, struct answer from, const char *path);
+
+/* Returns what answer_text would return if the packed item were converted to JSON. */
+const char *compose_packed_text(struct scope *scope, const msgpack_object *item, const char *path);
 
 #endif

@@ -222,8 +222,15 @@ struct source *report_source_open(struct json_source *fake, json_t *answers)
 struct poll_ballots report_add_ballots(struct poll_ballots ballots, const json_t *array)
 {
     for (size_t i = 0; i < json_array_size(array); i++) {
-        struct ballot ballot = poll_ballots_store(&ballots, json_array_get(array, i));
+        struct buffer packed;
+        struct codec_tree tree;
+        buffer_init(&packed, SIZE_MAX);
+        machine_pack(&packed, json_array_get(array, i));
+        assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
+        struct ballot ballot = poll_ballots_store(&ballots, &tree.root);
         poll_ballots_add(&ballots, &ballot, ballot.index);
+        codec_tree_close(&tree);
+        buffer_close(&packed);
     }
     return ballots;
 }

@@ -45,7 +45,7 @@ bool poll_ballots_read(struct poll_ballots *ballots, struct source *source, stru
                        const char *poll) MUST_USE;
 
 /* Stores a ballot in the form of ballot.list among the rows of a list, and returns it. */
-struct ballot poll_ballots_store(const struct poll_ballots *ballots, const json_t *given);
+struct ballot poll_ballots_store(const struct poll_ballots *ballots, const msgpack_object *given);
 
 /* Appends a stored ballot to a list. poll_ballots_sort sorts by `key`, and then by member. */
 void poll_ballots_add(const struct poll_ballots *ballots, const struct ballot *ballot,

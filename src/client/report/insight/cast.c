@@ -1,6 +1,7 @@
 /* See cast.h. The events `ballot.in` have the indexes of the log entries with replaced ballots. */
 #include "client/report/insight/cast.h"
 
+#include "common/json/convert.h"
 #include "common/json/entry_json.h"
 #include "client/report/facts/poll_ballots.h"
 #include "client/report/compose.h"
@@ -61,6 +62,22 @@ static bool is_ballot(struct answer command, struct answer event)
            answer_is(command, "body.poll", answer_text(event, "poll"));
 }
 
+/* Stores a ballot whose numbers are JSON integers, and adds it to `found`. */
+static void add_packed(const struct poll_ballots *found, struct answer given)
+{
+    struct buffer *packed = scope_buffer(given.scope, SIZE_MAX);
+    struct codec_tree tree;
+    const char *problem;
+    if (packed == NULL || !convert_to_msgpack(packed, given.json, &problem) ||
+        codec_parse(&tree, buffer_slice(packed)) != CONCLAVE_OK) {
+        scope_fail(given.scope);
+        return;
+    }
+    struct ballot ballot = poll_ballots_store(found, &tree.root);
+    poll_ballots_add(found, &ballot, ballot.place);
+    codec_tree_close(&tree);
+}
+
 /* Finds the replaced ballot of an event in its log entry, stores it, and adds it to `found`.
  * Returns whether it was found. A member can have several ballots in one entry, with the events in
  * the same order. So a command that was used is marked by an empty `kind`. */
@@ -69,10 +86,12 @@ static bool add_replaced(const struct poll_ballots *found, struct answer entry, 
     answer_foreach (command, entry, "commands") {
         if (is_ballot(command, event)) {
             compose_set(event,
-                        PARAMS(param_number("position", command_index),
+                        PARAMS(compose_number_at("ballot", event, "ballot"),
+                               compose_number_at("index", event, "index"),
+                               compose_number_at("time", event, "time"),
+                               param_number("position", command_index),
                                compose_value("answers", answer_at(command, "body.answers"))));
-            struct ballot ballot = poll_ballots_store(found, event.json);
-            poll_ballots_add(found, &ballot, ballot.place);
+            add_packed(found, event);
             compose_set(command, PARAMS(param_text("kind", "")));
             return true;
         }

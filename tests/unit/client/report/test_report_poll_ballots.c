@@ -57,8 +57,45 @@ static void answers_are_kept(void **state)
     assert_null(json_source_close(&fake, answer_borrow(scope, NULL)));
 }
 
+/* Answers ballot.list with one ballot. Each question is named after its answer. */
+static json_t *ask_words(void *context, const char *method, json_t *params)
+{
+    (void)context;
+    (void)method;
+    (void)params;
+    json_t *answers = json_pack("[{s:s, s:s}, {s:s, s:s}, {s:s, s:s}, {s:s, s:s}, {s:s, s:o}]", "q",
+                                "yes", "a", "yes", "q", "no", "a", "no", "q", "abstain", "a",
+                                "abstain", "q", "nope", "a", "nope", "q", "review", "why",
+                                json_string_nocheck("caf\xe9"));
+    return json_pack("{s:[{s:s, s:o}], s:b}", "items", "member", "ann", "answers", answers, "more",
+                     0);
+}
+
+static void words_and_reviews_are_told_apart(void **state)
+{
+    (void)state;
+    static const char *const words[] = {"yes", "no", "abstain", "nope"};
+    struct json_source fake;
+    struct source *source = json_source_open(&fake, ask_words, NULL);
+    struct scope *scope = &fake.scope;
+    struct poll_ballots ballots;
+    assert_true(poll_ballots_read(&ballots, source, scope, "party"));
+    struct ballot ballot = poll_ballots_at(&ballots, 0);
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        assert_true(ballot_has_answer(&ballots, &ballot, words[i]));
+        assert_string_equal(json_string_value(ballot_choice(&ballots, &ballot, words[i], scope)),
+                            words[i]);
+        assert_string_equal(ballot_reason(&ballots, &ballot, words[i], scope), "");
+    }
+    assert_true(json_is_null(ballot_choice(&ballots, &ballot, "review", scope)));
+    /* A byte that is not UTF-8 becomes the replacement character, U+FFFD. */
+    assert_string_equal(ballot_reason(&ballots, &ballot, "review", scope), "caf\xef\xbf\xbd");
+    assert_null(json_source_close(&fake, answer_borrow(scope, NULL)));
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(answers_are_kept)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(answers_are_kept),
+                                       cmocka_unit_test(words_and_reviews_are_told_apart)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
