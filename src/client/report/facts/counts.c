@@ -58,6 +58,7 @@ void counts_open(struct counts *counts, struct scope *scope, const char *zone, u
                               .until_ms = until_ms,
                               .people = people_open(scope),
                               .silent = people_open(scope),
+                              .ended_polls = names_new(scope),
                               .open_ballots = names_new(scope),
                               .finished = compose_object(scope, NULL)};
     if (zone != NULL && until_ms - since_ms > PARTS_MAX * HOUR_MS) {
@@ -96,20 +97,26 @@ static struct counts_part *part_at(struct counts *counts, uint64_t time_ms)
 
 /* --- Events --- */
 
-static void add_ballot(struct counts *counts, const struct facts *facts, struct answer event)
+void counts_add_ballot(struct counts *counts, const struct facts *facts,
+                       const msgpack_object *event, struct scope *scope)
 {
-    struct answer poll = facts_poll(facts, answer_text(event, "poll"), event.scope);
-    if (poll.json == NULL || facts_is_imported(poll)) {
-        return;
+    const char *id = compose_packed_text(scope, event, "poll");
+    const char *member = compose_packed_text(scope, event, "member");
+    bool has_ended = names_find(counts->ended_polls, id) != NAMES_NONE;
+    if (!has_ended) {
+        struct answer poll = facts_poll(facts, id, scope);
+        if (poll.json == NULL || facts_is_imported(poll)) {
+            return;
+        }
+        has_ended = counts_has_end_of(counts, poll) && names_add_new(counts->ended_polls, id);
     }
-    struct person *person = people_get(&counts->people, answer_text(event, "member"));
-    if (answer_u64(event, "ballot") == 1) {
-        part_at(counts, answer_u64(event, "time"))->ballots++;
+    struct person *person = people_get(&counts->people, member);
+    if (peek_number(event, "ballot") == 1) {
+        part_at(counts, peek_number(event, "time"))->ballots++;
     }
     /* The ballots of polls that ended in the period are counted by ballots.c. */
-    if (!counts_has_end_of(counts, poll)) {
-        person->open +=
-            names_add_new(counts->open_ballots, answer_format(event, "{poll}/{member}"));
+    if (!has_ended) {
+        person->open += names_add_new(counts->open_ballots, scope_join(scope, "/", id, member));
     }
 }
 
@@ -126,11 +133,9 @@ static void change_task(const struct counts *counts, struct answer event)
     }
 }
 
-void counts_add_event(struct counts *counts, const struct facts *facts, struct answer event)
+void counts_add_event(struct counts *counts, struct answer event)
 {
-    if (answer_is(event, "type", "ballot.in")) {
-        add_ballot(counts, facts, event);
-    } else if (answer_is(event, "type", "comment.added")) {
+    if (answer_is(event, "type", "comment.added")) {
         counts->comments++;
         part_at(counts, answer_u64(event, "time"))->comments++;
         people_get(&counts->people, answer_text(event, "author"))->comments++;

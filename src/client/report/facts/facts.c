@@ -5,6 +5,7 @@
 #include "client/report/compose.h"
 #include "client/report/process/process.h"
 #include "common/base/state_version.h"
+#include "common/json/convert.h"
 
 struct answer facts_poll(const struct facts *facts, const char *id, struct scope *scope)
 {
@@ -147,9 +148,8 @@ static struct counts *counts_at(struct facts *facts, uint64_t time_ms)
 
 /* Adds the poll of an event or a proposal to `polls`, if it is missing there because it ended after
  * the period. */
-static bool load_poll_of(const struct facts *facts, struct answer item)
+static bool load_poll(const struct facts *facts, const char *id, struct scope *scope)
 {
-    const char *id = answer_text(item, "poll");
     if (id[0] == '\0' || shelf_has(&facts->polls, id)) {
         return true;
     }
@@ -157,7 +157,7 @@ static bool load_poll_of(const struct facts *facts, struct answer item)
         return false;
     }
     struct answer poll =
-        source_ask(facts->source, "poll.get", PARAMS(param_text("id", id)), .scope = item.scope);
+        source_ask(facts->source, "poll.get", PARAMS(param_text("id", id)), .scope = scope);
     /* Skip a poll that ended before both periods. An item in the periods can name such a poll only
      * if the log time was set back. */
     bool ended_before = !answer_is(poll, "state", "open") &&
@@ -173,24 +173,27 @@ static bool load_polls_of_proposals(struct facts *facts)
 {
     shelf_foreach (proposal, &facts->proposals) {
         if (counts_at(facts, answer_u64(proposal, "time")) != NULL &&
-            !load_poll_of(facts, proposal)) {
+            !load_poll(facts, answer_text(proposal, "poll"), proposal.scope)) {
             return false;
         }
     }
     return true;
 }
 
-static bool count_event(struct facts *facts, struct answer event)
+static bool count_event(struct facts *facts, const msgpack_object *packed, struct scope *scope)
 {
-    struct counts *counts = counts_at(facts, answer_u64(event, "time"));
-    if (counts == NULL || answer_u64(event, "index") > facts->index) {
+    struct counts *counts = counts_at(facts, peek_number(packed, "time"));
+    if (counts == NULL || peek_number(packed, "index") > facts->index) {
         return true;
     }
-    if (answer_is(event, "type", "ballot.in") && !load_poll_of(facts, event)) {
-        return false;
+    if (peek_is(packed, "type", "ballot.in")) { /* most events, so they do not become JSON */
+        bool good = load_poll(facts, compose_packed_text(scope, packed, "poll"), scope);
+        counts_add_ballot(counts, facts, packed, scope);
+        return good;
     }
-    counts_add_event(counts, facts, event);
-    if (counts == &facts->periods[PERIOD_NOW] && !answer_is(event, "type", "ballot.in")) {
+    struct answer event = answer_own(scope, convert_to_json(packed));
+    counts_add_event(counts, event);
+    if (counts == &facts->periods[PERIOD_NOW]) {
         process_note_event(facts, event);
         if (answer_is(event, "type", "proposal.enacted")) {
             long_list_add(facts->enacted, event.json);
@@ -204,9 +207,10 @@ static bool count_event(struct facts *facts, struct answer event)
 static bool count_events(struct facts *facts)
 {
     struct scope pages = {.parent = facts->scope};
+    struct source_packed page;
     struct pager events = pager_open(facts->source, "", "event.list",
                                      PARAMS(param_number("until", facts->period->until_ms)),
-                                     .scope = &pages);
+                                     .scope = &pages, .packed = &page);
     events.start = param_number("since", facts->periods[PERIOD_BEFORE].since_ms);
     uint64_t stored_ms = UINT64_MAX; /* the log time since which events are stored */
     bool good = true;
@@ -215,8 +219,10 @@ static bool count_events(struct facts *facts)
         facts->traces.has_repairs = answer_has(events.page, "repairs_since") &&
                                     answer_u64(events.page, "repairs_since") <=
                                         facts->period->since_ms;
-        long_list_foreach (event, events.page, "items") {
-            good = good && count_event(facts, event);
+        for (uint32_t i = 0; good && i < page.count; i++) {
+            struct scope round = {.parent = &pages};
+            good = count_event(facts, &page.items[i], &round);
+            scope_clear(&round);
         }
     }
     scope_clear(&pages);

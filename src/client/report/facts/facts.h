@@ -17,7 +17,8 @@ struct counts {
     bool exists;         /* the cluster existed in the period */
     bool has_all_events; /* false: some events of the period were not stored */
     struct people people;
-    struct people silent; /* those on a roll who did nothing; only their `of` is set */
+    struct people silent;      /* those on a roll who did nothing; only their `of` is set */
+    struct names *ended_polls; /* those known to have ended in the period, and not to be imported */
     /* Set of "POLL/MEMBER" for the ballots in polls still open at the period's end. */
     struct names *open_ballots;
     struct answer finished; /* maps the number of each finished task to its owner */
@@ -111,9 +112,11 @@ void counts_open(struct counts *counts, struct scope *scope, const char *zone, u
 void counts_close(struct counts *counts);
 bool counts_has(const struct counts *counts, uint64_t time_ms);
 
-/* Count an event, a decision, a new proposal, or the end of a poll. Its time must be in the
- * period. */
-void counts_add_event(struct counts *counts, const struct facts *facts, struct answer event);
+/* Count an event `ballot.in`, another event, a decision, a new proposal, or the end of a poll. Its
+ * time must be in the period. */
+void counts_add_ballot(struct counts *counts, const struct facts *facts,
+                       const msgpack_object *event, struct scope *scope);
+void counts_add_event(struct counts *counts, struct answer event);
 void counts_add_decision(struct counts *counts, const struct facts *facts, struct answer decision);
 void counts_add_proposal(struct counts *counts, const struct facts *facts, struct answer proposal);
 void counts_add_poll(struct counts *counts, struct answer poll);
