@@ -116,17 +116,35 @@ static struct answer make_activity(const struct facts *facts)
     return activity;
 }
 
-/* Adds a member who did nothing in the period, unless they could not have done anything. */
-static void add_silent(struct counts *counts, struct answer member, struct answer list)
+/* Adds a member who took part to `list`. Adds one who did nothing in the period to `silent`, unless
+ * they could not have done anything. */
+static void add_person(struct counts *counts, const msgpack_object *member, struct answer list,
+                       struct answer silent)
 {
-    const struct person *voter = people_find(&counts->silent, answer_text(member, "id"));
-    bool was_member = answer_is(member, "status", "active") && !answer_has(member, "invitation") &&
-                      answer_u64(member, "time") < counts->since_ms;
-    if (counts->has_all_events && (voter != NULL || was_member)) {
-        compose_add_long(list, PARAMS(compose_text_at("id", member, "id"),
-                                      compose_text_at("name", member, "name"),
-                                      param_number("of", voter == NULL ? 0 : voter->of)));
+    struct scope work = {.parent = list.scope};
+    const struct param id = param_text("id", compose_packed_text(&work, member, "id"));
+    const struct param name = param_text("name", compose_packed_text(&work, member, "name"));
+    const struct person *person = people_find(&counts->people, id.text);
+    if (person != NULL) {
+        compose_add_long(list, PARAMS(id, name, param_number("ballots", person->ballots),
+                                      param_number("of", person->of),
+                                      param_number("reasons", person->reasons),
+                                      param_number("open", person->open),
+                                      param_number("comments", person->comments),
+                                      param_number("reviews", person->reviews),
+                                      param_number("proposals", person->proposals),
+                                      param_number("tasks", person->tasks)));
+    } else {
+        const struct person *voter = people_find(&counts->silent, id.text);
+        bool was_member = peek_is(member, "status", "active") &&
+                          peek_at(member, "invitation") == NULL &&
+                          peek_number(member, "time") < counts->since_ms;
+        if (counts->has_all_events && (voter != NULL || was_member)) {
+            compose_add_long(silent,
+                             PARAMS(id, name, param_number("of", voter == NULL ? 0 : voter->of)));
+        }
     }
+    scope_clear(&work);
 }
 
 /* Adds the people who took part to the long list `list`, and the others to `silent`, with their
@@ -134,26 +152,16 @@ static void add_silent(struct counts *counts, struct answer member, struct answe
 static bool add_people(struct facts *facts, struct answer list, struct answer silent)
 {
     struct counts *counts = &facts->periods[PERIOD_NOW];
-    struct people *people = &counts->people;
-    if (people_count(people) + people_count(&counts->silent) == 0) {
+    if (people_count(&counts->people) + people_count(&counts->silent) == 0) {
         return true;
     }
     struct scope pages = {.parent = facts->scope};
-    struct pager members = pager_open(facts->source, "id", "member.list", .scope = &pages);
-    pager_foreach (member, &members) {
-        const struct person *person = people_find(people, answer_text(member, "id"));
-        if (person != NULL) {
-            compose_add_long(
-                list,
-                PARAMS(compose_text_at("id", member, "id"), compose_text_at("name", member, "name"),
-                       param_number("ballots", person->ballots), param_number("of", person->of),
-                       param_number("reasons", person->reasons), param_number("open", person->open),
-                       param_number("comments", person->comments),
-                       param_number("reviews", person->reviews),
-                       param_number("proposals", person->proposals),
-                       param_number("tasks", person->tasks)));
-        } else {
-            add_silent(counts, member, silent);
+    struct source_packed page;
+    struct pager members =
+        pager_open(facts->source, "id", "member.list", .scope = &pages, .packed = &page);
+    while (pager_next(&members)) {
+        for (uint32_t i = 0; i < page.count; i++) {
+            add_person(counts, &page.items[i], list, silent);
         }
     }
     scope_clear(&pages);

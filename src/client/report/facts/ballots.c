@@ -34,17 +34,19 @@ static void count_ballots(struct counts *counts, const struct poll_ballots *ball
     }
 }
 
-static struct pager open_roll(const struct facts *facts, struct scope *scope, struct answer poll)
+static struct pager open_roll(const struct facts *facts, struct scope *scope, struct answer poll,
+                              struct source_packed *page)
 {
     return pager_open(facts->source, "member", "poll.roll",
-                      PARAMS(param_text("id", answer_text(poll, "id"))), .scope = scope);
+                      PARAMS(param_text("id", answer_text(poll, "id"))), .scope = scope,
+                      .packed = page);
 }
 
 /* Counts the voters of a poll by its roll, because its ballots are archived. */
 static bool count_archived(const struct facts *facts, struct counts *counts, struct scope *scope,
                            struct answer poll)
 {
-    struct pager roll = open_roll(facts, scope, poll);
+    struct pager roll = open_roll(facts, scope, poll, NULL);
     pager_foreach (voter, &roll) {
         if (answer_has(voter, "voted")) {
             people_get(&counts->people, answer_text(voter, "member"))->ballots++;
@@ -112,14 +114,17 @@ static bool count_roll(const struct facts *facts, struct counts *counts, struct 
                        uint32_t polls)
 {
     struct scope pages = {.parent = facts->scope};
-    struct pager roll = open_roll(facts, &pages, poll);
-    pager_foreach (voter, &roll) {
-        const char *id = answer_text(voter, "member");
-        struct person *person = people_find(&counts->people, id);
-        if (person == NULL) {
-            person = people_get(&counts->silent, id);
+    struct source_packed page;
+    struct pager roll = open_roll(facts, &pages, poll, &page);
+    while (pager_next(&roll)) {
+        for (uint32_t i = 0; i < page.count; i++) {
+            const char *id = compose_packed_text(roll.page.scope, &page.items[i], "member");
+            struct person *person = people_find(&counts->people, id);
+            if (person == NULL) {
+                person = people_get(&counts->silent, id);
+            }
+            person->of += polls;
         }
-        person->of += polls;
     }
     scope_clear(&pages);
     return roll.code == CONCLAVE_OK;
