@@ -213,9 +213,15 @@ static int move_warnings(const struct output *output, json_t *result)
     return json_object_set_new(result, "warnings", all);
 }
 
+/* Jansson writes a few bytes at a time, for which fwrite is several times slower. */
 static int write_bytes(const char *bytes, size_t size, void *file)
 {
-    return fwrite(bytes, 1, size, file) == size ? 0 : -1;
+    for (size_t i = 0; i < size; i++) {
+        if (putc_unlocked(bytes[i], file) == EOF) {
+            return -1;
+        }
+    }
+    return 0;
 }
 
 /* Returns whether the whole object was printed. */
