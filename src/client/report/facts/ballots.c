@@ -8,14 +8,20 @@
 #include "client/report/compose.h"
 
 /* Returns a long list of the polls that closed in the period, oldest first, without imported and
- * cancelled ones. */
+ * cancelled ones. It has only the fields that this file and period_votes.c read. */
 static struct answer closed_polls(const struct facts *facts, const struct counts *counts)
 {
     struct answer polls = compose_array(facts->scope);
     shelf_foreach (poll, &facts->polls) {
         if (answer_is(poll, "state", "closed") && counts_has_end_of(counts, poll) &&
             !facts_is_imported(poll)) {
-            long_list_add(polls, poll.json);
+            compose_add_long(polls, PARAMS(compose_text_at("id", poll, "id"),
+                                           compose_text_at("number", poll, "number"),
+                                           compose_text_at("state", poll, "state"),
+                                           compose_text_at("closed_at", poll, "closed_at"),
+                                           compose_text_at("ballots", poll, "ballots"),
+                                           compose_text_at("roll_number", poll, "roll_number"),
+                                           compose_value("hidden", answer_at(poll, "hidden"))));
         }
     }
     compose_sort(polls, "closed_at", "id");
