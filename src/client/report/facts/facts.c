@@ -52,12 +52,19 @@ static bool load_list(const struct facts *facts, struct target into, const char 
                       const char *method, const struct param *params)
 {
     struct scope pages = {.parent = facts->scope};
-    struct pager items = pager_open(facts->source, cursor, method, params, .scope = &pages);
-    pager_foreach (item, &items) {
-        if (into.by_id != NULL) {
-            shelf_add(into.by_id, answer_text(item, "id"), item);
-        } else {
-            long_list_add(into.long_list, item.json);
+    struct source_packed page;
+    struct pager items =
+        pager_open(facts->source, cursor, method, params, .scope = &pages, .packed = &page);
+    while (pager_next(&items)) {
+        for (uint32_t i = 0; i < page.count; i++) { /* a whole page as JSON takes megabytes */
+            struct scope round = {.parent = &pages};
+            struct answer item = answer_own(&round, convert_to_json(&page.items[i]));
+            if (into.by_id != NULL) {
+                shelf_add(into.by_id, answer_text(item, "id"), item);
+            } else {
+                long_list_add(into.long_list, item.json);
+            }
+            scope_clear(&round);
         }
     }
     scope_clear(&pages);
