@@ -21,14 +21,23 @@ _Static_assert(LIMIT_RATIONALE_BYTES / 2 < SET_MAX, "a word takes two bytes at l
 
 struct set {
     uint64_t slots[SET_SLOTS]; /* 0: free */
+    size_t size;               /* how many slots are used */
     size_t count;
 };
 
+/* Empties a set for the words of a text. Clearing all slots would take longer than measuring it. */
+static void clear_set(struct set *set, size_t text_bytes)
+{
+    set->size = text_bytes < SET_SLOTS / 2 ? 2 * text_bytes + 1 : SET_SLOTS;
+    set->count = 0;
+    memset(set->slots, 0, set->size * sizeof set->slots[0]);
+}
+
 static uint64_t *find_slot(struct set *set, uint64_t hash)
 {
-    size_t i = hash % SET_SLOTS;
+    size_t i = hash % set->size;
     while (set->slots[i] != 0 && set->slots[i] != hash) {
-        i = (i + 1) % SET_SLOTS;
+        i = (i + 1) % set->size;
     }
     return &set->slots[i];
 }
@@ -53,10 +62,11 @@ static bool is_in_set(struct set *set, uint64_t hash)
 }
 
 /* Counts the words. Sets `is_padded` if at least a third of the phrases repeat earlier ones. */
-static void read_words(const struct sections *sections, struct quality *quality,
+static void read_words(const struct sections *sections, size_t text_bytes, struct quality *quality,
                        struct languages *languages)
 {
-    struct set phrases = {.count = 0};
+    struct set phrases;
+    clear_set(&phrases, text_bytes);
     uint32_t phrase_count = 0;
     uint32_t halves = 0;
     for (size_t i = 0; i < sections->count; i++) {
@@ -124,11 +134,12 @@ static uint32_t count_empty(const struct sections *sections)
 /* Counts the different terms of the proposal that the rationale mentions. If question->terms is
  * NULL, reads the text of the proposal for this. */
 static void count_terms(const struct quality_question *question, const struct sections *sections,
-                        uint32_t languages, struct quality *quality)
+                        size_t text_bytes, uint32_t languages, struct quality *quality)
 {
-    struct set terms = {.count = 0};
-    struct set found = {.count = 0};
+    struct set terms, found;
     struct word word;
+    clear_set(&terms, text_bytes);
+    clear_set(&found, text_bytes);
     for (size_t i = 0; i < sections->count; i++) {
         struct words words = {sections->parts[i]};
         while (words_next(&words, &word)) {
@@ -156,11 +167,11 @@ void quality_measure(const struct quality_question *question, struct slice ratio
     sections_split(question, rationale, &sections);
     quality->sections_missing = sections.missing;
     quality->sections_empty = count_empty(&sections);
-    read_words(&sections, quality, &languages);
+    read_words(&sections, rationale.size, quality, &languages);
     uint32_t likely = languages_likely(&languages);
     uint32_t about = question->terms != NULL ? quality_terms_languages(question->terms)
                                              : terms_languages(question->about);
-    count_terms(question, &sections, likely, quality);
+    count_terms(question, &sections, rationale.size, likely, quality);
     quality->is_short = quality->words < QUALITY_SHORT_WORDS;
     quality->is_padded = quality->is_padded || has_long_runs(rationale);
     quality->is_comparable = likely != 0 && (likely & ~about) == 0;
