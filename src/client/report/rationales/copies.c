@@ -18,6 +18,9 @@ void copies_find(const struct poll_ballots *ballots, const char *question, struc
         scope_clear(&round);
     }
     for (size_t i = 0; good && i < poll_ballots_count(ballots); i++) {
+        if (!quality_texts_may_repeat(texts, i)) {
+            continue;
+        }
         struct copy copy = {.index = i, .ballot = poll_ballots_at(ballots, i)};
         struct slice reason = slice_of_text(ballot_reason(ballots, &copy.ballot, question, &round));
         size_t first = quality_texts_similar(texts, reason, i, &copy.percent);

@@ -53,6 +53,9 @@ struct quality_texts;
 struct quality_texts *quality_texts_new(void); /* NULL: no memory */
 bool quality_texts_add(struct quality_texts *texts, struct slice text) MUST_USE;
 
+/* Returns false if the text with this number is known to resemble no earlier one. */
+bool quality_texts_may_repeat(const struct quality_texts *texts, size_t number);
+
 /* Finds the earliest text that is similar to `text` by at least QUALITY_COPY_PERCENT, and sets
  * `percent` to the similarity. Ignores the text with the number `self`, or none if `self` is
  * SIZE_MAX. Returns the number of the found text, or SIZE_MAX if there is none. The first text that

@@ -34,7 +34,8 @@ struct sketch {
 
 struct text {
     uint64_t first; /* offset of the text's first hash in quality_texts.hashes */
-    uint64_t count;
+    uint32_t count;
+    uint32_t shared_keys; /* how many of its keys an earlier text has */
 };
 
 /* The texts that have a key. Most keys have only one, so the earliest text needs no posting: it is
@@ -136,18 +137,20 @@ static struct postings find_postings(struct quality_texts *texts, uint64_t key)
     return (struct postings){(uint32_t)(value / COUNT_UNIT), (uint32_t)value};
 }
 
-static void add_posting(struct quality_texts *texts, uint64_t key, uint32_t text)
+/* Returns whether an earlier text has the key. */
+static bool add_posting(struct quality_texts *texts, uint64_t key, uint32_t text)
 {
     struct postings postings = find_postings(texts, key);
     const struct posting posting = {text, postings.head};
     if (postings.count == POSTINGS_MAX) {
-        return;
+        return true;
     }
     postings.head =
         postings.count == 0
             ? text
             : (uint32_t)(spill_append(texts->postings, &posting, sizeof posting) / sizeof posting);
     hashes_set(&texts->index, key, (postings.count + UINT64_C(1)) * COUNT_UNIT + postings.head);
+    return postings.count > 0;
 }
 
 struct quality_texts *quality_texts_new(void)
@@ -173,14 +176,21 @@ bool quality_texts_add(struct quality_texts *texts, struct slice text)
     }
     make_sketch(text, &sketch);
     uint32_t key_count = make_keys(&sketch, keys);
+    struct text added = {
+        .first = spill_append(texts->hashes, sketch.hashes, sketch.count * sizeof sketch.hashes[0]),
+        .count = sketch.count};
     for (uint32_t i = 0; i < key_count; i++) {
-        add_posting(texts, keys[i], (uint32_t)number);
+        added.shared_keys += add_posting(texts, keys[i], (uint32_t)number);
     }
-    const struct text added = {
-        spill_append(texts->hashes, sketch.hashes, sketch.count * sizeof sketch.hashes[0]),
-        sketch.count};
     spill_append(texts->texts, &added, sizeof added);
     return !texts->scope.failed;
+}
+
+bool quality_texts_may_repeat(const struct quality_texts *texts, size_t number)
+{
+    struct text text;
+    spill_get(texts->texts, number, &text);
+    return text.shared_keys > 0;
 }
 
 /* Returns the resemblance of two texts in percent, rounded down. */
@@ -189,7 +199,7 @@ static unsigned compare(struct quality_texts *texts, const struct sketch *sketch
     struct text text;
     uint64_t hashes[SKETCH_MAX];
     spill_get(texts->texts, other, &text);
-    uint32_t count = (uint32_t)text.count;
+    uint32_t count = text.count;
     spill_read(texts->hashes, text.first, hashes, count * sizeof hashes[0]);
     uint32_t common = 0;
     uint32_t all = 0;

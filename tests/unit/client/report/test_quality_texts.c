@@ -37,6 +37,9 @@ static void similar_texts_are_found(void **state)
     };
     struct quality_texts *made = make(texts, 5);
     unsigned percent;
+    for (size_t i = 0; i < 5; i++) {
+        assert_int_equal(quality_texts_may_repeat(made, i), i == 1 || i == 2);
+    }
     assert_int_equal(quality_texts_similar(made, slice_of_text(texts[0]), SIZE_MAX, &percent), 0);
     assert_int_equal(percent, 100);
     assert_int_equal(quality_texts_similar(made, slice_of_text(texts[0]), 0, &percent), 1);
