@@ -112,9 +112,35 @@ bool client_rpc_read_error(const msgpack_object *error, struct client_rpc_outcom
     return true;
 }
 
+/* Reads a successful response in its usual form, and returns false for any other message. Only
+ * scans the result, because it can be large, and the caller parses it anyway. */
+static bool read_success(struct slice value, uint64_t *msgid, struct slice *result)
+{
+    static const uint8_t head[] = {0x94, RPC_RESPONSE}; /* an array of four, and its first item */
+    struct codec_scan scan = {0};
+    struct codec_tree id = {0};
+    struct slice bytes;
+    if (value.size < sizeof head || memcmp(value.data, head, sizeof head) != 0 ||
+        codec_scan(&scan, value) != CODEC_SCAN_COMPLETE || scan.offset != value.size ||
+        !client_rpc_element(value, 1, &bytes) || bytes.data[bytes.size] != 0xc0 /* nil */) {
+        return false;
+    }
+    size_t offset = sizeof head + bytes.size + 1;
+    *result = slice_of(value.data + offset, value.size - offset);
+    bool has_id = codec_parse(&id, bytes) == CONCLAVE_OK &&
+                  codec_get_u64(&id.root, msgid) == CONCLAVE_OK;
+    codec_tree_close(&id);
+    return has_id;
+}
+
 enum conclave_code client_rpc_read_any_response(struct slice value, uint64_t *msgid,
                                                 struct client_rpc_outcome *outcome)
 {
+    if (read_success(value, msgid, &outcome->result)) {
+        outcome->answered = true;
+        outcome->code = CONCLAVE_OK;
+        return CONCLAVE_OK;
+    }
     struct codec_tree tree;
     enum conclave_code rv = codec_parse(&tree, value);
     if (rv != CONCLAVE_OK) {
