@@ -2,8 +2,9 @@
  *
  * The arrays of a thread lie in one address space, the pool, whose addresses are also the offsets
  * in the file. An array consists of extents, each twice as large as the one before, so that it
- * never moves. The pool has a list of free extents for each size. Its cache is direct-mapped: a
- * page has one possible slot, and evicts the page that is there. */
+ * never moves. The pool has a list of free extents for each size. Its cache is a hash table. When
+ * that is full, a hand goes round the pages, and evicts the first one that was not used since its
+ * last round. So a table in constant use stays, while long lists pass through. */
 #include "client/answer/spill.h"
 
 #include <string.h>
@@ -15,14 +16,16 @@
 #include "common/json/convert.h"
 
 #define PAGE_BYTES   4096u
+#define SLOTS        (2u * SPILL_CACHE_BYTES / PAGE_BYTES)
+#define RUN_ENTRIES  32u  /* are sorted in memory before runs are merged */
 #define EXTENT_BYTES 256u /* the size of an array's first extent */
 #define EXTENTS      32u  /* enough for a terabyte */
 
 struct page {
-    struct page *next; /* without a file no page is evicted, so a slot has a list of them */
+    uint8_t *bytes;
     uint64_t number;
-    bool is_dirty;
-    uint8_t bytes[PAGE_BYTES];
+    uint32_t next; /* in its slot: the place of the next page in `pages`, plus 1; 0: none */
+    bool is_dirty, was_used;
 };
 
 struct pool {
@@ -34,8 +37,9 @@ struct pool {
     FILE *file;
     bool has_tried_file;
     bool failed;
-    size_t slot_count;
-    struct page *slots[];
+    struct page *pages; /* more than `pages_max` only if there is no file */
+    size_t page_count, pages_max, page_capacity, hand;
+    uint32_t slots[SLOTS]; /* each like `next` of a page */
 };
 
 struct spill {
@@ -57,25 +61,20 @@ void spill_set_cache_bytes(size_t bytes)
 
 static struct pool *open_pool(void)
 {
-    /* An odd number, so that pages whose distance is a power of two get different slots. */
-    size_t slot_count = cache_bytes / PAGE_BYTES | 1u;
-    struct pool *pool = memory_allocate_zeroed(1, sizeof *pool + slot_count * sizeof(void *));
+    struct pool *pool = memory_allocate_zeroed(1, sizeof *pool);
     if (pool != NULL) {
         pool->size = EXTENT_BYTES; /* no extent has the address 0 */
-        pool->slot_count = slot_count;
+        pool->pages_max = cache_bytes < PAGE_BYTES ? 1 : cache_bytes / PAGE_BYTES;
     }
     return pool;
 }
 
 static void close_pool(struct pool *pool)
 {
-    for (size_t i = 0; i < pool->slot_count; i++) {
-        while (pool->slots[i] != NULL) {
-            struct page *page = pool->slots[i];
-            pool->slots[i] = page->next;
-            memory_free(page);
-        }
+    for (size_t i = 0; i < pool->page_count; i++) {
+        memory_free(pool->pages[i].bytes);
     }
+    memory_free(pool->pages);
     if (pool->file != NULL) {
         (void)fclose(pool->file); /* an error is harmless, because the data is discarded */
     }
@@ -103,30 +102,71 @@ static bool load_page(const struct pool *pool, struct page *page, uint64_t numbe
     return size == 0 || size == PAGE_BYTES;
 }
 
-/* Returns a page in the cache, or NULL after a failure. */
-static struct page *find_page(struct pool *pool, uint64_t number)
+/* Returns a further page of the cache, or NULL if there is no memory. */
+static struct page *add_page(struct pool *pool)
 {
-    struct page **slot = &pool->slots[number % pool->slot_count];
-    for (struct page *page = *slot; page != NULL; page = page->next) {
-        if (page->number == number) {
-            return page;
+    if (pool->page_count == pool->page_capacity) {
+        size_t capacity = pool->page_capacity == 0 ? 16 : 2 * pool->page_capacity;
+        struct page *grown = memory_resize(pool->pages, capacity * sizeof *grown);
+        if (grown == NULL) {
+            return NULL;
         }
+        pool->pages = grown;
+        pool->page_capacity = capacity;
     }
-    if (*slot != NULL && !pool->has_tried_file) {
+    struct page *page = &pool->pages[pool->page_count];
+    page->bytes = memory_allocate(PAGE_BYTES);
+    pool->page_count += page->bytes != NULL;
+    return page->bytes != NULL ? page : NULL;
+}
+
+/* Saves a page, and takes it out of its slot. Returns it, or NULL if it cannot be saved. */
+static struct page *evict_page(struct pool *pool)
+{
+    while (pool->pages[pool->hand].was_used) {
+        pool->pages[pool->hand].was_used = false;
+        pool->hand = (pool->hand + 1) % pool->page_count;
+    }
+    struct page *page = &pool->pages[pool->hand];
+    uint32_t *link = &pool->slots[page->number % SLOTS];
+    while (*link != pool->hand + 1) {
+        link = &pool->pages[*link - 1].next;
+    }
+    *link = page->next;
+    pool->hand = (pool->hand + 1) % pool->page_count;
+    return save_page(pool, page) ? page : NULL;
+}
+
+/* Brings a page into the cache. Returns NULL after a failure. */
+static struct page *fetch_page(struct pool *pool, uint64_t number)
+{
+    bool is_full = pool->page_count >= pool->pages_max;
+    if (is_full && !pool->has_tried_file) {
         pool->file = temporary_file_open();
         pool->has_tried_file = true;
     }
-    if (*slot == NULL || pool->file == NULL) {
-        struct page *page = memory_allocate(sizeof *page);
-        if (page == NULL) {
-            return NULL;
-        }
-        page->next = *slot;
-        *slot = page;
-    } else if (!save_page(pool, *slot)) {
+    struct page *page = is_full && pool->file != NULL ? evict_page(pool) : add_page(pool);
+    if (page == NULL || !load_page(pool, page, number)) {
         return NULL;
     }
-    return load_page(pool, *slot, number) ? *slot : NULL;
+    page->was_used = true;
+    page->next = pool->slots[number % SLOTS];
+    pool->slots[number % SLOTS] = (uint32_t)(page - pool->pages) + 1;
+    return page;
+}
+
+/* Returns a page in the cache, or NULL after a failure. */
+static struct page *find_page(struct pool *pool, uint64_t number)
+{
+    for (uint32_t link = pool->slots[number % SLOTS]; link != 0;) {
+        struct page *page = &pool->pages[link - 1];
+        if (page->number == number) {
+            page->was_used = true;
+            return page;
+        }
+        link = page->next;
+    }
+    return fetch_page(pool, number);
 }
 
 /* Reads bytes of the pool into `out`, or writes those of `in`. If both are NULL, writes zeros.
@@ -355,12 +395,13 @@ static json_t *unpack(const msgpack_object *object)
 json_t *spill_json(const struct spill *spill, uint64_t offset, struct scope *scope)
 {
     struct scope bytes = {.parent = scope};
-    struct codec_tree tree;
+    struct codec_tree tree = {.zone = NULL};
     json_t *json = NULL;
-    if (codec_parse(&tree, spill_slice(spill, offset, &bytes)) == CONCLAVE_OK) {
+    /* The bytes are our own, so they need no scan. */
+    if (codec_parse_next(&tree, spill_slice(spill, offset, &bytes)) == CONCLAVE_OK) {
         json = unpack(&tree.root);
-        codec_tree_close(&tree);
     }
+    codec_tree_close(&tree);
     scope_clear(&bytes);
     return scope_json(scope, json);
 }
@@ -401,6 +442,27 @@ static void merge_runs(const struct spill *from, struct spill *to, uint64_t leng
     }
 }
 
+/* Sorts each run of RUN_ENTRIES in memory, by insertion, which keeps the order of equal entries. */
+static void sort_runs(struct spill *entries, const struct spill *texts)
+{
+    struct spill_entry run[RUN_ENTRIES];
+    for (uint64_t offset = 0; offset < spill_size(entries); offset += sizeof run) {
+        uint64_t left = spill_size(entries) - offset;
+        size_t size = left < sizeof run ? (size_t)left : sizeof run;
+        spill_read(entries, offset, run, size);
+        for (size_t i = 1; i < size / sizeof run[0]; i++) {
+            const struct spill_entry entry = run[i];
+            size_t place = i;
+            for (; place > 0 && is_before(&entry, &run[place - 1], texts, entries->scope);
+                 place--) {
+                run[place] = run[place - 1];
+            }
+            run[place] = entry;
+        }
+        spill_write(entries, offset, run, size);
+    }
+}
+
 void spill_sort(struct spill *entries, const struct spill *texts)
 {
     uint64_t count = spill_size(entries) / sizeof(struct spill_entry);
@@ -409,7 +471,8 @@ void spill_sort(struct spill *entries, const struct spill *texts)
     }
     struct scope work = {.parent = entries->scope};
     struct spill *other = spill_new(&work);
-    for (uint64_t length = 1; length < count; length *= 4) {
+    sort_runs(entries, texts);
+    for (uint64_t length = RUN_ENTRIES; length < count; length *= 4) {
         merge_runs(entries, other, length, texts);
         merge_runs(other, entries, 2 * length, texts);
     }
