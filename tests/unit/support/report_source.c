@@ -167,9 +167,9 @@ static json_t *read_entry(struct machine_fixture *fixture, uint64_t index)
     for (uint32_t i = 0; i < count; i++) {
         struct slice bytes;
         assert_int_equal(codec_get_bytes(&batch.commands[i], &bytes), CONCLAVE_OK);
-        char *text = convert_base64(bytes);
+        char *text = convert_hex(bytes);
         json_t *command =
-            json_pack("{s:s, s:s}", "command", text, "code", conclave_code_name(codes[i]));
+            json_pack("{s:s+, s:s}", "command", "hex:", text, "code", conclave_code_name(codes[i]));
         assert_int_equal(json_array_append_new(commands, command), 0);
         memory_free(text);
     }
@@ -188,7 +188,7 @@ json_t *report_source_ask_machine(void *context, const char *method, json_t *par
         for (uint64_t i = 0; i < PAGE_ITEMS && i < convert_u64(params, "limit"); i++) {
             assert_int_equal(json_array_append_new(items, read_entry(fixture, from + i)), 0);
         }
-        return json_pack("{s:o}", "items", items);
+        return json_pack("{s:o, s:b}", "items", items, "more", false);
     }
     char *text = json_dumps(params, 0);
     json_t *answer = machine_ask(fixture, method, "%s", text);

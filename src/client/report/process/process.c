@@ -6,6 +6,7 @@
 #include "client/answer/pager.h"
 #include "client/report/compose.h"
 #include "client/report/process/acts.h"
+#include "common/codec/envelope.h"
 #include "common/json/entry_json.h"
 
 /* One query reads on to the next wanted entry if that is at most this many entries further. */
@@ -193,50 +194,60 @@ static bool reports(struct answer notice, uint64_t index, struct answer command)
 
 /* --- Log entries --- */
 
-static bool is_decoded(struct answer command)
+/* Returns an item of an entry's `commands` as JSON, with its decoded envelope. Returns a missing
+ * answer if it is a ballot, was refused, or is a copy. */
+static struct answer read_command(const struct walk *walk, const msgpack_object *item,
+                                  struct scope *scope)
 {
-    return answer_has(command, "kind") && answer_has(command, "author") &&
-           answer_has(command, "body");
+    struct slice bytes = peek_bytes(item, "command");
+    if (!peek_is(item, "code", "ok") || slice_is_text(envelope_kind(bytes), "ballot.cast")) {
+        return answer_borrow(scope, NULL);
+    }
+    struct answer command = compose_object(scope, NULL);
+    entry_json_expand_command(command.json, bytes);
+    /* An accepted command can be decoded, unless memory runs out. */
+    if (!answer_has(command, "kind") || !answer_has(command, "author") ||
+        !answer_has(command, "body")) {
+        scope_fail(scope);
+    }
+    /* A nonce can be used again once its command has expired, so the expiry is part of the key. */
+    bool is_new = names_add_new(walk->seen, answer_format(command, "{request}/{not_after}"));
+    return is_new ? command : answer_borrow(scope, NULL);
 }
 
-/* Returns whether a command was accepted, and is not a copy of an earlier one. A nonce can be used
- * again once its command has expired, so the expiry is part of the key. */
-static bool is_new(const struct walk *walk, struct answer command)
+/* Returns false if a query failed. */
+static bool add_command(struct walk *walk, struct act_place *place, struct answer command)
 {
-    return answer_is(command, "code", "ok") &&
-           names_add_new(walk->seen, answer_format(command, "{request}/{not_after}"));
+    /* Neither a line nor a notice has the bytes of a picture. Fails harmlessly without one. */
+    (void)json_object_del(answer_at(command, "body").json, "logo");
+    place->is_bound |= answer_is(command, "kind", "constitution.apply");
+    add_notices(walk, place->is_bound ? place->index : place->index - 1);
+    if (reports(walk->notice, place->index, command)) {
+        add_next_notice(walk);
+        return true;
+    }
+    return acts_add_command(&walk->acts, place, command);
 }
 
-static bool add_entry(struct walk *walk, struct answer entry)
+static bool add_entry(struct walk *walk, const msgpack_object *entry, struct scope *scope)
 {
     struct act_place place = {
-        .index = answer_u64(entry, "index"),
-        .time_ms = answer_u64(entry, answer_has(entry, "log_time") ? "log_time" : "time")};
+        .index = peek_number(entry, "index"),
+        .time_ms = peek_number(entry, peek_at(entry, "log_time") != NULL ? "log_time" : "time")};
     place.is_bound = place.index > walk->first_bound;
     if (!counts_has(&walk->facts->periods[PERIOD_NOW], place.time_ms)) {
         return true;
     }
-    entry_json_expand(entry.json);
-    long_list_foreach (command, entry, "commands") {
-        /* An accepted command can be decoded, unless memory runs out. */
-        if (answer_is(command, "code", "ok") && !is_decoded(command)) {
-            scope_fail(entry.scope);
-        }
-        if (answer_is(command, "kind", "ballot.cast") || !is_new(walk, command)) {
-            continue;
-        }
-        /* Neither a line nor a notice has the bytes of a picture. Fails harmlessly without one. */
-        (void)json_object_del(answer_at(command, "body").json, "logo");
-        place.is_bound |= answer_is(command, "kind", "constitution.apply");
-        add_notices(walk, place.is_bound ? place.index : place.index - 1);
-        if (reports(walk->notice, place.index, command)) {
-            add_next_notice(walk);
-        } else if (!acts_add_command(&walk->acts, &place, command)) {
-            return false;
-        }
+    const msgpack_object *commands = peek_at(entry, "commands");
+    bool good = true;
+    for (uint32_t i = 0; good && i < peek_count(commands, ""); i++) {
+        struct scope round = {.parent = scope};
+        struct answer command = read_command(walk, &commands->via.array.ptr[i], &round);
+        good = command.json == NULL || add_command(walk, &place, command);
+        scope_clear(&round);
     }
-    acts_add_recoveries(&walk->acts, &place, entry.scope);
-    return acts_add_admissions(&walk->acts, &place, entry.scope);
+    acts_add_recoveries(&walk->acts, &place, scope);
+    return good && acts_add_admissions(&walk->acts, &place, scope);
 }
 
 /* Reads the next wanted entry, and those that follow it closely. Returns false if a query
@@ -253,24 +264,26 @@ static bool read_run(struct walk *walk, struct wanted *wanted, struct scope *sco
         }
         last = index;
     }
+    struct source_packed entries = {.count = 0};
     struct answer page =
         source_ask(source, "log.read",
                    PARAMS(param_number("from", first), param_number("limit", last - first + 1)),
-                   .scope = scope, .may_be_archived = true);
-    if (answer_count(page, "items") == 0) {
+                   .scope = scope, .packed = &entries, .may_be_archived = true);
+    if (page.json == NULL || entries.count == 0) {
         walk->archived++;
         wanted->next++;
         return page.json != NULL || source->code == CONCLAVE_ARCHIVED;
     }
-    long_list_foreach (entry, page, "items") {
-        if (first + entry_walk.count - 1 == index_at(wanted->indexes, wanted->next)) {
+    bool good = true;
+    for (uint32_t i = 0; good && i < entries.count; i++) {
+        if (first + i == index_at(wanted->indexes, wanted->next)) {
+            struct scope round = {.parent = scope};
             wanted->next++;
-            if (!add_entry(walk, entry)) {
-                return false;
-            }
+            good = add_entry(walk, &entries.items[i], &round);
+            scope_clear(&round);
         }
     }
-    return true;
+    return good;
 }
 
 /* Returns the entries that events point to, and that of the last restore, which has no event before
