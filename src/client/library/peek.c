@@ -39,7 +39,10 @@ static const msgpack_object *field_of(const msgpack_object *map, struct slice ke
 const msgpack_object *peek_at(const msgpack_object *value, const char *path)
 {
     while (value != NULL && path[0] != '\0') {
-        size_t size = strcspn(path, ".");
+        size_t size = 0;
+        while (path[size] != '\0' && path[size] != '.') { /* faster than strcspn for short keys */
+            size++;
+        }
         value = field_of(value, slice_of(path, size));
         path += size + (path[size] == '.');
     }

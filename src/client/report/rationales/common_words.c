@@ -411,7 +411,8 @@ static int compare(const void *key, const void *element)
 {
     const struct slice *word = key;
     const char *common = *(const char *const *)element;
-    int order = strncmp((const char *)word->data, common, word->size);
+    int order = word->data[0] - (uint8_t)common[0]; /* decides most comparisons without a call */
+    order = order != 0 ? order : strncmp((const char *)word->data, common, word->size);
     return order != 0 ? order : -(common[word->size] != '\0');
 }
 

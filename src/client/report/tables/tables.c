@@ -9,6 +9,7 @@
 /* --- Hashes: open addressing with linear probing --- */
 
 #define CAPACITY_FIRST 16u
+#define GROUP_SLOTS    8u /* are read together, because a read costs more than its bytes */
 
 struct slot {
     uint64_t key;
@@ -23,10 +24,14 @@ struct hashes hashes_open(struct scope *scope)
 /* Reads the slot of a key, or the free one where it belongs. Returns its index. */
 static uint64_t find_slot(struct hashes *hashes, uint64_t key, struct slot *slot)
 {
+    struct slot group[GROUP_SLOTS] = {{0}};
     for (uint64_t i = key;; i++) {
         i &= hashes->capacity - 1;
         hashes->steps++;
-        spill_get(hashes->slots, i, slot);
+        if (i == (key & (hashes->capacity - 1)) || i % GROUP_SLOTS == 0) {
+            spill_get(hashes->slots, i / GROUP_SLOTS, &group);
+        }
+        *slot = group[i % GROUP_SLOTS];
         if (slot->value == 0 || slot->key == key) {
             return i;
         }
