@@ -5,7 +5,7 @@
 // ballot is in. An election has 400 voters, who each choose 3 among 10. `bench/run reports` and
 // `bench/run phone` measure two more waits. It installs the npm packages of tests/process/second-client.
 //
-//   poll      2,000 secret ballots of yes or no, spread over a minute
+//   poll      2,000 secret ballots of yes or no, spread over 40 s
 //   election  an election by approval, as in the templates, whose ballots are spread over 3 minutes
 //   burst     the 2,000 ballots as fast as the cluster takes them
 //   export    checking an election from its export, against belenios-tool instead of a version

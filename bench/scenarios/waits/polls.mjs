@@ -7,7 +7,7 @@ const CONNECTIONS = 8;
 const ELECTION = { voters: 400, seconds: 180, question: { options: 10, seats: 3 } };
 
 export const POLLS = {
-  poll: { voters: 2000, seconds: 60 },
+  poll: { voters: 2000, seconds: 40 },
   burst: { voters: 2000 },
   election: { ...ELECTION, policy: { method: 'approval', most: 3, pass: [1, 2, '>'] } },
   stv: { ...ELECTION, policy: { method: 'stv' } },
