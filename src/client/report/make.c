@@ -156,7 +156,7 @@ static bool add_people(struct facts *facts, struct answer list, struct answer si
         return true;
     }
     struct scope pages = {.parent = facts->scope};
-    struct source_packed page;
+    struct source_packed page = {.count = 0};
     struct pager members =
         pager_open(facts->source, "id", "member.list", .scope = &pages, .packed = &page);
     while (pager_next(&members)) {

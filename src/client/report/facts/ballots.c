@@ -120,7 +120,7 @@ static bool count_roll(const struct facts *facts, struct counts *counts, struct 
                        uint32_t polls)
 {
     struct scope pages = {.parent = facts->scope};
-    struct source_packed page;
+    struct source_packed page = {.count = 0};
     struct pager roll = open_roll(facts, &pages, poll, &page);
     while (pager_next(&roll)) {
         for (uint32_t i = 0; i < page.count; i++) {

@@ -52,7 +52,7 @@ static bool load_list(const struct facts *facts, struct target into, const char 
                       const char *method, const struct param *params)
 {
     struct scope pages = {.parent = facts->scope};
-    struct source_packed page;
+    struct source_packed page = {.count = 0};
     struct pager items =
         pager_open(facts->source, cursor, method, params, .scope = &pages, .packed = &page);
     while (pager_next(&items)) {
@@ -214,7 +214,7 @@ static bool count_event(struct facts *facts, const msgpack_object *packed, struc
 static bool count_events(struct facts *facts)
 {
     struct scope pages = {.parent = facts->scope};
-    struct source_packed page;
+    struct source_packed page = {.count = 0};
     struct pager events = pager_open(facts->source, "", "event.list",
                                      PARAMS(param_number("until", facts->period->until_ms)),
                                      .scope = &pages, .packed = &page);

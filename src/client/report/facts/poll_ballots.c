@@ -151,7 +151,7 @@ bool poll_ballots_read(struct poll_ballots *ballots, struct source *source, stru
 {
     ASSERT(source != NULL && poll != NULL);
     struct scope work = {.parent = scope};
-    struct source_packed page;
+    struct source_packed page = {.count = 0};
     struct pager pages = pager_open(source, "member", "ballot.list",
                                     PARAMS(param_text("poll", poll)), .scope = &work,
                                     .packed = &page, .may_be_archived = true);

@@ -247,7 +247,7 @@ static enum conclave_code answer_after_a_gap(void *context, const char *method, 
 static void packed_items_continue_after_an_empty_page(void **state)
 {
     struct node *node = *state;
-    struct source_packed page;
+    struct source_packed page = {.count = 0};
     size_t count = 0;
     node->source.send = answer_after_a_gap;
     struct pager polls = pager_open(&node->source, "id", "poll.list", .packed = &page);
