@@ -57,12 +57,12 @@ export async function openTab(scope, hive) {
   hive.traffic = await Traffic.of(tab);
 }
 
-// Returns the addresses that a page requests from the HTTP API, except the stream of events.
+// Returns the addresses that a page requests from the HTTP API, except the stream of events, and the member's troubles, which need a proof.
 async function requestsOf({ traffic, site }, address) {
   await traffic.visit(site + address);
   const { urls } = traffic.take();
   await traffic.page.goto('about:blank');
-  return urls;
+  return urls.filter((url) => !url.includes('/troubles?'));
 }
 
 // Measures the requests of a page. The log entry before them, and the header, keep the gateway from answering from its cache.
