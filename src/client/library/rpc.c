@@ -125,11 +125,13 @@ static bool read_success(struct slice value, uint64_t *msgid, struct slice *resu
         !client_rpc_element(value, 1, &bytes) || bytes.data[bytes.size] != 0xc0 /* nil */) {
         return false;
     }
-    size_t offset = sizeof head + bytes.size + 1;
-    *result = slice_of(value.data + offset, value.size - offset);
     bool has_id = codec_parse(&id, bytes) == CONCLAVE_OK &&
                   codec_get_u64(&id.root, msgid) == CONCLAVE_OK;
     codec_tree_close(&id);
+    if (has_id) {
+        size_t offset = sizeof head + bytes.size + 1;
+        *result = slice_of(value.data + offset, value.size - offset);
+    }
     return has_id;
 }
 
