@@ -8,8 +8,9 @@
 #include "common/hidden/secret_batch.h"
 #include "proof/audit/value.h"
 
-#define CELLS_A_TURN 48u /* for each thread; checking one takes 1 to 2 ms */
-#define PAGES_A_TURN 32u /* of the box; reading one takes about 1 ms */
+#define CELLS_A_TURN 48u  /* for each thread; checking one takes 1 to 2 ms */
+#define PAGE_BALLOTS 100u /* a turn may use only the first few of a page */
+#define PAGES_A_TURN 64u  /* reading one takes 1 ms at most */
 
 /* --- Queries --- */
 
@@ -297,8 +298,8 @@ static enum conclave_code make_share(struct trustee_turn *turn, const struct att
 static enum conclave_code ask_box(const struct trustee_turn *turn, const char *after,
                                   struct reply *page)
 {
-    return ask(turn->state,
-               (struct query){"poll.box", "id", turn->task->poll, after, LIMIT_PAGE_ITEMS}, page);
+    return ask(turn->state, (struct query){"poll.box", "id", turn->task->poll, after, PAGE_BALLOTS},
+               page);
 }
 
 /* Reads the next page of this pass, and adds ballots without a verdict until the batch has `most`.

@@ -54,13 +54,12 @@ static void fork_log(void **state)
 static enum conclave_code query(void *context, const char *method, struct slice params,
                                 struct buffer *answer)
 {
-    /* The last param of poll.box is its limit, 1000. A small one gives the box several pages. */
+    /* The last param of poll.box is its limit, 100. A small one gives the box several pages. */
     uint8_t small[128];
     if (strcmp(method, "poll.box") == 0) {
-        assert_in_range(params.size, 3, sizeof small);
-        assert_memory_equal(params.data + params.size - 3, "\xcd\x03\xe8", 3);
+        assert_in_range(params.size, 1, sizeof small);
+        assert_int_equal(params.data[params.size - 1], 100);
         memcpy(small, params.data, params.size);
-        small[params.size - 2] = 0;
         small[params.size - 1] = PAGE_BALLOTS;
         params = slice_of(small, params.size);
     }
