@@ -8,8 +8,13 @@
 #define WIPED_STACK_BYTES (48u * 1024u)
 
 const struct point CURVE_IDENTITY = {{1}};
+const struct point CURVE_BASE = {
+    {0x58, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66,
+     0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66,
+     0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66}}; /* RFC 8032, 5.1 */
 
-/* Returns whether libsodium refuses the base point plus each point of small order. */
+/* Returns whether libsodium refuses the base point plus each point of small order, both in its
+ * check and in a multiplication. */
 static bool run_self_test(void)
 {
     static const struct point order_8 = {{0xc7, 0x17, 0x6a, 0x70, 0x3d, 0x4d, 0xd8, 0x4f,
@@ -19,7 +24,10 @@ static bool run_self_test(void)
     struct point point = curve_base(scalar_of(1));
     for (int i = 1; i < 8; i++) {
         point = curve_add(point, order_8);
-        if (crypto_core_ed25519_is_valid_point(point.bytes) == 1) {
+        struct point product;
+        if (crypto_core_ed25519_is_valid_point(point.bytes) == 1 ||
+            crypto_scalarmult_ed25519_noclamp(product.bytes, scalar_of(1).bytes, point.bytes) ==
+                0) {
             return false;
         }
     }
@@ -98,6 +106,18 @@ struct point curve_multiply(struct scalar scalar, struct point point)
         ASSERT(failed == 0);
     }
     return product;
+}
+
+bool curve_check_and_multiply(struct scalar scalar, struct point point, struct point *product)
+{
+    if (library_checks_order() && !sodium_is_zero(scalar.bytes, CURVE_WORD_BYTES)) {
+        return crypto_scalarmult_ed25519_noclamp(product->bytes, scalar.bytes, point.bytes) == 0;
+    }
+    if (!curve_is_point(point)) {
+        return false;
+    }
+    *product = curve_multiply(scalar, point);
+    return true;
 }
 
 struct point curve_add(struct point a, struct point b)

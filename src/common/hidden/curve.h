@@ -29,6 +29,7 @@ struct ciphertext {
 };
 
 extern const struct point CURVE_IDENTITY;
+extern const struct point CURVE_BASE; /* G */
 
 /* Returns whether the point is canonical, in the subgroup, and not the identity. The answer is the
  * same with every libsodium: if its check has the fault CVE-2025-69277, curve_is_in_subgroup is
@@ -47,6 +48,13 @@ bool curve_is_scalar(struct scalar scalar) MUST_USE;
 bool curve_equal(struct point a, struct point b);
 struct point curve_base(struct scalar scalar);
 struct point curve_multiply(struct scalar scalar, struct point point);
+
+/* Multiplies a point from outside by a public, reduced scalar. Returns false, and no product,
+ * exactly if curve_is_point does. This saves a third of the time, because libsodium's
+ * multiplication makes the same checks. */
+bool curve_check_and_multiply(struct scalar scalar, struct point point, struct point *product)
+    MUST_USE;
+
 struct point curve_add(struct point a, struct point b);
 struct point curve_subtract(struct point a, struct point b);
 struct ciphertext curve_add_ciphertexts(struct ciphertext a, struct ciphertext b);

@@ -59,6 +59,20 @@ void knowledge_prove_zero(struct transcript prefix, struct point key,
     }
 }
 
+/* Returns the commitment of a branch. `challenged` is its ciphertext times its challenge. */
+static struct ciphertext commitment_of(struct point key, struct ciphertext challenged,
+                                       struct scalar response)
+{
+    return (struct ciphertext){curve_add(curve_base(response), challenged.alpha),
+                               curve_add(curve_multiply(response, key), challenged.beta)};
+}
+
+static struct ciphertext multiply(struct scalar scalar, struct ciphertext ciphertext)
+{
+    return (struct ciphertext){curve_multiply(scalar, ciphertext.alpha),
+                               curve_multiply(scalar, ciphertext.beta)};
+}
+
 bool knowledge_check_zero(struct transcript prefix, struct point key,
                           const struct ciphertext *ciphertexts, uint32_t count,
                           const struct knowledge *proofs)
@@ -68,13 +82,27 @@ bool knowledge_check_zero(struct transcript prefix, struct point key,
         if (!is_reduced(proofs[i])) {
             return false;
         }
-        struct scalar challenge = proofs[i].challenge, response = proofs[i].response;
-        struct ciphertext commitment = {
-            curve_add(curve_base(response), curve_multiply(challenge, ciphertexts[i].alpha)),
-            curve_add(curve_multiply(response, key),
-                      curve_multiply(challenge, ciphertexts[i].beta))};
-        transcript_ciphertext(&prefix, commitment, i + 1 < count ? "," : "");
-        sum = scalar_add(sum, challenge);
+        struct ciphertext challenged = multiply(proofs[i].challenge, ciphertexts[i]);
+        transcript_ciphertext(&prefix, commitment_of(key, challenged, proofs[i].response),
+                              i + 1 < count ? "," : "");
+        sum = scalar_add(sum, proofs[i].challenge);
     }
     return scalar_equal(transcript_challenge(prefix), sum);
+}
+
+bool knowledge_check_bit(struct transcript prefix, struct point key, struct ciphertext ciphertext,
+                         const struct knowledge proofs[2])
+{
+    struct ciphertext challenged;
+    if (!is_reduced(proofs[0]) || !is_reduced(proofs[1]) ||
+        !curve_check_and_multiply(proofs[0].challenge, ciphertext.alpha, &challenged.alpha) ||
+        !curve_check_and_multiply(proofs[0].challenge, ciphertext.beta, &challenged.beta)) {
+        return false;
+    }
+    transcript_ciphertext(&prefix, commitment_of(key, challenged, proofs[0].response), ",");
+    ciphertext.beta = curve_subtract(ciphertext.beta, CURVE_BASE);
+    challenged = multiply(proofs[1].challenge, ciphertext);
+    transcript_ciphertext(&prefix, commitment_of(key, challenged, proofs[1].response), "");
+    return scalar_equal(transcript_challenge(prefix),
+                        scalar_add(proofs[0].challenge, proofs[1].challenge));
 }

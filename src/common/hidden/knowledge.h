@@ -34,4 +34,9 @@ bool knowledge_check_zero(struct transcript prefix, struct point key,
                           const struct ciphertext *ciphertexts, uint32_t count,
                           const struct knowledge *proofs) MUST_USE;
 
+/* The check for the two ciphertexts `ciphertext` and the same less G, so that it contains 0 or 1.
+ * Here the ciphertext may be any bytes too: both its points must pass curve_is_point. */
+bool knowledge_check_bit(struct transcript prefix, struct point key, struct ciphertext ciphertext,
+                         const struct knowledge proofs[2]) MUST_USE;
+
 #endif

@@ -134,23 +134,14 @@ static struct ciphertext ciphertext_less(struct ciphertext ciphertext, struct po
     return (struct ciphertext){ciphertext.alpha, curve_subtract(ciphertext.beta, amount)};
 }
 
-static bool cell_valid(const struct secret_cell *cell, const struct voter *voter, struct point one)
-{
-    if (!curve_is_point(cell->ciphertext.alpha) || !curve_is_point(cell->ciphertext.beta)) {
-        return false;
-    }
-    const struct ciphertext branches[] = {cell->ciphertext, ciphertext_less(cell->ciphertext, one)};
-    return knowledge_check_zero(cells_statement("prove|", voter, cell, 1), voter->election->key,
-                                branches, 2, cell->is_bit);
-}
-
 static bool cells_valid(const struct secret_cell *cells, const struct voter *voter,
                         const struct secret_question *question)
 {
-    struct point one = curve_base(scalar_of(1)), key = voter->election->key;
+    struct point key = voter->election->key;
     struct ciphertext sum = {CURVE_IDENTITY, CURVE_IDENTITY};
     for (uint32_t i = 0; i < question->width; i++) {
-        if (!cell_valid(&cells[i], voter, one)) {
+        if (!knowledge_check_bit(cells_statement("prove|", voter, &cells[i], 1), key,
+                                 cells[i].ciphertext, cells[i].is_bit)) {
             return false;
         }
         if (i > 0) {
@@ -160,10 +151,10 @@ static bool cells_valid(const struct secret_cell *cells, const struct voter *vot
     const struct knowledge *overall = (const struct knowledge *)(cells + question->width);
     uint32_t count = secret_overall_proofs(question);
     struct ciphertext branches[LIMIT_SECRET_CELLS + 1] = {
-        ciphertext_less(cells[0].ciphertext, one),
+        ciphertext_less(cells[0].ciphertext, CURVE_BASE),
         ciphertext_less(sum, curve_base(scalar_of((int32_t)question->min)))};
     for (uint32_t i = 2; i < count; i++) {
-        branches[i] = ciphertext_less(branches[i - 1], one);
+        branches[i] = ciphertext_less(branches[i - 1], CURVE_BASE);
     }
     const struct ciphertext blank[] = {cells[0].ciphertext, sum};
     return knowledge_check_zero(cells_statement(OVERALL_LABEL, voter, cells, question->width), key,

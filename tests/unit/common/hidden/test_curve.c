@@ -55,11 +55,25 @@ static void the_identity_and_zero_are_ordinary_values(void **state)
 {
     (void)state;
     struct point base = curve_base(scalar_of(1));
+    assert_true(curve_equal(base, CURVE_BASE));
     assert_true(curve_equal(curve_base(scalar_of(0)), CURVE_IDENTITY));
     assert_true(curve_equal(curve_multiply(scalar_of(0), base), CURVE_IDENTITY));
     assert_true(curve_equal(curve_multiply(scalar_of(5), CURVE_IDENTITY), CURVE_IDENTITY));
     assert_true(curve_equal(curve_add(base, curve_base(scalar_of(-1))), CURVE_IDENTITY));
     assert_false(curve_is_point(CURVE_IDENTITY));
+}
+
+/* Expects the same verdict on the point with any scalar, and a product if it is valid. */
+static void expect_checked_products(struct point point, bool is_valid)
+{
+    for (int32_t number = 0; number <= 8; number++) {
+        struct point product, expected = CURVE_IDENTITY;
+        assert_int_equal(curve_check_and_multiply(scalar_of(number), point, &product), is_valid);
+        for (int32_t i = 0; is_valid && i < number; i++) {
+            expected = curve_add(expected, point);
+        }
+        assert_true(!is_valid || curve_equal(product, expected));
+    }
 }
 
 /* An unpatched libsodium accepts the fourth of these sums (CVE-2025-69277). */
@@ -78,7 +92,10 @@ static void points_with_a_part_of_small_order_are_refused(void **state)
         assert_int_equal(curve_is_in_subgroup(small), i == 8);
         assert_int_equal(curve_equal(small, spoiled_order_two()), i == 4);
         assert_false(curve_is_point(small));
+        expect_checked_products(sum, i == 8);
+        expect_checked_products(small, false);
     }
+    expect_checked_products((struct point){{2}}, false);
     assert_false(curve_is_on_curve((struct point){{2}}));
     assert_false(curve_is_point((struct point){{2}}));
 }

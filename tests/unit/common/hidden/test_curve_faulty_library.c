@@ -21,6 +21,19 @@ int crypto_core_ed25519_is_valid_point(const unsigned char *p)
             original(sum.bytes) == 1);
 }
 
+int crypto_scalarmult_ed25519_noclamp(unsigned char *q, const unsigned char *n,
+                                      const unsigned char *p)
+{
+    int (*original)(unsigned char *, const unsigned char *, const unsigned char *);
+    *(void **)&original = dlsym(RTLD_NEXT, "crypto_scalarmult_ed25519_noclamp");
+    ASSERT(original != NULL);
+    struct point sum;
+    bool accepts = original(q, n, p) == 0 ||
+                   (crypto_core_ed25519_add(sum.bytes, p, spoiled_order_two().bytes) == 0 &&
+                    original(q, n, sum.bytes) == 0);
+    return accepts ? 0 : -1;
+}
+
 static void our_check_does_not_share_the_fault(void **state)
 {
     (void)state;
@@ -29,6 +42,12 @@ static void our_check_does_not_share_the_fault(void **state)
     assert_false(curve_is_point(bad));
     assert_false(curve_is_point(CURVE_IDENTITY));
     assert_true(curve_is_point(good));
+    struct point product;
+    assert_int_equal(
+        crypto_scalarmult_ed25519_noclamp(product.bytes, scalar_of(2).bytes, bad.bytes), 0);
+    assert_false(curve_check_and_multiply(scalar_of(2), bad, &product));
+    assert_true(curve_check_and_multiply(scalar_of(2), good, &product));
+    assert_true(curve_equal(product, curve_add(good, good)));
 }
 
 int main(void)
