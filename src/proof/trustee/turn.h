@@ -68,7 +68,7 @@ struct trustee_counting {
     uint8_t box[TRUSTEE_HASH_BYTES];
     char after[LIMIT_ID_BYTES + 1]; /* the last ballot that was added, or then the last step */
 
-    /* The trustee passes through the box again and again, and once more after the close. */
+    /* A pass reads the box and checks its new ballots. The last pass begins after the close. */
     char checked_after[LIMIT_ID_BYTES + 1]; /* the last ballot of this pass; "": none yet */
     struct trustee_verdicts verdicts;
 };

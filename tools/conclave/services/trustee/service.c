@@ -454,7 +454,7 @@ static uint64_t run_jobs(struct service *service)
         if (open_ms <= now_ms() && next_ms > now_ms()) {
             check_ballots(service, open);
         }
-        /* After a turn this time is past, so the next round looks at the other open polls. */
+        /* If this poll was due, the caller returns here at once, because others may be due too. */
         next_ms = open_ms < next_ms ? open_ms : next_ms;
     }
     uint64_t survey_ms = service->survey.count > 0 ? now_ms() + SURVEY_LOOK_MS : NEVER;
