@@ -10,7 +10,7 @@ export const POLLS = {
   poll: { voters: 2000, seconds: 40 },
   burst: { voters: 2000 },
   election: { ...ELECTION, policy: { method: 'approval', most: 3, pass: [1, 2, '>'] } },
-  stv: { ...ELECTION, policy: { method: 'stv' } },
+  stv: { ...ELECTION, policy: { method: 'stv', tie: 'listed' } },
 };
 
 // Returns the cluster, the poll's id, and the times `cast.us` and `decide.us` (bench/load/hidden.h).
