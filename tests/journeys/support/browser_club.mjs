@@ -1,6 +1,6 @@
 // A club whose people have only browsers, and one agent. CONCLAVE_SCREENSHOTS=DIR saves pictures there.
 import path from 'node:path';
-import { launch, open } from '../../web/support/browser.mjs';
+import { closePage, launch, open } from '../../web/support/browser.mjs';
 import { SITE } from './internet.mjs';
 import { Agent } from './members.mjs';
 import { TimedClub } from './timed_club.mjs';
@@ -26,7 +26,7 @@ export class BrowserClub extends TimedClub {
   // Opens an address on the person's phone, in place of the page that was open there.
   async visit(person, address = '/') {
     person.phone ??= await this.browser.createBrowserContext();
-    await person.page?.close();
+    if (person.page) await closePage(person.page);
     person.page = await open(person.phone, new URL(address, SITE).href, {
       width: 390,
       height: 844,

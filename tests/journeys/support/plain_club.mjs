@@ -1,5 +1,5 @@
 // A BrowserClub whose people read each page before they tap. `jargon` collects what is not in a member's words.
-import { fillIn, press, sees } from '../../web/support/browser.mjs';
+import { closePage, fillIn, press, sees } from '../../web/support/browser.mjs';
 import { jargonIn, jargonOn } from '../../web/support/plain_words.mjs';
 import { tick } from '../../web/support/rules.mjs';
 import { BrowserClub } from './browser_club.mjs';
@@ -58,7 +58,7 @@ export class PlainClub extends BrowserClub {
   // Closes all pages first, because their timers do not follow the clock.
   async pass(days) {
     for (const person of this.people) {
-      await person.page?.close();
+      if (person.page) await closePage(person.page);
       delete person.page;
     }
     await super.pass(days);

@@ -42,6 +42,18 @@ export async function open(browser, url, { width = 1280, height = 800, scheme } 
   return page;
 }
 
+// Closes a page that may be loading itself again. Chromium drops a request to close that meets a navigation (crbug.com/536385539), and
+// `page.close()` then never returns. So ask until the page is gone.
+export async function closePage(page) {
+  let failure = '';
+  const hasGone = () => {
+    if (page.isClosed()) return true;
+    page.close().catch((error) => { failure = error.message; }); // fails if an earlier request has succeeded meanwhile
+    return false;
+  };
+  await until('the page closes', hasGone, PATIENCE_MS, 50).catch((error) => assert.fail(`${error.message}\n${failure}`));
+}
+
 // Waits until `find(...args)` returns a true value in the page, and returns a handle of that value. Fails with the text that the page shows.
 // Puppeteer's waitForFunction does not serve: it needs eval, which the pages' security policy forbids in Firefox 140.
 export async function waitFor(page, what, find, ...args) {
