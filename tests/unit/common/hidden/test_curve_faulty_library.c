@@ -7,8 +7,12 @@
 #include <cmocka.h>
 #include <dlfcn.h>
 #include <sodium.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include "unit/support/spoiled_words.h"
+
+static bool check_is_faulty = true; /* the multiplication always is */
 
 int crypto_core_ed25519_is_valid_point(const unsigned char *p)
 {
@@ -17,7 +21,8 @@ int crypto_core_ed25519_is_valid_point(const unsigned char *p)
     ASSERT(original != NULL);
     struct point sum;
     return original(p) == 1 ||
-           (crypto_core_ed25519_add(sum.bytes, p, spoiled_order_two().bytes) == 0 &&
+           (check_is_faulty &&
+            crypto_core_ed25519_add(sum.bytes, p, spoiled_order_two().bytes) == 0 &&
             original(sum.bytes) == 1);
 }
 
@@ -32,6 +37,22 @@ int crypto_scalarmult_ed25519_noclamp(unsigned char *q, const unsigned char *n,
                    (crypto_core_ed25519_add(sum.bytes, p, spoiled_order_two().bytes) == 0 &&
                     original(q, n, sum.bytes) == 0);
     return accepts ? 0 : -1;
+}
+
+/* A process tests its libsodium only once. So this case runs first, and in a child process. */
+static void a_fault_of_the_multiplication_alone_is_noticed(void **state)
+{
+    (void)state;
+    pid_t child = fork();
+    assert_true(child >= 0);
+    if (child == 0) {
+        check_is_faulty = false;
+        struct point bad = curve_add(CURVE_BASE, spoiled_order_two()), product;
+        _exit(curve_check_and_multiply(scalar_of(2), bad, &product) ? 1 : 0);
+    }
+    int status;
+    assert_int_equal(waitpid(child, &status, 0), child);
+    assert_int_equal(status, 0);
 }
 
 static void our_check_does_not_share_the_fault(void **state)
@@ -52,6 +73,8 @@ static void our_check_does_not_share_the_fault(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(our_check_does_not_share_the_fault)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_fault_of_the_multiplication_alone_is_noticed),
+        cmocka_unit_test(our_check_does_not_share_the_fault)};
     return sodium_init() >= 0 ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
