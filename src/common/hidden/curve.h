@@ -29,7 +29,7 @@ struct ciphertext {
 };
 
 extern const struct point CURVE_IDENTITY;
-extern const struct point CURVE_BASE; /* G */
+extern const struct point CURVE_BASE; /* the base point, G */
 
 /* Returns whether the point is canonical, in the subgroup, and not the identity. The answer is the
  * same with every libsodium: if its check has the fault CVE-2025-69277, curve_is_in_subgroup is
@@ -49,8 +49,8 @@ bool curve_equal(struct point a, struct point b);
 struct point curve_base(struct scalar scalar);
 struct point curve_multiply(struct scalar scalar, struct point point);
 
-/* Multiplies a point from outside by a public, reduced scalar. Returns false, and no product,
- * exactly if curve_is_point does. This saves a third of the time, because libsodium's
+/* Multiplies a point from outside by a public, reduced scalar. Returns false if the point
+ * fails curve_is_point. This is a third faster than checking first, because libsodium's
  * multiplication makes the same checks. */
 bool curve_check_and_multiply(struct scalar scalar, struct point point, struct point *product)
     MUST_USE;

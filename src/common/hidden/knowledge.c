@@ -59,7 +59,8 @@ void knowledge_prove_zero(struct transcript prefix, struct point key,
     }
 }
 
-/* Returns the commitment of a branch. `challenged` is its ciphertext times its challenge. */
+/* Recomputes the prover's commitment for one ciphertext of a disjunctive proof. `challenged` is
+ * that ciphertext multiplied by its challenge. */
 static struct ciphertext commitment_of(struct point key, struct ciphertext challenged,
                                        struct scalar response)
 {

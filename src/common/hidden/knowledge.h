@@ -34,8 +34,9 @@ bool knowledge_check_zero(struct transcript prefix, struct point key,
                           const struct ciphertext *ciphertexts, uint32_t count,
                           const struct knowledge *proofs) MUST_USE;
 
-/* The check for the two ciphertexts `ciphertext` and the same less G, so that it contains 0 or 1.
- * Here the ciphertext may be any bytes too: both its points must pass curve_is_point. */
+/* Returns true if the proofs show that `ciphertext` encrypts 0 or 1. This is knowledge_check_zero
+ * for the ciphertext and the ciphertext minus 1. But the ciphertext may come from outside: the
+ * result is false unless both its points pass curve_is_point. */
 bool knowledge_check_bit(struct transcript prefix, struct point key, struct ciphertext ciphertext,
                          const struct knowledge proofs[2]) MUST_USE;
 

@@ -54,7 +54,8 @@ static void fork_log(void **state)
 static enum conclave_code query(void *context, const char *method, struct slice params,
                                 struct buffer *answer)
 {
-    /* The last param of poll.box is its limit, 100. A small one gives the box several pages. */
+    /* Lower the page size of poll.box, so that a few ballots fill several pages. The page size is
+     * the last byte of the parameters. */
     uint8_t small[128];
     if (strcmp(method, "poll.box") == 0) {
         assert_in_range(params.size, 1, sizeof small);
