@@ -78,7 +78,7 @@ static struct buffer *begin(const char *author, const char *kind)
     const struct envelope head = {.cluster = slice_of(fixture.cluster, sizeof fixture.cluster),
                                   .author = slice_of_text(author),
                                   .nonce = slice_of(nonce, sizeof nonce),
-                                  .not_after_ms = fixture.time_ms + MACHINE_HOUR_MS,
+                                  .not_after_ms = fixture.time_ms + HOUR_MS,
                                   .kind = slice_of_text(kind)};
     struct buffer *command = &commands[command_count++];
     buffer_clear(command);
@@ -167,7 +167,7 @@ static void open_poll(const struct method *method, const char *id)
     codec_write_text(command, "title");
     codec_write_text(command, "A measurement");
     codec_write_text(command, "open_for_ms");
-    codec_write_u64(command, MACHINE_HOUR_MS);
+    codec_write_u64(command, HOUR_MS);
     if (method->delegates) {
         codec_write_text(command, "delegation");
         codec_write_map(command, 0);

@@ -12,12 +12,12 @@
 
 #include "budget/count.h"
 #include "budget/nodes.h"
+#include "common/base/numbers.h"
 
 #define MEMBERS   256u
 #define PROPOSALS 16u
 #define OPTIONS   10u
 #define TURN      64u /* requests that arrive together, as under load */
-#define DAY_MS    86400000u
 
 #define SENTENCE  "This sentence is as long as those that members usually write. "
 #define VOTE_STEP "{'name': 'vote', 'kind': 'vote', 'policy': 'most', 'open_for': %u}"
@@ -51,7 +51,7 @@ static void open_poll(const char *id, const char *question)
     nodes_submit(&chair, "poll.open",
                  "{'id': '%s', 'title': 'A poll', 'open_for_ms': %u, "
                  "'questions': [{'id': 'q', 'title': 'Shall we?', %s}]}",
-                 id, DAY_MS, question);
+                 id, (unsigned)DAY_MS, question);
     nodes_wait();
 }
 
@@ -75,7 +75,7 @@ static void submit_proposals(void)
     nodes_submit(&chair, "track.put",
                  "{'id': 'broad', 'track': {'steps': [{'name': 'check', 'kind': 'review', "
                  "'by': 'general', 'approvals': 64, 'within': %u}]}}",
-                 DAY_MS);
+                 (unsigned)DAY_MS);
     nodes_wait();
     for (unsigned i = 0; i < PROPOSALS; i++) {
         nodes_submit(
@@ -94,7 +94,7 @@ static void open_bound_vote(void)
                  "{'method': 'yesno', 'pass': [1, 2, '>'], 'quorum': [1, 2, 'heads']}}, 'tracks': {"
                  "'amend': {'may': ['rules'], 'steps': [" VOTE_STEP "]}, "
                  "'motion': {'categories': ['motion'], 'steps': [" VOTE_STEP "]}}}}",
-                 DAY_MS, DAY_MS);
+                 (unsigned)DAY_MS, (unsigned)DAY_MS);
     nodes_wait();
     nodes_submit(&chair, "proposal.submit",
                  "{'id': 'q', 'title': 'Shall we?', 'category': 'motion', 'body': '" SENTENCE "'}");

@@ -15,6 +15,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "node/consensus/replica.h"
 #include "common/kv/kv_lmdb.h"
@@ -28,7 +29,6 @@
 #define COLD               100u
 #define PUTS_A_TRANSACTION 100000u
 #define BEGIN_MS           UINT64_C(1700000000000)
-#define DAY_MS             (24u * 3600u * 1000u)
 #define SETTLE_MAX         100000u
 
 struct node {

@@ -103,12 +103,6 @@ static struct {
     const char *policy;
 } questions;
 
-static void write_pair(struct buffer *body, const char *key, const char *text)
-{
-    codec_write_text(body, key);
-    codec_write_text(body, text);
-}
-
 /* Writes the id of a question or an option. */
 static void write_id(struct buffer *body, uint32_t number)
 {
@@ -123,7 +117,7 @@ static void write_titled(struct buffer *body, uint32_t number, uint32_t further)
     codec_write_map(body, 2 + further);
     codec_write_text(body, "id");
     write_id(body, number);
-    write_pair(body, "title", "A title");
+    codec_pair_text(body, "title", "A title");
 }
 
 /* Adds a command to the export, and closes `body`. */
@@ -139,7 +133,7 @@ static void admit_weighted(const struct actor *member, uint64_t weight)
     struct buffer body;
     buffer_init(&body, LIMIT_COMMAND_BYTES);
     codec_write_map(&body, 3);
-    write_pair(&body, "id", member->id);
+    codec_pair_text(&body, "id", member->id);
     codec_write_text(&body, "key");
     codec_write_bytes(&body, slice_of(member->key.public_key, sizeof member->key.public_key));
     codec_write_text(&body, "weight");
@@ -152,15 +146,15 @@ static void open_election(const char *poll)
     struct buffer body;
     buffer_init(&body, LIMIT_COMMAND_BYTES);
     codec_write_map(&body, 4);
-    write_pair(&body, "id", poll);
-    write_pair(&body, "title", "An election");
+    codec_pair_text(&body, "id", poll);
+    codec_pair_text(&body, "title", "An election");
     codec_write_text(&body, "open_for_ms");
     codec_write_u64(&body, OPEN_FOR_MS);
     codec_write_text(&body, "questions");
     codec_write_array(&body, questions.count);
     for (uint32_t question = 0; question < questions.count; question++) {
         write_titled(&body, question, 2);
-        write_pair(&body, "policy", questions.policy);
+        codec_pair_text(&body, "policy", questions.policy);
         codec_write_text(&body, "options");
         codec_write_array(&body, questions.options);
         for (uint32_t option = 0; option < questions.options; option++) {
@@ -190,7 +184,7 @@ static void vote_in_election(struct actor *voter, const char *poll)
     struct buffer body;
     buffer_init(&body, LIMIT_COMMAND_BYTES);
     codec_write_map(&body, 2);
-    write_pair(&body, "poll", poll);
+    codec_pair_text(&body, "poll", poll);
     codec_write_text(&body, "answers");
     codec_write_array(&body, questions.count);
     for (uint32_t question = 0; question < questions.count; question++) {

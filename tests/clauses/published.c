@@ -17,9 +17,9 @@
 #include <conclave_source_dir.h>
 
 #include "clauses/elections.h"
+#include "common/base/numbers.h"
 
-#define COUNT_OF(a_) (sizeof(a_) / sizeof(a_)[0])
-#define FILE_BYTES   65536u
+#define FILE_BYTES 65536u
 
 /* Returns the text of a published file, or skips the scenario. */
 static char *read_published(const char *name)

@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "common/base/buffer.h"
 #include "proof/backup/backup_read.h"
 #include "fuzz/harness.h"
 
@@ -71,23 +72,18 @@ static void put(struct buffer *text, const char *format, ...)
     buffer_append(text, piece, (size_t)size);
 }
 
-static void put_text(struct buffer *text, const char *piece)
-{
-    buffer_append(text, piece, strlen(piece));
-}
-
 static void put_closes(struct buffer *text, const struct backup_entry *entry)
 {
-    put_text(text, "\"closes\":[");
+    buffer_append_text(text, "\"closes\":[");
     for (uint32_t i = 0; i < entry->close_count; i++) {
-        put_text(text, i == 0 ? "\"" : ",\"");
+        buffer_append_text(text, i == 0 ? "\"" : ",\"");
         for (size_t j = 0; j < entry->closes[i].size; j++) {
             /* a closed poll's id, without escapes if it is ASCII */
             put(text, "\\u%04x", entry->closes[i].data[j]);
         }
-        put_text(text, "\"");
+        buffer_append_text(text, "\"");
     }
-    put_text(text, "],");
+    buffer_append_text(text, "],");
 }
 
 static enum conclave_code write_again(void *context, const struct backup_entry *entry,
@@ -99,25 +95,25 @@ static enum conclave_code write_again(void *context, const struct backup_entry *
     (void)error;
     ASSERT(entry->close_count <= LIMIT_OPEN_POLLS && entry->command_count <= LIMIT_BATCH_COMMANDS);
     reading->entries++;
-    put_text(text, "{\"schema\":\"conclave.entry.v1\",\"type\":\"");
-    put_text(text, types[entry->type]);
+    buffer_append_text(text, "{\"schema\":\"conclave.entry.v1\",\"type\":\"");
+    buffer_append_text(text, types[entry->type]);
     put(text, "\",\"index\":\"%" PRIu64 "\",", entry->index);
     put(text, "\"term\":\"%" PRIu64 "\",", entry->term);
     put(text, "\"time\":\"%" PRIu64 "\",", entry->time_ms);
     put_closes(text, entry);
-    put_text(text, "\"commands\":[");
+    buffer_append_text(text, "\"commands\":[");
     for (uint32_t i = 0; i < entry->command_count; i++) {
         struct slice bytes = entry->commands[i];
         size_t size = sodium_base64_ENCODED_LEN(bytes.size, BASE64_URL);
         char *base64 = malloc(size);
         ASSERT(base64 != NULL);
         sodium_bin2base64(base64, size, bytes.data, bytes.size, BASE64_URL);
-        put_text(text, i == 0 ? "{\"command\":\"" : ",{\"command\":\"");
-        put_text(text, base64);
-        put_text(text, "\"}");
+        buffer_append_text(text, i == 0 ? "{\"command\":\"" : ",{\"command\":\"");
+        buffer_append_text(text, base64);
+        buffer_append_text(text, "\"}");
         free(base64);
     }
-    put_text(text, "]}\n");
+    buffer_append_text(text, "]}\n");
     return CONCLAVE_OK;
 }
 
@@ -131,16 +127,16 @@ static enum conclave_code read_sealed(struct fuzz_file *place, struct slice line
     struct buffer whole;
     struct backup_hash hash;
     buffer_init(&whole, SIZE_MAX);
-    put_text(&whole, HEAD);
+    buffer_append_text(&whole, HEAD);
     buffer_append(&whole, lines.data, lines.size);
     if (lines.size > 0 && lines.data[lines.size - 1] != '\n') {
-        put_text(&whole, "\n");
+        buffer_append_text(&whole, "\n");
     }
     backup_hash_begin(&hash);
     backup_hash_add(&hash, whole.data, whole.size);
     backup_hash_line(&hash, line);
     crypto_hash_sha256(digest, whole.data, whole.size);
-    put_text(&whole, line);
+    buffer_append_text(&whole, line);
     ASSERT(whole.status == CONCLAVE_OK);
     fuzz_file_write(place, buffer_slice(&whole));
     ASSERT(backup_file_check(place->path, NULL, &error) == CONCLAVE_OK);

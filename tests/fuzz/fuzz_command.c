@@ -298,7 +298,7 @@ static bool make_command(const msgpack_object *object, unsigned number)
     const struct envelope head = {.cluster = slice_of(state->cluster, sizeof state->cluster),
                                   .author = choose(&items[0], false),
                                   .nonce = slice_of(nonce, sizeof nonce),
-                                  .not_after_ms = state->time_ms + MACHINE_HOUR_MS,
+                                  .not_after_ms = state->time_ms + HOUR_MS,
                                   .kind = choose(&items[1], true)};
     buffer_clear(&envelope);
     buffer_clear(&command);
@@ -358,7 +358,7 @@ static void make_batches(const msgpack_object *items, uint32_t count, struct pla
         batch_write_parts(&batches[b], &parts);
         ASSERT(batches[b].status == CONCLAVE_OK);
         if (waits) {
-            time_ms += passed % (2 * MACHINE_HOUR_MS);
+            time_ms += passed % (2 * HOUR_MS);
             const char *const *ids = state == states[3] ? state_hidden_polls : polls;
             closes[0] = slice_of_text(ids[passed % 8]);
             closes[1] = slice_of_text(ids[passed / 8 % 8]);

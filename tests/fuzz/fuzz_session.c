@@ -345,7 +345,7 @@ static void submit(struct buffer *seed, uint64_t id, const struct fuzz_body *bod
     const struct envelope head = {.cluster = slice_of(state->cluster, sizeof state->cluster),
                                   .author = slice_of_text(fuzz_authors[body->author]),
                                   .nonce = slice_of(nonce, sizeof nonce),
-                                  .not_after_ms = state->time_ms + MACHINE_HOUR_MS,
+                                  .not_after_ms = state->time_ms + HOUR_MS,
                                   .kind = slice_of_text(body->kind)};
     envelope_write_head(&envelope, &head);
     fuzz_pack(&envelope, body->json);

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "fuzz/state_bound.h"
 #include "fuzz/state_hidden.h"
@@ -200,8 +201,7 @@ static const char *const more_words[] = {"class",
                                          "mixing",
                                          "counting"};
 
-#define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
-#define WORDS_MAX       704u
+#define WORDS_MAX 704u
 
 static const char *words[WORDS_MAX + 1];
 static size_t word_count;

@@ -37,24 +37,6 @@ static struct buffer begin_map(uint32_t pairs)
     return map;
 }
 
-static void put_number(struct buffer *map, const char *key, uint64_t number)
-{
-    codec_write_text(map, key);
-    codec_write_u64(map, number);
-}
-
-static void put_text(struct buffer *map, const char *key, const char *text)
-{
-    codec_write_text(map, key);
-    codec_write_text(map, text);
-}
-
-static void put_bytes(struct buffer *map, const char *key, struct slice bytes)
-{
-    codec_write_text(map, key);
-    codec_write_bytes(map, bytes);
-}
-
 static void put_array(struct buffer *map, const char *key, uint32_t count)
 {
     codec_write_text(map, key);
@@ -78,12 +60,12 @@ static void write_entry(const struct history *history, FILE *file, uint64_t inde
     bool has_internal = parts->version >= BATCH_WITH_INTERNAL_COMMANDS;
     bool set_back = is_batch && history->now_ms != parts->time_ms;
     struct buffer map = begin_map(6u + has_internal + set_back);
-    put_number(&map, "index", index);
-    put_number(&map, "term", 1);
-    put_text(&map, "type", is_batch ? "batch" : "configuration");
-    put_number(&map, "time", parts->time_ms);
+    codec_pair_u64(&map, "index", index);
+    codec_pair_u64(&map, "term", 1);
+    codec_pair_text(&map, "type", is_batch ? "batch" : "configuration");
+    codec_pair_u64(&map, "time", parts->time_ms);
     if (set_back) {
-        put_number(&map, "log_time", history->now_ms);
+        codec_pair_u64(&map, "log_time", history->now_ms);
     }
     put_array(&map, "closes", parts->close_count);
     for (uint32_t i = 0; i < parts->close_count; i++) {
@@ -92,8 +74,8 @@ static void write_entry(const struct history *history, FILE *file, uint64_t inde
     put_array(&map, "commands", parts->command_count);
     for (uint32_t i = 0; i < parts->command_count; i++) {
         codec_write_map(&map, 2);
-        put_bytes(&map, "command", parts->commands[i]);
-        put_text(&map, "code", conclave_code_name(history->replay.codes[i]));
+        codec_pair_bytes(&map, "command", parts->commands[i]);
+        codec_pair_text(&map, "code", conclave_code_name(history->replay.codes[i]));
     }
     if (has_internal) {
         put_array(&map, "notices", parts->internal_count);
@@ -136,7 +118,7 @@ static void add_end(struct history *history)
         struct buffer params = begin_map(count > 0);
         struct query_answer answer;
         if (count > 0) {
-            put_text(&params, "after", after);
+            codec_pair_text(&params, "after", after);
         }
         const msgpack_object *page =
             queries_ask(history, "decision.list", buffer_slice(&params), &answer);
@@ -151,9 +133,9 @@ static void add_end(struct history *history)
         buffer_close(&params);
     }
     struct buffer end = begin_map(3);
-    put_number(&end, "entries", history->index);
-    put_number(&end, "commands", history->command_total);
-    put_number(&end, "decisions", count);
+    codec_pair_u64(&end, "entries", history->index);
+    codec_pair_u64(&end, "commands", history->command_total);
+    codec_pair_u64(&end, "decisions", count);
     end_line(history, history->entries, "end", &end);
 }
 
@@ -166,17 +148,18 @@ static void write_file(struct history *history, const char *name, char path[HIST
     FILE *file = fopen(path, "w+be");
     ASSERT(file != NULL);
     struct buffer head = begin_map(is_backup ? 6 : 3);
-    put_bytes(&head, "cluster", slice_of(history->cluster_id, sizeof history->cluster_id));
+    codec_pair_bytes(&head, "cluster", slice_of(history->cluster_id, sizeof history->cluster_id));
     struct query_answer answer;
     const msgpack_object *cluster = queries_get(history, "cluster.get", NULL, &answer);
     codec_write_text(&head, "name");
     codec_write_string(&head, value_bytes(value_get(cluster, "name")));
     queries_close(&answer);
-    put_number(&head, "from", 1);
+    codec_pair_u64(&head, "from", 1);
     if (is_backup) {
-        put_number(&head, "to", history->index);
-        put_number(&head, "time", history->times.time_ms);
-        put_bytes(&head, "digest", slice_of(history->replay.digest, sizeof history->replay.digest));
+        codec_pair_u64(&head, "to", history->index);
+        codec_pair_u64(&head, "time", history->times.time_ms);
+        codec_pair_bytes(&head, "digest",
+                         slice_of(history->replay.digest, sizeof history->replay.digest));
     }
     end_line(history, file, name, &head);
     ASSERT(fseek(history->entries, 0, SEEK_SET) == 0);
@@ -275,8 +258,8 @@ static void check_restored(struct history *history)
     }
     queries_close(&answer);
     struct buffer params = begin_map(2);
-    put_number(&params, "leaf", 0);
-    put_number(&params, "to", history->replay.tree.size);
+    codec_pair_u64(&params, "leaf", 0);
+    codec_pair_u64(&params, "to", history->replay.tree.size);
     const msgpack_object *proof =
         queries_ask(history, "record.proof", buffer_slice(&params), &answer);
     merkle_root(&history->replay.tree, &root);
@@ -293,8 +276,8 @@ static void check_receipt(struct history *history)
 {
     struct query_answer answer;
     struct buffer params = begin_map(2);
-    put_number(&params, "index", history->index + 1);
-    put_number(&params, "position", 0);
+    codec_pair_u64(&params, "index", history->index + 1);
+    codec_pair_u64(&params, "position", 0);
     if (queries_ask(history, "record.receipt", buffer_slice(&params), &answer) == NULL) {
         history_fail(history, "the restored node gives no receipt");
     }

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/object.h"
 #include "common/codec/writer.h"
 #include "generator/ballots.h"
@@ -11,7 +12,6 @@
 #include "generator/hidden.h"
 #include "generator/queries.h"
 
-#define MINUTE_MS     UINT64_C(60000)
 #define WAIT_MAX_MS   (LIMIT_SECOND_CALL_MOST_MS + MINUTE_MS) /* within a history */
 #define LOOKS         8u   /* at proposals, to find an undecided one */
 #define ROUNDS_MAX    400u /* of the last amendment; each runs at least one due timer */
@@ -47,24 +47,18 @@ static bool is_active(const struct person *person)
     return (person->roles & ROLES_MEMBERS) != 0;
 }
 
-static void put_text(struct buffer *map, const char *key, const char *text)
-{
-    codec_write_text(map, key);
-    codec_write_text(map, text);
-}
-
 static void begin_body(struct campaign *campaign, uint32_t pairs, const char *id)
 {
     buffer_clear(&campaign->body);
     codec_write_map(&campaign->body, pairs);
-    put_text(&campaign->body, "id", id);
+    codec_pair_text(&campaign->body, "id", id);
 }
 
 static void begin_pair(struct campaign *campaign, const char *key, const char *text)
 {
     buffer_clear(&campaign->body);
     codec_write_map(&campaign->body, 1);
-    put_text(&campaign->body, key, text);
+    codec_pair_text(&campaign->body, key, text);
 }
 
 /* Sends the body if the present state would accept it. */
@@ -135,7 +129,7 @@ static void preside(struct campaign *campaign, const char *meeting, const char *
 {
     struct history *history = campaign->history;
     begin_body(campaign, 2, meeting);
-    put_text(&campaign->body, "proposal", campaign->id);
+    codec_pair_text(&campaign->body, "proposal", campaign->id);
     if (send_as_members(campaign, kind, 1) && sim_random_below(&history->random, 3) == 0) {
         bool adjourns = sim_random_below(&history->random, 2) == 0;
         begin_body(campaign, adjourns ? 2 : 1, meeting);
@@ -207,7 +201,7 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
     }
     if (value_u64(value_get(value_get(step, "ready"), "said"), 1) == 0) {
         begin_body(campaign, 2, campaign->id);
-        put_text(&campaign->body, "verdict", "ready");
+        codec_pair_text(&campaign->body, "verdict", "ready");
         if (send_as_members(campaign, "proposal.review", UINT32_MAX)) {
             return true;
         }
@@ -221,8 +215,8 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
         meet(campaign, meeting);
     } else if (value_is(kind, "review")) {
         begin_body(campaign, 3, campaign->id);
-        put_text(&campaign->body, "verdict", campaign->objects ? "object" : "approve");
-        put_text(&campaign->body, "reason", "I have read it.");
+        codec_pair_text(&campaign->body, "verdict", campaign->objects ? "object" : "approve");
+        codec_pair_text(&campaign->body, "reason", "I have read it.");
         bool waits = !send_as_members(campaign, "proposal.review", UINT32_MAX) ||
                      value_u64(value_get(step, "approvals"), 0) > 0;
         /* A review that needs no approval, or lacks approvals, ends only by a timer. */
@@ -291,8 +285,8 @@ static void write_amendment(struct campaign *campaign, const char *id)
         codec_write_text(body, "category");
         codec_write_object(body, category);
     }
-    put_text(body, "title", "An amendment");
-    put_text(body, "body", "");
+    codec_pair_text(body, "title", "An amendment");
+    codec_pair_text(body, "body", "");
     codec_write_text(body, "effects");
     codec_write_array(body, 1);
     codec_write_map(body, 1);
@@ -336,7 +330,7 @@ static void share(struct campaign *campaign, const char *id)
     struct history *history = campaign->history;
     const struct person *partner = people_pick(&history->people, ROLES_MEMBERS, &history->random);
     begin_body(campaign, 2, id);
-    put_text(&campaign->body, "to", partner->id);
+    codec_pair_text(&campaign->body, "to", partner->id);
     if (send_as_members(campaign, "proposal.share", 1)) {
         begin_body(campaign, 1, id);
         (void)send_as_members(
@@ -430,9 +424,9 @@ static void hold_meeting(struct campaign *campaign)
     char id[LIMIT_ID_BYTES + 1];
     (void)snprintf(id, sizeof id, "item-%" PRIu64, ++campaign->history->serial);
     begin_body(campaign, 4, id);
-    put_text(&campaign->body, "title", id);
-    put_text(&campaign->body, "body", id);
-    put_text(&campaign->body, "category", "item");
+    codec_pair_text(&campaign->body, "title", id);
+    codec_pair_text(&campaign->body, "body", id);
+    codec_pair_text(&campaign->body, "category", "item");
     if (send_as_members(campaign, "proposal.submit", 1)) {
         carry_through(campaign, id);
     }

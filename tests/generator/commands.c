@@ -5,6 +5,7 @@
 
 #include "common/auth/genesis.h"
 #include "common/auth/node_trustee.h"
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "generator/fitting_bound.h"
 #include "generator/fitting_hidden.h"
@@ -14,7 +15,6 @@
 #define USUAL_WEIGHT  4u
 #define FIRST_MEMBERS 6u
 #define TRIES         6u
-#define HOUR_MS       UINT64_C(3600000)
 
 struct weight {
     const char *kind;

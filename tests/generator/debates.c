@@ -1,13 +1,13 @@
 /* See debates.h. */
 #include "generator/debates.h"
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
 
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
-#define ENTRY_BYTES      1024u
+#define ENTRY_BYTES 1024u
 
 /* The texts are JSON with single quotes, in which @ stands for some active member. */
 #define SECOND                                                                               \
@@ -213,12 +213,6 @@ bool debates_write_amending(const struct draft *draft, struct buffer *pairs)
 
 /* --- Proposals --- */
 
-static void put_text(struct buffer *map, const char *key, const char *text)
-{
-    codec_write_text(map, key);
-    codec_write_text(map, text);
-}
-
 static const char *pick_member(struct history *history)
 {
     return people_pick(&history->people, ROLES_MEMBERS, &history->random)->id;
@@ -231,9 +225,9 @@ static void begin_body(struct history *history, const char *id, bool has_effect,
 {
     buffer_clear(body);
     codec_write_map(body, 3u + has_effect + more);
-    put_text(body, "id", id);
-    put_text(body, "title", id);
-    put_text(body, "body", id);
+    codec_pair_text(body, "id", id);
+    codec_pair_text(body, "title", id);
+    codec_pair_text(body, "body", id);
     if (has_effect) {
         codec_write_text(body, "effects");
         write_json("[{'group.add':{'group':'guests','members':['@']}}]", pick_member(history),
@@ -252,10 +246,10 @@ void debates_write_main(struct history *history, const char *id, struct buffer *
     }
     bool is_ruling = chance(&history->random, 25);
     begin_body(history, id, !is_ruling && chance(&history->random, 50), 1, body);
-    put_text(body, "category",
-             is_ruling                      ? "ruling"
-             : chance(&history->random, 40) ? "item"
-                                            : "debate");
+    codec_pair_text(body, "category",
+                    is_ruling                      ? "ruling"
+                    : chance(&history->random, 40) ? "item"
+                                                   : "debate");
 }
 
 void debates_write_attached(struct history *history, const char *id, const char *main_id,
@@ -268,10 +262,10 @@ void debates_write_attached(struct history *history, const char *id, const char 
         value_get(value_item(takes, (uint32_t)sim_random_below(&history->random, count)), "track");
     bool names_member = value_is(track, "nominate");
     begin_body(history, id, !names_member && chance(&history->random, 30), 2u + names_member, body);
-    put_text(body, "main", main_id);
+    codec_pair_text(body, "main", main_id);
     codec_write_text(body, "track");
     codec_write_object(body, track);
     if (names_member) {
-        put_text(body, "member", pick_member(history));
+        codec_pair_text(body, "member", pick_member(history));
     }
 }

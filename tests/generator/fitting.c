@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "generator/ballots.h"
 #include "generator/fitting_access.h"
@@ -12,10 +13,6 @@
 #include "generator/fitting_reviews.h"
 #include "generator/queries.h"
 #include "governance/cluster/signers.h"
-
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
-#define DAY_S            INT64_C(86400)
-#define MINUTE_MS        UINT64_C(60000)
 
 struct range {
     const char *owner; /* NULL: any */

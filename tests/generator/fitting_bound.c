@@ -6,14 +6,14 @@
 
 #include <inttypes.h>
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "generator/debates.h"
 #include "generator/fitting.h"
 #include "generator/queries.h"
 #include "governance/effect/effect.h"
 
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
-#define PICK(array_)     (array_)[below(draft, COUNT_OF(array_))]
+#define PICK(array_) (array_)[below(draft, COUNT_OF(array_))]
 
 #define GROUPS         5u /* the last one has a new name for each seed */
 #define ALL_MEMBERS    GROUPS

@@ -1,9 +1,8 @@
 /* See fitting_reviews.h. */
 #include "generator/fitting_reviews.h"
 
+#include "common/base/numbers.h"
 #include "generator/fitting.h"
-
-#define MINUTE_MS UINT64_C(60000)
 
 enum review_form {
     BY_NUMBERS,

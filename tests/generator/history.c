@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "generator/backup.h"
 #include "generator/campaign.h"
@@ -29,7 +30,6 @@
 
 #define START_MS        UINT64_C(1767225600000)
 #define PROGRESS_ROUNDS 16u /* between two checks of progress.h */
-#define DAY_MS          UINT64_C(86400000)
 #define CLOSES_MAX      8u
 #define SHOWN_BYTES     1500
 

@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "client/mcp/serve.h"
+#include "common/base/numbers.h"
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define IMAGE                                                                                   \
     "{'type': 'image', 'mimeType': 'image/png', 'data': "                                       \
     "'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5E" \
@@ -105,7 +105,7 @@ static void run(const struct example *example, const struct mcp_call *call,
                                : json_string_value(json_object_get(call->arguments, example->text));
     json_int_t round = json_integer_value(json_object_get(call->state, "round"));
     ASSERT(argument != NULL && round >= 0);
-    while (round < (json_int_t)COUNT(example->requests) && example->requests[round] != NULL) {
+    while (round < (json_int_t)COUNT_OF(example->requests) && example->requests[round] != NULL) {
         json_t *requests = parse(example->requests[round], argument);
         if (example->asks_what_it_can) {
             remove_impossible(requests, call->capabilities);
@@ -326,8 +326,8 @@ int main(void)
                                                .version = "1",
                                                .instructions = "For tests only.",
                                                .tools = tools,
-                                               .tool_count = COUNT(tools),
+                                               .tool_count = COUNT_OF(tools),
                                                .prompts = prompts,
-                                               .prompt_count = COUNT(prompts)};
+                                               .prompt_count = COUNT_OF(prompts)};
     return mcp_serve(&service, STDIN_FILENO, stdout) ? 0 : 1;
 }

@@ -15,19 +15,12 @@
 
 #define MEMBERS 100u
 
-static struct replica_status status_of(struct world *world, unsigned node)
-{
-    struct replica_status status;
-    replica_status(world->nodes[node].replica, &status);
-    return status;
-}
-
 /* Moves a node to a later term by the vote request of a candidate that got a leadership transfer
  * and is gone. */
 static void move_term(struct world *world, unsigned node, unsigned candidate)
 {
     struct buffer bytes;
-    const uint64_t term = status_of(world, node).term + 3;
+    const uint64_t term = world_status(world, node).term + 3;
     const struct raft_message message = {
         .type = RAFT_REQUEST_VOTE,
         .request_vote = {.term = term, .candidate_id = candidate, .disrupt_leader = true}};
@@ -35,13 +28,14 @@ static void move_term(struct world *world, unsigned node, unsigned candidate)
     message_write_raft(&bytes, &message);
     world_inject(world, candidate, node, buffer_slice(&bytes));
     buffer_close(&bytes);
-    assert_true(status_of(world, node).term == term);
+    assert_true(world_status(world, node).term == term);
 }
 
 static bool has_all(struct world *world, void *context)
 {
     const unsigned *nodes = context;
-    return status_of(world, nodes[0]).applied_index == status_of(world, nodes[1]).commit_index;
+    return world_status(world, nodes[0]).applied_index ==
+           world_status(world, nodes[1]).commit_index;
 }
 
 static void test_a_chunk_of_a_later_term_makes_the_node_change_its_source(void **state)
@@ -71,9 +65,9 @@ static void test_a_chunk_of_a_later_term_makes_the_node_change_its_source(void *
     unsigned nodes[] = {behind, leader};
     assert_true(world_run_until(world, has_all, nodes, 5000));
     assert_int_equal(world_leader(world), leader);
-    struct replica_status status = status_of(world, behind);
+    struct replica_status status = world_status(world, behind);
     assert_true(status.catchup.counts.chunks > 0 && status.catchup.counts.given_up == 0);
-    assert_true(status_of(world, source).catchup.counts.served_chunks == 1);
+    assert_true(world_status(world, source).catchup.counts.served_chunks == 1);
     world_heal(world);
     assert_true(world_await_equal(world, 10000));
     assert_string_equal(world->broken, "");
@@ -128,17 +122,17 @@ static void test_chunks_of_a_later_term_do_not_end_catch_up(void **state)
     struct world *world = world_open(&config);
     assert_int_equal(world_start(world, 1), CONCLAVE_OK);
     lead(world, 2, 5);
-    assert_true(status_of(world, 1).catchup.active);
+    assert_true(world_status(world, 1).catchup.active);
     answer(world, 3, 6);
     answer(world, 2, 6);
     world_run(world, 100);
-    assert_true(status_of(world, 1).catchup.active);
-    assert_int_equal(status_of(world, 1).last_index, REPLICA_BOOTSTRAP_ENTRIES);
+    assert_true(world_status(world, 1).catchup.active);
+    assert_int_equal(world_status(world, 1).last_index, REPLICA_BOOTSTRAP_ENTRIES);
     lead(world, 3, 6);
     world_run(world, 60); /* until node 1 asks another source */
     answer(world, 2, 6);
-    assert_int_equal(status_of(world, 1).last_index, REPLICA_BOOTSTRAP_ENTRIES + 1);
-    assert_true(status_of(world, 1).catchup.counts.given_up == 0);
+    assert_int_equal(world_status(world, 1).last_index, REPLICA_BOOTSTRAP_ENTRIES + 1);
+    assert_true(world_status(world, 1).catchup.counts.given_up == 0);
     assert_string_equal(world->broken, "");
     world_close(world);
 }

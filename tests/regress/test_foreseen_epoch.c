@@ -11,9 +11,9 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "unit/support/machine_audit.h"
 
-#define DAY_MS (24 * MACHINE_HOUR_MS)
 #define NOW_MS (MACHINE_START_MS + 10 * DAY_MS)
 
 static const uint8_t no_epoch[MACHINE_EPOCH_BYTES];
@@ -56,7 +56,7 @@ static uint64_t rename_chair(const uint8_t *epoch)
 static uint64_t set_back(const uint8_t *epoch, uint64_t now_ms)
 {
     return submit(2, epoch, now_ms + DAY_MS, "cluster.time",
-                  json_pack("{s:I}", "time", (json_int_t)(now_ms - 5 * MACHINE_HOUR_MS)));
+                  json_pack("{s:I}", "time", (json_int_t)(now_ms - 5 * HOUR_MS)));
 }
 
 static void read_epoch(uint8_t epoch[MACHINE_EPOCH_BYTES])
@@ -72,7 +72,7 @@ static void read_epoch(uint8_t epoch[MACHINE_EPOCH_BYTES])
 /* Lets the state machine drop the replies so far. */
 static void wait_26_hours(void)
 {
-    fixture.time_ms += 26 * MACHINE_HOUR_MS;
+    fixture.time_ms += 26 * HOUR_MS;
     machine_apply_batch(&fixture, "['none']");
 }
 
@@ -119,7 +119,7 @@ static void a_cluster_time_with_its_own_epoch_takes_effect_once(void **state)
         i--;
     }
     fixture.time_ms += 3 * DAY_MS;
-    uint64_t now_ms = fixture.time_ms - 5 * MACHINE_HOUR_MS;
+    uint64_t now_ms = fixture.time_ms - 5 * HOUR_MS;
     uint64_t first = set_back(next, now_ms);
     read_epoch(begun);
     assert_memory_equal(begun, next, sizeof begun);

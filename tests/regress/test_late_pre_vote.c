@@ -17,22 +17,15 @@
 #include "common/base/logger.h"
 #include "support/world.h"
 
-static struct replica_status status_of(struct world *world, unsigned node)
-{
-    struct replica_status status;
-    replica_status(world->nodes[node].replica, &status);
-    return status;
-}
-
 /* Sends [1, 4, term, granted, pre-vote] (docs/reference/PROTOCOL.md) for the term after the node's
  * own. */
 static void answer_pre_vote(struct world *world, unsigned node, bool granted)
 {
-    uint64_t term = status_of(world, node).term;
+    uint64_t term = world_status(world, node).term;
     assert_true(term < 100);
     const uint8_t bytes[] = {0x95, 1, 4, (uint8_t)(term + 1), granted ? 0xc3 : 0xc2, 0xc3};
     world_inject(world, 1 + node % 3, node, slice_of(bytes, sizeof bytes));
-    assert_int_equal(status_of(world, node).term, term);
+    assert_int_equal(world_status(world, node).term, term);
 }
 
 static void test_a_late_pre_vote_answer_does_not_change_the_term(void **state)
@@ -60,8 +53,8 @@ static void test_nor_the_term_of_a_node_without_a_leader(void **state)
     const struct world_config config = {.seed = 17, .node_count = 3};
     struct world *world = world_open(&config);
     assert_int_equal(world_start(world, 1), CONCLAVE_OK);
-    assert_int_equal(status_of(world, 1).state, REPLICA_FOLLOWER);
-    assert_int_equal(status_of(world, 1).leader_id, 0);
+    assert_int_equal(world_status(world, 1).state, REPLICA_FOLLOWER);
+    assert_int_equal(world_status(world, 1).leader_id, 0);
     answer_pre_vote(world, 1, false);
     world_close(world);
 }

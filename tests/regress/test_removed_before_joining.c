@@ -8,12 +8,12 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "support/packed.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS UINT64_C(10000)
-#define DAY_MS     UINT64_C(86400000)
 #define PERIOD_MS  120u /* longer than the leader waits between two changes of the configuration */
 
 static uint64_t submit(struct world *world, const char *kind, const struct buffer *body)

@@ -9,12 +9,12 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "support/packed.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS UINT64_C(10000)
-#define DAY_MS     UINT64_C(86400000)
 
 /* Submits a node.add of a voter and expects this result code. */
 static void add(struct world *world, unsigned node, unsigned replaces, const char *code)

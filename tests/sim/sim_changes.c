@@ -9,11 +9,6 @@
 #define EXTENSIONS_MAX 3u
 #define STATEMENTS_MAX 10u /* by one author */
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 /* --- Random commands --- */
 
 /* Returns the place of the member's own option, or else of any. */
@@ -27,36 +22,36 @@ static unsigned choose_option(struct sim *sim, const struct sim_poll *poll, unsi
             return i;
         }
     }
-    return count == 0 ? 0 : (unsigned)draw(sim, count);
+    return count == 0 ? 0 : (unsigned)sim_draw(sim, count);
 }
 
 const char *sim_changes_command(struct sim *sim, struct buffer *body, unsigned member)
 {
     const struct sim_model *model = sim->model;
-    if (model->poll_count == 0 || (model->rules < SIM_CHANGES_FROM && draw(sim, 20) != 0)) {
+    if (model->poll_count == 0 || (model->rules < SIM_CHANGES_FROM && sim_draw(sim, 20) != 0)) {
         return NULL;
     }
-    uint64_t age = draw(sim, model->poll_count < 3 ? model->poll_count : 3);
+    uint64_t age = sim_draw(sim, model->poll_count < 3 ? model->poll_count : 3);
     const struct sim_poll *poll = model->polls[model->poll_count - 1 - age];
-    unsigned question = (unsigned)draw(sim, poll->question_count);
+    unsigned question = (unsigned)sim_draw(sim, poll->question_count);
     bool is_own = false;
     unsigned place = choose_option(sim, poll, question, member, &is_own);
     bool is_open = strcmp(poll->state, "open") == 0;
     /* The chair insists, so that it reaches the limit. */
     bool insists = member == 0 && is_open && poll->extensions > 0;
-    if (draw(sim, is_own || insists ? 2 : member == 0 ? 8 : 60) != 0) {
+    if (sim_draw(sim, is_own || insists ? 2 : member == 0 ? 8 : 60) != 0) {
         return NULL;
     }
     const char option[] = {poll->options[question][place], '\0'};
     buffer_clear(body);
-    if (!is_open && draw(sim, 2) == 0) {
+    if (!is_open && sim_draw(sim, 2) == 0) {
         codec_write_map(body, 3);
         pair(body, "poll", poll->id);
         pair(body, "question", poll->questions[question]);
         pair(body, "text", "So be it.");
         return "decision.state";
     }
-    if (option[0] != '\0' && (is_own || draw(sim, 2) == 0)) {
+    if (option[0] != '\0' && (is_own || sim_draw(sim, 2) == 0)) {
         codec_write_map(body, 3);
         pair(body, "id", poll->id);
         pair(body, "question", poll->questions[question]);
@@ -65,7 +60,7 @@ const char *sim_changes_command(struct sim *sim, struct buffer *body, unsigned m
     }
     codec_write_map(body, 2);
     pair(body, "id", poll->id);
-    pair_number(body, "closes_at", poll->closes_ms - 50 + draw(sim, 1000));
+    pair_number(body, "closes_at", poll->closes_ms - 50 + sim_draw(sim, 1000));
     return "poll.extend";
 }
 

@@ -14,14 +14,9 @@
 
 #define APPLICANTS_FROM 4u /* the first state machine version with applicants */
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 static void labels(struct sim *sim, struct buffer *body, const char *name, const char *const all[2])
 {
-    uint64_t which = draw(sim, 4);
+    uint64_t which = sim_draw(sim, 4);
     codec_write_text(body, name);
     codec_write_array(body, (uint32_t)((which & 1) + (which >> 1)));
     for (unsigned i = 0; i < 2; i++) {
@@ -36,14 +31,14 @@ static const char *const roles[2] = {"expert:technical", "scribe"};
 
 static uint64_t draw_weight(struct sim *sim, uint64_t most)
 {
-    return sim->hidden->equal_weights ? 1 : 1 + draw(sim, most);
+    return sim->hidden->equal_weights ? 1 : 1 + sim_draw(sim, most);
 }
 
 const char *sim_command_admit(struct sim *sim, struct buffer *body, const struct actor *who)
 {
     /* Admit few applicants at first, because polls need voters. */
     uint64_t others = sim->model->member_count > SIM_PEOPLE ? 2 : 6;
-    bool applies = sim->model->rules >= APPLICANTS_FROM && draw(sim, others) == 0;
+    bool applies = sim->model->rules >= APPLICANTS_FROM && sim_draw(sim, others) == 0;
     buffer_clear(body);
     codec_write_map(body, applies ? 6 : 5);
     pair(body, "id", who->id);
@@ -64,18 +59,18 @@ void sim_write_veto(struct sim *sim, struct buffer *body, bool score)
     codec_write_map(body, 6);
     pair(body, "class", "architect");
     codec_write_text(body, "trigger");
-    if (score && draw(sim, 2) == 0) {
+    if (score && sim_draw(sim, 2) == 0) {
         codec_write_array(body, 2);
         codec_write_text(body, "score");
-        codec_write_u64(body, 2 + draw(sim, 2));
+        codec_write_u64(body, 2 + sim_draw(sim, 2));
     } else {
         codec_write_text(body, "explicit");
     }
-    pair_number(body, "justification", draw(sim, 20));
-    pair(body, "share_of", draw(sim, 2) == 0 ? "roll" : "answered");
-    uint64_t of = 3 + draw(sim, 4);
-    uint64_t revise = 1 + draw(sim, of - 1);
-    uint64_t reject = revise + draw(sim, of - revise + 1);
+    pair_number(body, "justification", sim_draw(sim, 20));
+    pair(body, "share_of", sim_draw(sim, 2) == 0 ? "roll" : "answered");
+    uint64_t of = 3 + sim_draw(sim, 4);
+    uint64_t revise = 1 + sim_draw(sim, of - 1);
+    uint64_t reject = revise + sim_draw(sim, of - revise + 1);
     codec_write_text(body, "reject");
     codec_write_array(body, 2);
     codec_write_u64(body, reject);
@@ -90,18 +85,18 @@ void sim_write_quorum(struct sim *sim, struct buffer *body)
 {
     codec_write_text(body, "quorum");
     codec_write_array(body, 3);
-    codec_write_u64(body, 1 + draw(sim, 2));
+    codec_write_u64(body, 1 + sim_draw(sim, 2));
     codec_write_u64(body, 3);
-    codec_write_text(body, draw(sim, 2) == 0 ? "heads" : "weight");
+    codec_write_text(body, sim_draw(sim, 2) == 0 ? "heads" : "weight");
 }
 
 void sim_write_pass(struct sim *sim, struct buffer *body)
 {
     codec_write_text(body, "pass");
     codec_write_array(body, 3);
-    codec_write_u64(body, 1 + draw(sim, 2));
-    codec_write_u64(body, 2 + draw(sim, 3));
-    codec_write_text(body, draw(sim, 2) == 0 ? ">" : ">=");
+    codec_write_u64(body, 1 + sim_draw(sim, 2));
+    codec_write_u64(body, 2 + sim_draw(sim, 3));
+    codec_write_text(body, sim_draw(sim, 2) == 0 ? ">" : ">=");
 }
 
 void sim_write_experts(struct sim *sim, struct buffer *body)
@@ -109,15 +104,15 @@ void sim_write_experts(struct sim *sim, struct buffer *body)
     codec_write_text(body, "experts");
     codec_write_map(body, 3);
     pair(body, "domain", "technical");
-    pair_number(body, "approvals", draw(sim, 3));
-    pair_number(body, "objections", draw(sim, 2));
+    pair_number(body, "approvals", sim_draw(sim, 3));
+    pair_number(body, "objections", sim_draw(sim, 2));
 }
 
 void sim_write_early_close(struct sim *sim, struct buffer *body)
 {
     codec_write_text(body, "early_close");
     codec_write_map(body, 1);
-    pair_number(body, "min_open_ms", draw(sim, 1500));
+    pair_number(body, "min_open_ms", sim_draw(sim, 1500));
 }
 
 const char *sim_command_policy(struct sim *sim, struct buffer *body, unsigned number)
@@ -125,13 +120,13 @@ const char *sim_command_policy(struct sim *sim, struct buffer *body, unsigned nu
     static const char *const bases[] = {"decisive", "cast", "eligible"};
     char id[SIM_NAME];
     (void)snprintf(id, sizeof id, "policy-%u", number);
-    bool score = draw(sim, 3) == 0;
-    bool has_quorum = draw(sim, 2) == 0;
-    bool has_veto = draw(sim, 2) == 0;
-    bool has_experts = draw(sim, 3) == 0;
-    bool required = draw(sim, 5) == 0;
+    bool score = sim_draw(sim, 3) == 0;
+    bool has_quorum = sim_draw(sim, 2) == 0;
+    bool has_veto = sim_draw(sim, 2) == 0;
+    bool has_experts = sim_draw(sim, 3) == 0;
+    bool required = sim_draw(sim, 5) == 0;
     bool early = number % 2 == 0;
-    bool final = early || draw(sim, 3) == 0;
+    bool final = early || sim_draw(sim, 3) == 0;
     buffer_clear(body);
     codec_write_map(body, 2);
     pair(body, "id", id);
@@ -143,7 +138,7 @@ const char *sim_command_policy(struct sim *sim, struct buffer *body, unsigned nu
         pair_number(body, "min", 1);
         pair_number(body, "max", 10);
     } else {
-        pair(body, "base", bases[draw(sim, 3)]);
+        pair(body, "base", bases[sim_draw(sim, 3)]);
     }
     sim_write_pass(sim, body);
     if (has_quorum) {
@@ -173,11 +168,11 @@ const char *sim_command_open(struct sim *sim, struct buffer *body, unsigned numb
                                           "yes-or-no"};
     char name[SIM_NAME];
     (void)snprintf(name, sizeof name, "poll-%u", number);
-    bool some = draw(sim, 4) == 0;
-    bool early = draw(sim, 2) == 0;
-    uint32_t questions = 1 + (uint32_t)draw(sim, SIM_QUESTIONS);
-    bool delegates = sim->model->rules >= SIM_DELEGATION_FROM && draw(sim, 3) != 0;
-    bool has_category = delegates && draw(sim, 3) != 0;
+    bool some = sim_draw(sim, 4) == 0;
+    bool early = sim_draw(sim, 2) == 0;
+    uint32_t questions = 1 + (uint32_t)sim_draw(sim, SIM_QUESTIONS);
+    bool delegates = sim->model->rules >= SIM_DELEGATION_FROM && sim_draw(sim, 3) != 0;
+    bool has_category = delegates && sim_draw(sim, 3) != 0;
     struct sim_agenda agenda = {.count = 0};
     buffer_clear(body);
     codec_write_map(body, 4u + some + delegates + has_category);
@@ -191,27 +186,27 @@ const char *sim_command_open(struct sim *sim, struct buffer *body, unsigned numb
             continue;
         }
         const struct sim_proposal *proposal =
-            draw(sim, i == 0 ? 4 : 2) != 0 ? sim_agenda_add(sim, &agenda) : NULL;
+            sim_draw(sim, i == 0 ? 4 : 2) != 0 ? sim_agenda_add(sim, &agenda) : NULL;
         codec_write_map(body, proposal != NULL ? 4 : 3);
         if (proposal != NULL) {
             pair(body, "proposal", proposal->id);
         }
         pair(body, "id", name);
         pair(body, "title", "Shall we?");
-        if (early || draw(sim, 4) != 0) {
-            uint64_t policy = draw(sim, SIM_POLICIES);
+        if (early || sim_draw(sim, 4) != 0) {
+            uint64_t policy = sim_draw(sim, SIM_POLICIES);
             /* the policies with even numbers close early */
             policy = early ? policy / 2 * 2 : policy;
             (void)snprintf(name, sizeof name, "policy-%u", (unsigned)policy);
             pair(body, "policy", name);
         } else {
-            pair(body, "policy", presets[draw(sim, proposal == NULL ? 4 : 3)]);
+            pair(body, "policy", presets[sim_draw(sim, proposal == NULL ? 4 : 3)]);
         }
     }
     pair_number(body, "open_for_ms",
-                draw(sim, 3) == 0 ? 600 + draw(sim, 2000) : 2000 + draw(sim, 8000));
+                sim_draw(sim, 3) == 0 ? 600 + sim_draw(sim, 2000) : 2000 + sim_draw(sim, 8000));
     if (some) {
-        pair_list(body, "classes", classes[draw(sim, 2)]);
+        pair_list(body, "classes", classes[sim_draw(sim, 2)]);
     }
     if (delegates) {
         sim_delegation_write(sim, body);
@@ -228,7 +223,7 @@ const char *sim_command_update(struct sim *sim, struct buffer *body, unsigned me
     buffer_clear(body);
     codec_write_map(body, 2);
     pair(body, "id", known->id);
-    switch (draw(sim, 4)) {
+    switch (sim_draw(sim, 4)) {
     case 0:
         pair_number(body, "weight", draw_weight(sim, 9));
         break;
@@ -241,7 +236,7 @@ const char *sim_command_update(struct sim *sim, struct buffer *body, unsigned me
     default: {
         static const char *const statuses[] = {"suspended", "active",    "active",
                                                "applicant", "applicant", "historic"};
-        pair(body, "status", statuses[draw(sim, sim->model->rules < APPLICANTS_FROM ? 2 : 6)]);
+        pair(body, "status", statuses[sim_draw(sim, sim->model->rules < APPLICANTS_FROM ? 2 : 6)]);
         break;
     }
     }
@@ -254,7 +249,7 @@ const char *sim_command_archive(struct sim *sim, struct buffer *body)
     buffer_clear(body);
     codec_write_map(body, 1);
     codec_write_text(body, "before");
-    codec_write_u64(body, 2 + draw(sim, sim->model->index + 20));
+    codec_write_u64(body, 2 + sim_draw(sim, sim->model->index + 20));
     return "cluster.archive";
 }
 
@@ -275,14 +270,14 @@ static void choose(struct sim *sim, struct buffer *body, const struct sim_poll *
 {
     static const char *const answers[] = {"yes", "yes", "no", "no", "abstain", "perhaps"};
     codec_write_text(body, "a");
-    if (poll->is_bound && draw(sim, 4) != 0) { /* so that most effects run */
+    if (poll->is_bound && sim_draw(sim, 4) != 0) { /* so that most effects run */
         codec_write_text(body, "yes");
     } else if (!rule->score) {
-        codec_write_text(body, answers[draw(sim, draw(sim, 20) == 0 ? 6 : 5)]);
-    } else if (draw(sim, 8) == 0) {
+        codec_write_text(body, answers[sim_draw(sim, sim_draw(sim, 20) == 0 ? 6 : 5)]);
+    } else if (sim_draw(sim, 8) == 0) {
         codec_write_text(body, "abstain");
     } else {
-        codec_write_u64(body, draw(sim, 20) == 0 ? 11 : 1 + draw(sim, 10));
+        codec_write_u64(body, sim_draw(sim, 20) == 0 ? 11 : 1 + sim_draw(sim, 10));
     }
 }
 
@@ -293,11 +288,11 @@ static void write_answer(struct sim *sim, struct buffer *body, const struct sim_
     const struct sim_rule *rule = &poll->rules[question];
     bool elector = voter == NULL || voter->elector;
     bool has_veto = rule->veto && rule->veto_explicit && voter != NULL &&
-                    draw(sim, voter->vetoer[question] ? 3 : 12) == 0;
+                    sim_draw(sim, voter->vetoer[question] ? 3 : 12) == 0;
     bool has_review = rule->experts && voter != NULL && voter->expert[question] &&
-                      draw(sim, 2) == 0;
-    bool has_choice = elector || !has_review || draw(sim, 8) == 0;
-    bool has_why = rule->required ? draw(sim, 15) != 0 : draw(sim, 2) == 0;
+                      sim_draw(sim, 2) == 0;
+    bool has_choice = elector || !has_review || sim_draw(sim, 8) == 0;
+    bool has_why = rule->required ? sim_draw(sim, 15) != 0 : sim_draw(sim, 2) == 0;
     codec_write_map(body, (uint32_t)(1 + has_veto + has_review + has_choice + has_why));
     pair(body, "q", poll->questions[question]);
     if (has_choice) {
@@ -305,14 +300,14 @@ static void write_answer(struct sim *sim, struct buffer *body, const struct sim_
     }
     if (has_why) {
         codec_write_text(body, "why");
-        codec_write_string(body, slice_of(reason, 1 + (size_t)draw(sim, sizeof reason - 1)));
+        codec_write_string(body, slice_of(reason, 1 + (size_t)sim_draw(sim, sizeof reason - 1)));
     }
     if (has_veto) {
         codec_write_text(body, "veto");
         codec_write_bool(body, true);
     }
     if (has_review) {
-        pair(body, "review", draw(sim, 4) == 0 ? "object" : "approve");
+        pair(body, "review", sim_draw(sim, 4) == 0 ? "object" : "approve");
     }
 }
 
@@ -330,10 +325,10 @@ const char *sim_command_ballot_in(struct sim *sim, struct buffer *body, unsigned
     bool included[SIM_QUESTIONS] = {false};
     uint32_t count = 0;
     for (unsigned q = 0; q < poll->question_count; q++) {
-        included[q] = poll->question_count == 1 ? draw(sim, 30) != 0 : draw(sim, 5) != 0;
+        included[q] = poll->question_count == 1 ? sim_draw(sim, 30) != 0 : sim_draw(sim, 5) != 0;
         count += included[q];
     }
-    bool claims = draw(sim, 2) == 0;
+    bool claims = sim_draw(sim, 2) == 0;
     buffer_clear(body);
     codec_write_map(body, claims ? 3 : 2);
     pair(body, "poll", poll->id);

@@ -15,10 +15,10 @@
 #ifndef TESTS_SIM_CONSTITUTION_H
 #define TESTS_SIM_CONSTITUTION_H
 
+#include "common/base/numbers.h"
 #include "sim/sim_outage.h"
 
-#define SIM_DAY_MS         (UINT64_C(24) * 3600u * 1000u)
-#define SIM_SECOND_CALL_MS (30u * SIM_DAY_MS)
+#define SIM_SECOND_CALL_MS (30u * DAY_MS)
 #define SIM_MOTIONS        (2u * SIM_PROPOSALS)
 
 /* The start of the id of each proposal whose author wrote its effects. The first and the last of

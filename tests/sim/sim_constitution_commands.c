@@ -127,7 +127,7 @@ static struct act change_member(struct sim *sim)
 static struct act call_meeting(struct sim *sim, const char *id, const char *suffix)
 {
     return ACT("meeting.call", "{'id':'%s-%s','title':'Meet','at':%" PRIu64 ",'for_ms':1000}", id,
-               suffix, sim_wall_ms(sim) + 1000 * SIM_DAY_MS);
+               suffix, sim_wall_ms(sim) + 1000 * DAY_MS);
 }
 
 /* Returns one of the latest proposals, or NULL. */

@@ -277,13 +277,13 @@ char *sim_constitution_file(struct sim *sim)
     ONE_OF(&draft, "", "", "'default_category':'travel',");
     ONE_OF(&draft, "'confirm_joins':", "false,", "true,");
     number(&draft, "'recovery':{'officers':", 1, 2);
-    fprintf(draft.out, ",'wait':%llu},", (unsigned long long)(2 * SIM_DAY_MS));
+    fprintf(draft.out, ",'wait':%llu},", (unsigned long long)(2 * DAY_MS));
     if (!sim_is_bound(sim)) {
         constitution->meeting_ms = sim->model->time_ms + 2000;
     }
     fprintf(draft.out,
             "'meetings':{'weekly':{'title':'Meet','at':%llu,'for_ms':%llu,'repeat':'weekly'}},",
-            (unsigned long long)constitution->meeting_ms, (unsigned long long)(6 * SIM_DAY_MS));
+            (unsigned long long)constitution->meeting_ms, (unsigned long long)(6 * DAY_MS));
     write_groups(&draft);
     write_policies(&draft);
     write_motions(&draft);

@@ -9,11 +9,6 @@
 
 #define TEXTS_MAX 100u /* of one comment */
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 /* --- Commands --- */
 
 /* Returns true if concerns or tasks decide when the proposal's step ends. */
@@ -30,19 +25,19 @@ static bool is_discussed_or_worked_on(const struct sim_proposal *proposal)
 void sim_discussion_subject(struct sim *sim, char on[SIM_REFERENCE])
 {
     const struct sim_model *model = sim->model;
-    uint64_t choice = draw(sim, 9);
-    uint64_t meeting = draw(sim, SIM_MEETINGS);
-    uint64_t number = draw(sim, model->proposal_count + 1u);
-    uint64_t at = draw(sim, model->poll_count + 1u);
+    uint64_t choice = sim_draw(sim, 9);
+    uint64_t meeting = sim_draw(sim, SIM_MEETINGS);
+    uint64_t number = sim_draw(sim, model->proposal_count + 1u);
+    uint64_t at = sim_draw(sim, model->poll_count + 1u);
     const char *poll = at < model->poll_count ? model->polls[at]->id : "lunch";
     const struct sim_subjects *subjects = sim->subjects;
     const struct sim_proposal *busy = sim_proposal_choose(sim, is_discussed_or_worked_on);
-    if (busy != NULL && draw(sim, 2) == 0) {
+    if (busy != NULL && sim_draw(sim, 2) == 0) {
         (void)snprintf(on, SIM_REFERENCE, "proposal/%s", busy->id);
         return;
     }
-    if (subjects->count > 0 && draw(sim, 2) == 0) {
-        memcpy(on, subjects->all[draw(sim, subjects->count)].on, SIM_REFERENCE);
+    if (subjects->count > 0 && sim_draw(sim, 2) == 0) {
+        memcpy(on, subjects->all[sim_draw(sim, subjects->count)].on, SIM_REFERENCE);
         return;
     }
     if (choice < 4) {
@@ -62,9 +57,9 @@ static const char *write_comment(struct sim *sim, struct buffer *body)
     static const char *const kinds[] = {"comment", "question", "concern", "suggestion"};
     const struct sim_subjects *subjects = sim->subjects;
     char on[SIM_REFERENCE];
-    uint64_t kind = draw(sim, 5);
-    uint64_t answered = draw(sim, 3) == 0 ? 1 + draw(sim, subjects->comment_count + 1) : 0;
-    bool same = draw(sim, 4) != 0;
+    uint64_t kind = sim_draw(sim, 5);
+    uint64_t answered = sim_draw(sim, 3) == 0 ? 1 + sim_draw(sim, subjects->comment_count + 1) : 0;
+    bool same = sim_draw(sim, 4) != 0;
     sim_discussion_subject(sim, on);
     if (same && answered > 0 && answered <= subjects->comment_count) {
         memcpy(on, subjects->comments[answered - 1].subject->on, sizeof on);
@@ -91,8 +86,8 @@ static const char *write_comment(struct sim *sim, struct buffer *body)
 static uint64_t choose_comment(struct sim *sim, unsigned member)
 {
     const struct sim_subjects *subjects = sim->subjects;
-    uint64_t first = draw(sim, subjects->comment_count + 1);
-    if (draw(sim, 4) == 0) {
+    uint64_t first = sim_draw(sim, subjects->comment_count + 1);
+    if (sim_draw(sim, 4) == 0) {
         return first + 1;
     }
     for (uint64_t i = 0; i < subjects->comment_count; i++) {
@@ -114,10 +109,10 @@ const char *sim_discussion_command(struct sim *sim, struct buffer *body, unsigne
         {"comment.resolve", NULL},  {"comment.reopen", NULL}, {"comment.hide", "reason"},
         {"comment.hide", "reason"}, {"comment.unhide", NULL}, {"comment.acknowledge", NULL},
     };
-    if (draw(sim, member == 0 ? 5 : 2) == 0) {
+    if (sim_draw(sim, member == 0 ? 5 : 2) == 0) {
         return write_comment(sim, body);
     }
-    uint64_t change = draw(sim, sizeof changes / sizeof changes[0]);
+    uint64_t change = sim_draw(sim, sizeof changes / sizeof changes[0]);
     uint64_t comment = choose_comment(sim, member);
     buffer_clear(body);
     codec_write_map(body, changes[change].field == NULL ? 1 : 2);

@@ -352,7 +352,7 @@ static void add_poll(struct sim *sim, const msgpack_object *body)
     hidden->first_index = sim->model->index;
     hidden->is_secret = unpack_is(unpack_get(body, "hidden"), "secret");
     hidden->least = unpack_u64(unpack_get(body, "least"), 3);
-    hidden->open_within_ms = unpack_u64(unpack_get(body, "open_within_ms"), 7 * SIM_DAY_MS);
+    hidden->open_within_ms = unpack_u64(unpack_get(body, "open_within_ms"), 7 * DAY_MS);
     hidden->second_for_ms = unpack_u64(unpack_get(unpack_get(body, "second"), "for_ms"), 0);
     read_questions(sim, hidden, unpack_get(body, "questions"));
     sim_model_freeze_roll(sim->model, poll);
@@ -580,7 +580,7 @@ const struct sim_hidden_poll *sim_hidden_unfinished(const struct sim *sim)
         unsigned able = honest_trustees(all);
         able &= hidden->phase == SIM_OPENING ? hidden->confirmed : able;
         bool needs_trustees = hidden->phase == SIM_PREPARING || hidden->phase == SIM_OPENING;
-        bool gives_up_soon = hidden->open_within_ms < SIM_DAY_MS && hidden->closed_rounds > 0;
+        bool gives_up_soon = hidden->open_within_ms < DAY_MS && hidden->closed_rounds > 0;
         if (hidden->phase != SIM_ENDED &&
             (!needs_trustees || gives_up_soon || size_of(able) >= all->need)) {
             return hidden;

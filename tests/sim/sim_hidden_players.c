@@ -2,6 +2,7 @@
 #include <sodium.h>
 #include <stdio.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/object.h"
 #include "common/codec/reader.h"
 #include "sim/sim_commands.h"
@@ -13,7 +14,6 @@
 #include "sim/sim_write.h"
 
 #define PICK(array_) (array_)[draw(sim, sizeof(array_) / sizeof((array_)[0]))]
-#define HOUR_MS      3600000u
 #define SCORES       "scores" /* a policy for secret polls */
 
 static uint64_t draw(struct sim *sim, uint64_t bound)

@@ -12,11 +12,6 @@
 
 #define JOINING_FROM 5u /* the first state machine version with invitations and spare keys */
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 struct auth_key sim_joining_key(const char *id, unsigned number)
 {
     return sim_keys_make(id, SIM_FIRST_ACCESS_KEY + number);
@@ -79,7 +74,7 @@ static void append(const struct sim *sim, struct sim_member *member, struct slic
 
 static uint64_t until_of(const struct sim *sim, const msgpack_object *body)
 {
-    return unpack_u64(unpack_get(body, "until"), sim->model->time_ms + 30 * SIM_DAY_MS);
+    return unpack_u64(unpack_get(body, "until"), sim->model->time_ms + 30 * DAY_MS);
 }
 
 static const char *judge_invitation(struct sim *sim, const msgpack_object *body)
@@ -136,7 +131,7 @@ static const char *add_spare(struct sim *sim, struct sim_member *member, const m
         return "duplicate_key";
     }
     if (unpack_is(spare, "link")) {
-        append(sim, member, bytes, SIM_SIGN_IN_LINK, sim->model->time_ms + SIM_DAY_MS);
+        append(sim, member, bytes, SIM_SIGN_IN_LINK, sim->model->time_ms + DAY_MS);
     } else {
         append(sim, member, bytes, unpack_is(spare, "code") ? SIM_CODE : SIM_PASSKEY, UINT64_MAX);
     }
@@ -238,9 +233,9 @@ const char *sim_joining_decide(struct sim *sim, unsigned author, const msgpack_o
 static const char *write_invitation(struct sim *sim, struct buffer *body, const char *id,
                                     unsigned number)
 {
-    bool applies = sim_is_bound(sim) && draw(sim, 4) != 0; /* for that, `register` is enough */
+    bool applies = sim_is_bound(sim) && sim_draw(sim, 4) != 0; /* for that, `register` is enough */
     const struct auth_key link = sim_joining_key(id, number);
-    bool is_brief = draw(sim, 3) == 0;
+    bool is_brief = sim_draw(sim, 3) == 0;
     buffer_clear(body);
     codec_write_map(body, 1u + is_brief);
     codec_write_text(body, "people");
@@ -252,7 +247,7 @@ static const char *write_invitation(struct sim *sim, struct buffer *body, const 
     }
     pair_key(body, "link", link.public_key);
     if (is_brief) {
-        pair_number(body, "until", sim->model->time_ms + draw(sim, 1500));
+        pair_number(body, "until", sim->model->time_ms + sim_draw(sim, 1500));
     }
     return "member.invite";
 }
@@ -264,7 +259,7 @@ static bool can_invite(const struct sim *sim)
 
 const char *sim_joining_invite(struct sim *sim, struct buffer *body, const char *id)
 {
-    return can_invite(sim) && draw(sim, 10) == 0 ? write_invitation(sim, body, id, 0) : NULL;
+    return can_invite(sim) && sim_draw(sim, 10) == 0 ? write_invitation(sim, body, id, 0) : NULL;
 }
 
 const char *sim_joining_command_of_chair(struct sim *sim, struct buffer *body)
@@ -274,7 +269,8 @@ const char *sim_joining_command_of_chair(struct sim *sim, struct buffer *body)
         return NULL;
     }
     const struct sim_member *member = &model->members[model->member_count - 1];
-    return draw(sim, member->key_count == 0 ? 4 : 30) == 0 && member->access_count < SIM_ACCESS_KEYS
+    return sim_draw(sim, member->key_count == 0 ? 4 : 30) == 0 &&
+                   member->access_count < SIM_ACCESS_KEYS
                ? write_invitation(sim, body, member->id, member->access_count)
                : NULL;
 }
@@ -283,8 +279,8 @@ const char *sim_joining_command_of_chair(struct sim *sim, struct buffer *body)
 static const char *write_confirmation(struct sim *sim, struct buffer *body,
                                       const struct sim_member *member)
 {
-    unsigned place = draw(sim, 4) == 0 ? (unsigned)draw(sim, member->access_count)
-                                       : member->access_count - 1;
+    unsigned place = sim_draw(sim, 4) == 0 ? (unsigned)sim_draw(sim, member->access_count)
+                                           : member->access_count - 1;
     const struct auth_key device = sim_keys_make(member->id, SIM_FIRST_JOIN_KEY + place);
     buffer_clear(body);
     codec_write_map(body, 2);
@@ -297,9 +293,9 @@ const char *sim_joining_command_of_officer(struct sim *sim, struct buffer *body)
 {
     const struct sim_model *model = sim->model;
     const struct sim_member *named = NULL;
-    const char *id = sim_op_actor(sim, 1 + SIM_PEOPLE + (unsigned)draw(sim, SIM_LATECOMER))->id;
+    const char *id = sim_op_actor(sim, 1 + SIM_PEOPLE + (unsigned)sim_draw(sim, SIM_LATECOMER))->id;
     for (unsigned i = 0; i < model->member_count; i++) {
-        if (model->members[i].join_waits && draw(sim, 2) == 0) {
+        if (model->members[i].join_waits && sim_draw(sim, 2) == 0) {
             return write_confirmation(sim, body, &model->members[i]);
         }
         named = strcmp(model->members[i].id, id) == 0 ? &model->members[i] : named;
@@ -307,7 +303,8 @@ const char *sim_joining_command_of_officer(struct sim *sim, struct buffer *body)
     if (named == NULL) {
         return write_invitation(sim, body, id, 0);
     }
-    return draw(sim, named->key_count == 0 ? 2 : 10) == 0 && named->access_count < SIM_ACCESS_KEYS
+    return sim_draw(sim, named->key_count == 0 ? 2 : 10) == 0 &&
+                   named->access_count < SIM_ACCESS_KEYS
                ? write_invitation(sim, body, id, named->access_count)
                : NULL;
 }
@@ -320,7 +317,7 @@ static const char *write_spare(struct sim *sim, struct buffer *body,
     buffer_clear(body);
     codec_write_map(body, 3);
     sim_keys_pair_new(sim, body, member->id, &key, NULL);
-    pair(body, "spare", purposes[draw(sim, 4)]);
+    pair(body, "spare", purposes[sim_draw(sim, 4)]);
     return "member.add-key";
 }
 
@@ -329,9 +326,10 @@ static const char *write_spare(struct sim *sim, struct buffer *body,
 static const char *write_use(struct sim *sim, struct buffer *body, const struct sim_member *member,
                              const struct sim_member *owner)
 {
-    uint64_t place = draw(sim, 2) == 0 ? owner->access_count - 1 : draw(sim, owner->access_count);
+    uint64_t place = sim_draw(sim, 2) == 0 ? owner->access_count - 1
+                                           : sim_draw(sim, owner->access_count);
     const struct sim_access *key = &owner->access[place];
-    bool disputes = draw(sim, key->purpose == SIM_INVITATION ? 4 : 20) == 0 ||
+    bool disputes = sim_draw(sim, key->purpose == SIM_INVITATION ? 4 : 20) == 0 ||
                     !sim_keys_have_room(member);
     buffer_clear(body);
     codec_write_map(body, disputes ? 1 : 3);
@@ -344,21 +342,21 @@ static const char *write_use(struct sim *sim, struct buffer *body, const struct 
         sim_keys_make(member->id, member->key_count == 0 ? SIM_FIRST_JOIN_KEY + (unsigned)place
                                                          : member->key_count);
     sim_keys_pair_new(sim, body, member->id, &device, NULL);
-    return is_link(key) == (draw(sim, 12) != 0) ? "member.join" : "member.sign-in";
+    return is_link(key) == (sim_draw(sim, 12) != 0) ? "member.join" : "member.sign-in";
 }
 
 const char *sim_joining_command(struct sim *sim, struct buffer *body, unsigned number)
 {
     const struct sim_model *model = sim->model;
     const struct sim_member *member = &model->members[number];
-    if (model->rules < JOINING_FROM || (member->key_count > 0 && draw(sim, 14) != 0)) {
+    if (model->rules < JOINING_FROM || (member->key_count > 0 && sim_draw(sim, 14) != 0)) {
         return NULL;
     }
-    const struct sim_member *other = &model->members[draw(sim, model->member_count)];
-    if (other->access_count > 0 && draw(sim, 8) == 0) {
+    const struct sim_member *other = &model->members[sim_draw(sim, model->member_count)];
+    if (other->access_count > 0 && sim_draw(sim, 8) == 0) {
         return write_use(sim, body, member, other);
     }
-    if (member->key_count == 0 || (member->access_count > 0 && draw(sim, 3) != 0)) {
+    if (member->key_count == 0 || (member->access_count > 0 && sim_draw(sim, 3) != 0)) {
         return write_use(sim, body, member, member);
     }
     return member->access_count < SIM_ACCESS_KEYS ? write_spare(sim, body, member) : NULL;

@@ -18,11 +18,6 @@
 #define KEYS_OF_A_RUN 4u              /* members have at most this many keys in force */
 #define KEYS_MADE     (SIM_KEYS - 8u) /* leaves room for keys from recoveries and votes */
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 struct auth_key sim_keys_make(const char *id, unsigned number)
 {
     struct actor actor;
@@ -320,7 +315,7 @@ static void write_new(struct sim *sim, struct buffer *body, const struct sim_mem
  * device key in force. */
 static void pair_any_key(struct sim *sim, struct buffer *body, const struct sim_member *member)
 {
-    uint64_t place = draw(sim, member->key_count + member->access_count);
+    uint64_t place = sim_draw(sim, member->key_count + member->access_count);
     pair_key(body, "key",
              place < member->key_count ? member->keys[place].bytes
                                        : member->access[place - member->key_count].bytes);
@@ -329,14 +324,14 @@ static void pair_any_key(struct sim *sim, struct buffer *body, const struct sim_
 const char *sim_keys_command(struct sim *sim, struct buffer *body, unsigned number)
 {
     const struct sim_member *member = &sim->model->members[number];
-    if (sim->model->rules >= SECRETS_FROM && draw(sim, 8) == 0) {
-        const uint8_t hash[AUTH_SHA256_BYTES] = {(uint8_t)draw(sim, 256)};
+    if (sim->model->rules >= SECRETS_FROM && sim_draw(sim, 8) == 0) {
+        const uint8_t hash[AUTH_SHA256_BYTES] = {(uint8_t)sim_draw(sim, 256)};
         buffer_clear(body);
         codec_write_map(body, 1);
         pair_key(body, "hash", hash);
         return "member.subscribe";
     }
-    uint64_t choice = draw(sim, count_in_force(member) > 1 ? 6 : 3);
+    uint64_t choice = sim_draw(sim, count_in_force(member) > 1 ? 6 : 3);
     bool full = member->key_count >= KEYS_MADE;
     if (choice == 0 && !full) {
         struct actor actor = {.key = sim_keys_make(member->id, 0)};

@@ -7,22 +7,17 @@
 #include <stdio.h>
 #include <time.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "sim/sim_query.h"
 #include "sim/sim_subjects.h"
 #include "sim/sim_unpack.h"
 
-#define DAY_MS    UINT64_C(86400000)
 #define FIRST_DAY 20453u /* 2025-12-31: the earliest local day at the beginning of a run */
 #define CANCELLED 1u
 
 static const char *const REPEATS[SIM_REPEATS] = {
     "never", "weekly", "monthly", "fortnightly", "monthly-weekday", "monthly-last-weekday"};
-
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
 
 /* --- Times --- */
 
@@ -122,8 +117,8 @@ static uint64_t next_of(const struct sim_meeting *meeting, uint64_t now_ms, bool
  * monthly meeting cannot begin. */
 static void write_beginning(struct sim *sim, struct buffer *body)
 {
-    uint64_t at_ms = sim->model->time_ms + draw(sim, 4000) - 500;
-    at_ms += draw(sim, 6) == 0 ? 29 * DAY_MS : 0;
+    uint64_t at_ms = sim->model->time_ms + sim_draw(sim, 4000) - 500;
+    at_ms += sim_draw(sim, 6) == 0 ? 29 * DAY_MS : 0;
     codec_write_text(body, "at");
     codec_write_u64(body, at_ms);
 }
@@ -131,8 +126,8 @@ static void write_beginning(struct sim *sim, struct buffer *body)
 static void write_repeat(struct sim *sim, struct buffer *body)
 {
     codec_write_text(body, "repeat");
-    codec_write_text(body,
-                     REPEATS[draw(sim, sim->model->rules >= 6 ? SIM_REPEATS : SIM_FORTNIGHTLY)]);
+    codec_write_text(
+        body, REPEATS[sim_draw(sim, sim->model->rules >= 6 ? SIM_REPEATS : SIM_FORTNIGHTLY)]);
 }
 
 static void write_agenda(struct sim *sim, struct buffer *body)
@@ -148,19 +143,19 @@ static void write_agenda(struct sim *sim, struct buffer *body)
 /* Writes a zone whose clocks go an hour forward or back, about now or in three days. */
 static void write_zone(struct sim *sim, struct buffer *body)
 {
-    int64_t offset_s = ((int64_t)draw(sim, 5) - 2) * 5 * 3600;
+    int64_t offset_s = ((int64_t)sim_draw(sim, 5) - 2) * 5 * 3600;
     codec_write_text(body, "zone");
     codec_write_map(body, 3);
     codec_write_text(body, "name");
-    codec_write_text(body, draw(sim, 2) == 0 ? "A" : "B");
+    codec_write_text(body, sim_draw(sim, 2) == 0 ? "A" : "B");
     codec_write_text(body, "offset");
     codec_write_i64(body, offset_s);
     codec_write_text(body, "changes");
     codec_write_array(body, 1);
     codec_write_array(body, 2);
-    codec_write_u64(body,
-                    sim->model->time_ms / 1000 * 1000 + (draw(sim, 3) == 0 ? 2000 : 3 * DAY_MS));
-    codec_write_i64(body, offset_s + (draw(sim, 2) == 0 ? 3600 : -3600));
+    codec_write_u64(body, sim->model->time_ms / 1000 * 1000 +
+                              (sim_draw(sim, 3) == 0 ? 2000 : 3 * DAY_MS));
+    codec_write_i64(body, offset_s + (sim_draw(sim, 2) == 0 ? 3600 : -3600));
 }
 
 static const struct sim_meeting *meeting_of(struct sim *sim, const char *id)
@@ -175,11 +170,11 @@ static void write_occurrence(struct sim *sim, const char *id, struct buffer *bod
 {
     static const char *const words[] = {"moved", "cancelled", "regular"};
     char day[16];
-    uint64_t local_ms = local_of(meeting_of(sim, id), (int)draw(sim, 3));
-    bool fits = draw(sim, 8) != 0 &&
+    uint64_t local_ms = local_of(meeting_of(sim, id), (int)sim_draw(sim, 3));
+    bool fits = sim_draw(sim, 8) != 0 &&
                 place_of(local_ms) < SIM_MEETING_DAYS - 2; /* another zone can shift it */
     struct tm date = date_of(fits ? local_ms : (FIRST_DAY + 1) * DAY_MS);
-    uint64_t status = draw(sim, 3);
+    uint64_t status = sim_draw(sim, 3);
     ASSERT(strftime(day, sizeof day, "%F", &date) > 0);
     codec_write_map(body, status == 0 ? 4 : 3);
     codec_write_text(body, "id");
@@ -198,7 +193,7 @@ static void write_call(struct sim *sim, struct buffer *body, bool repeats, bool 
     codec_write_text(body, "title");
     codec_write_text(body, "Meeting");
     codec_write_text(body, "for_ms");
-    codec_write_u64(body, 1 + draw(sim, 3000));
+    codec_write_u64(body, 1 + sim_draw(sim, 3000));
     write_beginning(sim, body);
     if (repeats) {
         write_repeat(sim, body);
@@ -211,17 +206,17 @@ static void write_call(struct sim *sim, struct buffer *body, bool repeats, bool 
 const char *sim_meeting_command(struct sim *sim, struct buffer *body)
 {
     char id[SIM_NAME];
-    uint64_t choice = draw(sim, 12);
-    uint64_t number = draw(sim, SIM_MEETINGS);
+    uint64_t choice = sim_draw(sim, 12);
+    uint64_t number = sim_draw(sim, SIM_MEETINGS);
     bool calls = choice > 5;
-    bool repeats = draw(sim, 4) != 0;
-    bool zone = draw(sim, sim->model->rules < SIM_ZONES_FROM ? 12 : 2) == 0 && choice != 0;
-    bool agenda = draw(sim, 3) == 0;
+    bool repeats = sim_draw(sim, 4) != 0;
+    bool zone = sim_draw(sim, sim->model->rules < SIM_ZONES_FROM ? 12 : 2) == 0 && choice != 0;
+    bool agenda = sim_draw(sim, 3) == 0;
     (void)snprintf(id, sizeof id, "meeting-%u", (unsigned)number);
     buffer_clear(body);
     bool has_occurrences = sim->model->rules >= SIM_ZONES_FROM &&
                            meeting_of(sim, id)->repeat != SIM_NEVER;
-    if (draw(sim, 20) < (has_occurrences ? 14u : 1u)) {
+    if (sim_draw(sim, 20) < (has_occurrences ? 14u : 1u)) {
         write_occurrence(sim, id, body);
         return "meeting.set-occurrence";
     }

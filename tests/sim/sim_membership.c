@@ -19,11 +19,6 @@
 #define LEADS          8u  /* the random choice that stands for node.lead */
 #define AFTER_S        10u /* the lowest value of auto_replace_s */
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 void sim_membership_open(struct sim *sim)
 {
     sim->membership = sim_checked(calloc(1, sizeof *sim->membership));
@@ -48,10 +43,11 @@ static bool may_add(const struct sim *sim)
 static const char *add(struct sim *sim, struct buffer *body)
 {
     static const uint8_t token[TOKEN_BYTES] = {1};
-    bool again = draw(sim, 10) == 0; /* reuse an id */
-    unsigned id = again ? 1 + (unsigned)draw(sim, sim->node_count) : sim->node_count + 1;
-    bool votes = draw(sim, 4) != 0 && !sim->replacements;
-    unsigned replaces = votes && draw(sim, 3) == 0 ? 1 + (unsigned)draw(sim, sim->node_count) : 0;
+    bool again = sim_draw(sim, 10) == 0; /* reuse an id */
+    unsigned id = again ? 1 + (unsigned)sim_draw(sim, sim->node_count) : sim->node_count + 1;
+    bool votes = sim_draw(sim, 4) != 0 && !sim->replacements;
+    unsigned replaces =
+        votes && sim_draw(sim, 3) == 0 ? 1 + (unsigned)sim_draw(sim, sim->node_count) : 0;
     if (!again) {
         sim_node_join(sim);
     }
@@ -72,7 +68,7 @@ static const char *add(struct sim *sim, struct buffer *body)
 static const char *set_policy(struct sim *sim, struct buffer *body)
 {
     static const uint64_t times_s[] = {AFTER_S, AFTER_S, AFTER_S, 0, AFTER_S - 1};
-    uint64_t seconds = times_s[draw(sim, sizeof times_s / sizeof times_s[0])];
+    uint64_t seconds = times_s[sim_draw(sim, sizeof times_s / sizeof times_s[0])];
     buffer_clear(body);
     codec_write_map(body, 1);
     pair_number(body, "auto_replace_s", seconds);
@@ -87,7 +83,7 @@ static const char *make_spare(struct sim *sim, struct buffer *body)
     }
     buffer_clear(body);
     codec_write_map(body, 3);
-    pair_number(body, "id", 1 + draw(sim, sim->node_count));
+    pair_number(body, "id", 1 + sim_draw(sim, sim->node_count));
     pair(body, "role", "standby");
     codec_write_text(body, "spare");
     codec_write_bool(body, true);
@@ -111,31 +107,31 @@ const char *sim_membership_command(struct sim *sim, struct buffer *body)
     if (invite != NULL) {
         return invite;
     }
-    if (sim->replacements && (sim->membership->auto_replace_s == 0 || draw(sim, 12) == 0)) {
+    if (sim->replacements && (sim->membership->auto_replace_s == 0 || sim_draw(sim, 12) == 0)) {
         return set_policy(sim, body);
     }
-    if (sim->replacements && draw(sim, 3) != 0) {
+    if (sim->replacements && sim_draw(sim, 3) != 0) {
         return make_spare(sim, body);
     }
     /* In runs with tokens the chair only chooses leaders. */
-    uint64_t choice = sim->tokens != NULL ? LEADS : draw(sim, 10);
+    uint64_t choice = sim->tokens != NULL ? LEADS : sim_draw(sim, 10);
     if (choice < 3 && may_add(sim)) {
         return add(sim, body);
     }
     bool removes = choice == 9;
     bool leads = choice == LEADS;
-    bool spares = sim->replacements && draw(sim, 2) == 0;
-    uint64_t id = 1 + draw(sim, sim->node_count + 1);
+    bool spares = sim->replacements && sim_draw(sim, 2) == 0;
+    uint64_t id = 1 + sim_draw(sim, sim->node_count + 1);
     buffer_clear(body);
     codec_write_map(body, removes || leads ? 1 : spares ? 3 : 2);
     pair_number(body, "id", id);
     if (removes || leads) {
         return removes ? "node.remove" : "node.lead";
     }
-    pair(body, "role", draw(sim, 2) == 0 ? "standby" : "voter");
+    pair(body, "role", sim_draw(sim, 2) == 0 ? "standby" : "voter");
     if (spares) {
         codec_write_text(body, "spare");
-        codec_write_bool(body, draw(sim, 4) != 0);
+        codec_write_bool(body, sim_draw(sim, 4) != 0);
     }
     return "node.update";
 }

@@ -540,7 +540,7 @@ static void decide(struct sim *sim, const msgpack_object *bytes, const msgpack_o
     }
     if (kept == NULL) {
         decision->code =
-            not_after_ms > model->time_ms + SIM_DAY_MS
+            not_after_ms > model->time_ms + DAY_MS
                 ? "not_after_too_far"
                 : apply(sim, author, unpack_item(envelope, 5), unpack_item(envelope, 6));
         keep(model, author, nonce, model->decision_count - 1);

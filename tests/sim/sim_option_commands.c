@@ -8,11 +8,6 @@
 #include "sim/sim_proposals.h"
 #include "sim/sim_write.h"
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 /* --- Policies --- */
 
 enum method {
@@ -28,13 +23,13 @@ static void write_method(struct sim *sim, struct buffer *body, enum method metho
     static const char *const bases[] = {"decisive", "cast", "eligible"};
     if (method == APPROVAL) {
         pair(body, "method", "approval");
-        pair(body, "base", bases[draw(sim, 3)]);
+        pair(body, "base", bases[sim_draw(sim, 3)]);
         if (more) {
-            pair_number(body, "most", 1 + draw(sim, 3));
+            pair_number(body, "most", 1 + sim_draw(sim, 3));
         }
     } else if (method == RANKED) {
         pair(body, "method", "ranked");
-        pair(body, "unranked", draw(sim, 2) == 0 ? "last" : "skip");
+        pair(body, "unranked", sim_draw(sim, 2) == 0 ? "last" : "skip");
         if (more) {
             codec_write_text(body, "none");
             codec_write_bool(body, false);
@@ -50,14 +45,14 @@ const char *sim_command_options_policy(struct sim *sim, struct buffer *body, uns
 {
     char id[SIM_NAME];
     bool early = number % 2 == 0;
-    enum method method = (enum method)draw(sim, early ? 3 : 4); /* stv never closes early */
+    enum method method = (enum method)sim_draw(sim, early ? 3 : 4); /* stv never closes early */
     bool stv = method == STV;
-    bool more = method == SCORE || (!stv && draw(sim, 3) == 0);
-    bool has_pass = !stv && (method != RANKED || (!more && draw(sim, 2) == 0));
-    bool listed = stv || draw(sim, 2) == 0;
-    bool has_quorum = draw(sim, 3) == 0;
-    bool has_veto = !stv && draw(sim, 4) == 0;
-    bool has_experts = !stv && draw(sim, 6) == 0;
+    bool more = method == SCORE || (!stv && sim_draw(sim, 3) == 0);
+    bool has_pass = !stv && (method != RANKED || (!more && sim_draw(sim, 2) == 0));
+    bool listed = stv || sim_draw(sim, 2) == 0;
+    bool has_quorum = sim_draw(sim, 3) == 0;
+    bool has_veto = !stv && sim_draw(sim, 4) == 0;
+    bool has_experts = !stv && sim_draw(sim, 6) == 0;
     (void)snprintf(id, sizeof id, "contest-%u", number);
     buffer_clear(body);
     codec_write_map(body, 2);
@@ -85,7 +80,7 @@ const char *sim_command_options_policy(struct sim *sim, struct buffer *body, uns
     if (has_experts) {
         sim_write_experts(sim, body);
     }
-    pair(body, "revote", early || draw(sim, 4) == 0 ? "final" : "allowed");
+    pair(body, "revote", early || sim_draw(sim, 4) == 0 ? "final" : "allowed");
     if (early) {
         sim_write_early_close(sim, body);
     }
@@ -101,20 +96,21 @@ bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, b
     static const char *const policies[] = {
         "approval",  "ranked",    "ranked-election", "seats",          "contest-0", "contest-1",
         "contest-1", "contest-1", "choose-one",      "choose-several", "rank"};
-    if (sim->model->rules < SIM_OPTIONS_FROM || draw(sim, 3) == 0) {
+    if (sim->model->rules < SIM_OPTIONS_FROM || sim_draw(sim, 3) == 0) {
         return false;
     }
-    const char *policy = early ? "contest-0" : policies[draw(sim, 11)];
+    const char *policy = early ? "contest-0" : policies[sim_draw(sim, 11)];
     const struct sim_policy *known = sim_policy_of_question(sim->model, slice_of_text(policy));
     if (known == NULL) {
         return false;
     }
-    uint32_t count = 2 + (uint32_t)draw(sim, SIM_OPTIONS - 1);
-    uint32_t first = (uint32_t)draw(sim, SIM_OPTIONS); /* so that the listed order varies */
+    uint32_t count = 2 + (uint32_t)sim_draw(sim, SIM_OPTIONS - 1);
+    uint32_t first = (uint32_t)sim_draw(sim, SIM_OPTIONS); /* so that the listed order varies */
     bool has_gates = known->rule.veto || known->rule.experts;
-    bool several = draw(sim, 4) < (known->rule.stv ? 3 : 1) && (!has_gates || draw(sim, 10) == 0);
+    bool several = sim_draw(sim, 4) < (known->rule.stv ? 3 : 1) &&
+                   (!has_gates || sim_draw(sim, 10) == 0);
     bool is_quick = sim_policy_of(sim->model, slice_of_text(policy)) == NULL;
-    bool of_proposals = draw(sim, 4) != 0 && !is_quick;
+    bool of_proposals = sim_draw(sim, 4) != 0 && !is_quick;
     codec_write_map(body, several ? 5 : 4);
     pair(body, "id", id);
     pair(body, "title", "Which?");
@@ -158,11 +154,11 @@ static void write_id(struct buffer *body, const char *options, uint32_t place)
 static void write_scores(struct sim *sim, struct buffer *body, const char *options)
 {
     uint32_t count = (uint32_t)strlen(options);
-    uint32_t scored = count - (draw(sim, 20) == 0 ? 1 : 0); /* leaving one out is refused */
+    uint32_t scored = count - (sim_draw(sim, 20) == 0 ? 1 : 0); /* leaving one out is refused */
     codec_write_map(body, scored);
     for (uint32_t i = 0; i < scored; i++) {
         write_id(body, options, i);
-        codec_write_u64(body, 1 + draw(sim, draw(sim, 30) == 0 ? 6 : 5));
+        codec_write_u64(body, 1 + sim_draw(sim, sim_draw(sim, 30) == 0 ? 6 : 5));
     }
 }
 
@@ -176,19 +172,20 @@ static void write_choice(struct sim *sim, struct buffer *body, const struct sim_
         places[i] = i;
     }
     for (uint32_t i = count; i > 1; i--) {
-        uint64_t other = draw(sim, i);
+        uint64_t other = sim_draw(sim, i);
         uint32_t place = places[i - 1];
         places[i - 1] = places[other];
         places[other] = place;
     }
-    uint32_t least = rule->approval ? 0 : rule->skip && draw(sim, 20) != 0 ? 2 : 1;
-    uint32_t most =
-        rule->most > 0 && rule->most < count && draw(sim, 20) != 0 ? (uint32_t)rule->most : count;
-    uint32_t chosen = least + (uint32_t)draw(sim, most - least + 1);
-    if (chosen > 1 && draw(sim, 30) == 0) {
+    uint32_t least = rule->approval ? 0 : rule->skip && sim_draw(sim, 20) != 0 ? 2 : 1;
+    uint32_t most = rule->most > 0 && rule->most < count && sim_draw(sim, 20) != 0
+                        ? (uint32_t)rule->most
+                        : count;
+    uint32_t chosen = least + (uint32_t)sim_draw(sim, most - least + 1);
+    if (chosen > 1 && sim_draw(sim, 30) == 0) {
         places[chosen - 1] = places[0]; /* an option twice is refused */
     }
-    bool equals = chosen > 1 && draw(sim, rule->ranked ? 3 : 40) == 0;
+    bool equals = chosen > 1 && sim_draw(sim, rule->ranked ? 3 : 40) == 0;
     codec_write_array(body, chosen - equals);
     if (equals) {
         codec_write_array(body, 2);
@@ -205,17 +202,18 @@ void sim_command_options_answer(struct sim *sim, struct buffer *body, const stru
     const struct sim_rule *rule = &poll->rules[question];
     const char *options = poll->options[question];
     uint32_t count = (uint32_t)strlen(options);
-    bool has_veto = rule->veto && voter != NULL && draw(sim, voter->vetoer[question] ? 3 : 12) == 0;
+    bool has_veto = rule->veto && voter != NULL &&
+                    sim_draw(sim, voter->vetoer[question] ? 3 : 12) == 0;
     bool has_review = rule->experts && voter != NULL && voter->expert[question] &&
-                      draw(sim, 3) != 0;
+                      sim_draw(sim, 3) != 0;
     bool has_choice = voter == NULL || voter->elector || !has_review;
     codec_write_map(body, 2u + has_choice + has_veto + has_review);
     pair(body, "q", poll->questions[question]);
     codec_write_text(body, "why");
-    codec_write_string(body, slice_of(reason, 1 + (size_t)draw(sim, sizeof reason - 1)));
+    codec_write_string(body, slice_of(reason, 1 + (size_t)sim_draw(sim, sizeof reason - 1)));
     if (has_choice) {
         codec_write_text(body, "a");
-        if (draw(sim, 10) == 0) {
+        if (sim_draw(sim, 10) == 0) {
             codec_write_text(body, "abstain");
         } else if (rule->score) {
             write_scores(sim, body, options);
@@ -226,14 +224,14 @@ void sim_command_options_answer(struct sim *sim, struct buffer *body, const stru
     if (has_veto) {
         codec_write_text(body, "veto");
         codec_write_array(body, 1);
-        write_id(body, options, (uint32_t)draw(sim, count));
+        write_id(body, options, (uint32_t)sim_draw(sim, count));
     }
     if (has_review) { /* of all options */
         codec_write_text(body, "review");
         codec_write_map(body, count);
         for (uint32_t i = 0; i < count; i++) {
             write_id(body, options, i);
-            codec_write_text(body, draw(sim, 5) == 0 ? "object" : "approve");
+            codec_write_text(body, sim_draw(sim, 5) == 0 ? "object" : "approve");
         }
     }
 }

@@ -1,10 +1,10 @@
 /* See sim_outage.h. */
 #include "sim/sim_outage.h"
 
+#include "common/base/numbers.h"
 #include "sim/sim_constitution.h"
 
 #define OUTAGES_FROM 7u /* a state machine version */
-#define HOUR_MS      UINT64_C(3600000)
 
 /* Returns a vote that the cluster has opened, and that ends within five hours. */
 static const struct sim_poll *find_vote(const struct sim_model *model)

@@ -6,11 +6,6 @@
 #include "sim/sim_tracks.h"
 #include "sim/sim_write.h"
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 /* Half of each limit is left for commands that are on their way, and for the polls of proposals
  * that have not reached their vote yet. */
 bool sim_proposals_have_room(const struct sim *sim)
@@ -25,8 +20,8 @@ const struct sim_proposal *sim_proposal_choose(struct sim *sim,
     if (model->proposal_count == 0) {
         return NULL;
     }
-    uint64_t first = draw(sim, model->proposal_count);
-    bool any = draw(sim, 40) == 0;
+    uint64_t first = sim_draw(sim, model->proposal_count);
+    bool any = sim_draw(sim, 40) == 0;
     for (unsigned i = 0; i < model->proposal_count; i++) {
         const struct sim_proposal *proposal =
             &model->proposals[(first + i) % model->proposal_count];
@@ -61,7 +56,7 @@ const struct sim_proposal *sim_agenda_add(struct sim *sim, struct sim_agenda *ag
     if (proposal == NULL || is_on(agenda, proposal)) {
         proposal = sim_proposal_choose(sim, sim_proposal_may_be_asked);
     }
-    if (is_on(agenda, proposal) && draw(sim, 25) != 0) {
+    if (is_on(agenda, proposal) && sim_draw(sim, 25) != 0) {
         return NULL;
     }
     if (proposal != NULL) {
@@ -76,19 +71,19 @@ static const char *choose_track(struct sim *sim, unsigned member)
     if (sim->model->rules < SIM_TRACKS_FROM) {
         return NULL;
     }
-    if (sim->model->members[member].applies || draw(sim, 20) == 0) {
+    if (sim->model->members[member].applies || sim_draw(sim, 20) == 0) {
         return sim_tracks_find(sim, SIM_JOIN, "") != NULL ? SIM_JOIN : SIM_MEMBERSHIP;
     }
-    return sim_tracks_find(sim, SIM_TRIP, "") != NULL && draw(sim, 3) == 0 ? SIM_TRIP : NULL;
+    return sim_tracks_find(sim, SIM_TRIP, "") != NULL && sim_draw(sim, 3) == 0 ? SIM_TRIP : NULL;
 }
 
 const char *sim_command_propose(struct sim *sim, struct buffer *body, unsigned member)
 {
     char id[SIM_NAME];
     const struct sim_proposal *old =
-        draw(sim, 2) == 0 ? sim_proposal_choose(sim, sim_proposal_in_force) : NULL;
+        sim_draw(sim, 2) == 0 ? sim_proposal_choose(sim, sim_proposal_in_force) : NULL;
     const char *track = choose_track(sim, member);
-    uint64_t category = draw(sim, 8);
+    uint64_t category = sim_draw(sim, 8);
     bool is_imported = category == 7 && old == NULL && sim->model->rules >= SIM_IMPORTED_FROM;
     (void)snprintf(id, sizeof id, "proposal-%u", sim->model->proposal_count);
     buffer_clear(body);
@@ -118,12 +113,13 @@ const char *sim_command_propose(struct sim *sim, struct buffer *body, unsigned m
 static unsigned choose_own(struct sim *sim, unsigned member)
 {
     const struct sim_model *model = sim->model;
-    unsigned number = (unsigned)draw(sim, model->proposal_count + 1u);
+    unsigned number = (unsigned)sim_draw(sim, model->proposal_count + 1u);
     for (unsigned i = 0; i < model->proposal_count; i++) {
         const struct sim_proposal *proposal = &model->proposals[i];
         if (proposal->author == member &&
-            ((proposal->stage == SIM_REVISION && draw(sim, 4) != 0) ||
-             (proposal->stage == SIM_SUBMITTED && (proposal->run.step > 0 || draw(sim, 3) == 0)))) {
+            ((proposal->stage == SIM_REVISION && sim_draw(sim, 4) != 0) ||
+             (proposal->stage == SIM_SUBMITTED &&
+              (proposal->run.step > 0 || sim_draw(sim, 3) == 0)))) {
             number = i;
         }
     }
@@ -133,7 +129,7 @@ static unsigned choose_own(struct sim *sim, unsigned member)
 const char *sim_proposal_command(struct sim *sim, struct buffer *body, unsigned member)
 {
     char id[SIM_NAME];
-    uint64_t choice = draw(sim, 24);
+    uint64_t choice = sim_draw(sim, 24);
     bool has_room = sim_proposals_have_room(sim);
     if (choice >= 12 && has_room) {
         return sim_command_propose(sim, body, member);
@@ -146,7 +142,7 @@ const char *sim_proposal_command(struct sim *sim, struct buffer *body, unsigned 
         return "proposal.withdraw";
     }
     if (choice < 4 || !has_room) {
-        (void)snprintf(id, sizeof id, "member-%u", (unsigned)draw(sim, 10));
+        (void)snprintf(id, sizeof id, "member-%u", (unsigned)sim_draw(sim, 10));
         pair(body, "to", id);
         return "proposal.transfer";
     }

@@ -19,11 +19,6 @@
 #define ASKS_OF_A_RUN   32u
 #define ADMITTED_MAX    10u /* strangers, under a constitution */
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 static struct slice bytes_of(const msgpack_object *body, const char *field)
 {
     return unpack_bytes(unpack_get(body, field));
@@ -206,7 +201,7 @@ static void grant(struct sim *sim, struct sim_member *member, struct slice bytes
         key->is_older = !key->ended && (key->purpose == SIM_PASSKEY || key->purpose == SIM_CODE);
     }
     member->older_access = member->access_count;
-    member->guarded_until_ms = sim->model->time_ms + 30 * SIM_DAY_MS;
+    member->guarded_until_ms = sim->model->time_ms + 30 * DAY_MS;
     sim_keys_append(member, bytes);
     sim_count(sim, SIM_recovery_granted);
 }
@@ -292,9 +287,9 @@ const char *sim_recovery_decide(struct sim *sim, unsigned author, const msgpack_
 /* Prefers keys that have ended, because the first valid stop ends the recovery. */
 static const char *write_stop(struct sim *sim, struct buffer *body, const struct sim_member *member)
 {
-    uint64_t place = draw(sim, member->key_count + member->access_count);
+    uint64_t place = sim_draw(sim, member->key_count + member->access_count);
     if (place < member->key_count && member->keys[place].in_force) {
-        place = draw(sim, member->key_count + member->access_count);
+        place = sim_draw(sim, member->key_count + member->access_count);
     }
     buffer_clear(body);
     codec_write_map(body, 1);
@@ -321,11 +316,11 @@ static const struct sim_member *choose_member(struct sim *sim)
 {
     const struct sim_model *model = sim->model;
     for (unsigned i = 0; sim_is_bound(sim) && i < model->member_count; i++) {
-        if (model->members[i].recovery == SIM_RECOVERY_WAITS && draw(sim, 2) == 0) {
+        if (model->members[i].recovery == SIM_RECOVERY_WAITS && sim_draw(sim, 2) == 0) {
             return &model->members[i];
         }
     }
-    return &model->members[draw(sim, model->member_count)];
+    return &model->members[sim_draw(sim, model->member_count)];
 }
 
 static const char *write_confirmation(struct sim *sim, struct buffer *body)
@@ -333,9 +328,9 @@ static const char *write_confirmation(struct sim *sim, struct buffer *body)
     const struct sim_member *member = choose_member(sim);
     const bool waits_alone = !sim_is_bound(sim) && member->recovery == SIM_RECOVERY_WAITS;
     const bool withdraws = member->access_count == SIM_ACCESS_KEYS ||
-                           draw(sim, waits_alone ? 2 : 12) == 0;
+                           sim_draw(sim, waits_alone ? 2 : 12) == 0;
     const struct auth_key key = sim_joining_key(
-        member->id, draw(sim, 8) == 0 ? member->access_count : place_to_confirm(member));
+        member->id, sim_draw(sim, 8) == 0 ? member->access_count : place_to_confirm(member));
     buffer_clear(body);
     codec_write_map(body, withdraws ? 1 : 3);
     pair(body, "id", member->id);
@@ -352,8 +347,8 @@ static const char *write_opening(struct sim *sim, struct buffer *body,
     buffer_clear(body);
     codec_write_map(body, 3);
     pair_key(body, "key", key.public_key);
-    pair_number(body, "most", 1 + draw(sim, 3));
-    pair_number(body, "until", sim->model->time_ms + (draw(sim, 3) == 0 ? 1500 : SIM_DAY_MS));
+    pair_number(body, "most", 1 + sim_draw(sim, 3));
+    pair_number(body, "until", sim->model->time_ms + (sim_draw(sim, 3) == 0 ? 1500 : DAY_MS));
     return "link.open";
 }
 
@@ -371,8 +366,8 @@ static const char *write_answer(struct sim *sim, struct buffer *body)
     char id[SIM_NAME];
     buffer_clear(body);
     codec_write_map(body, 2);
-    pair_stranger(body, id, strangers - (unsigned)draw(sim, strangers < 2 ? strangers + 1 : 3));
-    pair(body, "status", answers[sim_is_bound(sim) ? draw(sim, 4) : 0]);
+    pair_stranger(body, id, strangers - (unsigned)sim_draw(sim, strangers < 2 ? strangers + 1 : 3));
+    pair(body, "status", answers[sim_is_bound(sim) ? sim_draw(sim, 4) : 0]);
     return "member.answer";
 }
 
@@ -395,17 +390,18 @@ static const char *write_about_link(struct sim *sim, struct buffer *body,
                                     const struct sim_member *officer)
 {
     const unsigned strangers = sim->model->strangers;
-    if (sim_is_bound(sim) && strangers > 0 && (strangers >= ADMITTED_MAX || draw(sim, 2) == 0)) {
+    if (sim_is_bound(sim) && strangers > 0 &&
+        (strangers >= ADMITTED_MAX || sim_draw(sim, 2) == 0)) {
         return write_answer(sim, body);
     }
     const struct sim_access *link = NULL;
     unsigned links = 0;
     for (unsigned i = 0; i < officer->access_count; i++) {
-        if (officer->access[i].purpose == SIM_OPEN_LINK && draw(sim, ++links) == 0) {
+        if (officer->access[i].purpose == SIM_OPEN_LINK && sim_draw(sim, ++links) == 0) {
             link = &officer->access[i];
         }
     }
-    const uint64_t choice = draw(sim, 8);
+    const uint64_t choice = sim_draw(sim, 8);
     if (link == NULL || (choice == 0 && links < LINKS_OF_A_RUN)) {
         return officer->access_count < SIM_ACCESS_KEYS ? write_opening(sim, body, officer) : NULL;
     }
@@ -421,15 +417,15 @@ static const char *write_about_link(struct sim *sim, struct buffer *body,
 /* Chooses among two members, so that officers agree. */
 static const char *write_departure(struct sim *sim, struct buffer *body, unsigned author)
 {
-    const bool leaves = author != CHAIR && draw(sim, 30) == 0;
+    const bool leaves = author != CHAIR && sim_draw(sim, 30) == 0;
     buffer_clear(body);
     codec_write_map(body, leaves ? 1 : 2);
     pair(body, "reason", "Moved away");
     if (leaves) {
         return "member.leave";
     }
-    pair(body, "id", sim->model->members[1 + draw(sim, 2)].id);
-    return draw(sim, 20) == 0 ? "departure.object" : "departure.record";
+    pair(body, "id", sim->model->members[1 + sim_draw(sim, 2)].id);
+    return sim_draw(sim, 20) == 0 ? "departure.object" : "departure.record";
 }
 
 const char *sim_recovery_command_of_officer(struct sim *sim, struct buffer *body, unsigned number)
@@ -451,21 +447,21 @@ const char *sim_recovery_command(struct sim *sim, struct buffer *body, unsigned 
         sim->constitution->is_played != sim_is_bound(sim)) {
         return NULL;
     }
-    if (sim_keys_guarded(sim, member) && draw(sim, 3) == 0) {
-        return draw(sim, 3) == 0 ? write_stop(sim, body, member)
-                                 : sim_keys_command(sim, body, number);
+    if (sim_keys_guarded(sim, member) && sim_draw(sim, 3) == 0) {
+        return sim_draw(sim, 3) == 0 ? write_stop(sim, body, member)
+                                     : sim_keys_command(sim, body, number);
     }
     if (sim_is_bound(sim)) { /* few stop it at once, so that waits come to their end */
-        return draw(sim, member->recovery == SIM_RECOVERY_WAITS ? 40 : 200) == 0
+        return sim_draw(sim, member->recovery == SIM_RECOVERY_WAITS ? 40 : 200) == 0
                    ? write_stop(sim, body, member)
                    : NULL;
     }
     if (number != CHAIR) {
-        return draw(sim, member->recovery == SIM_RECOVERY_WAITS ? 4 : 200) == 0
+        return sim_draw(sim, member->recovery == SIM_RECOVERY_WAITS ? 4 : 200) == 0
                    ? write_stop(sim, body, member)
                    : NULL;
     }
-    if (draw(sim, 2) == 0) {
+    if (sim_draw(sim, 2) == 0) {
         return NULL;
     }
     return sim->options.seed % 2 == 0 ? write_confirmation(sim, body)

@@ -8,32 +8,27 @@
 #include "sim/sim_tracks.h"
 #include "sim/sim_unpack.h"
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 /* --- Commands --- */
 
 static void write_member(struct sim *sim, struct buffer *body, unsigned member)
 {
     const struct sim_model *model = sim->model;
-    uint64_t other = draw(sim, model->member_count);
+    uint64_t other = sim_draw(sim, model->member_count);
     codec_write_text(body, "owner");
-    codec_write_text(body, model->members[draw(sim, 2) == 0 ? member : other].id);
+    codec_write_text(body, model->members[sim_draw(sim, 2) == 0 ? member : other].id);
 }
 
 /* Writes a deadline, which is sometimes in the past. */
 static void write_due(struct sim *sim, struct buffer *body)
 {
     codec_write_text(body, "due");
-    codec_write_u64(body, sim->model->time_ms + draw(sim, 4000) - 500);
+    codec_write_u64(body, sim->model->time_ms + sim_draw(sim, 4000) - 500);
 }
 
 static const char *write_task(struct sim *sim, struct buffer *body, unsigned member)
 {
     char on[SIM_REFERENCE];
-    bool due = draw(sim, 3) == 0;
+    bool due = sim_draw(sim, 3) == 0;
     sim_discussion_subject(sim, on);
     buffer_clear(body);
     codec_write_map(body, due ? 4 : 3);
@@ -52,14 +47,14 @@ const char *sim_task_command(struct sim *sim, struct buffer *body, unsigned memb
 {
     static const char *const statuses[] = {"open", "doing", "done", "done", "dropped"};
     const struct sim_subjects *subjects = sim->subjects;
-    if (draw(sim, 3) == 0) {
+    if (sim_draw(sim, 3) == 0) {
         return write_task(sim, body, member);
     }
-    uint64_t task = draw(sim, subjects->task_count + 1);
+    uint64_t task = sim_draw(sim, subjects->task_count + 1);
     for (unsigned i = 0; i < 6 && task < subjects->task_count; i++) {
-        task = subjects->tasks[task].owner == member ? task : draw(sim, subjects->task_count);
+        task = subjects->tasks[task].owner == member ? task : sim_draw(sim, subjects->task_count);
     }
-    uint64_t field = draw(sim, 8);
+    uint64_t field = sim_draw(sim, 8);
     buffer_clear(body);
     codec_write_map(body, 2);
     codec_write_text(body, "task");
@@ -73,7 +68,7 @@ const char *sim_task_command(struct sim *sim, struct buffer *body, unsigned memb
         codec_write_text(body, "It takes longer.");
     } else {
         codec_write_text(body, "status");
-        codec_write_text(body, statuses[draw(sim, 5)]);
+        codec_write_text(body, statuses[sim_draw(sim, 5)]);
     }
     return "task.update";
 }

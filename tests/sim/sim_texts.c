@@ -12,11 +12,6 @@
 
 static const char *const texts[] = {SIM_FIRST_TEXT, SIM_LATER_TEXT};
 
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->client_random, bound);
-}
-
 static void hash(const char *text, uint8_t digest[crypto_hash_sha256_BYTES])
 {
     (void)crypto_hash_sha256(digest, (const uint8_t *)text, strlen(text));
@@ -26,14 +21,14 @@ const char *sim_text_command(struct sim *sim, struct buffer *body)
 {
     uint8_t digest[crypto_hash_sha256_BYTES];
     buffer_clear(body);
-    if (draw(sim, 3) == 0) {
+    if (sim_draw(sim, 3) == 0) {
         codec_write_map(body, 1);
         codec_write_text(body, "withholding");
-        codec_write_u64(body, 1 + draw(sim, sim->subjects->withholding_count + 1));
+        codec_write_u64(body, 1 + sim_draw(sim, sim->subjects->withholding_count + 1));
         return "text.restore";
     }
-    bool limited = draw(sim, 2) == 0;
-    hash(texts[draw(sim, 3) == 0], digest);
+    bool limited = sim_draw(sim, 2) == 0;
+    hash(texts[sim_draw(sim, 3) == 0], digest);
     codec_write_map(body, limited ? 3 : 2);
     codec_write_text(body, "digests");
     codec_write_bytes(body, slice_of(digest, sizeof digest));
@@ -41,7 +36,7 @@ const char *sim_text_command(struct sim *sim, struct buffer *body)
     codec_write_text(body, "abusive");
     if (limited) {
         codec_write_text(body, "of");
-        codec_write_text(body, sim->model->members[draw(sim, sim->model->member_count)].id);
+        codec_write_text(body, sim->model->members[sim_draw(sim, sim->model->member_count)].id);
     }
     return "text.withhold";
 }

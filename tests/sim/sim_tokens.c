@@ -105,7 +105,7 @@ const char *sim_tokens_command_of_chair(struct sim *sim, struct buffer *body)
     codec_write_map(body, 3);
     pair_key(body, "key", sim->tokens->token.public_key);
     pair_number(body, "nodes", SIM_NODES);
-    pair_number(body, "expires", sim_wall_ms(sim) + 10 * SIM_DAY_MS);
+    pair_number(body, "expires", sim_wall_ms(sim) + 10 * DAY_MS);
     return "node.invite";
 }
 
@@ -129,7 +129,7 @@ static void begin_errand(struct sim *sim, struct errand errand)
     struct errand *free_errand = &tokens->errands[tokens->errands[0].op == NULL ? 0 : 1];
     ASSERT(free_errand->op == NULL);
     errand.op = sim_op_make(sim, SIM_NODE_ACTOR, errand.joins ? "node.join" : "node.announce",
-                            buffer_slice(&tokens->body), SIM_DAY_MS / 2);
+                            buffer_slice(&tokens->body), DAY_MS / 2);
     *free_errand = errand;
 }
 

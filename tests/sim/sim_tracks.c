@@ -1,4 +1,5 @@
 /* An independent implementation of docs/guides/TRACKS.md. See sim_tracks.h. */
+#include "common/base/numbers.h"
 #include "sim/sim_hidden.h"
 #include "sim/sim_tracks.h"
 
@@ -13,7 +14,6 @@
 #include "sim/sim_unpack.h"
 
 #define TIMERS 5u /* type of the internal command */
-#define DAY_MS (UINT64_C(24) * 3600u * 1000u)
 
 /* --- Tracks --- */
 

@@ -42,12 +42,6 @@ void actor_command(struct actor *actor, struct buffer *command, const uint8_t cl
     buffer_close(&envelope);
 }
 
-static void write_pair(struct buffer *body, const char *name, const char *value)
-{
-    codec_write_text(body, name);
-    codec_write_text(body, value);
-}
-
 static void write_key(struct buffer *body, const struct actor *actor)
 {
     codec_write_text(body, "key");
@@ -76,7 +70,7 @@ void actor_node_key(struct auth_key *key, uint64_t node_id)
 static void write_founding(struct buffer *body, const struct actor *actor, unsigned node_count,
                            uint64_t created_ms)
 {
-    write_pair(body, "name", "test");
+    codec_pair_text(body, "name", "test");
     codec_write_text(body, "nodes");
     codec_write_array(body, node_count);
     for (unsigned id = 1; id <= node_count; id++) {
@@ -93,7 +87,7 @@ static void write_founding(struct buffer *body, const struct actor *actor, unsig
     }
     codec_write_text(body, "chair");
     codec_write_map(body, 2);
-    write_pair(body, "id", actor->id);
+    codec_pair_text(body, "id", actor->id);
     write_key(body, actor);
     codec_write_text(body, "created");
     codec_write_u64(body, created_ms);
@@ -175,7 +169,7 @@ void actor_admit(struct actor *actor, struct buffer *command, const uint8_t clus
     struct buffer body;
     buffer_init(&body, LIMIT_COMMAND_BYTES);
     codec_write_map(&body, 3);
-    write_pair(&body, "id", member->id);
+    codec_pair_text(&body, "id", member->id);
     write_key(&body, member);
     codec_write_text(&body, "classes");
     codec_write_array(&body, 1);
@@ -189,14 +183,14 @@ void actor_open(struct actor *actor, struct buffer *command, const uint8_t clust
     struct buffer body;
     buffer_init(&body, LIMIT_COMMAND_BYTES);
     codec_write_map(&body, 4);
-    write_pair(&body, "id", poll);
-    write_pair(&body, "title", "A poll");
+    codec_pair_text(&body, "id", poll);
+    codec_pair_text(&body, "title", "A poll");
     codec_write_text(&body, "questions");
     codec_write_array(&body, 1);
     codec_write_map(&body, 3);
-    write_pair(&body, "id", "q");
-    write_pair(&body, "title", "Shall we?");
-    write_pair(&body, "policy", policy);
+    codec_pair_text(&body, "id", "q");
+    codec_pair_text(&body, "title", "Shall we?");
+    codec_pair_text(&body, "policy", policy);
     codec_write_text(&body, "open_for_ms");
     codec_write_u64(&body, open_for_ms);
     finish(actor, command, cluster_id, not_after_ms, "poll.open", &body);
@@ -208,11 +202,11 @@ void actor_vote(struct actor *actor, struct buffer *command, const uint8_t clust
     struct buffer body;
     buffer_init(&body, LIMIT_COMMAND_BYTES);
     codec_write_map(&body, 2);
-    write_pair(&body, "poll", poll);
+    codec_pair_text(&body, "poll", poll);
     codec_write_text(&body, "answers");
     codec_write_array(&body, 1);
     codec_write_map(&body, 2);
-    write_pair(&body, "q", "q");
-    write_pair(&body, "a", answer);
+    codec_pair_text(&body, "q", "q");
+    codec_pair_text(&body, "a", answer);
     finish(actor, command, cluster_id, not_after_ms, "ballot.cast", &body);
 }

@@ -60,7 +60,7 @@ void test_ca_node_ending(const struct test_ca *ca, const char *name, uint64_t no
                                     .hosts = {"127.0.0.1"},
                                     .host_count = 1,
                                     .days = 1,
-                                    .now_ms = clock_wall_ms(&clock_system) - TEST_DAY_MS + left_ms};
+                                    .now_ms = clock_wall_ms(&clock_system) - DAY_MS + left_ms};
     make(ca, name, &request);
 }
 
@@ -72,8 +72,7 @@ void test_ca_node(const struct test_ca *ca, const char *name, uint64_t node_id, 
                                     .hosts = {"127.0.0.1", "localhost"},
                                     .host_count = 2,
                                     .days = days,
-                                    .now_ms = clock_wall_ms(&clock_system) -
-                                              age_days * TEST_DAY_MS};
+                                    .now_ms = clock_wall_ms(&clock_system) - age_days * DAY_MS};
     make(ca, name, &request);
 }
 

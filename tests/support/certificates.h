@@ -2,11 +2,10 @@
 #ifndef TESTS_SUPPORT_CERTIFICATES_H
 #define TESTS_SUPPORT_CERTIFICATES_H
 
+#include "common/base/numbers.h"
 #include "support/scratch.h"
 #include "common/tls/issue.h"
 #include "common/tls/tls.h"
-
-#define TEST_DAY_MS (24ull * 3600u * 1000u)
 
 struct test_ca {
     char path[SCRATCH_PATH_BYTES];

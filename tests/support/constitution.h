@@ -3,9 +3,8 @@
 #ifndef TESTS_SUPPORT_CONSTITUTION_H
 #define TESTS_SUPPORT_CONSTITUTION_H
 
+#include "common/base/numbers.h"
 #include "unit/support/machine_fixture.h"
-
-#define CONSTITUTION_DAY_MS UINT64_C(86400000)
 
 /* A step: all members vote for one day under the policy `majority`. */
 #define CONSTITUTION_VOTE "{'name':'vote','kind':'vote','policy':'majority','open_for':86400000}"

@@ -7,18 +7,6 @@
 
 #define VALID_FOR_MS 3600000u
 
-static void write_text(struct buffer *map, const char *key, const char *text)
-{
-    codec_write_text(map, key);
-    codec_write_text(map, text);
-}
-
-static void write_number(struct buffer *map, const char *key, uint64_t number)
-{
-    codec_write_text(map, key);
-    codec_write_u64(map, number);
-}
-
 /* Begins a map of `pairs` pairs, which write_line or ask closes. */
 static struct buffer begin_map(uint32_t pairs)
 {
@@ -52,10 +40,10 @@ static void write_entry(const struct export_maker *maker, uint64_t index, const 
                         uint64_t time_ms, uint32_t command_count)
 {
     struct buffer map = begin_map(command_count == 0 ? 6 : 7);
-    write_number(&map, "index", index);
-    write_number(&map, "term", 1);
-    write_text(&map, "type", type);
-    write_number(&map, "time", time_ms);
+    codec_pair_u64(&map, "index", index);
+    codec_pair_u64(&map, "term", 1);
+    codec_pair_text(&map, "type", type);
+    codec_pair_u64(&map, "time", time_ms);
     codec_write_text(&map, "closes");
     codec_write_array(&map, 0);
     codec_write_text(&map, "commands");
@@ -64,7 +52,7 @@ static void write_entry(const struct export_maker *maker, uint64_t index, const 
         codec_write_map(&map, 2);
         codec_write_text(&map, "command");
         codec_write_bytes(&map, buffer_slice(&maker->commands[i]));
-        write_text(&map, "code", conclave_code_name(maker->replay.codes[i]));
+        codec_pair_text(&map, "code", conclave_code_name(maker->replay.codes[i]));
     }
     if (command_count > 0) {
         codec_write_text(&map, "notices");
@@ -105,7 +93,7 @@ struct buffer *export_maker_command(struct export_maker *maker)
 void export_maker_about(struct export_maker *maker, const char *kind, const char *id)
 {
     struct buffer body = begin_map(1);
-    write_text(&body, "id", id);
+    codec_pair_text(&body, "id", id);
     actor_command(&maker->chair, export_maker_command(maker), maker->cluster_id,
                   maker->not_after_ms, kind, buffer_slice(&body));
     buffer_close(&body);
@@ -136,7 +124,7 @@ static void write_head(struct export_maker *maker)
     codec_write_bytes(&head, id);
     codec_write_text(&head, "name");
     codec_write_string(&head, value_bytes(value_get(&tree.root, "name")));
-    write_number(&head, "from", 1);
+    codec_pair_u64(&head, "from", 1);
     write_line(maker, "export", &head);
     codec_tree_close(&tree);
     buffer_close(&answer);
@@ -168,7 +156,7 @@ static uint64_t write_decisions(const struct export_maker *maker)
         struct buffer answer;
         struct codec_tree tree;
         if (after[0] != '\0') {
-            write_text(&params, "after", after);
+            codec_pair_text(&params, "after", after);
         }
         ask(maker, "decision.list", &params, &answer, &tree);
         const msgpack_object *items = value_get(&tree.root, "items");
@@ -189,9 +177,9 @@ void export_maker_close(struct export_maker *maker)
     export_maker_entry(maker);
     uint64_t decisions = write_decisions(maker);
     struct buffer end = begin_map(3);
-    write_number(&end, "entries", maker->index);
-    write_number(&end, "commands", maker->command_total);
-    write_number(&end, "decisions", decisions);
+    codec_pair_u64(&end, "entries", maker->index);
+    codec_pair_u64(&end, "commands", maker->command_total);
+    codec_pair_u64(&end, "decisions", decisions);
     write_line(maker, "end", &end);
     ASSERT(fflush(maker->file) == 0);
     for (uint32_t i = 0; i < LIMIT_BATCH_COMMANDS; i++) {

@@ -4,6 +4,7 @@
 #include <sodium.h>
 #include <stdlib.h>
 
+#include "common/codec/writer.h"
 #include "common/hidden/decryption.h"
 #include "common/hidden/sealed_ballot.h"
 #include "common/hidden/secret_ballot.h"
@@ -105,12 +106,6 @@ static void resize(struct buffer *data)
     }
 }
 
-static void pair_bytes(struct buffer *body, const char *name, struct slice bytes)
-{
-    codec_write_text(body, name);
-    codec_write_bytes(body, bytes);
-}
-
 /* --- A trustee in the latest attempt --- */
 
 struct seat {
@@ -196,7 +191,7 @@ static void begin_body(struct seat *seat, const char *kind, const char *field, u
     buffer_clear(seat->body);
     codec_write_map(seat->body, 2 + more);
     pair(seat->body, "poll", seat->play->poll);
-    pair_bytes(seat->body, field, buffer_slice(&seat->data));
+    codec_pair_bytes(seat->body, field, buffer_slice(&seat->data));
 }
 
 /* --- Making the key --- */
@@ -229,7 +224,7 @@ static void write_confirm(struct seat *seat)
         seat->step->is_false = true;
     }
     begin_body(seat, "trustee.confirm", "words", 2);
-    pair_bytes(seat->body, "terms", buffer_slice(&terms));
+    codec_pair_bytes(seat->body, "terms", buffer_slice(&terms));
     buffer_close(&terms);
 }
 
@@ -527,7 +522,7 @@ static void write_ballot(struct terms *terms, const struct hidden_vote *vote, st
     codec_write_string(body, terms->poll);
     pair_number(body, "number", vote->number);
     pair_key(body, "key", terms->key.bytes);
-    pair_bytes(body, "hidden", buffer_slice(data));
+    codec_pair_bytes(body, "hidden", buffer_slice(data));
 }
 
 bool hidden_play_ballot(const struct hidden_play *play, struct hidden_vote *vote,

@@ -141,6 +141,13 @@ struct world {
 struct world *world_open(const struct world_config *config);
 void world_close(struct world *world);
 
+static inline struct replica_status world_status(struct world *world, unsigned node)
+{
+    struct replica_status status;
+    replica_status(world->nodes[node].replica, &status);
+    return status;
+}
+
 /* Adds a node that is down and whose disk is prepared for joining. Returns its number. */
 unsigned world_add(struct world *world);
 

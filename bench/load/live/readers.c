@@ -212,13 +212,13 @@ int main(int argc, char **argv)
                            .readers = memory_allocate_zeroed(count, sizeof *bench.readers),
                            .count = count};
     ASSERT(bench.readers != NULL && bench.epoll >= 0);
-    uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + OPEN_MS;
+    uint64_t deadline_ms = monotonic_now_ms() + OPEN_MS;
     while (bench.opened < count) {
         while (bench.begun < count && bench.begun - bench.opened < OPEN_MAX) {
             begin(&bench);
         }
         turn(&bench, 100);
-        if (bench.closed > 0 || clock_monotonic_ms(&clock_system) > deadline_ms) {
+        if (bench.closed > 0 || monotonic_now_ms() > deadline_ms) {
             (void)fprintf(stderr, "conclave-bench-live: only %zu streams could be opened\n",
                           bench.opened);
             return 1;
@@ -228,8 +228,8 @@ int main(int argc, char **argv)
     (void)fflush(stdout);
     bench.measures = true;
     bench.bytes = 0;
-    deadline_ms = clock_monotonic_ms(&clock_system) + 1000 * seconds;
-    while (clock_monotonic_ms(&clock_system) < deadline_ms) {
+    deadline_ms = monotonic_now_ms() + 1000 * seconds;
+    while (monotonic_now_ms() < deadline_ms) {
         turn(&bench, 10);
     }
     report(&bench, seconds);

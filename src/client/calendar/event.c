@@ -7,9 +7,9 @@
 #include "client/words/account.h"
 #include "client/words/page.h"
 #include "client/words/words.h"
+#include "common/base/numbers.h"
 
 #define DEADLINE_MS (15u * UINT64_C(60000)) /* how long the event of a deadline lasts */
-#define DAY_MS      UINT64_C(86400000)
 /* Starts an event. `name` is a template that makes the UID unique in the cluster. */
 static void begin(struct event *event, const struct event_view *view, struct answer item,
                   const char *name, uint64_t begins_ms)

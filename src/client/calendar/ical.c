@@ -7,10 +7,10 @@
 #include <time.h>
 
 #include "common/base/library.h"
+#include "common/base/numbers.h"
 #include "common/codec/text.h"
 
 #define END_MS    (UINT64_C(253402300800) * 1000u) /* start of the year 10000 */
-#define DAY_S     INT64_C(86400)
 #define WEEK_S    (7 * DAY_S)
 #define REFRESH_S 3600
 #define PRODUCT   "-//Conclave//Calendar//EN"

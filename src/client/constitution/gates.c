@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "common/base/numbers.h"
+
 #define NOBODY_CAN (LIMIT_MEMBERS + 1) /* more heads than any set has */
 #define ROLL_TRIED 1001u               /* a size to which a body without `seats` may grow */
 
@@ -18,11 +20,6 @@ static const struct gate_miss unapproved = {COALITION_REVIEW, "late"},
 static uint32_t least(uint64_t a, uint64_t b)
 {
     return (uint32_t)(a < b ? a : b);
-}
-
-static uint64_t greatest(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
 }
 
 /* Returns a - b, or 0 if that is negative. */
@@ -60,7 +57,7 @@ static uint32_t heads_of(const struct listing *listing, uint32_t set)
 static uint64_t joined_of(const struct listing *listing, uint32_t set, uint64_t total, bool weighs)
 {
     uint64_t idle = listing->mode == GATES_OPPOSED ? listing->gates->invitees[set][weighs] : 0;
-    return greatest(total, idle) - idle;
+    return max_u64(total, idle) - idle;
 }
 
 static uint32_t opponents_in(const struct listing *listing, uint32_t set)
@@ -144,7 +141,7 @@ static uint64_t measure(const void *context, const struct condition_term *term,
                         enum condition_unit unit)
 {
     const struct outcome *outcome = context;
-    const uint64_t others = greatest(outcome->total - outcome->idle, outcome->support) -
+    const uint64_t others = max_u64(outcome->total - outcome->idle, outcome->support) -
                             outcome->support;
     const uint64_t against =
         outcome->others == MEASURE_NO || outcome->others == MEASURE_VETO ? others : 0;
@@ -165,7 +162,7 @@ static uint64_t measure(const void *context, const struct condition_term *term,
     case MEASURE_ROLL:
         return roll;
     case MEASURE_SEATS:
-        return greatest(roll, outcome->seats);
+        return max_u64(roll, outcome->seats);
     default:
         return term->measure == outcome->others ? others : 0;
     }
@@ -248,7 +245,7 @@ static uint64_t support_needed(struct answer policy, uint64_t total, uint64_t tu
     uint64_t low = bottom > 0 && turnout > 0 ? 0 : 1; /* the lowest score may be enough */
     for (uint64_t high = total + 1; low < high && denominator > 0;) {
         uint64_t yes = low + (high - low) / 2;
-        uint64_t no = greatest(turnout, yes) - yes;
+        uint64_t no = max_u64(turnout, yes) - yes;
         unsigned __int128 have = (unsigned __int128)(yes * top + no * bottom) * denominator;
         unsigned __int128 need = (unsigned __int128)(is_eligible ? total : yes + no) * top *
                                  numerator;
@@ -288,14 +285,14 @@ bool gates_minority_wins(const struct gates *gates, size_t index)
         .others = MEASURE_NO,
         .score_min = answer_u64(own->policy, "min"),
         .score_max = answer_u64(own->policy, "max")};
-    uint64_t most = outcome.seats > 0 ? outcome.seats : greatest(gates->census->count, ROLL_TRIED);
+    uint64_t most = outcome.seats > 0 ? outcome.seats : max_u64(gates->census->count, ROLL_TRIED);
     /* A least number of yes is weakest on a large roll, and a greatest number of no on a small one.
      */
     for (uint64_t roll = most; roll >= 3; roll = roll / 2 + 1) {
         uint64_t needed = support_needed(own->policy, roll, roll);
         outcome.total = outcome.roll = roll;
         for (uint32_t i = 0; i < own->condition_count; i++) {
-            needed = greatest(needed, support_to_meet(&own->conditions[i].parsed, outcome));
+            needed = max_u64(needed, support_to_meet(&own->conditions[i].parsed, outcome));
         }
         if (2 * needed < roll) {
             return true;
@@ -379,8 +376,8 @@ static void list_vote(const struct listing *listing)
     need_weight(listing, outvoted, own->set,
                 needs_none
                     ? 0
-                    : greatest(1, support_needed(policy, has_calls(listing) ? turnout : weight,
-                                                 is_opposed && !may_tie ? turnout : 0)));
+                    : max_u64(1, support_needed(policy, has_calls(listing) ? turnout : weight,
+                                                is_opposed && !may_tie ? turnout : 0)));
     if (is_opposed && gates_has_rivals(policy)) {
         /* The option must beat a rival that all others support, or else tie with it. */
         need_weight(listing, outvoted, own->set, may_tie ? (turnout + 1) / 2 : turnout / 2 + 1);
@@ -396,15 +393,15 @@ static void list_boycott(const struct listing *listing)
 {
     const struct gates_step *own = listing->own;
     struct outcome outcome = {.total = heads_of(listing, own->set), .others = MEASURE_MISSING};
-    uint64_t quorum = greatest(quorum_needed(own->policy, "heads", outcome.total),
-                               coalition_least_ballots(listing->step, own->policy));
+    uint64_t quorum = max_u64(quorum_needed(own->policy, "heads", outcome.total),
+                              coalition_least_ballots(listing->step, own->policy));
     outcome.roll = outcome.total;
     listing->gates->is_exact &= !answer_is(own->policy, "quorum.2", "weight");
     for (uint32_t i = 0; i < own->condition_count; i++) {
         const struct gates_condition *condition = &own->conditions[i];
         if (condition->parsed.outcome == TALLY_NO_QUORUM) {
             outcome.seats = condition->seats;
-            quorum = greatest(quorum, support_to_meet(&condition->parsed, outcome));
+            quorum = max_u64(quorum, support_to_meet(&condition->parsed, outcome));
             listing->gates->is_exact &= condition->set == own->set &&
                                         condition->parsed.unit == CONDITION_HEADS &&
                                         !condition_counts(&condition->parsed, MEASURE_YES);

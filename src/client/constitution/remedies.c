@@ -5,6 +5,7 @@
 #include "client/words/flow.h"
 #include "client/words/name.h"
 #include "client/words/time.h"
+#include "common/base/numbers.h"
 
 #define OPENING_MS   (7ull * 24u * 3600u * 1000u) /* of a hidden vote without `open_within` */
 #define PAUSE_MS     (24ull * 3600u * 1000u)      /* between two elections, after an amendment */
@@ -16,11 +17,6 @@ static const char *const kind_names[] = {[REMEDY_ELECT] = "elect",
                                          [REMEDY_AMEND] = "amend"};
 
 /* --- Times --- */
-
-static uint64_t longer(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
-}
 
 /* Returns the time until `enact` if every step runs to its deadline once, and each vote has this
  * many further calls. The time is unknown if a step waits for a meeting. An election for a vacant
@@ -43,8 +39,8 @@ static uint64_t full_time(const struct planning *planning, const struct route *r
         if (answer_has(*step, "meeting")) {
             return TIME_UNKNOWN;
         }
-        time_ms += longer(answer_u64(*step, "at_least"),
-                          answer_u64(*step, "at_most") + answer_u64(*step, "within"));
+        time_ms += max_u64(answer_u64(*step, "at_least"),
+                           answer_u64(*step, "at_most") + answer_u64(*step, "within"));
         time_ms += answer_u64(*step, "open_for") + answer_u64(*step, "after");
         time_ms += policy.json != NULL ? calls * powers_call_ms(planning) : 0;
         if (answer_has(*step, "hidden") || answer_has(policy, "hidden")) {
@@ -64,10 +60,10 @@ static unsigned calls_needed(const struct census *census, const struct route *am
         weight += census->members[rank].weight;
     }
     answer_foreach (step, amendment->question.track, "steps") {
-        seats = longer(seats, census_seats(census, coalition_step_groups(step)));
+        seats = max_u64(seats, census_seats(census, coalition_step_groups(step)));
     }
     unsigned calls = 2;
-    while (longer(weight, seats) > UINT64_C(1) << calls) {
+    while (max_u64(weight, seats) > UINT64_C(1) << calls) {
         calls++;
     }
     return calls;
@@ -122,7 +118,7 @@ static struct remedy on_route(const struct planning *planning, const struct rout
 {
     return (struct remedy){.route = route,
                            .needs = route == NULL ? COVER_NONE
-                                                  : (uint32_t)longer(route->figures.enough, 1),
+                                                  : (uint32_t)max_u64(route->figures.enough, 1),
                            .time_ms = route == NULL ? TIME_UNKNOWN : full_time(planning, route, 0)};
 }
 
@@ -153,8 +149,8 @@ struct remedy remedies_find(const struct planning *planning, enum remedy_kind ki
         if (kind == REMEDY_ELECT &&
             (routes_changes(route->question.track, group) & ROUTES_ADD) == 0) {
             struct remedy called = on_route(planning, routes_election(planning, group));
-            way.needs = (uint32_t)longer(way.needs, called.needs);
-            way.time_ms = longer(way.time_ms, called.time_ms) == TIME_UNKNOWN
+            way.needs = (uint32_t)max_u64(way.needs, called.needs);
+            way.time_ms = max_u64(way.time_ms, called.time_ms) == TIME_UNKNOWN
                               ? TIME_UNKNOWN
                               : way.time_ms + called.time_ms;
         }

@@ -11,6 +11,7 @@
 
 #include "client/answer/builder.h"
 #include "common/base/bounded_file.h"
+#include "common/base/buffer.h"
 #include "common/base/portable.h"
 #include "common/base/whole_file.h"
 
@@ -183,11 +184,6 @@ bool known_remember(const struct known *known, const struct known_cluster *clust
            write_file(path, buffer_slice(&known->receipt), WHOLE_FILE_REPLACE_UNSYNCED);
 }
 
-static void add_text(struct buffer *text, const char *words)
-{
-    buffer_append(text, words, strlen(words));
-}
-
 const char *known_keep_evidence(const struct known *before, const struct known *now,
                                 const struct known_cluster *cluster, const char *sentence)
 {
@@ -200,15 +196,15 @@ const char *known_keep_evidence(const struct known *before, const struct known *
     }
     struct buffer text;
     buffer_init(&text, 3u * RECEIPT_BYTES_MAX);
-    add_text(&text, "conclave-fork-evidence-v1\n");
-    add_text(&text, sentence);
-    add_text(&text, "\n\nseen before:\n\n");
+    buffer_append_text(&text, "conclave-fork-evidence-v1\n");
+    buffer_append_text(&text, sentence);
+    buffer_append_text(&text, "\n\nseen before:\n\n");
     buffer_append(&text, before->receipt.data, before->receipt.size);
-    add_text(&text, "\nseen now:\n\n");
+    buffer_append_text(&text, "\nseen now:\n\n");
     if (now->size > 0) {
         buffer_append(&text, now->receipt.data, now->receipt.size);
     } else {
-        add_text(&text, "no final checkpoint\n");
+        buffer_append_text(&text, "no final checkpoint\n");
     }
     errno = ENOMEM;
     bool kept = text.status == CONCLAVE_OK &&

@@ -154,10 +154,9 @@ void intercom_add_endpoints(struct intercom *intercom, const struct client_addre
 size_t intercom_hosts(struct intercom *intercom, struct intercom_host hosts[LIMIT_NODES])
 {
     bool is_host = false;
-    if (intercom->count == 0 ||
-        clock_monotonic_ms(&clock_system) - intercom->listed_ms >= LIST_EVERY_MS) {
+    if (intercom->count == 0 || monotonic_now_ms() - intercom->listed_ms >= LIST_EVERY_MS) {
         list_hosts(intercom);
-        intercom->listed_ms = clock_monotonic_ms(&clock_system);
+        intercom->listed_ms = monotonic_now_ms();
     }
     for (size_t i = 0; i < intercom->count; i++) {
         hosts[i] = intercom->hosts[i].host;

@@ -32,12 +32,6 @@ static void write_text(struct buffer *out, const char *key, const char *text)
     }
 }
 
-static void write_bytes(struct buffer *out, const char *key, struct slice bytes)
-{
-    codec_write_text(out, key);
-    codec_write_bytes(out, bytes);
-}
-
 /* Writes a field, unless `value` is empty. */
 static void write_packed(struct buffer *out, const char *key, const struct buffer *value)
 {
@@ -118,8 +112,8 @@ static void write_imported(struct buffer *out, const struct ballot_body_imported
     codec_write_text(out, "imported");
     struct codec_map map = codec_map_begin(out);
     write_text(out, "file", imported->file);
-    write_bytes(out, "sha256", slice_of(imported->sha256, SHA256_BYTES));
-    write_bytes(out, "bytes", imported->bytes);
+    codec_pair_bytes(out, "sha256", slice_of(imported->sha256, SHA256_BYTES));
+    codec_pair_bytes(out, "bytes", imported->bytes);
     write_text(out, "timestamp", null_if_empty(imported->timestamp));
     codec_map_end(map);
 }
@@ -131,8 +125,8 @@ static void write_by(struct buffer *out, const struct ballot_body_by *by)
     struct codec_map map = codec_map_begin(out);
     write_text(out, "model", by->model);
     write_text(out, "version", null_if_empty(by->version));
-    write_bytes(out, "prompt", slice_of(by->prompt, SHA256_BYTES));
-    write_bytes(out, "question", slice_of(by->question, SHA256_BYTES));
+    codec_pair_bytes(out, "prompt", slice_of(by->prompt, SHA256_BYTES));
+    codec_pair_bytes(out, "question", slice_of(by->question, SHA256_BYTES));
     codec_map_end(map);
 }
 

@@ -27,7 +27,7 @@
 
 uint64_t client_now_ms(void)
 {
-    return clock_monotonic_ms(&clock_system);
+    return monotonic_now_ms();
 }
 
 void client_connection_init(struct client_connection *connection)

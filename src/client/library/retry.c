@@ -5,6 +5,7 @@
 
 #include "client/library/race.h"
 #include "common/base/clock.h"
+#include "common/base/numbers.h"
 #include "common/codec/reply.h"
 #include "common/codec/writer.h"
 
@@ -93,11 +94,6 @@ static void write_params(struct buffer *buffer, struct slice params, uint64_t ti
     codec_write_u64(buffer, timeout_ms);
 }
 
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 bool client_is_temporary_refusal(enum conclave_code code)
 {
     return code == CONCLAVE_NO_LEADER || code == CONCLAVE_NOT_LEADER || code == CONCLAVE_BUSY ||
@@ -156,7 +152,7 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
     connection->probe_ms = 0;
     client_connection_check(connection);
     if (!client_connection_is_open(connection)) {
-        enum conclave_code rv = transport->open(route, start_ms + least(wait_ms, CONNECT_MAX_MS));
+        enum conclave_code rv = transport->open(route, start_ms + min_u64(wait_ms, CONNECT_MAX_MS));
         if (rv != CONCLAVE_OK) {
             outcome->code = rv;
             snprintf(outcome->message, sizeof outcome->message, "%s", connection->why);
@@ -171,8 +167,9 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
     }
     struct buffer params;
     buffer_init(&params, LIMIT_FRAME_BYTES);
-    write_params(&params, call->params,
-                 least(wait_ms - least(wait_ms / 4, ANSWER_GRACE_MS), LIMIT_REQUEST_TIMEOUT_MS));
+    write_params(
+        &params, call->params,
+        min_u64(wait_ms - min_u64(wait_ms / 4, ANSWER_GRACE_MS), LIMIT_REQUEST_TIMEOUT_MS));
     if (params.status != CONCLAVE_OK) {
         outcome->code = params.status;
         snprintf(outcome->message, sizeof outcome->message, "%s",
@@ -294,11 +291,11 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
 static void back_off(const struct conclave_client *client, struct seen *seen, uint64_t deadline_ms)
 {
     seen->backoff_ms = seen->backoff_ms == 0 ? BACKOFF_FIRST_MS
-                                             : least(seen->backoff_ms * 2, BACKOFF_MAX_MS);
+                                             : min_u64(seen->backoff_ms * 2, BACKOFF_MAX_MS);
     uint64_t wait_ms = seen->backoff_ms / 2 + random_next(&random_system) % seen->backoff_ms;
     uint64_t now_ms = client_now_ms();
     uint64_t left_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 0;
-    client_pause(client, least(wait_ms, left_ms));
+    client_pause(client, min_u64(wait_ms, left_ms));
 }
 
 /* Waits as long as the rate-limited answer asked for, plus a random delay, so that many clients do
@@ -309,7 +306,7 @@ static void wait_after(const struct conclave_client *client, const struct seen *
     uint64_t wait_ms = seen->retry_after_ms + random_next(&random_system) % BACKOFF_FIRST_MS;
     uint64_t now_ms = client_now_ms();
     uint64_t left_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 0;
-    client_pause(client, least(wait_ms, left_ms));
+    client_pause(client, min_u64(wait_ms, left_ms));
 }
 
 /* Lists why each endpoint failed: "127.0.0.1:7201: connection refused; 127.0.0.1:7202: timed out".
@@ -438,7 +435,7 @@ static uint64_t try_ms(const struct conclave_client *client, const struct client
     bool answered_before = call->command && client_connection_is_open(&endpoint->connection);
     if (others && !answered_before) {
         uint64_t part_ms =
-            least(endpoint->transport->first_try_ms, total_ms / client->endpoint_count);
+            min_u64(endpoint->transport->first_try_ms, total_ms / client->endpoint_count);
         return part_ms == 0 ? 1 : part_ms; /* nodes refuse a timeout of 0 */
     }
     uint64_t share_ms = total_ms / TRY_SHARE;
@@ -459,7 +456,7 @@ static void try_current(struct conclave_client *client, const struct client_call
             return;
         }
         uint64_t now_ms = client_now_ms();
-        wait_ms = least(wait_ms, call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 1);
+        wait_ms = min_u64(wait_ms, call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 1);
     }
     client_try(client, endpoint, &endpoint->connection, call, wait_ms, outcome);
     seen->passed = seen->passed || outcome->code != CONCLAVE_FORK; /* a gateway checks too */
@@ -500,12 +497,13 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         bool first_round = seen.failures < client->endpoint_count && seen.refused == CONCLAVE_OK;
         if ((left_ms == 0 && now_ms != start_ms) || is_hopeless(client, &seen) ||
             client_is_interrupted(client) ||
-            (!first_round && left_ms < least(TRY_LAST_MS, total_ms / 4))) {
+            (!first_round && left_ms < min_u64(TRY_LAST_MS, total_ms / 4))) {
             return give_up(client, call, &seen);
         }
         struct client_endpoint *endpoint = &client->endpoints[client->current];
         struct client_rpc_outcome outcome;
-        uint64_t wait_ms = least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms);
+        uint64_t wait_ms =
+            min_u64(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms);
         try_current(client, call, wait_ms, &seen, &outcome);
         if (may_wait_longer(call, &outcome, now_ms, wait_ms)) {
             continue;

@@ -7,6 +7,7 @@
 #include "client/library/choice.h"
 #include "client/library/client.h"
 #include "client/library/hidden_vote.h"
+#include "common/codec/reply.h"
 #include "common/codec/writer.h"
 
 /* --- ballots --- */
@@ -40,14 +41,6 @@ static enum conclave_code fill_answer(void *context, size_t index, struct ballot
     return CONCLAVE_OK;
 }
 
-/* Returns true if this refusal is permanent, so that sending the command again cannot help. */
-static bool is_permanent(enum conclave_code code)
-{
-    return code == CONCLAVE_EXPIRED || code == CONCLAVE_BAD_SIGNATURE ||
-           code == CONCLAVE_KEY_REVOKED || code == CONCLAVE_UNKNOWN_AUTHOR ||
-           code == CONCLAVE_WRONG_CLUSTER;
-}
-
 /* Resends an earlier ballot whose outcome is unknown, until it is decided. Otherwise a paused node
  * could commit the earlier ballot after the next one, and the older vote would count. */
 static enum conclave_code settle_earlier(struct conclave_client *client)
@@ -58,7 +51,7 @@ static enum conclave_code settle_earlier(struct conclave_client *client)
     struct conclave_bytes reply;
     enum conclave_code code =
         conclave_submit_signed(client, client->ballot.data, client->ballot.size, &reply);
-    if (code != CONCLAVE_OK && reply.size == 0 && !is_permanent(code)) {
+    if (code != CONCLAVE_OK && reply.size == 0 && !reply_is_permanent(code)) {
         return code;
     }
     buffer_clear(&client->ballot);

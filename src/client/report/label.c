@@ -111,7 +111,7 @@ const char *label_period(struct answer period)
 {
     uint64_t since_ms = answer_u64(period, "since");
     uint64_t until_ms = answer_u64(period, "until");
-    uint64_t days = (until_ms - since_ms) / TIMEZONE_DAY_MS;
+    uint64_t days = (until_ms - since_ms) / DAY_MS;
     if (until_ms <= REPORT_EARLIEST_MS) {
         return BEFORE_THE_LOG;
     }

@@ -9,15 +9,9 @@
 #include "client/report/facts/lists.h"
 #include "client/report/process/process.h"
 #include "client/report/summary/summary.h"
+#include "common/base/numbers.h"
 
 /* --- Measures --- */
-
-static int compare_numbers(const void *first, const void *second)
-{
-    uint64_t a = *(const uint64_t *)first;
-    uint64_t b = *(const uint64_t *)second;
-    return a < b ? -1 : a > b;
-}
 
 /* Sorts the durations, and returns their median as a field. It is null if there are none. */
 static struct param median_field(const char *key, struct buffer *durations)
@@ -27,7 +21,7 @@ static struct param median_field(const char *key, struct buffer *durations)
     if (count == 0) {
         return param_json(key, json_null());
     }
-    qsort(numbers, count, sizeof *numbers, compare_numbers);
+    qsort(numbers, count, sizeof *numbers, compare_u64);
     uint64_t low = numbers[(count - 1) / 2];
     return param_number(key, low + (numbers[count / 2] - low) / 2);
 }

@@ -1,12 +1,11 @@
 /* See period.h. */
 #include "client/report/period.h"
 #include "client/report/timezone.h"
+#include "common/base/numbers.h"
 
 #include <limits.h>
 #include <string.h>
 #include <time.h>
-
-#define DAY_MS 86400000ull
 
 static const struct {
     const char *name;

@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include "client/answer/scope.h"
+#include "common/base/numbers.h"
 
 #define MACHINE_ZONE    "/etc/localtime"
 #define DIRECTORY       "/usr/share/zoneinfo"
-#define DAY_S           INT64_C(86400)
 #define NAME_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_+-/"
 
 #define LINKS_MAX  512u /* the database of 2026 has about 250 */
@@ -205,7 +205,7 @@ uint64_t timezone_day(const char *zone, uint64_t time_ms)
 uint64_t timezone_day_start(const char *zone, uint64_t day)
 {
     if (is_utc(zone)) {
-        return day * TIMEZONE_DAY_MS;
+        return day * DAY_MS;
     }
     time_t midnight = (time_t)day * DAY_S;
     time_t before = midnight - DAY_S;

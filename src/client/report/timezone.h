@@ -15,9 +15,9 @@
 #include <time.h>
 
 #include "common/base/assert.h"
+#include "common/base/numbers.h"
 
-#define TIMEZONE_BYTES  128u
-#define TIMEZONE_DAY_MS UINT64_C(86400000)
+#define TIMEZONE_BYTES 128u
 
 /* Adds TZ to the environment. Later changes then only replace its value, and never move the
  * environment while another thread reads it. Returns false if there is no memory. */

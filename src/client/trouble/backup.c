@@ -11,9 +11,9 @@
 
 #include "client/trouble/report.h"
 #include "common/base/clock.h"
+#include "common/base/numbers.h"
 
 #define METRICS_BYTES   2048u
-#define HOUR_MS         3600000u
 #define OVERDUE_HOURS   12u
 #define STATUS_UNSIGNED 8u /* the last entries were not signed yet; the backup can be restored */
 

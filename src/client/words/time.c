@@ -6,11 +6,9 @@
 
 #include "client/answer/phrase.h"
 #include "client/words/name.h"
+#include "common/base/numbers.h"
 
 #define SECOND_MS UINT64_C(1000)
-#define MINUTE_MS (60 * SECOND_MS)
-#define HOUR_MS   (60 * MINUTE_MS)
-#define DAY_MS    (24 * HOUR_MS)
 
 #define JUST_NOW_MS  (5 * SECOND_MS)
 #define DATE_FROM_MS (30 * DAY_MS)

@@ -6,6 +6,7 @@
 
 #include <stddef.h>
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 
 struct genesis_body {
@@ -73,8 +74,6 @@ static const struct codec_field recovery_fields[] = {
     {"decided", CODEC_U64, true, offsetof(struct recovery_body, decided), 0, UINT32_MAX},
     {"signed", CODEC_U64, true, offsetof(struct recovery_body, leaves), 0, UINT64_MAX},
 };
-
-#define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
 
 static bool is_address(struct slice address)
 {

@@ -43,6 +43,12 @@ static inline void buffer_append(struct buffer *buffer, const void *data, size_t
     }
 }
 
+/* Appends a text without its terminating NUL. */
+static inline void buffer_append_text(struct buffer *buffer, const char *text)
+{
+    buffer_append(buffer, text, strlen(text));
+}
+
 /* Reserves memory for `size` more bytes. Returns a pointer to them, or NULL on failure, with
  * `status` set. The caller writes at most `size` bytes there, and adds their number to
  * buffer->size. */

@@ -44,4 +44,10 @@ static inline uint64_t random_next(const struct random *random)
 extern const struct clock clock_system;
 extern const struct random random_system;
 
+/* Reads the system's monotonic clock, in code that no simulator runs. */
+static inline uint64_t monotonic_now_ms(void)
+{
+    return clock_monotonic_ms(&clock_system);
+}
+
 #endif

@@ -75,7 +75,7 @@ bool log_repeat_due(const char *message, uint64_t subject, struct logger_field *
     static struct log_repeats repeats;
     uint64_t left_out = 0;
     /* + 1, because the time 0 means "never" */
-    uint64_t now_ms = clock_monotonic_ms(&clock_system) + 1;
+    uint64_t now_ms = monotonic_now_ms() + 1;
     int rv = pthread_mutex_lock(&lock);
     ASSERT(rv == 0);
     bool due = log_repeats_count(&repeats, message, subject, now_ms, &left_out);

@@ -130,7 +130,7 @@ static uint64_t start(const char *host)
             return 0;
         }
         name->begun = ++last_number;
-        name->begun_ms = clock_monotonic_ms(&clock_system);
+        name->begun_ms = monotonic_now_ms();
         name->process = getpid();
     }
     return name->begun;
@@ -163,7 +163,7 @@ static void collect(struct lookup *lookup)
         lookup->number = 0;
         return;
     }
-    bool slow = clock_monotonic_ms(&clock_system) - name->begun_ms >= LOOKUP_PATIENCE_MS;
+    bool slow = monotonic_now_ms() - name->begun_ms >= LOOKUP_PATIENCE_MS;
     if (name->ended >= lookup->number || (slow && name->result.count > 0)) {
         lookup->result = name->result;
         lookup->number = 0;

@@ -18,6 +18,14 @@ void reply_sentence(const msgpack_object *reply, char text[REFUSAL_SENTENCE_BYTE
  * does not consume the nonce, so the same command can still take effect later. */
 bool reply_is_provisional(struct slice reply);
 
+/* Returns true if sending a command again cannot help after a refusal with this code. */
+static inline bool reply_is_permanent(enum conclave_code code)
+{
+    return code == CONCLAVE_EXPIRED || code == CONCLAVE_BAD_SIGNATURE ||
+           code == CONCLAVE_KEY_REVOKED || code == CONCLAVE_UNKNOWN_AUTHOR ||
+           code == CONCLAVE_WRONG_CLUSTER;
+}
+
 /* Appends a stored reply. Adds `message` as the last pair if it is missing. Returns the reply's
  * code, or INTERNAL if this release does not know the code. A failure to write sets the buffer's
  * status. */

@@ -65,4 +65,29 @@ static inline void codec_write_text(struct buffer *buffer, const char *text)
     }
 }
 
+/* Write a key of a map, and its value. */
+static inline void codec_pair_u64(struct buffer *buffer, const char *key, uint64_t value)
+{
+    codec_write_text(buffer, key);
+    codec_write_u64(buffer, value);
+}
+
+static inline void codec_pair_text(struct buffer *buffer, const char *key, const char *text)
+{
+    codec_write_text(buffer, key);
+    codec_write_text(buffer, text);
+}
+
+static inline void codec_pair_string(struct buffer *buffer, const char *key, struct slice text)
+{
+    codec_write_text(buffer, key);
+    codec_write_string(buffer, text);
+}
+
+static inline void codec_pair_bytes(struct buffer *buffer, const char *key, struct slice bytes)
+{
+    codec_write_text(buffer, key);
+    codec_write_bytes(buffer, bytes);
+}
+
 #endif

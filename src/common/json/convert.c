@@ -240,3 +240,13 @@ bool convert_has_text(const json_t *array, const char *text)
     }
     return false;
 }
+
+json_t *convert_number(uint64_t value)
+{
+    return json_sprintf("%" PRIu64, value);
+}
+
+json_t *convert_text_or_null(const char *text)
+{
+    return text[0] == '\0' ? json_null() : json_string(text);
+}

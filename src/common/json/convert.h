@@ -17,6 +17,11 @@ json_t *convert_to_json(const msgpack_object *object);
 /* Like convert_to_json, for packed bytes. Returns NULL also if they are malformed. */
 json_t *convert_packed_to_json(struct slice packed);
 
+/* Return a new reference, or NULL if there is no memory. A number becomes a string of digits, as in
+ * answers. An empty text becomes null. */
+json_t *convert_number(uint64_t value);
+json_t *convert_text_or_null(const char *text);
+
 /* Appends `value` as MessagePack. Returns false, with the reason in `what`, if it contains a real
  * number. */
 bool convert_to_msgpack(struct buffer *buffer, const json_t *value, const char **what) MUST_USE;

@@ -3,6 +3,7 @@
 
 #include <stddef.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "common/auth/node_author.h"
 #include "common/schema/all.h"
@@ -52,8 +53,6 @@ SCHEMA_EVENTS(EVENT_FIELDS)
 static const struct schema_command commands[] = {SCHEMA_COMMANDS(COMMAND)};
 static const struct schema_query queries[] = {SESSION_METHODS(METHOD) SCHEMA_QUERIES(QUERY)};
 static const struct schema_event events[] = {SCHEMA_EVENTS(EVENT)};
-
-#define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
 
 const struct schema_command *schema_commands(size_t *count)
 {

@@ -132,6 +132,13 @@ void exposition_gauge(struct exposition *exposition, const char *labels, uint64_
     write_number(exposition, "", labels, value);
 }
 
+void exposition_single_gauge(struct exposition *exposition, const char *name, const char *help,
+                             uint64_t value)
+{
+    exposition_family(exposition, name, EXPOSITION_GAUGE, help);
+    exposition_gauge(exposition, NULL, value);
+}
+
 void exposition_seconds(struct exposition *exposition, const char *labels, uint64_t value_us)
 {
     write_seconds(exposition, "", labels, value_us);

@@ -47,6 +47,10 @@ void exposition_seconds_counter(struct exposition *exposition, const char *label
                                 uint64_t value_us);
 void exposition_info(struct exposition *exposition, const char *labels);
 
+/* Writes a family that is one gauge without labels. */
+void exposition_single_gauge(struct exposition *exposition, const char *name, const char *help,
+                             uint64_t value);
+
 /* Writes all series of a histogram. Values on the scale of microseconds are written as seconds. */
 void exposition_histogram(struct exposition *exposition, const char *labels,
                           const struct metric_histogram *histogram);

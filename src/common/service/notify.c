@@ -47,7 +47,7 @@ void notify_reloading(void)
 {
     char text[64];
     (void)snprintf(text, sizeof text, "RELOADING=1\nMONOTONIC_USEC=%" PRIu64,
-                   clock_monotonic_ms(&clock_system) * 1000);
+                   monotonic_now_ms() * 1000);
     notify_send(text);
 }
 

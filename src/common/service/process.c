@@ -15,6 +15,7 @@
 
 #include "common/base/assert.h"
 #include "common/base/clock.h"
+#include "common/service/exposition.h"
 
 /* Fields of /proc/self/stat after the process name. The name may contain any character, and ends at
  * the last ')'. */
@@ -145,23 +146,19 @@ void process_read(const char *directory, struct process_usage *usage)
     }
 }
 
-static void gauge(struct exposition *to, const char *name, const char *help, uint64_t value)
-{
-    exposition_family(to, name, EXPOSITION_GAUGE, help);
-    exposition_gauge(to, NULL, value);
-}
-
 void process_write(struct exposition *exposition, const struct process_usage *usage)
 {
     exposition_family(exposition, "process_cpu_seconds", EXPOSITION_COUNTER,
                       "User and system CPU time of the process.");
     exposition_seconds_counter(exposition, NULL, usage->cpu_us);
-    gauge(exposition, "process_resident_memory_bytes", "Resident memory.", usage->resident_bytes);
-    gauge(exposition, "process_virtual_memory_bytes", "Virtual memory, including all memory maps.",
-          usage->virtual_bytes);
-    gauge(exposition, "process_open_fds", "Open file descriptors.", usage->open_files);
-    gauge(exposition, "process_max_fds", "Maximum number of open file descriptors.",
-          usage->max_files);
+    exposition_single_gauge(exposition, "process_resident_memory_bytes", "Resident memory.",
+                            usage->resident_bytes);
+    exposition_single_gauge(exposition, "process_virtual_memory_bytes",
+                            "Virtual memory, including all memory maps.", usage->virtual_bytes);
+    exposition_single_gauge(exposition, "process_open_fds", "Open file descriptors.",
+                            usage->open_files);
+    exposition_single_gauge(exposition, "process_max_fds",
+                            "Maximum number of open file descriptors.", usage->max_files);
     exposition_family(exposition, "process_start_time_seconds", EXPOSITION_GAUGE,
                       "Start time of the process, since 1970.");
     exposition_seconds(exposition, NULL, usage->start_ms * 1000);

@@ -2,10 +2,9 @@
 #ifndef GOVERNANCE_FILE_H
 #define GOVERNANCE_FILE_H
 
+#include "common/base/numbers.h"
 #include "governance/state/constitution.h"
 #include "governance/track/track.h"
-
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
 #define PLACE_DEPTH_MAX 8u
 

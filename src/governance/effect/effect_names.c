@@ -1,5 +1,6 @@
 /* The members and groups that effects name. Only fields that hold ids or groups count. Otherwise an
  * author could escape a manager by giving the manager's id as a reason. */
+#include "common/base/numbers.h"
 #include "governance/effect/effect.h"
 #include "governance/effect/effect_kind.h"
 #include "governance/group/absence.h"
@@ -9,8 +10,6 @@
 static const char *const MEMBER_FIELDS[] = {"members", "owner", "member"};
 static const char *const GROUP_FIELDS[] = {"group", "classes",   "add_classes", "remove_classes",
                                            "roles", "add_roles", "remove_roles"};
-
-#define COUNT(array_) (sizeof(array_) / sizeof(array_)[0])
 
 /* Returns the values of a field: the items of a list, one value, or none. */
 static msgpack_object_array values_of(const struct effect *effect, const char *field)
@@ -37,7 +36,7 @@ static bool field_has(const struct effect *effect, const char *field, struct sli
 uint32_t effect_count_members(const struct effect *effect)
 {
     uint32_t count = (effect->kind->flags & EFFECT_ON_MEMBER) != 0;
-    for (size_t i = 0; i < COUNT(MEMBER_FIELDS); i++) {
+    for (size_t i = 0; i < COUNT_OF(MEMBER_FIELDS); i++) {
         count += values_of(effect, MEMBER_FIELDS[i]).size;
     }
     return count;
@@ -46,7 +45,7 @@ uint32_t effect_count_members(const struct effect *effect)
 static bool names_member(const struct effect *effect, struct slice id)
 {
     bool named = (effect->kind->flags & EFFECT_ON_MEMBER) != 0 && field_has(effect, "id", id);
-    for (size_t i = 0; !named && i < COUNT(MEMBER_FIELDS); i++) {
+    for (size_t i = 0; !named && i < COUNT_OF(MEMBER_FIELDS); i++) {
         named = field_has(effect, MEMBER_FIELDS[i], id);
     }
     return named;
@@ -57,7 +56,8 @@ static void add_groups(const struct effect *effect, const struct labels *labels,
                        struct labels *named)
 {
     for (uint32_t i = 0; i < labels->count; i++) {
-        for (size_t j = 0; j < COUNT(GROUP_FIELDS) && !labels_have(named, labels->items[i]); j++) {
+        for (size_t j = 0; j < COUNT_OF(GROUP_FIELDS) && !labels_have(named, labels->items[i]);
+             j++) {
             if (field_has(effect, GROUP_FIELDS[j], labels->items[i])) {
                 named->items[named->count++] = labels->items[i];
             }
@@ -72,7 +72,7 @@ static enum conclave_code names_paused(struct kv_transaction *transaction,
                                        bool *named)
 {
     enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; i < COUNT(GROUP_FIELDS); i++) {
+    for (size_t i = 0; i < COUNT_OF(GROUP_FIELDS); i++) {
         msgpack_object_array values = values_of(effect, GROUP_FIELDS[i]);
         for (uint32_t j = 0; code == CONCLAVE_OK && !*named && j < values.size; j++) {
             struct slice name;

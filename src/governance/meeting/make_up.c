@@ -13,7 +13,7 @@ enum conclave_code make_up_find(struct kv_transaction *transaction, const struct
         meeting->status != MEETING_CALLED || times->repeat == MEETING_ONCE) {
         return CONCLAVE_NOT_FOUND;
     }
-    uint64_t today = meeting_zone_to_local(&times->zone, now_ms) / MEETING_DAY_MS;
+    uint64_t today = meeting_zone_to_local(&times->zone, now_ms) / DAY_MS;
     uint64_t leeway_days = meeting_leeway_days(times);
     *occurrence = meeting_coming_from(times, today > leeway_days ? today - leeway_days : 0, 0);
     if (occurrence->status == OCCURRENCE_CANCELLED ||

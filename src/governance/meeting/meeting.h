@@ -25,7 +25,7 @@
 #include "governance/state/context.h"
 
 /* A meeting is on the to-do lists from this long before it begins. */
-#define MEETING_NOTICE_MS (7u * MEETING_DAY_MS)
+#define MEETING_NOTICE_MS (7u * DAY_MS)
 
 enum meeting_status {
     MEETING_CALLED = 1,

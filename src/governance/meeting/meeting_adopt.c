@@ -75,7 +75,7 @@ static enum conclave_code adopt(struct machine_context *context, struct slice au
     TRY(meeting_from_call(context, body, draft, &meeting));
     meeting.skippable = leeway.skippable;
     meeting.movable_ms = leeway.movable_ms;
-    if (leeway.movable_ms > meeting_leeway_days(&meeting.times) * MEETING_DAY_MS) {
+    if (leeway.movable_ms > meeting_leeway_days(&meeting.times) * DAY_MS) {
         return refuse(context, REFUSAL_MEETING_MOVABLE,
                       .limit = meeting_leeway_days(&meeting.times));
     }

@@ -120,7 +120,7 @@ static enum conclave_code set_first(struct machine_context *context, uint64_t at
      * offset leads to a time before 1970. */
     bool agrees = meeting_zone_to_utc(&times->zone, times->local_ms) == at_ms ||
                   (times->repeat == MEETING_ONCE && !is_given);
-    return agrees && times->local_ms >= MEETING_DAY_MS
+    return agrees && times->local_ms >= DAY_MS
                ? CONCLAVE_OK
                : refuse(context, REFUSAL_MEETING_CLOCK, .time = at_ms);
 }
@@ -129,7 +129,7 @@ static enum conclave_code check_day(struct machine_context *context,
                                     const struct meeting_times *times)
 {
     unsigned day = meeting_day_of_month(meeting_local(times));
-    bool is_last = meeting_day_of_month(meeting_local(times) + 7u * MEETING_DAY_MS) < day;
+    bool is_last = meeting_day_of_month(meeting_local(times) + 7u * DAY_MS) < day;
     if ((times->repeat == MEETING_WEEKDAY && day > MEETING_LAST_DAY) ||
         (times->repeat == MEETING_LAST_WEEKDAY && !is_last)) {
         return refuse(context, REFUSAL_MEETING_WEEKDAY, .got = day);
@@ -415,9 +415,9 @@ static uint64_t first_day_before(const struct meeting_times *was, const struct m
                                  bool has_at, uint64_t now_ms)
 {
     if (slice_equal(times->zone.name, was->zone.name)) {
-        return meeting_local(times) / MEETING_DAY_MS;
+        return meeting_local(times) / DAY_MS;
     }
-    return has_at ? meeting_zone_to_local(&was->zone, times->at_ms) / MEETING_DAY_MS
+    return has_at ? meeting_zone_to_local(&was->zone, times->at_ms) / DAY_MS
                   : day_to_come(was, times, now_ms);
 }
 
@@ -438,7 +438,7 @@ static enum conclave_code keep_exceptions(struct machine_context *context,
     if (was->exceptions.size == 0 || times->repeat == MEETING_ONCE) {
         return CONCLAVE_OK;
     }
-    uint64_t first = meeting_local(times) / MEETING_DAY_MS;
+    uint64_t first = meeting_local(times) / DAY_MS;
     uint64_t before = first_day_before(was, times, has_at, now_ms);
     while (meeting_exception_read(was, &decoder, &exception)) {
         uint64_t day = exception.day;

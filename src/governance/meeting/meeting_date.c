@@ -35,12 +35,12 @@ uint64_t meeting_date_days(struct meeting_date date)
 
 unsigned meeting_day_of_month(uint64_t time_ms)
 {
-    return (unsigned)meeting_date_of(time_ms / MEETING_DAY_MS).day + 1u;
+    return (unsigned)meeting_date_of(time_ms / DAY_MS).day + 1u;
 }
 
 bool meeting_is_leap_day(uint64_t time_ms)
 {
-    struct meeting_date date = meeting_date_of(time_ms / MEETING_DAY_MS);
+    struct meeting_date date = meeting_date_of(time_ms / DAY_MS);
     return date.month % 12u == 11u && date.day == 28u;
 }
 

@@ -6,9 +6,9 @@
 #include <stdint.h>
 
 #include "common/base/assert.h"
+#include "common/base/numbers.h"
 #include "common/base/slice.h"
 
-#define MEETING_DAY_MS     UINT64_C(86400000)
 #define MEETING_DATE_BYTES 32u
 
 /* `month` counts from March of the year 0. `day` is the day of the month, from 0. */

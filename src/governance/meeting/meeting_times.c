@@ -14,7 +14,7 @@ uint64_t meeting_local(const struct meeting_times *times)
 
 static uint64_t first_day(const struct meeting_times *times)
 {
-    return meeting_local(times) / MEETING_DAY_MS;
+    return meeting_local(times) / DAY_MS;
 }
 
 /* Returns the months between two occurrences of a meeting that repeats by the month. */
@@ -86,7 +86,7 @@ bool meeting_has_day(const struct meeting_times *times, uint64_t day)
 
 uint64_t meeting_regular_local(const struct meeting_times *times, uint64_t day)
 {
-    return day * MEETING_DAY_MS + meeting_local(times) % MEETING_DAY_MS;
+    return day * DAY_MS + meeting_local(times) % DAY_MS;
 }
 
 uint64_t meeting_regular(const struct meeting_times *times, uint64_t day)
@@ -100,7 +100,7 @@ static uint64_t day_after(const struct meeting_times *times, uint64_t time_ms)
     /* A local day differs by at most one from the day in UTC. So the search starts one day earlier.
      * Only its first result can be too early, because the next regular day is at least a week
      * later. */
-    uint64_t utc_day = time_ms / MEETING_DAY_MS;
+    uint64_t utc_day = time_ms / DAY_MS;
     uint64_t day = day_from(times, utc_day == 0 ? 0 : utc_day - 1u);
     return meeting_regular(times, day) > time_ms ? day : day_from(times, day + 1u);
 }

@@ -6,11 +6,10 @@
 
 #include <stddef.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "governance/state/encoding.h"
 
-#define DAY_S         86400
-#define DAY_MS        UINT64_C(86400000)
 #define YEAR_10000_MS UINT64_C(253402300800000)
 #define PERIOD_BYTES  12u
 /* The shortest time between two changes of the offset. Any two offsets differ by less than this, so

@@ -59,7 +59,7 @@ static enum conclave_code check_new_time(struct machine_context *context,
                                          const struct meeting_occurrence *wanted, uint64_t days)
 {
     uint64_t now_ms = context->head.time_ms;
-    uint64_t day = meeting_zone_to_local(&meeting->times.zone, wanted->at_ms) / MEETING_DAY_MS;
+    uint64_t day = meeting_zone_to_local(&meeting->times.zone, wanted->at_ms) / DAY_MS;
     uint64_t notice_ms = 0;
     if (day > wanted->day + days || day + days < wanted->day) {
         return refuse(context, REFUSAL_MOVE_FAR, .meeting = meeting->id, .limit = days);
@@ -81,7 +81,7 @@ static enum conclave_code check_movable(struct machine_context *context,
         return refuse(context, REFUSAL_MOVE_LATE, .meeting = meeting->id,
                       .time = present_ms - LIMIT_ARRIVAL_EARLY_MS);
     }
-    return check_new_time(context, meeting, wanted, meeting->movable_ms / MEETING_DAY_MS);
+    return check_new_time(context, meeting, wanted, meeting->movable_ms / DAY_MS);
 }
 
 /* Checks the command. Sets `is_left` to whether the change is left to officers, even if the file or

@@ -182,7 +182,7 @@ static enum conclave_code follow_wait(struct machine_context *context, const str
     }
     timer_add_load(context, 1);
     TRY(recovery_wait_is_void(context, departure.index, departure.until_ms, &is_void));
-    if (is_void || context->head.time_ms > departure.timer_ms + RECOVERY_DAY_MS) {
+    if (is_void || context->head.time_ms > departure.timer_ms + DAY_MS) {
         return departure_enter(context, member->id, &departure, DEPARTURE_WAITING);
     }
     if (context->head.time_ms <= departure.until_ms) {

@@ -75,7 +75,7 @@ static enum conclave_code check_fields(struct machine_context *context,
         {"veto", map->veto != NULL, method != TALLY_STV},
         {"experts", map->experts != NULL, method != TALLY_STV},
     };
-    for (size_t i = 0; i < POLICY_COUNT_OF(fields); i++) {
+    for (size_t i = 0; i < COUNT_OF(fields); i++) {
         TRY(check_belongs(context, map, fields[i].name, fields[i].given, fields[i].belongs));
     }
     return CONCLAVE_OK;
@@ -87,7 +87,7 @@ static enum conclave_code parse_base(struct machine_context *context, const stru
     int base = TALLY_DECISIVE;
     enum conclave_code code = CONCLAVE_OK;
     if (map->base.data != NULL) {
-        code = policy_read_name(context, "base", bases, POLICY_COUNT_OF(bases), map->base, &base);
+        code = policy_read_name(context, "base", bases, COUNT_OF(bases), map->base, &base);
     }
     policy->rule.base = (enum tally_base)base;
     return code;
@@ -136,8 +136,7 @@ static enum conclave_code parse_ranking(struct machine_context *context,
     if (map->unranked.data == NULL) {
         return refuse(context, REFUSAL_POLICY_UNRANKED_MISSING);
     }
-    TRY(policy_read_name(context, "unranked", unranked, POLICY_COUNT_OF(unranked), map->unranked,
-                         &value));
+    TRY(policy_read_name(context, "unranked", unranked, COUNT_OF(unranked), map->unranked, &value));
     policy->rule.unranked = (enum tally_unranked)value;
     if (map->none != NULL && codec_get_bool(map->none, &policy->rule.has_none) != CONCLAVE_OK) {
         return refuse(context, REFUSAL_FIELD_NOT_BOOLEAN, .field = slice_of_text("none"));
@@ -151,7 +150,7 @@ static enum conclave_code parse_tie(struct machine_context *context, const struc
     int tie = TALLY_TIE_SAID;
     enum conclave_code code = CONCLAVE_OK;
     if (map->tie.data != NULL) {
-        code = policy_read_name(context, "tie", ties, POLICY_COUNT_OF(ties), map->tie, &tie);
+        code = policy_read_name(context, "tie", ties, COUNT_OF(ties), map->tie, &tie);
     }
     if (code == CONCLAVE_OK && policy->rule.method == TALLY_STV && tie != TALLY_TIE_LISTED) {
         return refuse(context, REFUSAL_POLICY_STV_TIE);
@@ -165,8 +164,7 @@ static enum conclave_code parse_method(struct machine_context *context,
                                        const struct policy_map *map, struct policy *policy)
 {
     int method = 0;
-    size_t count = context->head.state_version < STATE_VERSION_4 ? METHODS_3
-                                                                 : POLICY_COUNT_OF(methods);
+    size_t count = context->head.state_version < STATE_VERSION_4 ? METHODS_3 : COUNT_OF(methods);
     TRY(policy_read_name(context, "method", methods, count, map->method, &method));
     policy->rule.method = (enum tally_method)method;
     if (method != TALLY_SCORE && (map->min != UINT64_MAX || map->max != UINT64_MAX)) {
@@ -195,7 +193,7 @@ static enum conclave_code parse_pass(struct machine_context *context, const stru
     enum conclave_code code = CONCLAVE_OK;
     if (map->pass != NULL) {
         code = policy_read_named_fraction(context, "pass", map->pass, comparisons,
-                                          POLICY_COUNT_OF(comparisons), &rule->pass, &comparison);
+                                          COUNT_OF(comparisons), &rule->pass, &comparison);
     } else if (rule->method == TALLY_RANKED && rule->has_none) {
         rule->pass = (struct tally_fraction){.numerator = 1, .denominator = 2};
     } else if (rule->method != TALLY_RANKED && rule->method != TALLY_STV) {
@@ -219,9 +217,8 @@ static enum conclave_code parse_gates(struct machine_context *context, const str
     int quorum = TALLY_QUORUM_NONE;
     TRY(parse_pass(context, map, policy));
     if (map->quorum != NULL) {
-        TRY(policy_read_named_fraction(context, "quorum", map->quorum, quorums,
-                                       POLICY_COUNT_OF(quorums), &policy->rule.quorum_share,
-                                       &quorum));
+        TRY(policy_read_named_fraction(context, "quorum", map->quorum, quorums, COUNT_OF(quorums),
+                                       &policy->rule.quorum_share, &quorum));
     }
     policy->rule.quorum = (enum tally_quorum)quorum;
     if (map->veto != NULL) {
@@ -248,12 +245,11 @@ static enum conclave_code parse_conduct(struct machine_context *context,
         TRY(policy_read_rationale(context, map->rationale, policy));
     }
     if (map->by.data != NULL) {
-        TRY(policy_read_name(context, "by", origins, POLICY_COUNT_OF(origins), map->by,
-                             &by_required));
+        TRY(policy_read_name(context, "by", origins, COUNT_OF(origins), map->by, &by_required));
     }
     policy->by_required = by_required != 0;
     if (map->revote.data != NULL) {
-        TRY(policy_read_name(context, "revote", revotes, POLICY_COUNT_OF(revotes), map->revote,
+        TRY(policy_read_name(context, "revote", revotes, COUNT_OF(revotes), map->revote,
                              &revote_allowed));
     }
     policy->revote_allowed = revote_allowed != 0;
@@ -261,7 +257,7 @@ static enum conclave_code parse_conduct(struct machine_context *context,
         return CONCLAVE_OK;
     }
     struct early_close_map early = {0};
-    TRY(codec_decode_map(map->early_close, fields, POLICY_COUNT_OF(fields), true, &early,
+    TRY(codec_decode_map(map->early_close, fields, COUNT_OF(fields), true, &early,
                          &context->error));
     bool has_both_ways = map->tests.close_when.data != NULL &&
                          context->head.state_version >= STATE_VERSION_7;
@@ -377,7 +373,7 @@ enum conclave_code policy_parse(struct machine_context *context, const msgpack_o
         POLICY_FIELD(policy_map, "close_when", CODEC_STRING, false, tests.close_when),
         POLICY_FIELD(policy_map, "min_open_ms", CODEC_U64, false, tests.min_open_ms),
     };
-    size_t field_count = POLICY_COUNT_OF(fields) - (is_3 ? FIELDS_SINCE_4 : 0) -
+    size_t field_count = COUNT_OF(fields) - (is_3 ? FIELDS_SINCE_4 : 0) -
                          (context->head.state_version < STATE_VERSION_5 ? FIELDS_SINCE_5 : 0);
     *policy = (struct policy){.rationale = RATIONALE_OPTIONAL,
                               .rationale_max = LIMIT_RATIONALE_BYTES,

@@ -47,7 +47,7 @@ static enum conclave_code parse_shares(struct machine_context *context, const st
 {
     const msgpack_object *items;
     int share_of = 0;
-    TRY(policy_read_name(context, "veto.share_of", shares, POLICY_COUNT_OF(shares), veto->share_of,
+    TRY(policy_read_name(context, "veto.share_of", shares, COUNT_OF(shares), veto->share_of,
                          &share_of));
     TRY(policy_read_fraction(context, "veto.reject", veto->reject, 2, &rule->veto_reject, &items));
     TRY(policy_read_fraction(context, "veto.revise", veto->revise, 2, &rule->veto_revise, &items));
@@ -75,7 +75,7 @@ enum conclave_code policy_read_veto(struct machine_context *context, const msgpa
         POLICY_FIELD(veto_map, "revise", CODEC_ARRAY, has_shares, revise),
     };
     struct veto_map veto = {0};
-    TRY(codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &veto, &context->error));
+    TRY(codec_decode_map(map, fields, COUNT_OF(fields), true, &veto, &context->error));
     TRY(policy_read_label(context, "veto.class", veto.class));
     TRY(parse_trigger(context, veto.trigger, policy));
     TRY(policy_read_number(context, "veto.justification", veto.justification, LIMIT_RATIONALE_BYTES,
@@ -104,7 +104,7 @@ enum conclave_code policy_read_experts(struct machine_context *context, const ms
         POLICY_FIELD(experts_map, "objections", CODEC_U64, true, objections),
     };
     struct experts_map experts = {0};
-    TRY(codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &experts, &context->error));
+    TRY(codec_decode_map(map, fields, COUNT_OF(fields), true, &experts, &context->error));
     TRY(policy_read_label(context, "experts.domain", experts.domain));
     TRY(policy_read_number(context, "experts.approvals", experts.approvals, LIMIT_MEMBERS,
                            &policy->rule.expert_approvals));
@@ -155,9 +155,8 @@ enum conclave_code policy_read_rationale(struct machine_context *context, const 
     };
     struct rationale_map rationale = {.max = LIMIT_RATIONALE_BYTES};
     int mode = 0;
-    TRY(codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &rationale, &context->error));
-    TRY(policy_read_name(context, "rationale.mode", modes, POLICY_COUNT_OF(modes), rationale.mode,
-                         &mode));
+    TRY(codec_decode_map(map, fields, COUNT_OF(fields), true, &rationale, &context->error));
+    TRY(policy_read_name(context, "rationale.mode", modes, COUNT_OF(modes), rationale.mode, &mode));
     TRY(policy_read_number(context, "rationale.min", rationale.min, LIMIT_RATIONALE_BYTES,
                            &policy->rationale_min));
     TRY(policy_read_number(context, "rationale.max", rationale.max, LIMIT_RATIONALE_BYTES,

@@ -3,6 +3,7 @@
 #ifndef GOVERNANCE_POLICY_READ_H
 #define GOVERNANCE_POLICY_READ_H
 
+#include "common/base/numbers.h"
 #include "governance/policy/policy.h"
 
 /* A word in a policy map, and the value of an enum that it stands for. */
@@ -11,7 +12,6 @@ struct policy_name {
     int value;
 };
 
-#define POLICY_COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 #define POLICY_FIELD(type_, name_, kind_, required_, member_)                \
     {                                                                        \
         (name_), (kind_), (required_), offsetof(struct type_, member_), 0, 0 \

@@ -1,4 +1,5 @@
 /* Writes policies as maps and records, and defines the presets. */
+#include "common/codec/writer.h"
 #include "governance/policy/policy.h"
 
 static void write_fraction(struct buffer *buffer, const char *key, struct tally_fraction fraction,
@@ -11,18 +12,6 @@ static void write_fraction(struct buffer *buffer, const char *key, struct tally_
     if (third != NULL) {
         codec_write_text(buffer, third);
     }
-}
-
-static void write_number(struct buffer *buffer, const char *key, uint64_t number)
-{
-    codec_write_text(buffer, key);
-    codec_write_u64(buffer, number);
-}
-
-static void write_name(struct buffer *buffer, const char *key, const char *name)
-{
-    codec_write_text(buffer, key);
-    codec_write_text(buffer, name);
 }
 
 static void write_veto(struct buffer *buffer, const struct policy *policy)
@@ -40,9 +29,10 @@ static void write_veto(struct buffer *buffer, const struct policy *policy)
         codec_write_text(buffer, "score");
         codec_write_u64(buffer, rule->trigger_score);
     }
-    write_number(buffer, "justification", policy->justification_min);
+    codec_pair_u64(buffer, "justification", policy->justification_min);
     if (tally_has_veto_shares(rule)) {
-        write_name(buffer, "share_of", rule->veto_share_of == TALLY_OF_ROLL ? "roll" : "answered");
+        codec_pair_text(buffer, "share_of",
+                        rule->veto_share_of == TALLY_OF_ROLL ? "roll" : "answered");
         write_fraction(buffer, "reject", rule->veto_reject, NULL);
         write_fraction(buffer, "revise", rule->veto_revise, NULL);
     }
@@ -54,9 +44,9 @@ static void write_rationale(struct buffer *buffer, const struct policy *policy)
     static const char *const names[] = {"none", "optional", "required"};
     codec_write_text(buffer, "rationale");
     struct codec_map map = codec_map_begin(buffer);
-    write_name(buffer, "mode", names[policy->rationale - RATIONALE_NONE]);
-    write_number(buffer, "min", policy->rationale_min);
-    write_number(buffer, "max", policy->rationale_max);
+    codec_pair_text(buffer, "mode", names[policy->rationale - RATIONALE_NONE]);
+    codec_pair_u64(buffer, "min", policy->rationale_min);
+    codec_pair_u64(buffer, "max", policy->rationale_max);
     codec_write_text(buffer, "sections");
     codec_write_array(buffer, policy->section_count);
     for (uint32_t i = 0; i < policy->section_count; i++) {
@@ -92,25 +82,26 @@ static void write_method(struct buffer *buffer, const struct policy *policy)
 {
     const struct tally_rule *rule = &policy->rule;
     static const char *const bases[] = {"decisive", "cast", "eligible"};
-    write_name(buffer, "method", policy_method_name(rule->method));
+    codec_pair_text(buffer, "method", policy_method_name(rule->method));
     if (rule->method == TALLY_YESNO || rule->method == TALLY_APPROVAL) {
-        write_name(buffer, "base", bases[rule->base - TALLY_DECISIVE]);
+        codec_pair_text(buffer, "base", bases[rule->base - TALLY_DECISIVE]);
     } else if (rule->method == TALLY_SCORE) {
-        write_number(buffer, "min", rule->score_min);
-        write_number(buffer, "max", rule->score_max);
+        codec_pair_u64(buffer, "min", rule->score_min);
+        codec_pair_u64(buffer, "max", rule->score_max);
     } else if (rule->method == TALLY_RANKED) {
-        write_name(buffer, "unranked", rule->unranked == TALLY_UNRANKED_LAST ? "last" : "skip");
+        codec_pair_text(buffer, "unranked",
+                        rule->unranked == TALLY_UNRANKED_LAST ? "last" : "skip");
         codec_write_text(buffer, "none");
         codec_write_bool(buffer, rule->has_none);
     }
     if (rule->most > 0) {
-        write_number(buffer, "most", rule->most);
+        codec_pair_u64(buffer, "most", rule->most);
     }
     if (has_pass(policy)) {
         write_fraction(buffer, "pass", rule->pass, rule->comparison == TALLY_GREATER ? ">" : ">=");
     }
     if (has_tie(rule)) {
-        write_name(buffer, "tie", rule->tie == TALLY_TIE_LISTED ? "listed" : "said");
+        codec_pair_text(buffer, "tie", rule->tie == TALLY_TIE_LISTED ? "listed" : "said");
     }
 }
 
@@ -125,7 +116,7 @@ static void write_conditions(struct buffer *buffer, const struct policy *policy)
         codec_write_text(buffer, "close_when");
         condition_write(buffer, &condition, NULL);
         if (!policy->early_close) {
-            write_number(buffer, "min_open_ms", policy->min_open_ms);
+            codec_pair_u64(buffer, "min_open_ms", policy->min_open_ms);
         }
     }
 }
@@ -151,23 +142,23 @@ void policy_write(struct buffer *buffer, const struct policy *policy)
         struct codec_map experts_map = codec_map_begin(buffer);
         codec_write_text(buffer, "domain");
         codec_write_string(buffer, policy->expert_domain);
-        write_number(buffer, "approvals", rule->expert_approvals);
-        write_number(buffer, "objections", rule->expert_objections);
+        codec_pair_u64(buffer, "approvals", rule->expert_approvals);
+        codec_pair_u64(buffer, "objections", rule->expert_objections);
         codec_map_end(experts_map);
     }
     write_rationale(buffer, policy);
-    write_name(buffer, "revote", policy->revote_allowed ? "allowed" : "final");
+    codec_pair_text(buffer, "revote", policy->revote_allowed ? "allowed" : "final");
     if (policy->early_close) {
         codec_write_text(buffer, "early_close");
         struct codec_map early_close_map = codec_map_begin(buffer);
-        write_number(buffer, "min_open_ms", policy->min_open_ms);
+        codec_pair_u64(buffer, "min_open_ms", policy->min_open_ms);
         codec_map_end(early_close_map);
     }
     if (policy->by_required) {
-        write_name(buffer, "by", "required");
+        codec_pair_text(buffer, "by", "required");
     }
     if (policy->hidden != HIDING_NONE) {
-        write_name(buffer, "hidden", hiding_name(policy->hidden));
+        codec_pair_text(buffer, "hidden", hiding_name(policy->hidden));
     }
     write_conditions(buffer, policy);
     codec_map_end(map);

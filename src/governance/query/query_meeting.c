@@ -94,7 +94,7 @@ static enum conclave_code write_make_up(const struct query *query, const struct 
     codec_write_text(query->answer, "make_up");
     struct codec_map map = codec_map_begin(query->answer);
     write_occurrence(query->answer, &meeting->times, &occurrence);
-    pair_u64(query->answer, "movable", meeting_leeway_days(&meeting->times) * MEETING_DAY_MS);
+    pair_u64(query->answer, "movable", meeting_leeway_days(&meeting->times) * DAY_MS);
     codec_map_end(map);
     return CONCLAVE_OK;
 }
@@ -118,7 +118,7 @@ static void fill_occurrences(const struct meeting_times *times, uint64_t day, ui
                              struct page *page)
 {
     struct meeting_occurrence occurrence = meeting_coming_from(times, day, now_ms);
-    uint64_t last_day = (now_ms / MEETING_DAY_MS) + (LIMIT_MEETING_AHEAD_MS / MEETING_DAY_MS);
+    uint64_t last_day = (now_ms / DAY_MS) + (LIMIT_MEETING_AHEAD_MS / DAY_MS);
     while (occurrence.day <= last_day && !page_full(page)) {
         write_occurrence(&page->item, times, &occurrence);
         if (!page_claim_item(page)) {

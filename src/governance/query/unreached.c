@@ -1,14 +1,10 @@
 /* See unreached.h. */
 #include "governance/query/unreached.h"
 
+#include "common/base/buffer.h"
 #include "common/codec/writer.h"
 #include "governance/discussion/mentioned.h"
 #include "governance/discussion/mentions.h"
-
-static void add(struct buffer *sentence, const char *text)
-{
-    buffer_append(sentence, text, strlen(text));
-}
 
 /* Appends the reason why a name that matches the members in `found` mentions nobody. Appends
  * nothing if the name mentions a member, or is the author's. */
@@ -18,11 +14,11 @@ static enum conclave_code add_cause(struct kv_transaction *transaction,
 {
     struct member member;
     if (found->count == 0) {
-        add(cause, "no member has this id");
+        buffer_append_text(cause, "no member has this id");
         return CONCLAVE_OK;
     }
     if (!member_spellings_unique(found)) {
-        add(cause, "it is ambiguous, so write ");
+        buffer_append_text(cause, "it is ambiguous, so write ");
         return member_spellings_write(transaction, found, cause);
     }
     TRY(member_load(transaction, found->members[0], &member));
@@ -30,11 +26,11 @@ static enum conclave_code add_cause(struct kv_transaction *transaction,
         return CONCLAVE_OK;
     }
     if (!mentioned_has(comment->mentions, member.number)) {
-        add(cause, "edit the comment, and write @");
+        buffer_append_text(cause, "edit the comment, and write @");
         buffer_append(cause, member.id.data, member.id.size);
     } else if (!member_contributes(&member) && member.status != MEMBER_SUSPENDED) {
-        add(cause, "this member is ");
-        add(cause, member_status_name(member.status));
+        buffer_append_text(cause, "this member is ");
+        buffer_append_text(cause, member_status_name(member.status));
     }
     return CONCLAVE_OK;
 }
@@ -44,9 +40,9 @@ static void write_warning(struct slice name, struct slice cause, struct buffer *
     struct buffer sentence;
     buffer_init(&sentence, LIMIT_FRAME_BYTES);
     name = mentions_trim(name);
-    add(&sentence, "@");
+    buffer_append_text(&sentence, "@");
     buffer_append(&sentence, name.data, name.size < LIMIT_ID_BYTES ? name.size : LIMIT_ID_BYTES);
-    add(&sentence, " reaches nobody: ");
+    buffer_append_text(&sentence, " reaches nobody: ");
     buffer_append(&sentence, cause.data, cause.size);
     codec_write_string(warnings, buffer_slice(&sentence));
     if (sentence.status != CONCLAVE_OK) {

@@ -27,9 +27,9 @@ static const struct {
     uint64_t length_ms;
 } STATES[] = {
     [DEPARTURE_CONFIRMING] = {"confirming", RECOVERY_CONFIRMATION_MS},
-    [DEPARTURE_WAITING] = {"waiting", 14 * RECOVERY_DAY_MS},
+    [DEPARTURE_WAITING] = {"waiting", 14 * DAY_MS},
     /* Officers could otherwise repeat it until the objector is away. */
-    [DEPARTURE_OBJECTED] = {"objected", 365 * RECOVERY_DAY_MS},
+    [DEPARTURE_OBJECTED] = {"objected", 365 * DAY_MS},
 };
 
 const char *departure_state_name(enum departure_state state)
@@ -70,7 +70,7 @@ enum conclave_code departure_save(struct machine_context *context, struct slice 
                                   struct departure_record *departure)
 {
     struct key key;
-    const uint64_t tomorrow_ms = context->head.time_ms + RECOVERY_DAY_MS;
+    const uint64_t tomorrow_ms = context->head.time_ms + DAY_MS;
     TRY(timer_clear(context, departure->timer_ms, TIMER_DEPART, departure->member));
     if (departure->state == DEPARTURE_WAITING) {
         departure->timer_ms = tomorrow_ms < departure->until_ms ? tomorrow_ms : departure->until_ms;

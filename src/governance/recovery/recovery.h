@@ -19,13 +19,13 @@
 #define GOVERNANCE_RECOVERY_H
 
 #include "common/auth/auth.h"
+#include "common/base/numbers.h"
 #include "governance/group/power.h"
 
-#define RECOVERY_DAY_MS (UINT64_C(24) * 3600 * 1000)
 /* How long a confirmation waits for the others. */
-#define RECOVERY_CONFIRMATION_MS (7 * RECOVERY_DAY_MS)
+#define RECOVERY_CONFIRMATION_MS (7 * DAY_MS)
 /* How long a granted recovery can be stopped, and how long a stopped one bars the next. */
-#define RECOVERY_AFTERWARDS_MS (30 * RECOVERY_DAY_MS)
+#define RECOVERY_AFTERWARDS_MS (30 * DAY_MS)
 
 enum recovery_state {
     RECOVERY_CONFIRMING = 1,

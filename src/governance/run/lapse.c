@@ -1,11 +1,11 @@
 /* See lapse.h. */
 #include "governance/run/lapse.h"
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "governance/state/timer.h"
 
 #define LAPSE_VERSION 1u
-#define DAY_MS        UINT64_C(86400000)
 
 /* The time starts again if `steps` or `state` of the workflow run changes. */
 struct lapse {

@@ -1,6 +1,7 @@
 /* See workflow_run.h. */
 #include "governance/run/workflow_run.h"
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "governance/meeting/meeting_queue.h"
 #include "governance/run/attached_index.h"
@@ -129,8 +130,6 @@ static void decode_5(struct decoder *decoder, struct workflow_run *record)
     FIELD(U64, why_index)       \
     FIELD(U32, why_position)
 RECORD_FUNCTIONS(past_step, PAST_STEP_FIELDS)
-
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
 static const char *const state_names[] = {"active",   "returned",  "done",
                                           "rejected", "withdrawn", "postponed"};

@@ -1,8 +1,9 @@
 /* See daily.h. */
 #include "governance/state/daily.h"
 
+#include "common/base/numbers.h"
+
 #define DAILY_VERSION    1u
-#define DAY_MS           (UINT64_C(24) * 3600 * 1000)
 #define TIMES_MAX        400u
 #define AMENDMENTS_A_DAY 20u
 #define MINUTES_A_DAY    32u

@@ -2,6 +2,7 @@
 #include "governance/state/events.h"
 
 #include "common/base/state_version.h"
+#include "common/codec/writer.h"
 #include "common/schema/all.h"
 
 /* The map of ballot.in cannot count its own pairs, because the next ballot reuses its header. */
@@ -29,18 +30,6 @@ static struct codec_map begin(struct machine_context *context, const char *type)
     codec_write_text(event, "position");
     codec_write_u64(event, context->events.count);
     return map;
-}
-
-static void pair_string(struct buffer *event, const char *key, struct slice value)
-{
-    codec_write_text(event, key);
-    codec_write_string(event, value);
-}
-
-static void pair_text(struct buffer *event, const char *key, const char *value)
-{
-    codec_write_text(event, key);
-    codec_write_text(event, value);
 }
 
 /* Passes the packed event to the sink. */
@@ -283,8 +272,8 @@ enum conclave_code event_poll_closed(struct machine_context *context, struct sli
 {
     struct buffer *event = &context->event;
     struct codec_map map = begin(context, "poll.closed");
-    pair_string(event, "poll", poll);
-    pair_text(event, "by", by);
+    codec_pair_string(event, "poll", poll);
+    codec_pair_text(event, "by", by);
     codec_write_text(event, "decisions");
     codec_write_raw(event, decisions);
     return end(context, map);

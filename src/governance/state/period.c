@@ -1,6 +1,8 @@
 /* See period.h. */
 #include "governance/state/period.h"
 
+#include "common/base/numbers.h"
+
 #define PERIOD_VERSION 1u
 
 /* Whoever can stop the servers can prolong a period. So in all, it gets at most BEYOND_MAX_MS more
@@ -67,11 +69,6 @@ void period_write(struct buffer *buffer, const struct period_record *record)
 
 /* --- The rule --- */
 
-static uint64_t lesser(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 bool gap_reaches(const struct gap *gap, uint64_t end_ms)
 {
     if (gap->is_correction) {
@@ -92,17 +89,17 @@ static uint64_t give_back(const struct gap *gap, const struct period *period, ui
     uint64_t length_ms = gap->until_ms - gap->from_ms;
     uint64_t left_ms = end_ms - gap->from_ms;
     record->outages++;
-    record->lost_ms += lesser(length_ms, left_ms);
+    record->lost_ms += min_u64(length_ms, left_ms);
     if (period->stays) {
         return end_ms;
     }
     /* If little time was left, members first need time to learn that the cluster is back. */
-    uint64_t notice_ms = lesser(length_ms, period->notice_ms);
+    uint64_t notice_ms = min_u64(length_ms, period->notice_ms);
     uint64_t beyond_ms = 0;
     if (notice_ms > left_ms) {
-        beyond_ms = lesser(notice_ms - left_ms, BEYOND_MAX_MS - record->beyond_ms);
+        beyond_ms = min_u64(notice_ms - left_ms, BEYOND_MAX_MS - record->beyond_ms);
     }
-    uint64_t added_ms = lesser(length_ms + beyond_ms, ADDED_MAX_MS - record->added_ms);
+    uint64_t added_ms = min_u64(length_ms + beyond_ms, ADDED_MAX_MS - record->added_ms);
     if (end_ms + added_ms <= gap->until_ms) {
         return end_ms; /* even the latest end that it may get has passed */
     }
@@ -115,10 +112,10 @@ static uint64_t give_back(const struct gap *gap, const struct period *period, ui
 static uint64_t take_back(const struct gap *gap, uint64_t end_ms, struct period_record *record)
 {
     ASSERT(record->moved_ms > gap->until_ms);
-    uint64_t ahead_ms = lesser(record->moved_ms - gap->until_ms, record->added_ms);
-    ahead_ms = lesser(ahead_ms, end_ms - gap->until_ms);
+    uint64_t ahead_ms = min_u64(record->moved_ms - gap->until_ms, record->added_ms);
+    ahead_ms = min_u64(ahead_ms, end_ms - gap->until_ms);
     record->added_ms -= ahead_ms;
-    record->lost_ms = lesser(record->lost_ms, record->added_ms);
+    record->lost_ms = min_u64(record->lost_ms, record->added_ms);
     return end_ms - ahead_ms;
 }
 

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "governance/policy/policy_read.h"
 #include "governance/policy/policy_store.h"
@@ -11,8 +12,6 @@
 
 static const char *const kind_names[] = {"review", "discussion", "vote", "work", "enact"};
 static const char *const late_names[] = {"remind", "escalate", "return", "next", "reject"};
-
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
 const char *step_kind_name(enum step_kind kind)
 {

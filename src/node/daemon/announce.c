@@ -137,7 +137,7 @@ static void announce_changes(struct node *node, const struct replica_status *sta
                              const struct changes *changes)
 {
     struct announce *announce = &node->announce;
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     if (now_ms < announce->next_ms) {
         return;
     }

@@ -8,11 +8,8 @@
 
 #include "common/base/duration.h"
 #include "common/base/log_repeat.h"
+#include "common/base/numbers.h"
 #include "node/daemon/signing_store.h"
-
-#define MINUTE_MS (60ull * 1000u)
-#define HOUR_MS   (60u * MINUTE_MS)
-#define DAY_MS    (24u * HOUR_MS)
 
 static enum conclave_code open_context(const struct config *config, enum certificates_time time,
                                        struct tls_context **context, struct settings_error *error)

@@ -121,7 +121,7 @@ void log_writer_write(struct log_writer *writer, const struct replica_write *wri
 {
     ASSERT(writer != NULL && write != NULL && !writer->busy);
     writer->busy = true;
-    writer->since_ms = clock_monotonic_ms(&clock_system);
+    writer->since_ms = monotonic_now_ms();
     uv_mutex_lock(&writer->lock);
     ASSERT(!writer->wanted && !writer->ending);
     writer->write = *write;

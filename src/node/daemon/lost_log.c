@@ -216,9 +216,8 @@ static const char *why_waiting(struct lost *lost)
 static void show(struct lost *lost)
 {
     if (lost->http != NULL) {
-        struct monitoring_view view = {.phase = MONITORING_LOST,
-                                       .taken_ms = clock_monotonic_ms(&clock_system),
-                                       .data_dir = lost->data_dir};
+        struct monitoring_view view = {
+            .phase = MONITORING_LOST, .taken_ms = monotonic_now_ms(), .data_dir = lost->data_dir};
         if (lost->tls != NULL) {
             view.wall_ms = clock_wall_ms(&clock_system);
             view.certificate_begins_ms = tls_context_certificate(lost->tls)->begins_ms;
@@ -235,7 +234,7 @@ static void on_timer(uv_timer_t *timer)
     struct lost *lost = timer->data;
     const struct message_lost_log report = {
         .token_hash = slice_of(lost->token_hash, sizeof lost->token_hash)};
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     buffer_clear(&lost->message);
     message_write_lost_log(&lost->message, MESSAGE_LOST_LOG, &report);
     for (unsigned i = 0; i < LIMIT_NODES && lost->message.status == CONCLAVE_OK; i++) {

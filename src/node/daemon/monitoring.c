@@ -12,7 +12,7 @@ static void fill_view(struct node *node, struct monitoring_view *view)
     struct monitoring *monitoring = &node->monitoring;
     *view = (struct monitoring_view){
         .phase = node->phase == NODE_PHASE_RUNNING ? MONITORING_RUNNING : MONITORING_STOPPING,
-        .taken_ms = clock_monotonic_ms(&clock_system),
+        .taken_ms = monotonic_now_ms(),
         .data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR),
         .write_since_ms = node->writer == NULL ? 0 : log_writer_since_ms(node->writer),
         .files_lost = node->files_lost,
@@ -53,7 +53,7 @@ void monitoring_serve(struct node *node)
         monitoring_server_serve(node->probes->http, replica_metrics(node->replica),
                                 rpc_metrics(node->rpc));
     }
-    publish(node, clock_monotonic_ms(&clock_system));
+    publish(node, monotonic_now_ms());
 }
 
 static void ask(struct node *node, uint64_t now_ms)
@@ -70,7 +70,7 @@ static void ask(struct node *node, uint64_t now_ms)
 void monitoring_update(struct node *node)
 {
     struct monitoring *monitoring = &node->monitoring;
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     /* Ask a new leader at once, and publish its answer at once. Otherwise the answer from before
      * an outage expires first, and a node that has just become ready reports "not ready" again. */
     bool due = monitoring->awaits_leader || now_ms - monitoring->asked_ms >= ASK_MS;
@@ -96,7 +96,7 @@ void monitoring_readable(struct node *node, enum conclave_code code)
     if (code == CONCLAVE_OK) {
         monitoring->read_known = true;
         monitoring->answer_unpublished = true;
-        monitoring->read_ok_ms = clock_monotonic_ms(&clock_system);
+        monitoring->read_ok_ms = monotonic_now_ms();
     }
 }
 

@@ -182,7 +182,7 @@ static unsigned host_peers(void *context, struct rpc_peer *peers)
     struct node *node = context;
     struct peers_status status[LIMIT_NODES];
     unsigned count = peers_status(node->peers, status);
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     for (unsigned i = 0; i < count; i++) {
         peers[i] = (struct rpc_peer){
             .node_id = status[i].node_id,
@@ -237,7 +237,7 @@ static void on_timer(uv_timer_t *timer)
 
 static void set_timer(struct node *node)
 {
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     uint64_t deadline_ms = replica_deadline_ms(node->replica);
     uint64_t monitoring_ms = monitoring_deadline_ms(node);
     uint64_t rpc_ms = rpc_deadline_ms(node->rpc);

@@ -200,7 +200,7 @@ static void log_full_disk(struct node *node)
 static void log_slow_disk(struct node *node)
 {
     uint64_t since_ms = log_writer_since_ms(node->writer);
-    bool hangs = since_ms != 0 && clock_monotonic_ms(&clock_system) - since_ms > HEALTH_WRITE_MS;
+    bool hangs = since_ms != 0 && monotonic_now_ms() - since_ms > HEALTH_WRITE_MS;
     const char *data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR);
     if (hangs && !node->disk_hangs) {
         LOG_ERROR("the disk hangs, or is slow: this node stores nothing until a write has ended",

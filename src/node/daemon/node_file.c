@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/auth/auth.h"
+#include "common/base/buffer.h"
 #include "node/daemon/mirrored_file.h"
 
 #define HEADING             "conclave-seat-v1\n"
@@ -26,27 +27,22 @@ static void node_file_path(char path[MIRRORED_FILE_PATH_BYTES], const char *data
 
 /* --- Writing --- */
 
-static void append_text(struct buffer *buffer, const char *text)
-{
-    buffer_append(buffer, text, strlen(text));
-}
-
 static void append_sum(struct buffer *buffer)
 {
     uint8_t sum[AUTH_SHA256_BYTES];
     char hex[SUM_HEX];
     auth_sha256(buffer_slice(buffer), sum);
     sodium_bin2hex(hex, sizeof hex, sum, sizeof sum);
-    append_text(buffer, "sha256 ");
-    append_text(buffer, hex);
-    append_text(buffer, "\n");
+    buffer_append_text(buffer, "sha256 ");
+    buffer_append_text(buffer, hex);
+    buffer_append_text(buffer, "\n");
 }
 
 static void write_text(struct buffer *buffer, const struct node_file *node_file)
 {
     char line[512];
     char id[2 * DISK_ID_BYTES + 1], starts[STARTS_HEX];
-    append_text(buffer, HEADING);
+    buffer_append_text(buffer, HEADING);
     if (node_file->log == NODE_FILE_LOG_FREE) {
         (void)snprintf(
             line, sizeof line, "log free %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 "\n",
@@ -55,18 +51,18 @@ static void write_text(struct buffer *buffer, const struct node_file *node_file)
         (void)snprintf(line, sizeof line, "log %s\n",
                        node_file->log == NODE_FILE_LOG_LOST ? "lost" : "whole");
     }
-    append_text(buffer, line);
+    buffer_append_text(buffer, line);
     sodium_bin2hex(id, sizeof id, node_file->disk.id, sizeof node_file->disk.id);
     sodium_bin2hex(starts, sizeof starts, node_file->disk.starts[0],
                    (size_t)node_file->disk.start_count * DISK_START_BYTES);
     (void)snprintf(line, sizeof line, "disk %s %" PRIu64 " %s\n", id, node_file->disk.generation,
                    starts);
-    append_text(buffer, line);
+    buffer_append_text(buffer, line);
     if (node_file->log == NODE_FILE_LOG_LOST && node_file->has_lost_token) {
         char token[TOKEN_HEX];
         sodium_bin2hex(token, sizeof token, node_file->lost_token, sizeof node_file->lost_token);
         (void)snprintf(line, sizeof line, LOST_MARK "%s\n", token);
-        append_text(buffer, line);
+        buffer_append_text(buffer, line);
         sodium_memzero(token, sizeof token);
         sodium_memzero(line, sizeof line);
     }

@@ -8,7 +8,7 @@ static void set_phase(struct node *node, enum node_phase phase, uint64_t timeout
 {
     ASSERT(phase > node->phase);
     node->phase = phase;
-    node->phase_deadline_ms = clock_monotonic_ms(&clock_system) + timeout_ms;
+    node->phase_deadline_ms = monotonic_now_ms() + timeout_ms;
 }
 
 void node_stop(struct node *node)
@@ -31,7 +31,7 @@ static bool leads(struct node *node)
 void node_stop_update(struct node *node)
 {
     ASSERT(node->phase > NODE_PHASE_RUNNING && node->phase < NODE_PHASE_CLOSING);
-    bool late = clock_monotonic_ms(&clock_system) >= node->phase_deadline_ms;
+    bool late = monotonic_now_ms() >= node->phase_deadline_ms;
     if (node->phase == NODE_PHASE_HANDING_OVER && (late || !leads(node))) {
         uint64_t timeout_ms = 2ull * node->config->election_ms;
         set_phase(node, NODE_PHASE_DRAINING, timeout_ms < DRAIN_MS_MIN ? DRAIN_MS_MIN : timeout_ms);

@@ -341,24 +341,6 @@ static enum conclave_code put_line(struct writing *writing, const char *name)
     return code;
 }
 
-static void pair_u64(struct buffer *line, const char *name, uint64_t value)
-{
-    codec_write_text(line, name);
-    codec_write_u64(line, value);
-}
-
-static void pair_text(struct buffer *line, const char *name, const char *value)
-{
-    codec_write_text(line, name);
-    codec_write_text(line, value);
-}
-
-static void pair_bytes(struct buffer *line, const char *name, struct slice value)
-{
-    codec_write_text(line, name);
-    codec_write_bytes(line, value);
-}
-
 static enum conclave_code write_head(struct writing *writing)
 {
     const struct recover_tlog *record = writing->record;
@@ -368,21 +350,21 @@ static enum conclave_code write_head(struct writing *writing)
     char node[24];
     (void)snprintf(node, sizeof node, "%" PRIu64, identity->node_id);
     struct codec_map map = codec_map_begin(line);
-    pair_bytes(line, "cluster", slice_of(identity->cluster_id, sizeof identity->cluster_id));
-    pair_text(line, "name", record->name);
-    pair_u64(line, "from", 1);
-    pair_u64(line, "to", record->last_index);
-    pair_u64(line, "time", replay->time_ms);
-    pair_bytes(line, "digest", slice_of(replay->digest, sizeof replay->digest));
-    pair_u64(line, "taken", clock_wall_ms(&clock_system));
-    pair_text(line, "node", node);
-    pair_text(line, "from_state", "recovered");
-    pair_text(line, "version", version_number);
+    codec_pair_bytes(line, "cluster", slice_of(identity->cluster_id, sizeof identity->cluster_id));
+    codec_pair_text(line, "name", record->name);
+    codec_pair_u64(line, "from", 1);
+    codec_pair_u64(line, "to", record->last_index);
+    codec_pair_u64(line, "time", replay->time_ms);
+    codec_pair_bytes(line, "digest", slice_of(replay->digest, sizeof replay->digest));
+    codec_pair_u64(line, "taken", clock_wall_ms(&clock_system));
+    codec_pair_text(line, "node", node);
+    codec_pair_text(line, "from_state", "recovered");
+    codec_pair_text(line, "version", version_number);
     codec_write_text(line, "recovery");
     struct codec_map recovery = codec_map_begin(line);
-    pair_u64(line, "node", identity->node_id);
-    pair_u64(line, "decided", record->decided_index);
-    pair_u64(line, "signed", record->signed_leaves);
+    codec_pair_u64(line, "node", identity->node_id);
+    codec_pair_u64(line, "decided", record->decided_index);
+    codec_pair_u64(line, "signed", record->signed_leaves);
     codec_map_end(recovery);
     codec_map_end(map);
     return put_line(writing, "backup");
@@ -402,7 +384,7 @@ static enum conclave_code write_checkpoint(struct writing *writing)
     /* Ignore NOT_FINAL here, because the verification of the backup reports it. */
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FINAL) {
         struct codec_map map = codec_map_begin(&writing->line);
-        pair_u64(&writing->line, "size", saved->final.size);
+        codec_pair_u64(&writing->line, "size", saved->final.size);
         codec_write_text(&writing->line, "note");
         codec_write_string(&writing->line, buffer_slice(&saved->note));
         if (links.count > 0) {
@@ -437,8 +419,8 @@ static void write_content(struct writing *writing, const struct batch *batch)
         enum conclave_code rv = codec_get_bytes(&batch->commands[i], &command);
         ASSERT(rv == CONCLAVE_OK);
         struct codec_map map = codec_map_begin(line);
-        pair_bytes(line, "command", command);
-        pair_text(line, "code", conclave_code_name(writing->codes[i]));
+        codec_pair_bytes(line, "command", command);
+        codec_pair_text(line, "code", conclave_code_name(writing->codes[i]));
         codec_map_end(map);
     }
     if (batch->version >= BATCH_WITH_INTERNAL_COMMANDS) {
@@ -503,12 +485,12 @@ static enum conclave_code write_entry(void *context, uint64_t index, const struc
     }
     if (code == CONCLAVE_OK) {
         struct codec_map map = codec_map_begin(&writing->line);
-        pair_u64(&writing->line, "index", index);
-        pair_u64(&writing->line, "term", entry->term);
-        pair_text(&writing->line, "type", types[entry->type]);
-        pair_u64(&writing->line, "time", batch.time_ms);
+        codec_pair_u64(&writing->line, "index", index);
+        codec_pair_u64(&writing->line, "term", entry->term);
+        codec_pair_text(&writing->line, "type", types[entry->type]);
+        codec_pair_u64(&writing->line, "time", batch.time_ms);
         if (log_time_ms != 0) {
-            pair_u64(&writing->line, "log_time", log_time_ms);
+            codec_pair_u64(&writing->line, "log_time", log_time_ms);
         }
         write_content(writing, &batch);
         codec_map_end(map);
@@ -593,7 +575,7 @@ static enum conclave_code ask_page(struct writing *writing, struct slice after,
         codec_write_text(&writing->line, "after");
         codec_write_string(&writing->line, after);
     }
-    pair_u64(&writing->line, "limit", LIMIT_PAGE_ITEMS);
+    codec_pair_u64(&writing->line, "limit", LIMIT_PAGE_ITEMS);
     codec_map_end(map);
     enum conclave_code code = codec_parse(&tree, buffer_slice(&writing->line));
     if (code == CONCLAVE_OK) {
@@ -645,9 +627,9 @@ static enum conclave_code write_decisions(struct writing *writing)
 static enum conclave_code write_end(struct writing *writing)
 {
     struct codec_map map = codec_map_begin(&writing->line);
-    pair_u64(&writing->line, "entries", writing->record->entries);
-    pair_u64(&writing->line, "commands", writing->record->commands);
-    pair_u64(&writing->line, "decisions", writing->decisions);
+    codec_pair_u64(&writing->line, "entries", writing->record->entries);
+    codec_pair_u64(&writing->line, "commands", writing->record->commands);
+    codec_pair_u64(&writing->line, "decisions", writing->decisions);
     codec_map_end(map);
     return put_line(writing, "end");
 }

@@ -16,6 +16,7 @@
 #include "common/base/log_repeat.h"
 #include "common/base/memory.h"
 #include "common/base/sha256.h"
+#include "node/log/little_endian.h"
 #include "node/log/log_environment.h"
 #include "node/log/log_record.h"
 
@@ -30,22 +31,6 @@
 #define PART_PATH_BYTES (LOG_ARCHIVE_PATH_BYTES + 8u)
 
 _Static_assert(SHA256_BYTES == LOG_ARCHIVE_HASH_BYTES, "one hash");
-
-static void store_u64(uint8_t *at, uint64_t value)
-{
-    for (unsigned i = 0; i < 8; i++) {
-        at[i] = (uint8_t)(value >> (8 * i));
-    }
-}
-
-static uint64_t load_u64(const uint8_t *at)
-{
-    uint64_t value = 0;
-    for (unsigned i = 0; i < 8; i++) {
-        value |= (uint64_t)at[i] << (8 * i);
-    }
-    return value;
-}
 
 static enum conclave_code code_of_error(void)
 {
@@ -106,18 +91,18 @@ static enum conclave_code write_table(struct writing *writing, uint64_t count)
     uint64_t place = HEAD_BYTES;
     enum conclave_code code = fflush(writing->file) == 0 ? CONCLAVE_OK : code_of_error();
     for (uint64_t i = 0; i < count && code == CONCLAVE_OK; i++) {
-        store_u64(bytes, place);
+        store_le64(bytes, place);
         if (fwrite(bytes, sizeof bytes, 1, writing->file) != 1) {
             return code_of_error();
         }
         code = read_at(fileno(writing->file), place, bytes, sizeof bytes);
-        uint64_t data_size = load_u64(bytes) >> 32; /* bytes 4 to 7 of the record's header */
+        uint64_t data_size = load_le64(bytes) >> 32; /* bytes 4 to 7 of the record's header */
         place += LOG_RECORD_HEAD_BYTES + data_size;
     }
     if (code == CONCLAVE_OK && place != writing->offset) {
         code = CONCLAVE_CORRUPT;
     }
-    store_u64(bytes, place);
+    store_le64(bytes, place);
     return code != CONCLAVE_OK || fwrite(bytes, sizeof bytes, 1, writing->file) == 1
                ? code
                : code_of_error();
@@ -126,11 +111,11 @@ static enum conclave_code write_table(struct writing *writing, uint64_t count)
 static void make_head(uint8_t head[HEAD_BYTES], const struct log_archive *archive, uint64_t table)
 {
     memcpy(head, MAGIC, MAGIC_BYTES);
-    store_u64(head + 16, VERSION);
-    store_u64(head + 24, archive->first);
-    store_u64(head + 32, archive->last);
-    store_u64(head + 40, table);
-    store_u64(head + HEAD_COVERED, XXH3_64bits(head, HEAD_COVERED));
+    store_le64(head + 16, VERSION);
+    store_le64(head + 24, archive->first);
+    store_le64(head + 32, archive->last);
+    store_le64(head + 40, table);
+    store_le64(head + HEAD_COVERED, XXH3_64bits(head, HEAD_COVERED));
 }
 
 /* Writes the records, the table, and at last the header, which has the table's offset. */
@@ -229,15 +214,15 @@ static enum conclave_code find_place(int file, const struct log_archive *archive
     if (fstat(file, &status) != 0) {
         return CONCLAVE_IO;
     }
-    uint64_t table = load_u64(head + 40);
+    uint64_t table = load_le64(head + 40);
     make_head(expected, archive, table);
     if (memcmp(head, expected, sizeof head) != 0 || table > (uint64_t)status.st_size) {
         return CONCLAVE_CORRUPT;
     }
     enum conclave_code code =
         read_at(file, table + (index - archive->first) * PLACE_BYTES, places, sizeof places);
-    uint64_t begin = load_u64(places);
-    uint64_t end = load_u64(places + PLACE_BYTES);
+    uint64_t begin = load_le64(places);
+    uint64_t end = load_le64(places + PLACE_BYTES);
     if (code == CONCLAVE_OK &&
         (begin < HEAD_BYTES || end > table || begin >= end || end - begin < LOG_RECORD_HEAD_BYTES ||
          end - begin > LOG_RECORD_DATA_MAX)) {

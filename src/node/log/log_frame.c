@@ -3,6 +3,8 @@
 
 #include <xxhash.h>
 
+#include "node/log/little_endian.h"
+
 #define FILE_VERSION     1u
 #define FRAME_VERSION    1u
 #define CHECKSUM_OFFSET  (LOG_FRAME_SECTOR_BYTES - 8u)
@@ -13,22 +15,6 @@
 #define MAGIC_BYTES 16u
 static const char magic[MAGIC_BYTES + 1] = "conclave journal"; /* stored without its NUL */
 
-static void store(uint8_t *at, unsigned byte_count, uint64_t value)
-{
-    for (unsigned i = 0; i < byte_count; i++) {
-        at[i] = (uint8_t)(value >> (8 * i));
-    }
-}
-
-static uint64_t load(const uint8_t *at, unsigned byte_count)
-{
-    uint64_t value = 0;
-    for (unsigned i = 0; i < byte_count; i++) {
-        value |= (uint64_t)at[i] << (8 * i);
-    }
-    return value;
-}
-
 /* --- The first block: magic, version (8), bytes (8), id (8), and its checksum at the end --- */
 
 #define FILE_CHECKSUM_OFFSET (LOG_FRAME_BLOCK_BYTES - 8u)
@@ -37,20 +23,20 @@ void log_frame_write_file(uint8_t block[LOG_FRAME_BLOCK_BYTES], const struct log
 {
     memset(block, 0, LOG_FRAME_BLOCK_BYTES);
     memcpy(block, magic, MAGIC_BYTES);
-    store(block + 16, 8, FILE_VERSION);
-    store(block + 24, 8, file->bytes);
-    store(block + 32, 8, file->id);
-    store(block + FILE_CHECKSUM_OFFSET, 8, XXH3_64bits(block, FILE_CHECKSUM_OFFSET));
+    store_le(block + 16, 8, FILE_VERSION);
+    store_le(block + 24, 8, file->bytes);
+    store_le(block + 32, 8, file->id);
+    store_le(block + FILE_CHECKSUM_OFFSET, 8, XXH3_64bits(block, FILE_CHECKSUM_OFFSET));
 }
 
 enum conclave_code log_frame_read_file(const uint8_t block[LOG_FRAME_BLOCK_BYTES],
                                        struct log_frame_file *file)
 {
-    if (memcmp(block, magic, MAGIC_BYTES) != 0 || load(block + 16, 8) != FILE_VERSION ||
-        load(block + FILE_CHECKSUM_OFFSET, 8) != XXH3_64bits(block, FILE_CHECKSUM_OFFSET)) {
+    if (memcmp(block, magic, MAGIC_BYTES) != 0 || load_le(block + 16, 8) != FILE_VERSION ||
+        load_le(block + FILE_CHECKSUM_OFFSET, 8) != XXH3_64bits(block, FILE_CHECKSUM_OFFSET)) {
         return CONCLAVE_CORRUPT;
     }
-    *file = (struct log_frame_file){.bytes = load(block + 24, 8), .id = load(block + 32, 8)};
+    *file = (struct log_frame_file){.bytes = load_le(block + 24, 8), .id = load_le(block + 32, 8)};
     return CONCLAVE_OK;
 }
 
@@ -89,16 +75,16 @@ void log_frame_begin(struct log_frame_writer *writer, uint8_t *frame, uint64_t f
     uint8_t head[LOG_FRAME_HEAD_BYTES] = {FRAME_VERSION};
     *writer = (struct log_frame_writer){0};
     writer->frame = frame;
-    store(head + 4, 4, entry_count);
-    store(head + 8, 8, LOG_FRAME_HEAD_BYTES + record_bytes);
-    store(head + 16, 8, first_index);
+    store_le(head + 4, 4, entry_count);
+    store_le(head + 8, 8, LOG_FRAME_HEAD_BYTES + record_bytes);
+    store_le(head + 16, 8, first_index);
     log_frame_add(writer, slice_of(head, sizeof head));
 }
 
 /* Fills the rest of the frame with zeros, and writes the header of each sector. */
 void log_frame_end(struct log_frame_writer *writer, uint64_t id, uint64_t sequence, uint64_t offset)
 {
-    ASSERT(writer->used == load(writer->frame + PAYLOAD_OFFSET + 8, 8));
+    ASSERT(writer->used == load_le(writer->frame + PAYLOAD_OFFSET + 8, 8));
     uint64_t size = log_frame_bytes(writer->used - LOG_FRAME_HEAD_BYTES);
     for (uint64_t at = 0; at < size; at += LOG_FRAME_SECTOR_BYTES) {
         uint8_t *sector = writer->frame + at;
@@ -107,8 +93,8 @@ void log_frame_end(struct log_frame_writer *writer, uint64_t id, uint64_t sequen
             size_t kept = writer->used > before ? (size_t)(writer->used - before) : 0;
             memset(sector + PAYLOAD_OFFSET + kept, 0, LOG_FRAME_PAYLOAD_BYTES - kept);
         }
-        store(sector, 8, sequence);
-        store(sector + CHECKSUM_OFFSET, 8, sector_checksum(sector, id, offset + at));
+        store_le(sector, 8, sequence);
+        store_le(sector + CHECKSUM_OFFSET, 8, sector_checksum(sector, id, offset + at));
     }
 }
 
@@ -141,8 +127,8 @@ static bool sector_sequence(struct slice bytes, uint64_t id, uint64_t offset, ui
 {
     const uint8_t *sector = bytes.data + offset;
     *sequence = 0;
-    if (load(sector + CHECKSUM_OFFSET, 8) == sector_checksum(sector, id, offset)) {
-        *sequence = load(sector, 8);
+    if (load_le(sector + CHECKSUM_OFFSET, 8) == sector_checksum(sector, id, offset)) {
+        *sequence = load_le(sector, 8);
         return *sequence > 0;
     }
     return is_zero(sector);
@@ -200,7 +186,7 @@ enum log_frame_state log_frame_look(struct slice bytes, uint64_t id, uint64_t of
     if (found < sequence) {
         return LOG_FRAME_NONE;
     }
-    uint64_t size = load(bytes.data + offset + PAYLOAD_OFFSET + 8, 8);
+    uint64_t size = load_le(bytes.data + offset + PAYLOAD_OFFSET + 8, 8);
     if (size < LOG_FRAME_HEAD_BYTES || size > bytes.size ||
         log_frame_bytes(size - LOG_FRAME_HEAD_BYTES) > bytes.size - offset) {
         return LOG_FRAME_DAMAGED;
@@ -233,10 +219,10 @@ enum conclave_code log_frame_read(struct slice frame_bytes, uint8_t *payload,
                frame_bytes.data + i * LOG_FRAME_SECTOR_BYTES + PAYLOAD_OFFSET,
                LOG_FRAME_PAYLOAD_BYTES);
     }
-    uint64_t size = load(payload + 8, 8);
-    *frame = (struct log_frame){.first_index = load(payload + 16, 8),
-                                .entry_count = (uint32_t)load(payload + 4, 4)};
-    if (payload[0] != FRAME_VERSION || load(payload + 1, 3) != 0 || frame->first_index == 0 ||
+    uint64_t size = load_le(payload + 8, 8);
+    *frame = (struct log_frame){.first_index = load_le(payload + 16, 8),
+                                .entry_count = (uint32_t)load_le(payload + 4, 4)};
+    if (payload[0] != FRAME_VERSION || load_le(payload + 1, 3) != 0 || frame->first_index == 0 ||
         frame->entry_count == 0 || size < LOG_FRAME_HEAD_BYTES ||
         log_frame_bytes(size - LOG_FRAME_HEAD_BYTES) != frame_bytes.size) {
         return CONCLAVE_CORRUPT;
@@ -251,7 +237,7 @@ enum conclave_code log_frame_next(struct slice *records, struct slice *record)
     if (records->size < LOG_RECORD_HEAD_BYTES) {
         return CONCLAVE_CORRUPT;
     }
-    uint64_t data_size = load(records->data + 4, 4);
+    uint64_t data_size = load_le(records->data + 4, 4);
     if (data_size > records->size - LOG_RECORD_HEAD_BYTES) {
         return CONCLAVE_CORRUPT;
     }

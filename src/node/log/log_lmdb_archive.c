@@ -9,6 +9,7 @@
 #include <errno.h>
 
 #include "common/base/memory.h"
+#include "node/log/little_endian.h"
 #include "node/log/log_archive.h"
 #include "node/log/log_lmdb_internal.h"
 
@@ -22,15 +23,6 @@ static void note_key(uint64_t last_index, uint8_t key[NOTE_KEY_BYTES])
 {
     memcpy(key, LOG_LMDB_ARCHIVE_KEY, sizeof LOG_LMDB_ARCHIVE_KEY - 1);
     (void)log_lmdb_index_key(last_index, key + sizeof LOG_LMDB_ARCHIVE_KEY - 1);
-}
-
-static uint64_t load_u64(const uint8_t *at)
-{
-    uint64_t value = 0;
-    for (unsigned i = 0; i < 8; i++) {
-        value |= (uint64_t)at[i] << (8 * i);
-    }
-    return value;
 }
 
 static int put_note(struct log_lmdb *lmdb, MDB_txn *txn, const struct log_archive *archive)
@@ -76,8 +68,8 @@ static enum conclave_code find_note(struct log_lmdb *lmdb, MDB_txn *txn, uint64_
     if (record.type != LOG_RECORD_ARCHIVE || record.data.size != NOTE_BYTES) {
         return CONCLAVE_CORRUPT;
     }
-    *archive = (struct log_archive){.first = load_u64(record.data.data),
-                                    .last = load_u64(record.data.data + 8)};
+    *archive = (struct log_archive){.first = load_le64(record.data.data),
+                                    .last = load_le64(record.data.data + 8)};
     memcpy(archive->sha256, record.data.data + 16, sizeof archive->sha256);
     return archive->first <= index && index <= archive->last ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
 }

@@ -6,12 +6,7 @@
 #include <stdatomic.h>
 #include <stdio.h>
 
-/* Writes a gauge with one sample. */
-static void gauge(struct exposition *to, const char *name, const char *help, uint64_t value)
-{
-    exposition_family(to, name, EXPOSITION_GAUGE, help);
-    exposition_gauge(to, NULL, value);
-}
+#include "common/service/exposition.h"
 
 static void counter(struct exposition *to, const char *name, const char *help, uint64_t value)
 {
@@ -49,11 +44,11 @@ static void write_health(struct exposition *to, const struct metrics_source *sou
     health_evaluate(source->view, source->now_ms, &report);
     exposition_family(to, "conclave_build", EXPOSITION_INFO, "The version of the running program.");
     exposition_info(to, label(text, "version", source->config->version));
-    gauge(to, "conclave_ready",
-          "1 if this node can serve a linearizable read, as reported by /readyz.",
-          report.health != HEALTH_NOT_READY);
-    gauge(to, "conclave_degraded", "1 if this node is ready but has a problem.",
-          report.health == HEALTH_DEGRADED);
+    exposition_single_gauge(to, "conclave_ready",
+                            "1 if this node can serve a linearizable read, as reported by /readyz.",
+                            report.health != HEALTH_NOT_READY);
+    exposition_single_gauge(to, "conclave_degraded", "1 if this node is ready but has a problem.",
+                            report.health == HEALTH_DEGRADED);
     uint64_t age_ms =
         source->now_ms > source->view->taken_ms ? source->now_ms - source->view->taken_ms : 0;
     exposition_family(to, "conclave_loop_age_seconds", EXPOSITION_GAUGE,
@@ -82,19 +77,21 @@ static void write_raft(struct exposition *to, const struct replica_status *statu
     for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++) {
         exposition_gauge(to, label(text, "role", roles[i].name), status->state == roles[i].state);
     }
-    gauge(to, "conclave_raft_leader_known", "1 if this node knows a leader.",
-          status->leader_id != 0);
-    gauge(to, "conclave_raft_term", "The node's current term.", status->term);
-    gauge(to, "conclave_raft_last_index", "Index of the last log entry, committed or not.",
-          status->last_index);
-    gauge(to, "conclave_raft_commit_index",
-          "Index of the last entry that is known to be committed.", status->commit_index);
-    gauge(to, "conclave_raft_applied_index", "Index of the last applied entry.",
-          status->applied_index);
-    gauge(to, "conclave_rules", "The state machine version in force.", status->state_version);
-    gauge(to, "conclave_rules_known",
-          "The latest state machine version that this node's program supports.",
-          status->state_version_max);
+    exposition_single_gauge(to, "conclave_raft_leader_known", "1 if this node knows a leader.",
+                            status->leader_id != 0);
+    exposition_single_gauge(to, "conclave_raft_term", "The node's current term.", status->term);
+    exposition_single_gauge(to, "conclave_raft_last_index",
+                            "Index of the last log entry, committed or not.", status->last_index);
+    exposition_single_gauge(to, "conclave_raft_commit_index",
+                            "Index of the last entry that is known to be committed.",
+                            status->commit_index);
+    exposition_single_gauge(to, "conclave_raft_applied_index", "Index of the last applied entry.",
+                            status->applied_index);
+    exposition_single_gauge(to, "conclave_rules", "The state machine version in force.",
+                            status->state_version);
+    exposition_single_gauge(to, "conclave_rules_known",
+                            "The latest state machine version that this node's program supports.",
+                            status->state_version_max);
     counter(to, "conclave_raft_messages_dropped", "Messages of peers that were dropped.",
             status->messages_dropped);
     counter(to, "conclave_raft_messages_malformed", "Malformed messages of peers.",
@@ -110,12 +107,14 @@ static void write_raft(struct exposition *to, const struct replica_status *statu
 /* Writes the progress of a node that is catching up, and of a node that serves it. */
 static void write_catchup(struct exposition *to, const struct replica_catchup *catchup)
 {
-    gauge(to, "conclave_catch_up_active",
-          "1 while this node is far behind and fetches the log in chunks.", catchup->active);
-    gauge(to, "conclave_catch_up_source", "The node that sends the chunks; 0: none.",
-          catchup->source_id);
-    gauge(to, "conclave_catch_up_target_index",
-          "Index at which catch-up ends; 0: this node is not far behind.", catchup->target_index);
+    exposition_single_gauge(to, "conclave_catch_up_active",
+                            "1 while this node is far behind and fetches the log in chunks.",
+                            catchup->active);
+    exposition_single_gauge(to, "conclave_catch_up_source",
+                            "The node that sends the chunks; 0: none.", catchup->source_id);
+    exposition_single_gauge(to, "conclave_catch_up_target_index",
+                            "Index at which catch-up ends; 0: this node is not far behind.",
+                            catchup->target_index);
     counter(to, "conclave_catch_up_received_bytes", "Bytes of log entries received in chunks.",
             catchup->counts.bytes);
     counter(to, "conclave_catch_up_served_bytes",
@@ -269,9 +268,9 @@ static void write_rpc(struct exposition *to, const struct rpc_metrics *rpc)
 /* Writes each queue with its limit, so that an alert can use the ratio. */
 static void write_queues(struct exposition *to, const struct monitoring_view *view)
 {
-    gauge(to, "conclave_connections", "Client connections.", view->connections);
-    gauge(to, "conclave_connections_limit", "Maximum number of client connections.",
-          view->connections_limit);
+    exposition_single_gauge(to, "conclave_connections", "Client connections.", view->connections);
+    exposition_single_gauge(to, "conclave_connections_limit",
+                            "Maximum number of client connections.", view->connections_limit);
     exposition_family(to, "conclave_queue_length", EXPOSITION_GAUGE, "Requests in progress.");
     exposition_gauge(to, "queue=\"commands\"", view->commands_under_way);
     exposition_gauge(to, "queue=\"reads\"", view->reads_under_way);
@@ -289,9 +288,11 @@ static void write_overview(struct exposition *to, const struct machine_overview 
     exposition_family(to, "conclave_log_time_seconds", EXPOSITION_GAUGE,
                       "Log time of the last applied batch, since 1970.");
     exposition_seconds(to, NULL, overview->time_ms * 1000);
-    gauge(to, "conclave_members", "Members that were ever admitted.", overview->members);
-    gauge(to, "conclave_proposals", "Proposals that were ever submitted.", overview->proposals);
-    gauge(to, "conclave_polls", "Polls that were ever opened.", overview->polls);
+    exposition_single_gauge(to, "conclave_members", "Members that were ever admitted.",
+                            overview->members);
+    exposition_single_gauge(to, "conclave_proposals", "Proposals that were ever submitted.",
+                            overview->proposals);
+    exposition_single_gauge(to, "conclave_polls", "Polls that were ever opened.", overview->polls);
     counter(to, "conclave_cluster_ballots", "Ballots that the cluster has ever accepted.",
             overview->ballots);
     counter(to, "conclave_cluster_commands", "Commands that the cluster has ever decided.",
@@ -303,26 +304,30 @@ static void write_overview(struct exposition *to, const struct machine_overview 
     exposition_family(to, "conclave_auto_replace_seconds", EXPOSITION_GAUGE,
                       "Time without contact until a standby replaces a failed voter; 0: never.");
     exposition_seconds(to, NULL, overview->auto_replace_s * 1000000u);
-    gauge(to, "conclave_polls_open", "Open polls.", overview->open);
-    gauge(to, "conclave_polls_overdue", "Open polls whose deadline has passed.", overview->overdue);
+    exposition_single_gauge(to, "conclave_polls_open", "Open polls.", overview->open);
+    exposition_single_gauge(to, "conclave_polls_overdue", "Open polls whose deadline has passed.",
+                            overview->overdue);
     exposition_family(to, "conclave_polls_overdue_seconds", EXPOSITION_GAUGE,
                       "Time since the deadline of the most overdue poll.");
     exposition_seconds(to, NULL, overview->overdue_ms_max * 1000);
     exposition_family(to, "conclave_polls_awaiting_trustees_seconds", EXPOSITION_GAUGE,
                       "The longest time that a sealed or secret poll is waiting for its trustees.");
     exposition_seconds(to, NULL, overview->awaiting_ms_max * 1000);
-    gauge(to, "conclave_polls_slow",
-          "Open polls past half of their time in which less than half of the voters have voted.",
-          overview->slow);
-    gauge(to, "conclave_polls_open_voters", "Voters on the rolls of all open polls.",
-          overview->rolled);
-    gauge(to, "conclave_polls_open_voted", "Voters of open polls who have voted.", overview->voted);
+    exposition_single_gauge(
+        to, "conclave_polls_slow",
+        "Open polls past half of their time in which less than half of the voters have voted.",
+        overview->slow);
+    exposition_single_gauge(to, "conclave_polls_open_voters",
+                            "Voters on the rolls of all open polls.", overview->rolled);
+    exposition_single_gauge(to, "conclave_polls_open_voted", "Voters of open polls who have voted.",
+                            overview->voted);
 }
 
 static void write_bugs(struct exposition *to, const struct replica_status *replica)
 {
-    gauge(to, "conclave_halted_entry", "The log entry that this node cannot apply; 0: none.",
-          replica->halt.place.entry);
+    exposition_single_gauge(to, "conclave_halted_entry",
+                            "The log entry that this node cannot apply; 0: none.",
+                            replica->halt.place.entry);
     counter(to, "conclave_query_failures", "Queries that failed because of a bug.",
             replica->failed_queries);
 }
@@ -343,8 +348,8 @@ static void write_stores(struct exposition *to, const struct monitoring_config *
     exposition_family(to, "conclave_store_used_bytes", EXPOSITION_GAUGE, "Used size of the store.");
     exposition_gauge(to, "store=\"log\"", log.used_bytes);
     exposition_gauge(to, "store=\"state\"", state.used_bytes);
-    gauge(to, "conclave_disk_full", "1 while writes are refused because the disk is full.",
-          disk_full);
+    exposition_single_gauge(to, "conclave_disk_full",
+                            "1 while writes are refused because the disk is full.", disk_full);
     histogram(to, "conclave_log_write_duration_seconds",
               "Duration of log writes, including the sync.", &config->instruments->sync_us);
     histogram(to, "conclave_log_write_entries", "Log entries in each write.",
@@ -357,8 +362,9 @@ static void write_scrub(struct exposition *to, const struct monitoring_instrumen
             metric_value(&instruments->scrub_bytes));
     counter(to, "conclave_scrub_rounds", "Completed rounds of the scrub.",
             metric_value(&instruments->scrub_rounds));
-    gauge(to, "conclave_scrub_index", "Index of the log entry that the scrub has reached.",
-          atomic_load(&instruments->scrub_index));
+    exposition_single_gauge(to, "conclave_scrub_index",
+                            "Index of the log entry that the scrub has reached.",
+                            atomic_load(&instruments->scrub_index));
     exposition_family(to, "conclave_scrub_findings", EXPOSITION_COUNTER,
                       "Damage that the scrub has found.");
     exposition_counter(to, "store=\"log\"", metric_value(&instruments->scrub_log_findings));
@@ -369,15 +375,16 @@ static void write_scrub(struct exposition *to, const struct monitoring_instrumen
 
 static void write_process(struct exposition *to, const struct process_usage *process)
 {
-    gauge(to, "conclave_disk_size_bytes", "Size of the disk with the data directory.",
-          process->disk_bytes);
-    gauge(to, "conclave_disk_free_bytes",
-          "Free space for this process on the disk with the data directory.",
-          process->disk_free_bytes);
-    gauge(to, "conclave_memory_limit_bytes",
-          "Memory limit of the control group, or the machine's memory.",
-          process->memory_limit_bytes);
-    gauge(to, "conclave_cpus", "Processors that the node may use.", process->cpus);
+    exposition_single_gauge(to, "conclave_disk_size_bytes",
+                            "Size of the disk with the data directory.", process->disk_bytes);
+    exposition_single_gauge(to, "conclave_disk_free_bytes",
+                            "Free space for this process on the disk with the data directory.",
+                            process->disk_free_bytes);
+    exposition_single_gauge(to, "conclave_memory_limit_bytes",
+                            "Memory limit of the control group, or the machine's memory.",
+                            process->memory_limit_bytes);
+    exposition_single_gauge(to, "conclave_cpus", "Processors that the node may use.",
+                            process->cpus);
     process_write(to, process);
 }
 

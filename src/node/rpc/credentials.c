@@ -22,12 +22,6 @@ static uint64_t find_caller(const struct listed_nodes *list,
     return 0;
 }
 
-static void write_string(struct buffer *answer, const char *name, struct slice text)
-{
-    codec_write_text(answer, name);
-    codec_write_string(answer, text);
-}
-
 static void write_nodes(struct buffer *answer, const struct listed_nodes *list)
 {
     codec_write_text(answer, "nodes");
@@ -36,8 +30,8 @@ static void write_nodes(struct buffer *answer, const struct listed_nodes *list)
         struct codec_map map = codec_map_begin(answer);
         codec_write_text(answer, "id");
         codec_write_u64(answer, list->nodes[i].id);
-        write_string(answer, "peer", list->nodes[i].peer);
-        write_string(answer, "client", list->nodes[i].client);
+        codec_pair_string(answer, "peer", list->nodes[i].peer);
+        codec_pair_string(answer, "client", list->nodes[i].client);
         codec_map_end(map);
     }
 }
@@ -77,8 +71,8 @@ static void answer_node(struct rpc_request *request, const struct rpc_security *
     struct codec_map map = codec_map_begin(answer);
     codec_write_text(answer, "node");
     codec_write_u64(answer, caller);
-    write_string(answer, "ca", security->ca);
-    write_string(answer, "ca_key", security->ca_key);
+    codec_pair_string(answer, "ca", security->ca);
+    codec_pair_string(answer, "ca_key", security->ca_key);
     write_nodes(answer, list);
     write_hosting(answer, &cluster.tree.root);
     codec_map_end(map);

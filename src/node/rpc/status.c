@@ -26,12 +26,6 @@ static const char *membership_name(bool member, bool voter)
     return !member ? "none" : voter ? "voter" : "standby";
 }
 
-static void write_u64(struct buffer *answer, const char *name, uint64_t value)
-{
-    codec_write_text(answer, name);
-    codec_write_u64(answer, value);
-}
-
 static void write_optional(struct buffer *answer, const char *name, bool known, uint64_t value)
 {
     codec_write_text(answer, name);
@@ -59,7 +53,7 @@ static void write_peer(struct buffer *answer, uint64_t node_id, const struct rep
                        const struct rpc_peer *link)
 {
     struct codec_map map = codec_map_begin(answer);
-    write_u64(answer, "node", node_id);
+    codec_pair_u64(answer, "node", node_id);
     codec_write_text(answer, "seat");
     codec_write_text(answer, membership_name(raft != NULL, raft != NULL && raft->voter));
     codec_write_text(answer, "address");
@@ -79,7 +73,7 @@ static void write_peer(struct buffer *answer, uint64_t node_id, const struct rep
     write_optional(answer, "lag", has_match, has_match ? raft->lag : 0);
     bool has_clock = raft != NULL && raft->has_clock;
     write_offset(answer, has_clock, has_clock ? raft->clock_offset_ms : 0);
-    write_u64(answer, "forgeries", raft != NULL ? raft->forgeries : 0);
+    codec_pair_u64(answer, "forgeries", raft != NULL ? raft->forgeries : 0);
     codec_map_end(map);
 }
 
@@ -163,8 +157,8 @@ static void write_health(struct buffer *answer, const struct rpc_health *health)
         codec_write_nil(answer);
     } else {
         struct codec_map map = codec_map_begin(answer);
-        write_u64(answer, "size", health->disk_size_bytes);
-        write_u64(answer, "free", health->disk_free_bytes);
+        codec_pair_u64(answer, "size", health->disk_size_bytes);
+        codec_pair_u64(answer, "free", health->disk_free_bytes);
         codec_map_end(map);
     }
 }
@@ -178,8 +172,8 @@ static void write_security(struct buffer *answer, const struct rpc_host *host)
     codec_write_text(answer, "tls");
     if (security.encrypted) {
         struct codec_map map = codec_map_begin(answer);
-        write_u64(answer, "certificate_ends", security.certificate_ends_ms);
-        write_u64(answer, "ca_ends", security.ca_ends_ms);
+        codec_pair_u64(answer, "certificate_ends", security.certificate_ends_ms);
+        codec_pair_u64(answer, "ca_ends", security.ca_ends_ms);
         if (security.ca_hash.size > 0) {
             codec_write_text(answer, "ca_hash");
             codec_write_bytes(answer, security.ca_hash);
@@ -202,16 +196,16 @@ static void write_record(struct buffer *answer, const struct replica_status *sta
 {
     codec_write_text(answer, "record");
     struct codec_map map = codec_map_begin(answer);
-    write_u64(answer, "size", status->tlog_size);
+    codec_pair_u64(answer, "size", status->tlog_size);
     write_root(answer, "root", status->tlog_root);
-    write_u64(answer, "final", status->final_size);
-    write_u64(answer, "disagreements", status->disagreements);
+    codec_pair_u64(answer, "final", status->final_size);
+    codec_pair_u64(answer, "disagreements", status->disagreements);
     codec_write_text(answer, "diverged");
     if (status->diverged_size == 0) {
         codec_write_nil(answer);
     } else {
         struct codec_map diverged = codec_map_begin(answer);
-        write_u64(answer, "size", status->diverged_size);
+        codec_pair_u64(answer, "size", status->diverged_size);
         write_root(answer, "own", status->diverged_own);
         write_root(answer, "other", status->diverged_other);
         codec_map_end(diverged);
@@ -230,10 +224,10 @@ static void write_catch_up(struct buffer *answer, const struct replica_status *s
     }
     struct codec_map map = codec_map_begin(answer);
     write_optional(answer, "source", catchup->source_id != 0, catchup->source_id);
-    write_u64(answer, "begun", catchup->begun_index);
-    write_u64(answer, "target", catchup->target_index);
-    write_u64(answer, "bytes", catchup->bytes);
-    write_u64(answer, "bytes_s", catchup->bytes_a_second);
+    codec_pair_u64(answer, "begun", catchup->begun_index);
+    codec_pair_u64(answer, "target", catchup->target_index);
+    codec_pair_u64(answer, "bytes", catchup->bytes);
+    codec_pair_u64(answer, "bytes_s", catchup->bytes_a_second);
     write_optional(answer, "left_s", catchup->seconds_left != UINT64_MAX, catchup->seconds_left);
     codec_map_end(map);
 }
@@ -248,7 +242,7 @@ static void write_halt(struct buffer *answer, const struct replica_halt *halt)
         return;
     }
     struct codec_map map = codec_map_begin(answer);
-    write_u64(answer, "entry", halt->place.entry);
+    codec_pair_u64(answer, "entry", halt->place.entry);
     codec_write_text(answer, "part");
     codec_write_text(answer, part_text(halt->place.part, part));
     codec_write_text(answer, "cause");
@@ -279,7 +273,7 @@ void status_handle(struct rpc_request *request)
     struct codec_map map = codec_map_begin(answer);
     codec_write_text(answer, "cluster");
     codec_write_bytes(answer, slice_of(status.cluster_id, sizeof status.cluster_id));
-    write_u64(answer, "node", status.node_id);
+    codec_pair_u64(answer, "node", status.node_id);
     codec_write_text(answer, "name");
     codec_write_string(answer, cluster.name);
     codec_write_text(answer, "version");
@@ -288,14 +282,14 @@ void status_handle(struct rpc_request *request)
     codec_write_text(answer, state_name(status.state));
     codec_write_text(answer, "seat");
     codec_write_text(answer, membership_name(status.member, status.voter));
-    write_u64(answer, "leader", status.leader_id);
-    write_u64(answer, "term", status.term);
-    write_u64(answer, "commit", status.commit_index);
-    write_u64(answer, "applied", status.applied_index);
-    write_u64(answer, "last", status.last_index);
-    write_u64(answer, "time", status.log_now_ms);
-    write_u64(answer, "rules", status.state_version);
-    write_u64(answer, "rules_max", status.state_version_max);
+    codec_pair_u64(answer, "leader", status.leader_id);
+    codec_pair_u64(answer, "term", status.term);
+    codec_pair_u64(answer, "commit", status.commit_index);
+    codec_pair_u64(answer, "applied", status.applied_index);
+    codec_pair_u64(answer, "last", status.last_index);
+    codec_pair_u64(answer, "time", status.log_now_ms);
+    codec_pair_u64(answer, "rules", status.state_version);
+    codec_pair_u64(answer, "rules_max", status.state_version_max);
     codec_write_text(answer, "ballot_checks");
     codec_write_text(answer, status.checks_ballots ? "every_node" : "receiver");
     codec_write_text(answer, "signature_library");
@@ -307,15 +301,15 @@ void status_handle(struct rpc_request *request)
     write_halt(answer, &status.halt);
     codec_write_text(answer, "ready");
     codec_write_bool(answer, status.ready && status.halt.place.entry == 0);
-    write_u64(answer, "uptime_ms", rpc_now_ms(rpc) - rpc->opened_at_ms);
+    codec_pair_u64(answer, "uptime_ms", rpc_now_ms(rpc) - rpc->opened_at_ms);
     write_peers(answer, &status, links, link_count);
     write_security(answer, rpc->host);
-    write_u64(answer, "connections", rpc->connection_count);
-    write_u64(answer, "in_flight", status.in_flight);
+    codec_pair_u64(answer, "connections", rpc->connection_count);
+    codec_pair_u64(answer, "in_flight", status.in_flight);
     write_health(answer, &health);
     write_latency(answer, &rpc->metrics);
     reports_write(rpc, answer);
-    write_u64(answer, "clock", status.clock_ms);
+    codec_pair_u64(answer, "clock", status.clock_ms);
     write_offset(answer, status.has_clock, status.clock_offset_ms);
     codec_map_end(map);
     view_cluster_close(&cluster);

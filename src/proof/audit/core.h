@@ -15,6 +15,7 @@
 #include "proof/audit/replay.h"
 #include "proof/audit/times.h"
 #include "proof/audit/tracks.h"
+#include "proof/audit/value.h"
 
 /* Member data read from the replayed state. Used instead of the auditor's own records if the audit
  * is `proof_only` (replayed.c). */
@@ -90,6 +91,29 @@ enum conclave_code audit_entry_replay(struct audit *audit, const struct audit_en
 enum conclave_code audit_entry_check(struct audit *audit, const struct audit_entry *entry) MUST_USE;
 
 struct audit_action audit_case_action(struct audit_case *command);
+
+static inline bool case_is(const struct audit_case *command, const char *kind)
+{
+    return slice_is_text(command->envelope->kind, kind);
+}
+
+/* Return a field of the command's body, as value_get and value_bytes do. */
+static inline const msgpack_object *case_field(const struct audit_case *command, const char *name)
+{
+    return value_get(command->envelope->body, name);
+}
+
+static inline struct slice case_bytes(const struct audit_case *command, const char *name)
+{
+    return value_bytes(case_field(command, name));
+}
+
+/* Objects that the nodes should have refused the command. */
+static inline enum conclave_code case_object(struct audit_case *command, const char *reason)
+{
+    const struct audit_action action = audit_case_action(command);
+    return audit_action_wrong(&action, "%s", reason);
+}
 
 /* Record the audit's first error, at a command or at a log entry. Both return NOT_PROVEN. */
 enum conclave_code audit_fault_of(const struct audit_case *command, const char *text);

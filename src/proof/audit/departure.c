@@ -1,7 +1,7 @@
 /* The auditor's own rules for leaving and for departures. See recovery.h. */
+#include "common/base/numbers.h"
 #include "proof/audit/recovery.h"
 
-#define DAY_MS     UINT64_C(86400000)
 #define WAIT_MS    (14 * DAY_MS)
 #define QUOTA_MOST 400u
 

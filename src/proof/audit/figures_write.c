@@ -18,12 +18,6 @@ struct writing {
     const struct audit_result *result;
 };
 
-static void write_number(struct buffer *buffer, const char *key, uint64_t number)
-{
-    codec_write_text(buffer, key);
-    codec_write_u64(buffer, number);
-}
-
 static void write_pair(struct buffer *buffer, const char *key, const uint64_t pair[2])
 {
     codec_write_text(buffer, key);
@@ -108,7 +102,7 @@ static void write_tie(const struct writing *writing, const struct audit_tie *tie
     codec_write_text(buffer, where);
     write_set(writing, "options", tie->options);
     if (tie->stage == 0) {
-        write_number(buffer, "seats", tie->seats);
+        codec_pair_u64(buffer, "seats", tie->seats);
     }
     codec_write_text(buffer, "by");
     codec_write_text(buffer, by[tie->by]);
@@ -131,7 +125,7 @@ static void write_ties(const struct writing *writing)
             codec_write_text(writing->buffer, "where");
             codec_write_text(writing->buffer, "order");
             write_set(writing, "options", options_at(writing, place));
-            write_number(writing->buffer, "place", place);
+            codec_pair_u64(writing->buffer, "place", place);
             codec_map_end(map);
         }
     }
@@ -189,8 +183,8 @@ static void write_stage(const struct writing *writing, const struct audit_stage 
     codec_write_text(writing->buffer, what);
     codec_write_text(writing->buffer, "votes");
     write_figures(writing, writing->result->passes, UINT32_MAX, stage->votes);
-    write_number(writing->buffer, "spent", stage->spent);
-    write_number(writing->buffer, "lost", stage->lost);
+    codec_pair_u64(writing->buffer, "spent", stage->spent);
+    codec_pair_u64(writing->buffer, "lost", stage->lost);
     write_list(writing, "elected", stage->elected, stage->elected_count);
     codec_map_end(map);
 }
@@ -198,8 +192,8 @@ static void write_stage(const struct writing *writing, const struct audit_stage 
 static void write_stv(const struct writing *writing)
 {
     const struct audit_result *result = writing->result;
-    write_number(writing->buffer, "valid", result->of);
-    write_number(writing->buffer, "quota", result->quota);
+    codec_pair_u64(writing->buffer, "valid", result->of);
+    codec_pair_u64(writing->buffer, "quota", result->quota);
     codec_write_text(writing->buffer, "stages");
     codec_write_array(writing->buffer, result->stage_count);
     for (uint32_t i = 0; i < result->stage_count; i++) {
@@ -235,7 +229,7 @@ static void write_result(const struct writing *writing)
         if (method == AUDIT_METHOD_STV) {
             write_stv(writing);
         } else {
-            write_number(writing->buffer, "of", result->of);
+            codec_pair_u64(writing->buffer, "of", result->of);
         }
     }
     codec_map_end(map);
@@ -251,7 +245,7 @@ static void write_carried(const struct writing *writing)
     write_pair(writing->buffer, "no", carried->no);
     write_pair(writing->buffer, "abstain", carried->abstain);
     write_pair(writing->buffer, "scored", carried->scored);
-    write_number(writing->buffer, "score_sum", carried->score_sum);
+    codec_pair_u64(writing->buffer, "score_sum", carried->score_sum);
     if (writing->question->contest.options > 0) {
         codec_write_text(writing->buffer, "votes");
         write_figures(writing, all_options(writing->question), UINT32_MAX,
@@ -317,18 +311,18 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
     }
     uint32_t count = sort_carriers(roll, carriers);
     struct codec_map map = codec_map_begin(buffer);
-    write_number(buffer, "steps", poll->delegation_steps);
+    codec_pair_u64(buffer, "steps", poll->delegation_steps);
     codec_write_text(buffer, "quorum");
     codec_write_bool(buffer, roll->carried_in_quorum);
     if (poll->delegation_most > 0) {
-        write_number(buffer, "most", poll->delegation_most);
+        codec_pair_u64(buffer, "most", poll->delegation_most);
     }
     write_pair(buffer, "carried", carried);
     codec_write_text(buffer, "lost");
     const uint32_t possible = poll->delegation_most > 0 ? AUDIT_LOST_REASONS : AUDIT_LOST_TOO_MANY;
     codec_write_map(buffer, possible - 1);
     for (uint32_t i = 1; i < possible; i++) {
-        write_number(buffer, reasons[i], lost[i]);
+        codec_pair_u64(buffer, reasons[i], lost[i]);
     }
     count = count < CARRIERS_MAX ? count : CARRIERS_MAX;
     codec_write_text(buffer, "carriers");
@@ -337,8 +331,8 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
         struct codec_map carrier = codec_map_begin(buffer);
         codec_write_text(buffer, "member");
         codec_write_text(buffer, people->all[carriers[i].member]->id);
-        write_number(buffer, "heads", carriers[i].carried[0]);
-        write_number(buffer, "weight", carriers[i].carried[1]);
+        codec_pair_u64(buffer, "heads", carriers[i].carried[0]);
+        codec_pair_u64(buffer, "weight", carriers[i].carried[1]);
         codec_map_end(carrier);
     }
     codec_map_end(map);

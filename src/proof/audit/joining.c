@@ -1,28 +1,12 @@
 /* See joining.h. */
 #include "proof/audit/joining.h"
 
+#include "common/base/numbers.h"
+#include "proof/audit/core.h"
 #include "proof/audit/recovery.h"
 #include "proof/audit/constitution/affiliations.h"
 
-#define DAY_MS UINT64_C(86400000)
-
 static const struct slice NO_GROUP = {(const uint8_t *)"", 0};
-
-static bool is(const struct audit_case *command, const char *kind)
-{
-    return slice_is_text(command->envelope->kind, kind);
-}
-
-static const msgpack_object *field(const struct audit_case *command, const char *name)
-{
-    return value_get(command->envelope->body, name);
-}
-
-static enum conclave_code object(struct audit_case *command, const char *reason)
-{
-    const struct audit_action action = audit_case_action(command);
-    return audit_action_wrong(&action, "%s", reason);
-}
 
 enum conclave_code audit_access_add(struct audit *audit, struct audit_person *person,
                                     struct slice key, struct audit_access access)
@@ -112,7 +96,7 @@ static enum conclave_code invite_one(struct audit_case *command, const msgpack_o
         }
     }
     if (person->key_count > 0 || !audit_contributes(person)) {
-        return object(command, "it invites a member who has joined or left");
+        return case_object(command, "it invites a member who has joined or left");
     }
     if (bound) {
         audit_touch(audit, person);
@@ -130,11 +114,11 @@ static enum conclave_code invite_one(struct audit_case *command, const msgpack_o
 
 static enum conclave_code invite(struct audit_case *command)
 {
-    const msgpack_object *people = field(command, "people");
+    const msgpack_object *people = case_field(command, "people");
     uint64_t now_ms = command->audit->times.now_ms;
-    uint64_t until_ms = value_u64(field(command, "until"), now_ms + 30 * DAY_MS);
+    uint64_t until_ms = value_u64(case_field(command, "until"), now_ms + 30 * DAY_MS);
     if (until_ms > now_ms + 90 * DAY_MS) {
-        TRY(object(command, "its links last longer than 90 days"));
+        TRY(case_object(command, "its links last longer than 90 days"));
     }
     bool renews_voter = false;
     for (uint32_t i = 0; i < value_count(people); i++) {
@@ -182,7 +166,7 @@ enum conclave_code audit_joining_check_chair(struct audit_case *command,
 {
     return command->audit->constitution.file == NULL && person->key_count == 0 &&
                    audit_labels_have(&person->roles, "", slice_of_text("chair"))
-               ? object(command, "it makes a chair of a member who had not joined")
+               ? case_object(command, "it makes a chair of a member who had not joined")
                : CONCLAVE_OK;
 }
 
@@ -190,7 +174,7 @@ static enum conclave_code add_first_key(struct audit_case *command, struct audit
 {
     person->invitation.disputed = false;
     return audit_people_add_device(&command->audit->people, person,
-                                   value_bytes(field(command, "key")));
+                                   value_bytes(case_field(command, "key")));
 }
 
 static enum conclave_code join(struct audit_case *command, bool is_late)
@@ -198,7 +182,7 @@ static enum conclave_code join(struct audit_case *command, bool is_late)
     struct audit *audit = command->audit;
     struct audit_person *person = command->author;
     if (!audit_contributes(person)) {
-        return object(command, "the member was neither active nor an applicant");
+        return case_object(command, "the member was neither active nor an applicant");
     }
     bool is_strict =
         is_late || audit->people.confirm_joins ||
@@ -208,23 +192,24 @@ static enum conclave_code join(struct audit_case *command, bool is_late)
         return add_first_key(command, person);
     }
     const struct audit_access waiting = {.purpose = AUDIT_WAITING_DEVICE, .expires_ms = UINT64_MAX};
-    return audit_access_add(audit, person, value_bytes(field(command, "key")), waiting);
+    return audit_access_add(audit, person, value_bytes(case_field(command, "key")), waiting);
 }
 
 static enum conclave_code confirm(struct audit_case *command)
 {
     struct audit_person *person =
-        audit_people_find(&command->audit->people, value_bytes(field(command, "id")));
+        audit_people_find(&command->audit->people, value_bytes(case_field(command, "id")));
     struct audit_access *key =
-        person == NULL ? NULL : audit_people_access(person, value_bytes(field(command, "key")));
+        person == NULL ? NULL
+                       : audit_people_access(person, value_bytes(case_field(command, "key")));
     if (key == NULL || key->ended || key->purpose != AUDIT_WAITING_DEVICE) {
-        return object(command, "no join with this key was waiting");
+        return case_object(command, "no join with this key was waiting");
     }
     if (person->invitation.inviter == command->author->number) {
-        return object(command, "its author was the inviter");
+        return case_object(command, "its author was the inviter");
     }
     if (!audit_contributes(person)) {
-        return object(command, "the member was neither active nor an applicant");
+        return case_object(command, "the member was neither active nor an applicant");
     }
     key->ended = true;
     return add_first_key(command, person);
@@ -234,7 +219,8 @@ static enum conclave_code dispute(struct audit_case *command, struct audit_acces
 {
     struct audit_person *person = command->author;
     if (link->purpose != AUDIT_INVITATION || valid || link->disputed) {
-        return object(command, "its key was no used, replaced or expired link, or had signed one");
+        return case_object(command,
+                           "its key was no used, replaced or expired link, or had signed one");
     }
     bool noticed = !person->invitation.disputed && !person->applies;
     link->disputed = true;
@@ -251,18 +237,18 @@ static enum conclave_code add_spare(struct audit_case *command)
 {
     struct audit_person *person = command->author;
     struct audit_access spare = {.purpose = AUDIT_PASSKEY, .expires_ms = UINT64_MAX};
-    if (value_is(field(command, "spare"), "code")) {
+    if (value_is(case_field(command, "spare"), "code")) {
         spare.purpose = AUDIT_CODE;
-    } else if (value_is(field(command, "spare"), "link")) {
+    } else if (value_is(case_field(command, "spare"), "link")) {
         spare.purpose = AUDIT_SIGN_IN_LINK;
         spare.expires_ms = command->audit->times.now_ms + DAY_MS;
     }
-    if (value_true(field(command, "hands_over"))) {
+    if (value_true(case_field(command, "hands_over"))) {
         const struct envelope *envelope = command->envelope;
         const struct audit_key *signer =
             audit_people_signer(person, envelope->bytes, envelope->signature.data, false);
         if (signer == NULL || spare.purpose != AUDIT_SIGN_IN_LINK) {
-            return object(command, "only a sign-in link hands over, and only a key in force");
+            return case_object(command, "only a sign-in link hands over, and only a key in force");
         }
         spare.hands_over = (uint32_t)(signer - person->keys) + 1;
     }
@@ -272,33 +258,33 @@ static enum conclave_code add_spare(struct audit_case *command)
          spare.purpose != AUDIT_PASSKEY && i < person->access_count; i++) {
         person->access[i].ended |= person->access[i].purpose == spare.purpose;
     }
-    return audit_access_add(command->audit, person, value_bytes(field(command, "key")), spare);
+    return audit_access_add(command->audit, person, value_bytes(case_field(command, "key")), spare);
 }
 
 /* Checks member.join, member.sign-in and member.dispute. The key `by` has signed them. */
 static enum conclave_code use_key(struct audit_case *command)
 {
     struct audit_person *person = command->author;
-    struct audit_access *key = audit_people_access(person, value_bytes(field(command, "by")));
+    struct audit_access *key = audit_people_access(person, value_bytes(case_field(command, "by")));
     if (key == NULL || key->purpose >= AUDIT_WAITING_DEVICE) {
-        return object(command, "it was signed by no link or spare key of its author");
+        return case_object(command, "it was signed by no link or spare key of its author");
     }
     bool valid = !key->ended && command->audit->times.now_ms <= key->expires_ms;
-    if (is(command, "member.dispute")) {
+    if (case_is(command, "member.dispute")) {
         return dispute(command, key, valid);
     }
     bool is_link = key->purpose == AUDIT_INVITATION || key->purpose == AUDIT_SIGN_IN_LINK;
     bool is_late = !valid && !key->ended && !key->disputed && key->purpose == AUDIT_INVITATION &&
                    audit_joining_recovers(command->audit, person);
-    if (!(valid || is_late) || person->historic || is_link != is(command, "member.join")) {
-        return object(command, "its key had ended, or had another purpose");
+    if (!(valid || is_late) || person->historic || is_link != case_is(command, "member.join")) {
+        return case_object(command, "its key had ended, or had another purpose");
     }
     key->ended = is_link;
     if (key->purpose == AUDIT_INVITATION) {
         return join(command, is_late);
     }
     enum conclave_code code = audit_people_add_device(&command->audit->people, person,
-                                                      value_bytes(field(command, "key")));
+                                                      value_bytes(case_field(command, "key")));
     if (key->hands_over != 0) {
         person->keys[key->hands_over - 1].ended = true;
     }
@@ -321,8 +307,8 @@ bool audit_joining_concerns(const struct envelope *envelope)
 
 enum conclave_code audit_joining_apply(struct audit_case *command)
 {
-    return is(command, "member.invite")    ? invite(command)
-           : is(command, "member.confirm") ? confirm(command)
-           : is(command, "member.add-key") ? add_spare(command)
-                                           : use_key(command);
+    return case_is(command, "member.invite")    ? invite(command)
+           : case_is(command, "member.confirm") ? confirm(command)
+           : case_is(command, "member.add-key") ? add_spare(command)
+                                                : use_key(command);
 }

@@ -11,11 +11,6 @@
 #define INTERNAL_NODE_KEY    3u /* [3, node id, key, proof] */
 #define STATEMENT_BYTES      256u
 
-static const msgpack_object *field(const struct audit_case *command, const char *name)
-{
-    return value_get(command->envelope->body, name);
-}
-
 static bool is_key(const uint8_t stored[AUDIT_KEY_BYTES], struct slice key)
 {
     return slice_equal(slice_of(stored, AUDIT_KEY_BYTES), key);
@@ -159,8 +154,8 @@ static enum conclave_code invite(struct audit_case *command)
     struct audit_nodes *nodes = &command->audit->nodes;
     const uint64_t now_ms = command->audit->times.now_ms;
     struct audit_token token = {.maker = command->author,
-                                .nodes_left = value_u64(field(command, "nodes"), 0),
-                                .expires_ms = value_u64(field(command, "expires"), 0)};
+                                .nodes_left = value_u64(case_field(command, "nodes"), 0),
+                                .expires_ms = value_u64(case_field(command, "expires"), 0)};
     struct audit_token *place = NULL;
     for (size_t i = 0; i < LIMIT_NODE_TOKENS; i++) {
         struct audit_token *other = &nodes->tokens[i];
@@ -169,7 +164,7 @@ static enum conclave_code invite(struct audit_case *command)
             place = other;
         }
     }
-    if (place == NULL || !copy_key(token.key, field(command, "key")) ||
+    if (place == NULL || !copy_key(token.key, case_field(command, "key")) ||
         token.nodes_left > LIMIT_NODE_TOKEN_NODES ||
         token.expires_ms > now_ms + LIMIT_NODE_TOKEN_MS) {
         return audit_fault_of(command, "a node.invite was accepted beyond the limits of tokens");
@@ -189,21 +184,21 @@ enum conclave_code audit_nodes_apply(struct audit_case *command)
     if (slice_is_text(kind, "node.invite")) {
         return invite(command);
     }
-    struct audit_token *token = find_token(nodes, value_bytes(field(command, "key")));
+    struct audit_token *token = find_token(nodes, value_bytes(case_field(command, "key")));
     if (token != NULL && slice_is_text(kind, "node.uninvite")) {
         token->maker = NULL;
     }
     struct audit_node *named =
-        find_id(nodes, value_u64(field(command, adds ? "replaces" : "id"), 0));
+        find_id(nodes, value_u64(case_field(command, adds ? "replaces" : "id"), 0));
     if (named != NULL && (adds || slice_is_text(kind, "node.remove"))) {
         named->removed = true;
     } else if (named != NULL) {
-        set_peer(named, field(command, "peer"));
+        set_peer(named, case_field(command, "peer"));
     }
     bool keeps_author = command->audit->links.rules >= STATE_VERSION_5;
-    struct audit_node node = {.id = value_u64(field(command, "id"), 0),
+    struct audit_node node = {.id = value_u64(case_field(command, "id"), 0),
                               .admitted_by = keeps_author ? command->author : NULL};
-    set_peer(&node, field(command, "peer"));
+    set_peer(&node, case_field(command, "peer"));
     TRY(adds ? add(command->audit, &node) : CONCLAVE_OK);
     audit_trustees_follow(command->audit);
     return CONCLAVE_OK;
@@ -231,11 +226,11 @@ static uint64_t next_id(const struct audit_nodes *nodes)
 static struct audit_node *find_replaced(const struct audit_case *command)
 {
     const struct audit_nodes *nodes = &command->audit->nodes;
-    const uint64_t id = value_u64(field(command, "replaces"), 0);
+    const uint64_t id = value_u64(case_field(command, "replaces"), 0);
     for (size_t i = 0; i < nodes->count; i++) {
         struct audit_node *node = &nodes->all[i];
         if (!node->removed &&
-            (id != 0 ? node->id == id : value_is(field(command, "peer"), node->peer))) {
+            (id != 0 ? node->id == id : value_is(case_field(command, "peer"), node->peer))) {
             return node;
         }
     }
@@ -246,7 +241,7 @@ static enum conclave_code use_token(struct audit_case *command, const struct aud
                                     struct audit_node *node)
 {
     struct audit *audit = command->audit;
-    const struct slice by = value_bytes(field(command, "by"));
+    const struct slice by = value_bytes(case_field(command, "by"));
     struct audit_token *token = find_token(&audit->nodes, by);
     const bool tries_again = old != NULL && old->has_joined && !old->started &&
                              is_key(old->joined_by, by) && old->renewals < LIMIT_NODE_RENEWALS;
@@ -268,7 +263,7 @@ static enum conclave_code succeed(const struct audit_case *command, const struct
     node->renewals = signer->renewals + 1;
     node->admitted_by = signer->admitted_by;
     return signer->removed || signer->renewals >= LIMIT_NODE_RENEWALS ||
-                   value_u64(field(command, "replaces"), signer->id) != signer->id
+                   value_u64(case_field(command, "replaces"), signer->id) != signer->id
                ? audit_fault_of(command, "a node.join was accepted from a node that could not "
                                          "name this successor")
                : CONCLAVE_OK;
@@ -277,13 +272,13 @@ static enum conclave_code succeed(const struct audit_case *command, const struct
 static enum conclave_code check_new_key(const struct audit_case *command,
                                         const struct audit_node *node)
 {
-    const struct slice key = value_bytes(field(command, "key"));
+    const struct slice key = value_bytes(case_field(command, "key"));
     struct buffer statement;
     bool proven;
     buffer_init(&statement, STATEMENT_BYTES);
     statement_new_key(&statement, command->audit->cluster_id, slice_of_text(NODE_AUTHOR),
                       node->key);
-    TRY(verify(&statement, key, value_bytes(field(command, "proof")), &proven));
+    TRY(verify(&statement, key, value_bytes(case_field(command, "proof")), &proven));
     return !proven || find_key(&command->audit->nodes, key) != NULL
                ? audit_fault_of(command, "a node.join was accepted whose key was not proven, or "
                                          "not new")
@@ -293,16 +288,16 @@ static enum conclave_code check_new_key(const struct audit_case *command,
 static enum conclave_code join(struct audit_case *command, struct audit_node *signer)
 {
     const struct audit_nodes *nodes = &command->audit->nodes;
-    const struct audit_node *holder = find_key(nodes, value_bytes(field(command, "key")));
+    const struct audit_node *holder = find_key(nodes, value_bytes(case_field(command, "key")));
     if (holder != NULL && !holder->removed && holder->has_joined &&
-        is_key(holder->joined_by, value_bytes(field(command, "by")))) {
+        is_key(holder->joined_by, value_bytes(case_field(command, "by")))) {
         return CONCLAVE_OK; /* a repeated join changes nothing */
     }
     struct audit_node node = {.id = next_id(nodes)};
     struct audit_node *old = signer != NULL ? signer : find_replaced(command);
-    node.has_key = copy_key(node.key, field(command, "key"));
-    node.has_joined = copy_key(node.joined_by, field(command, "by"));
-    set_peer(&node, field(command, "peer"));
+    node.has_key = copy_key(node.key, case_field(command, "key"));
+    node.has_joined = copy_key(node.joined_by, case_field(command, "by"));
+    set_peer(&node, case_field(command, "peer"));
     TRY(signer != NULL ? succeed(command, signer, &node) : use_token(command, old, &node));
     TRY(check_new_key(command, &node));
     if (old != NULL) {
@@ -315,7 +310,8 @@ static enum conclave_code join(struct audit_case *command, struct audit_node *si
 
 enum conclave_code audit_nodes_apply_own(struct audit_case *command)
 {
-    struct audit_node *signer = find_key(&command->audit->nodes, value_bytes(field(command, "by")));
+    struct audit_node *signer =
+        find_key(&command->audit->nodes, value_bytes(case_field(command, "by")));
     if (slice_is_text(command->envelope->kind, "node.join")) {
         return join(command, signer);
     }
@@ -323,9 +319,9 @@ enum conclave_code audit_nodes_apply_own(struct audit_case *command)
         return audit_fault_of(command,
                               "a node.announce was accepted that no present node had signed");
     }
-    set_peer(signer, field(command, "peer"));
-    if (field(command, "trustee") != NULL) {
-        signer->has_trustee = copy_key(signer->trustee, field(command, "trustee"));
+    set_peer(signer, case_field(command, "peer"));
+    if (case_field(command, "trustee") != NULL) {
+        signer->has_trustee = copy_key(signer->trustee, case_field(command, "trustee"));
     }
     return audit_trustees_announced(command->audit, signer);
 }

@@ -1,6 +1,7 @@
 /* See open_link.h. */
 #include "proof/audit/open_link.h"
 
+#include "proof/audit/core.h"
 #include "proof/audit/joining.h"
 
 #define REQUEST_LASTS_MS (30 * UINT64_C(86400000))
@@ -25,17 +26,6 @@ void audit_asks_close(struct audit_asks *asks, struct paged *heap)
     }
 }
 
-static const msgpack_object *field(const struct audit_case *command, const char *name)
-{
-    return value_get(command->envelope->body, name);
-}
-
-static enum conclave_code object(struct audit_case *command, const char *reason)
-{
-    const struct audit_action action = audit_case_action(command);
-    return audit_action_wrong(&action, "%s", reason);
-}
-
 static struct audit_access *find_link(const struct audit_person *officer, const msgpack_object *key)
 {
     struct audit_access *link = audit_people_access(officer, value_bytes(key));
@@ -45,14 +35,14 @@ static struct audit_access *find_link(const struct audit_person *officer, const 
 static enum conclave_code open_link(struct audit_case *command)
 {
     const struct audit_access link = {.purpose = AUDIT_OPEN_LINK,
-                                      .expires_ms = value_u64(field(command, "until"), 0),
-                                      .asks_left = value_u64(field(command, "most"), 0)};
+                                      .expires_ms = value_u64(case_field(command, "until"), 0),
+                                      .asks_left = value_u64(case_field(command, "most"), 0)};
     if (link.expires_ms > command->audit->times.now_ms + LIMIT_LINK_MS ||
         link.asks_left > LIMIT_LINK_ASKS) {
-        return object(command, "its link lasts too long, or takes too many requests");
+        return case_object(command, "its link lasts too long, or takes too many requests");
     }
-    return audit_access_add(command->audit, command->author, value_bytes(field(command, "key")),
-                            link);
+    return audit_access_add(command->audit, command->author,
+                            value_bytes(case_field(command, "key")), link);
 }
 
 static enum conclave_code close_link(struct audit_case *command)
@@ -60,14 +50,14 @@ static enum conclave_code close_link(struct audit_case *command)
     const struct audit_people *people = &command->audit->people;
     for (size_t i = 0; i < people->count; i++) {
         paged_enforce_limit(people->heap);
-        struct audit_access *link = find_link(people->all[i], field(command, "key"));
+        struct audit_access *link = find_link(people->all[i], case_field(command, "key"));
         if (link != NULL) {
             link->ended = true;
-            link->asks_refused |= value_true(field(command, "refuse"));
+            link->asks_refused |= value_true(case_field(command, "refuse"));
             return CONCLAVE_OK;
         }
     }
-    return object(command, "there was no such link");
+    return case_object(command, "there was no such link");
 }
 
 static bool is_officer(const struct audit *audit, const struct audit_person *person)
@@ -83,15 +73,15 @@ static bool is_officer(const struct audit *audit, const struct audit_person *per
 static enum conclave_code ask(struct audit_case *command)
 {
     struct audit *audit = command->audit;
-    struct audit_access *link = find_link(command->author, field(command, "by"));
-    const struct slice id = value_bytes(field(command, "id"));
-    const struct slice key = value_bytes(field(command, "key"));
+    struct audit_access *link = find_link(command->author, case_field(command, "by"));
+    const struct slice id = value_bytes(case_field(command, "id"));
+    const struct slice key = value_bytes(case_field(command, "key"));
     if (link == NULL || link->ended || link->asks_left == 0 ||
         audit->times.now_ms > link->expires_ms || !is_officer(audit, command->author)) {
-        return object(command, "it was signed by no link that was open");
+        return case_object(command, "it was signed by no link that was open");
     }
     if (key.size != AUDIT_KEY_BYTES || audit_index_find(&audit->asks.by_id, id) != NULL) {
-        return object(command, "its key is invalid, or its id was taken");
+        return case_object(command, "its key is invalid, or its id was taken");
     }
     struct audit_request *request = paged_allocate(audit->people.heap, 1, sizeof *request);
     if (request == NULL) {
@@ -114,13 +104,13 @@ static enum conclave_code answer(struct audit_case *command)
     struct audit *audit = command->audit;
     struct audit_person *person;
     struct audit_request *request =
-        audit_index_find(&audit->asks.by_id, value_bytes(field(command, "id")));
+        audit_index_find(&audit->asks.by_id, value_bytes(case_field(command, "id")));
     if (request == NULL || request->answered || audit->times.now_ms > request->until_ms ||
         request->officer->access[request->link].asks_refused) {
-        return object(command, "no such request was waiting");
+        return case_object(command, "no such request was waiting");
     }
     request->answered = true;
-    if (value_is(field(command, "status"), "refused")) {
+    if (value_is(case_field(command, "status"), "refused")) {
         return CONCLAVE_OK;
     }
     TRY(audit_people_admit_with(&audit->people, command->envelope->body,

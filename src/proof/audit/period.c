@@ -1,7 +1,7 @@
 /* See period.h. */
 #include "proof/audit/period.h"
 
-#define DAY_MS UINT64_C(86400000)
+#include "common/base/numbers.h"
 
 static uint64_t at_most(uint64_t value, uint64_t most)
 {

@@ -1,10 +1,9 @@
 /* See poll_change.h. */
 #include "proof/audit/poll_change.h"
 
+#include "common/base/numbers.h"
 #include "proof/audit/hidden/hidden.h"
 #include "proof/audit/value.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 bool audit_changes_poll(struct slice kind)
 {

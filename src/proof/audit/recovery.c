@@ -1,21 +1,11 @@
 /* See recovery.h. */
 #include "proof/audit/recovery.h"
 
+#include "common/base/numbers.h"
+#include "proof/audit/core.h"
 #include "proof/audit/joining.h"
 
-#define DAY_MS  UINT64_C(86400000)
 #define LATE_MS UINT64_C(3600000) /* a later timer means that nobody could stop the recovery */
-
-static struct slice field(const struct audit_case *command, const char *name)
-{
-    return value_bytes(value_get(command->envelope->body, name));
-}
-
-static enum conclave_code object(struct audit_case *command, const char *reason)
-{
-    const struct audit_action action = audit_case_action(command);
-    return audit_action_wrong(&action, "%s", reason);
-}
 
 static bool same_key(const uint8_t *one, const uint8_t *other)
 {
@@ -112,16 +102,16 @@ static enum conclave_code confirm(struct audit_case *command, struct audit_perso
     struct audit_recovery *recovery = &person->recovery;
     const uint64_t now_ms = audit->times.now_ms;
     if (person == command->author) {
-        return object(command, "it confirms a key of its own author");
+        return case_object(command, "it confirms a key of its own author");
     }
     if (audit_recovery_guards(command->author, now_ms)) {
-        return object(command, "its author's own recovery could still be stopped");
+        return case_object(command, "its author's own recovery could still be stopped");
     }
     if (recovery->state > AUDIT_WAITING && now_ms <= recovery->until_ms) {
-        return object(command, "a recovery was granted or stopped less than 30 days before");
+        return case_object(command, "a recovery was granted or stopped less than 30 days before");
     }
     if (recovery->state == AUDIT_WAITING && !same_key(recovery->confirmations[0].key, key.data)) {
-        return object(command, "another key was waiting");
+        return case_object(command, "another key was waiting");
     }
     recovery->state = recovery->state == AUDIT_WAITING ? AUDIT_WAITING : AUDIT_CONFIRMING;
     sift(recovery, now_ms, command->author, NULL);
@@ -199,17 +189,17 @@ static void keep_stopper(struct audit_person *person, struct slice key)
 enum conclave_code audit_recovery_check_keys(struct audit_case *command)
 {
     struct audit *audit = command->audit;
-    struct audit_person *named = audit_people_find(&audit->people, field(command, "id"));
+    struct audit_person *named = audit_people_find(&audit->people, case_bytes(command, "id"));
     struct audit_person *person = named == NULL ? command->author : named;
     if (audit_recovery_guards(person, audit->times.now_ms)) {
         return count_older(person) == person->recovery.guarded
                    ? CONCLAVE_OK
-                   : object(command, "it ends a key that could still stop a recovery");
+                   : case_object(command, "it ends a key that could still stop a recovery");
     }
     person->recovery.guarded = count_older(person); /* cluster.time can bring the 30 days back */
     if (slice_is_text(command->envelope->kind, "member.remove-key") && command->enacted == NULL &&
         person != command->author && audit->links.rules >= AUDIT_RULES_CORRECTED) {
-        keep_stopper(person, field(command, "key"));
+        keep_stopper(person, case_bytes(command, "key"));
     }
     return CONCLAVE_OK;
 }
@@ -255,11 +245,11 @@ static enum conclave_code stop(struct audit_case *command, struct slice by)
     const uint32_t access = granted ? recovery->older_access : person->access_count;
     sift(recovery, audit->times.now_ms, NULL, NULL);
     if (!granted && recovery->count == 0) {
-        return object(command, "there was no recovery to stop");
+        return case_object(command, "there was no recovery to stop");
     }
     if (by.size != AUDIT_KEY_BYTES ||
         !can_stop(person, by.data, keys, access, audit->times.now_ms)) {
-        return object(command, "its key had ended, or was not older than the recovered one");
+        return case_object(command, "its key had ended, or was not older than the recovered one");
     }
     end_keys(person, keys, access);
     enter(audit, recovery, AUDIT_STOPPED, 30 * DAY_MS);
@@ -291,23 +281,23 @@ enum conclave_code audit_recovery_apply(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct slice kind = command->envelope->kind;
-    const struct slice key = field(command, "key");
+    const struct slice key = case_bytes(command, "key");
     if (slice_is_text(kind, "member.stop")) {
-        return stop(command, field(command, "by"));
+        return stop(command, case_bytes(command, "by"));
     }
-    struct audit_person *person = audit_people_find(&audit->people, field(command, "id"));
+    struct audit_person *person = audit_people_find(&audit->people, case_bytes(command, "id"));
     if (person != NULL && slice_is_text(kind, "recovery.withdraw")) {
         withdraw(command, person);
         return CONCLAVE_OK;
     }
     if (person == NULL || person->revoked || person->historic || key.size != AUDIT_KEY_BYTES) {
-        return object(command, "it names no member who can get a key");
+        return case_object(command, "it names no member who can get a key");
     }
     if (slice_is_text(kind, "member.recover")) {
         return confirm(command, person, key);
     }
     if (command->enacted == NULL) {
-        return object(command, "only a vote replaces all keys");
+        return case_object(command, "only a vote replaces all keys");
     }
     end_keys(person, 0, 0);
     enter(audit, &person->recovery, AUDIT_CONFIRMING, 0);

@@ -1,6 +1,7 @@
 /* See run.h. */
 #include "proof/audit/run.h"
 
+#include "common/base/numbers.h"
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/review_roll.h"
@@ -10,11 +11,6 @@
 #include "proof/audit/route.h"
 
 /* --- Deadlines --- */
-
-static uint64_t sooner(uint64_t one_ms, uint64_t other_ms)
-{
-    return one_ms < other_ms ? one_ms : other_ms;
-}
 
 /* Returns when the step is late, or when the wait of `enact` is over. */
 static uint64_t end_of(const struct audit_workflow_run *run)
@@ -30,10 +26,10 @@ void audit_run_set_timer(struct audit *audit, struct audit_authorship *proposal)
     uint64_t least_ms = audit_step_least_ms(run);
     uint64_t timer_ms = end_of(run);
     if (run->step.kind == AUDIT_STEP_DISCUSSION && audit->times.now_ms <= least_ms) {
-        timer_ms = sooner(timer_ms, least_ms);
+        timer_ms = min_u64(timer_ms, least_ms);
     }
     if (run->report_ms != 0) {
-        timer_ms = sooner(timer_ms, run->report_ms);
+        timer_ms = min_u64(timer_ms, run->report_ms);
     }
     bool timed = run->state == AUDIT_RUN_ACTIVE && !audit_attached_is_qualified(proposal) &&
                  run->step.kind != AUDIT_STEP_VOTE && !run->awaits_meeting;

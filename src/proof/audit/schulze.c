@@ -1,10 +1,6 @@
 /* Schulze's method with winning votes, by repeated relaxation of all paths until none improves. */
+#include "common/base/numbers.h"
 #include "proof/audit/contest.h"
-
-static uint64_t weaker(uint64_t one, uint64_t other)
-{
-    return one < other ? one : other;
-}
 
 /* Extends each path by one link where that makes it stronger. Returns false if no path changed. */
 static bool extend(const struct audit_contest *contest, struct audit_result *result)
@@ -15,7 +11,7 @@ static bool extend(const struct audit_contest *contest, struct audit_result *res
             for (uint32_t by = 0; from != to && by < contest->options; by++) {
                 uint64_t strength = by == from || by == to
                                         ? 0
-                                        : weaker(result->paths[from][by], result->paths[by][to]);
+                                        : min_u64(result->paths[from][by], result->paths[by][to]);
                 if (strength > result->paths[from][to]) {
                     result->paths[from][to] = strength;
                     changed = true;

@@ -3,12 +3,11 @@
 
 #include <arpa/inet.h>
 
+#include "common/base/numbers.h"
 #include "proof/audit/links.h"
 #include "proof/audit/value.h"
 #include "common/auth/auth.h"
 #include "common/base/assert.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 #define RULES_COUNTED_EPOCHS 5u /* first state machine version whose epochs count upwards */
 

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "common/base/buffer.h"
 #include "common/base/memory.h"
 #include "common/base/sha256.h"
 #include "common/codec/writer.h"
@@ -14,11 +15,6 @@
 #define LINKED_VERSION   2u /* the format that also has the links between signer sets */
 #define LINKS_MAX        1024u
 #define HASH_TEXT_BYTES  44u
-
-static void write_text(struct buffer *buffer, const char *text)
-{
-    buffer_append(buffer, text, strlen(text));
-}
 
 static void write_optional(struct buffer *buffer, struct slice bytes)
 {
@@ -60,17 +56,17 @@ void receipt_write(struct buffer *buffer, const struct receipt *receipt)
     if (linked) {
         write_links(&extra, receipt);
     }
-    write_text(buffer, RECEIPT_HEAD "\nextra ");
+    buffer_append_text(buffer, RECEIPT_HEAD "\nextra ");
     note_write_base64(buffer, buffer_slice(&extra));
     char index[40];
     int size = snprintf(index, sizeof index, "\nindex %" PRIu64 "\n", receipt->number);
     ASSERT(size > 0 && (size_t)size < sizeof index);
-    write_text(buffer, index);
+    buffer_append_text(buffer, index);
     for (unsigned i = 0; i < receipt->proof.count; i++) {
         note_write_base64(buffer, slice_of(receipt->proof.hashes[i].bytes, MERKLE_HASH_BYTES));
-        write_text(buffer, "\n");
+        buffer_append_text(buffer, "\n");
     }
-    write_text(buffer, "\n");
+    buffer_append_text(buffer, "\n");
     buffer_append(buffer, receipt->checkpoint.data, receipt->checkpoint.size);
     if (extra.status != CONCLAVE_OK && buffer->status == CONCLAVE_OK) {
         buffer->status = extra.status;

@@ -144,7 +144,7 @@ static void open_poll(const char *mode)
                  "{'id': '%s', 'title': 'A poll', 'open_for_ms': %u, 'hidden': '%s', "
                  "'classes': ['general'], "
                  "'questions': [{'id': 'q', 'title': 'Shall we?', 'policy': 'usual'}]}",
-                 mode, HOUR_MS, mode);
+                 mode, (unsigned)HOUR_MS, mode);
     nodes_rest();
 }
 

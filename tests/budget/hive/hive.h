@@ -6,10 +6,9 @@
 #include "budget/count.h"
 #include "budget/nodes.h"
 #include "client/answer/source.h"
+#include "common/base/numbers.h"
 
 #define HIVE_MEMBERS 100u
-#define HOUR_MS      3600000u
-#define DAY_MS       86400000u
 #define WEEK_MS      604800000u
 
 #define SENTENCE "This sentence is as long as those that members usually write. "

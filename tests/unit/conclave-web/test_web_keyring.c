@@ -16,7 +16,7 @@
 
 #define NAME      "vote.example.org"
 #define ACME      "0a0b0c0d"
-#define DAY(days) ((20000ull + (days)) * CREDENTIAL_DAY_MS)
+#define DAY(days) ((20000ull + (days)) * DAY_MS)
 #define MADE_MAX  128u
 
 struct wish {

@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "proof/audit/audit.h"
 #include "common/codec/writer.h"
 #include "governance/machine.h"
@@ -17,7 +18,6 @@
 #include "support/shorthands.h"
 
 #define TIMEOUT_MS UINT64_C(5000)
-#define HOUR_MS    UINT64_C(3600000)
 #define AHEAD_MS   (400 * 24 * HOUR_MS)
 
 static struct world *world;

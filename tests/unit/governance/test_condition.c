@@ -6,10 +6,9 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "governance/tally/condition.h"
 #include "proof/audit/condition.h"
-
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
 static bool parse(const char *text, enum condition_scope scope, struct condition *condition,
                   struct condition_fault *fault)

@@ -10,8 +10,7 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
+#include "unit/support/one_machine.h"
 
 static int open_fixture(void **state)
 {
@@ -24,13 +23,6 @@ static int open_version_3(void **state)
 {
     (void)state;
     machine_open_rules(&fixture, NULL, 3);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -108,10 +100,10 @@ static void version_3_knows_no_addresses(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(addresses_change, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(what_is_refused, open_fixture, close_fixture),
+        cmocka_unit_test_setup_teardown(addresses_change, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(what_is_refused, open_fixture, close_machine),
         cmocka_unit_test_setup_teardown(version_3_knows_no_addresses, open_version_3,
-                                        close_fixture),
+                                        close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

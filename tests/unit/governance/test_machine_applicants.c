@@ -8,9 +8,8 @@
 
 #include <cmocka.h>
 
+#include "unit/support/one_machine.h"
 #include "unit/support/tracks.h"
-
-static struct machine_fixture fixture;
 
 /* Registers bob as an applicant and ida as a historic member. */
 static int open_fixture(void **state)
@@ -21,13 +20,6 @@ static int open_fixture(void **state)
                "{'id': 'bob', 'key': '%s', 'status': 'applicant'}", machine_key("bob"));
     machine_ok(&fixture, "chair", "member.admit",
                "{'id': 'ida', 'key': '%s', 'status': 'historic'}", machine_key("ida"));
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -387,7 +379,7 @@ static void chairs_see_who_waits_for_them(void **state)
     expect_waiting(NULL);
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_machine)
 
 int main(void)
 {

@@ -10,27 +10,12 @@
 
 #include "governance/machine.h"
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
+#include "unit/support/one_machine.h"
 
 static int open_fixture(void **state)
 {
     (void)state;
     machine_open_rules(&fixture, NULL, 3);
-    return 0;
-}
-
-static int open_first(void **state)
-{
-    (void)state;
-    machine_open(&fixture, NULL);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -111,9 +96,9 @@ static void under_the_first_rules(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_chair_allows_ever_more, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(what_is_no_index_is_refused, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(under_the_first_rules, open_first, close_fixture),
+        cmocka_unit_test_setup_teardown(a_chair_allows_ever_more, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(what_is_no_index_is_refused, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(under_the_first_rules, open_default_machine, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -515,8 +515,8 @@ static bool is_ok(size_t position)
 static void apply_batch(void)
 {
     if (random_one_in(2)) {
-        fixture.time_ms += random_one_in(50)   ? MACHINE_HOUR_MS
-                           : random_one_in(50) ? random_in(1, 40) * 24 * MACHINE_HOUR_MS
+        fixture.time_ms += random_one_in(50)   ? HOUR_MS
+                           : random_one_in(50) ? random_in(1, 40) * 24 * HOUR_MS
                                                : random_in(1, 120);
         if (upgraded) {
             machine_add_internal_command(&fixture, "[5, %u]", random_in(1, 20));
@@ -539,8 +539,7 @@ static void set_back(void)
 {
     uint64_t most = machine_now(&fixture) - MACHINE_START_MS / 2;
     if (fixture.command_count == 0) {
-        machine_set_back(&fixture,
-                         random_in(1, (uint32_t)(most < MACHINE_HOUR_MS ? most : MACHINE_HOUR_MS)));
+        machine_set_back(&fixture, random_in(1, (uint32_t)(most < HOUR_MS ? most : HOUR_MS)));
     }
 }
 

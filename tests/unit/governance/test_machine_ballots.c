@@ -8,8 +8,7 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
+#include "unit/support/one_machine.h"
 
 static void put_policy(const char *id, const char *policy)
 {
@@ -68,13 +67,6 @@ static int open_fixture(void **state)
                            "'rationale': {'mode': 'required', 'min': 4, 'max': 10, "
                            "'sections': ['Pro:']}, "
                            "'experts': {'domain': 'x', 'approvals': 1, 'objections': 0}");
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -417,7 +409,7 @@ static void ballots_have_a_size_limit(void **state)
     free(why);
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_machine)
 
 int main(void)
 {

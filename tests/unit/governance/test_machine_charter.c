@@ -7,9 +7,8 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
+#include "unit/support/one_machine.h"
 #include "unit/support/tracks.h"
-
-static struct machine_fixture fixture;
 
 #define P       "'id': 'P-3'"
 #define APPROVE "{" P ", 'verdict': 'approve'}"
@@ -84,17 +83,10 @@ static int open_fixture(void **state)
     return 0;
 }
 
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(the_whole_charter, open_fixture, close_fixture),
+        cmocka_unit_test_setup_teardown(the_whole_charter, open_fixture, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -14,22 +14,7 @@
 #include "support/kv_faulty.h"
 #include "unit/support/machine_fixture.h"
 #include "support/shorthands.h"
-
-static struct machine_fixture fixture;
-
-static int open_fixture(void **state)
-{
-    (void)state;
-    machine_open(&fixture, NULL);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
-}
+#include "unit/support/one_machine.h"
 
 static const uint8_t NONCE[16] = {0, 0, 0, 0, 0, 0x0f, 0x42, 0x40, 1, 2, 3, 4, 5, 6, 7, 8};
 #define NONCE_TEXT "hex:00000000000f42400102030405060708" /* begins with the time 1000000 ms */
@@ -181,10 +166,10 @@ static void not_after_has_a_bound(void **state)
 {
     (void)state;
     struct buffer command;
-    make(&command, "chair", NULL, fixture.time_ms + 24 * MACHINE_HOUR_MS, "a");
+    make(&command, "chair", NULL, fixture.time_ms + 24 * HOUR_MS, "a");
     machine_expect_at(apply(&command), "code", "'ok'");
     buffer_close(&command);
-    make(&command, "chair", NONCE, fixture.time_ms + 24 * MACHINE_HOUR_MS + 1, "b");
+    make(&command, "chair", NONCE, fixture.time_ms + 24 * HOUR_MS + 1, "b");
     machine_expect_at(apply(&command), "code", "'not_after_too_far'");
     fixture.time_ms += 1000;
     /* the refusal stays the same */
@@ -298,7 +283,7 @@ static void old_replies_are_dropped(void **state)
     struct buffer command;
     make(&command, "chair", NONCE, 0, "a");
     apply(&command);
-    fixture.time_ms = MACHINE_START_MS + 25 * MACHINE_HOUR_MS;
+    fixture.time_ms = MACHINE_START_MS + 25 * HOUR_MS;
     machine_apply_batch(&fixture, NULL);
     assert_int_equal(keys_in(REPLY_SPACE), 2); /* genesis and the last command */
     fixture.time_ms++;
@@ -331,16 +316,16 @@ static void a_refusal_of_a_late_not_after_is_never_dropped(void **state)
 {
     (void)state;
     struct buffer command;
-    make(&command, "chair", NONCE, MACHINE_START_MS + 40 * MACHINE_HOUR_MS, "a");
+    make(&command, "chair", NONCE, MACHINE_START_MS + 40 * HOUR_MS, "a");
     machine_expect_at(apply(&command), "code", "'not_after_too_far'");
     uint64_t index = fixture.index;
-    fixture.time_ms = MACHINE_START_MS + 26 * MACHINE_HOUR_MS;
+    fixture.time_ms = MACHINE_START_MS + 26 * HOUR_MS;
     machine_apply_batch(&fixture, NULL);
     assert_int_equal(keys_in(QUEUE_SPACE), 0);
     machine_expect_at(apply(&command), "code", "'not_after_too_far'");
     machine_expect_at(fixture.replies, "0.index", "%llu", (unsigned long long)index);
     assert_int_equal(count_of("proposals"), 0);
-    fixture.time_ms = MACHINE_START_MS + 40 * MACHINE_HOUR_MS + 1;
+    fixture.time_ms = MACHINE_START_MS + 40 * HOUR_MS + 1;
     machine_expect_at(apply(&command), "code", "'expired'");
     buffer_close(&command);
 }
@@ -355,7 +340,7 @@ static void a_batch_drops_a_bounded_number(void **state)
         machine_apply_batch(&fixture, NULL);
     }
     assert_int_equal(keys_in(REPLY_SPACE), 10001);
-    fixture.time_ms += 26 * MACHINE_HOUR_MS;
+    fixture.time_ms += 26 * HOUR_MS;
     machine_apply_batch(&fixture, NULL);
     assert_int_equal(keys_in(REPLY_SPACE), 6000); /* 1 and 4 x 1000: at most 4096 */
     machine_apply_batch(&fixture, NULL);
@@ -550,7 +535,7 @@ static void mutated_commands(void **state)
     buffer_close(&batch);
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_default_machine, close_machine)
 
 int main(void)
 {

@@ -8,8 +8,7 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
+#include "unit/support/one_machine.h"
 
 /* Opens a cluster with ann, bob and carl, ann's proposal P-1, and the poll "tea" of the chair with
  * a ballot of bob. */
@@ -28,13 +27,6 @@ static int open_fixture(void **state)
                "[{'id': 'q', 'title': 'Q', 'policy': 'simple-majority'}]}");
     machine_ok(&fixture, "bob", "ballot.cast",
                "{'poll': 'tea', 'answers': [{'q': 'q', 'a': 'yes', 'why': 'Good'}]}");
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -467,7 +459,7 @@ static void refusals(void **state)
                     "{'comment': 3, 'body': 'a'}");
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_machine)
 
 int main(void)
 {

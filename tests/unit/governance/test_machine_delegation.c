@@ -79,7 +79,7 @@ static void a_delegation_is_set_replaced_and_ended(void **state)
     (void)state;
     admit_three();
     machine_ok(&fixture, "ann", "delegation.set", "{'to': 'bob', 'until': %llu}",
-               (unsigned long long)(MACHINE_START_MS + MACHINE_HOUR_MS));
+               (unsigned long long)(MACHINE_START_MS + HOUR_MS));
     expect_event("bob", "all");
     json_t *list = machine_ask(&fixture, "delegation.list", "{'member': 'ann'}");
     machine_expect(list,
@@ -87,7 +87,7 @@ static void a_delegation_is_set_replaced_and_ended(void **state)
                    "'poll': null, 'category': null, 'until': %llu, 'index': %llu, 'time': %llu}], "
                    "'more': false}",
                    (unsigned long long)fixture.index,
-                   (unsigned long long)(MACHINE_START_MS + MACHINE_HOUR_MS),
+                   (unsigned long long)(MACHINE_START_MS + HOUR_MS),
                    (unsigned long long)fixture.index, (unsigned long long)MACHINE_START_MS);
     json_decref(list);
 
@@ -192,7 +192,7 @@ static void log_time_decides(void **state)
 {
     (void)state;
     admit_three();
-    unsigned long long until_ms = MACHINE_START_MS + MACHINE_HOUR_MS;
+    unsigned long long until_ms = MACHINE_START_MS + HOUR_MS;
     fixture.time_ms = until_ms - 1;
     machine_ok(&fixture, "ann", "delegation.set", "{'to': 'bob', 'until': %llu}", until_ms);
     fixture.time_ms = until_ms + 1;

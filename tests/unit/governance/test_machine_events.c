@@ -30,7 +30,7 @@ static void admit_voters(void)
 
 static void open_poll(const char *id)
 {
-    unsigned long long closes_at = fixture.time_ms + MACHINE_HOUR_MS;
+    unsigned long long closes_at = fixture.time_ms + HOUR_MS;
     machine_ok(&fixture, "chair", "poll.open",
                "{'id': '%s', 'title': 'Lunch', 'closes_at': %llu, "
                "'questions': [{'id': 'q', 'title': 'Q', 'policy': 'simple-majority'}]}",
@@ -316,8 +316,8 @@ static void admit_in_epoch(const char *id, uint64_t ms)
     memcpy(nonce + sizeof nonce - sizeof now.epoch, now.epoch, sizeof now.epoch);
     buffer_init(&command, LIMIT_FRAME_BYTES);
     json_t *body = machine_json("{'id': '%s', 'key': '%s'}", id, machine_key(id));
-    machine_command(&fixture, &command, "chair", nonce, now.time_ms + MACHINE_HOUR_MS,
-                    "member.admit", body);
+    machine_command(&fixture, &command, "chair", nonce, now.time_ms + HOUR_MS, "member.admit",
+                    body);
     json_decref(body);
     fixture.time_ms += ms;
     machine_add_bytes(&fixture, buffer_slice(&command));
@@ -331,7 +331,7 @@ static void admit_in_epoch(const char *id, uint64_t ms)
 static void events_are_found_although_time_was_set_back(void **state)
 {
     (void)state;
-    const uint64_t minute = MACHINE_HOUR_MS / 60;
+    const uint64_t minute = HOUR_MS / 60;
     admit_after("a", 10 * minute);
     admit_after("b", 80 * minute);
     machine_ok(&fixture, "chair", "cluster.time", "{'time': %llu}",
@@ -363,7 +363,7 @@ static void an_upgraded_cluster_says_since_when_events_are_stored(void **state)
 /* Opens polls that have as many questions as possible, with the longest ids. */
 static void open_large_polls(unsigned polls)
 {
-    unsigned long long closes_at = fixture.time_ms + MACHINE_HOUR_MS;
+    unsigned long long closes_at = fixture.time_ms + HOUR_MS;
     char questions[LIMIT_QUESTIONS * 130 + 1] = "";
     size_t size = 0;
     for (unsigned i = 0; i < LIMIT_QUESTIONS; i++) {
@@ -415,7 +415,7 @@ static void an_entry_may_have_many_large_events(void **state)
         (void)snprintf(closes + size, sizeof closes - size, "'%u'%s", i,
                        i < MANY_POLLS - 1 ? ", " : "]");
     }
-    fixture.time_ms += 2 * MACHINE_HOUR_MS;
+    fixture.time_ms += 2 * HOUR_MS;
     machine_apply_batch(&fixture, closes);
     assert_int_equal(json_array_size(fixture.events), MANY_POLLS);
     if (setup->rules >= STATE_VERSION_4) {

@@ -11,6 +11,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "governance/state/store.h"
 #include "common/schema/schema.h"
 #include "unit/support/machine_fixture.h"
@@ -104,7 +105,6 @@ static json_t *extreme(size_t n)
         0, 1, 2, 1000001, UINT32_MAX, UINT32_MAX + 1LL, INT64_MAX / 2, INT64_MAX};
     static const char *const others[] = {"null",   "true",  "{}", "[]",
                                          "[null]", "[[1]]", "-1", "{'a': [{}]}"};
-#define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
     if (n < COUNT_OF(texts)) {
         return json_string(texts[n]);
     }

@@ -175,7 +175,7 @@ static void an_amendment_names_its_decision(void **state)
     machine_ok(&fixture, "chair", "ballot.cast",
                "{'poll':'a-vote','answers':[{'q':'a','a':'yes'}]}");
     expect("constitution.get", "{}", "version", "1");
-    fixture.time_ms += 2 * CONSTITUTION_DAY_MS;
+    fixture.time_ms += 2 * DAY_MS;
     assert_int_equal(machine_close_due(&fixture), 1);
     expect("constitution.get", "{}", "title", "'Second'");
     expect("constitution.get", "{}", "by", "null");

@@ -10,8 +10,7 @@
 #include <sodium.h>
 
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
+#include "unit/support/one_machine.h"
 
 static int open_fixture(void **state)
 {
@@ -23,13 +22,6 @@ static int open_fixture(void **state)
                machine_real_key("bob-1"));
     machine_sign_with(&fixture, "ann", "ann-1");
     machine_sign_with(&fixture, "bob", "bob-1");
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -412,19 +404,19 @@ static void reads_are_set(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_key_follows_another, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(replies_outlive_keys, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(refusals_take_no_nonce, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(changes_hold_within_a_batch, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(rotation_is_checked, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(who_is_not_active_rotates_too, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(keys_are_limited, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(a_key_is_revoked, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(revocation_is_checked, open_fixture, close_fixture),
+        cmocka_unit_test_setup_teardown(a_key_follows_another, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(replies_outlive_keys, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(refusals_take_no_nonce, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(changes_hold_within_a_batch, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(rotation_is_checked, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(who_is_not_active_rotates_too, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(keys_are_limited, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(a_key_is_revoked, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(revocation_is_checked, open_fixture, close_machine),
         cmocka_unit_test_setup_teardown(revocation_holds_within_a_batch, open_fixture,
-                                        close_fixture),
-        cmocka_unit_test_setup_teardown(admission_gets_former_keys, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(reads_are_set, open_fixture, close_fixture),
+                                        close_machine),
+        cmocka_unit_test_setup_teardown(admission_gets_former_keys, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(reads_are_set, open_fixture, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

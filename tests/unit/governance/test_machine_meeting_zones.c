@@ -10,10 +10,10 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "unit/support/machine_audit.h"
 
 #define HOUR_S          3600
-#define DAY_S           (24 * HOUR_S)
 #define WEEK_MS         (7 * 24 * 3600000LL)
 #define BERLIN          "CET-1CEST,M3.5.0,M10.5.0/3"
 #define DUBLIN          "IST-1GMT0,M10.5.0,M3.5.0/1"

@@ -8,10 +8,9 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "governance/meeting/meeting_times.h"
 #include "unit/support/machine_fixture.h"
-
-#define MINUTE_MS UINT64_C(60000)
 
 static struct machine_fixture fixture;
 

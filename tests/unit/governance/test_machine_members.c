@@ -7,31 +7,16 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
+#include "unit/support/one_machine.h"
 
 /* The fields of a member who was admitted with a key, and has no spare keys. */
 #define ADMITTED \
     "'joined': true, 'joined_at': 1000000, 'disputed': false, 'invitation': null, 'spares': []"
 
-static struct machine_fixture fixture;
-
-static int open_fixture(void **state)
-{
-    (void)state;
-    machine_open(&fixture, NULL);
-    return 0;
-}
-
 static int open_empty(void **state)
 {
     (void)state;
     machine_open_empty(&fixture, NULL);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -409,16 +394,17 @@ static void single_labels_are_unknown_before(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(genesis_makes_the_cluster, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(nothing_before_genesis, open_empty, close_fixture),
-        cmocka_unit_test_setup_teardown(genesis_is_checked, open_empty, close_fixture),
-        cmocka_unit_test_setup_teardown(genesis_comes_once, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(admit_and_show, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(admit_refusals, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(update_replaces_the_given_fields, open_fixture,
-                                        close_fixture),
-        cmocka_unit_test_setup_teardown(update_refusals, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(the_last_chair_stays, open_fixture, close_fixture),
+        cmocka_unit_test_setup_teardown(genesis_makes_the_cluster, open_default_machine,
+                                        close_machine),
+        cmocka_unit_test_setup_teardown(nothing_before_genesis, open_empty, close_machine),
+        cmocka_unit_test_setup_teardown(genesis_is_checked, open_empty, close_machine),
+        cmocka_unit_test_setup_teardown(genesis_comes_once, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(admit_and_show, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(admit_refusals, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(update_replaces_the_given_fields, open_default_machine,
+                                        close_machine),
+        cmocka_unit_test_setup_teardown(update_refusals, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(the_last_chair_stays, open_default_machine, close_machine),
         MACHINE_TEST(single_labels_change, &fixture, 4),
         MACHINE_TEST(single_labels_refused, &fixture, 4),
         MACHINE_TEST(single_labels_are_unknown_before, &fixture, 2),

@@ -51,7 +51,7 @@ static void an_operator_ends_a_poll_whose_closing_was_set_aside(void **state)
     (void)state;
     appoint();
     keys_open_poll("p");
-    keys_wait(25 * MACHINE_HOUR_MS);
+    keys_wait(25 * HOUR_MS);
     machine_audit_add_set_aside(&audited, "dee", "closing:0");
     machine_apply_batch(&audited, "['p']");
     EXPECT("author_not_chair", "cy", "poll.cancel", "{'id':'p','reason':'A bug'}");

@@ -38,7 +38,7 @@ static void test_overview(void **state)
         machine_ok(&fixture, "chair", "poll.open",
                    "{'id': 'p%d', 'title': 'P', 'closes_at': %llu, 'questions': [{'id': 'q', "
                    "'title': 'Q', 'policy': 'simple-majority'}]}",
-                   i, (unsigned long long)(opened_ms + (uint64_t)(i + 1) * MACHINE_HOUR_MS));
+                   i, (unsigned long long)(opened_ms + (uint64_t)(i + 1) * HOUR_MS));
     }
     machine_ok(&fixture, "ada", "ballot.cast",
                "{'poll': 'p0', 'answers': [{'q': 'q', 'a': 'yes'}]}");
@@ -64,10 +64,10 @@ static void test_overview(void **state)
     assert_int_equal(overview.slow, 0); /* two of four are half */
 
     /* p0 is still open 10 s after its end, because there is no leader to close it. */
-    overview = look(&fixture, opened_ms + MACHINE_HOUR_MS + 10000);
+    overview = look(&fixture, opened_ms + HOUR_MS + 10000);
     assert_int_equal(overview.overdue, 1);
     assert_int_equal(overview.overdue_ms_max, 10000);
-    fixture.time_ms = opened_ms + MACHINE_HOUR_MS + 10000;
+    fixture.time_ms = opened_ms + HOUR_MS + 10000;
     assert_int_equal(machine_close_due(&fixture), 1);
     overview = look(&fixture, fixture.time_ms);
     assert_int_equal(overview.overdue, 0);

@@ -7,22 +7,7 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
-
-static int open_fixture(void **state)
-{
-    (void)state;
-    machine_open(&fixture, NULL);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
-}
+#include "unit/support/one_machine.h"
 
 static void expect_policy(const char *id, const char *policy)
 {
@@ -247,11 +232,11 @@ static void veto_refusals(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(presets, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(round_trip, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(versions, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(refusals, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(veto_refusals, open_fixture, close_fixture),
+        cmocka_unit_test_setup_teardown(presets, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(round_trip, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(versions, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(refusals, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(veto_refusals, open_default_machine, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,22 +8,7 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
-
-static int open_fixture(void **state)
-{
-    (void)state;
-    machine_open(&fixture, NULL);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
-}
+#include "unit/support/one_machine.h"
 
 static void admit(const char *id, const char *rest)
 {
@@ -516,7 +501,7 @@ static void closes_that_are_not_due_are_ignored(void **state)
     json_decref(poll);
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_default_machine, close_machine)
 
 int main(void)
 {

@@ -7,12 +7,11 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
+#include "unit/support/one_machine.h"
 
 /* SHA-256 of "one" and "two" (sha256sum). */
 #define SHA_ONE "hex:7692c3ad3540bb803c020b3aee66cd8887123234ea0c6e7143c0add73ff431ed"
 #define SHA_TWO "hex:3fc4ccfe745870e2c0d99f71f30ff0656c8dedd41cc1d7d3d376b0dbe685e2f3"
-
-static struct machine_fixture fixture;
 
 static int open_fixture(void **state)
 {
@@ -20,13 +19,6 @@ static int open_fixture(void **state)
     machine_open(&fixture, NULL);
     machine_ok(&fixture, "chair", "member.admit", "{'id': 'ann', 'key': '%s'}", machine_key("ann"));
     machine_ok(&fixture, "chair", "member.admit", "{'id': 'bob', 'key': '%s'}", machine_key("bob"));
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -323,21 +315,21 @@ static void an_origin_belongs_to_the_revision_that_a_chair_imported(void **state
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(submit_and_revise, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(refusals, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(withdrawn_is_the_end, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(many_revisions, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(stages_after_a_vote, open_fixture, close_fixture),
+        cmocka_unit_test_setup_teardown(submit_and_revise, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(refusals, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(withdrawn_is_the_end, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(many_revisions, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(stages_after_a_vote, open_fixture, close_machine),
         cmocka_unit_test_setup_teardown(a_cancelled_poll_gives_the_proposal_back, open_fixture,
-                                        close_fixture),
+                                        close_machine),
         cmocka_unit_test_setup_teardown(a_proposal_gets_another_author, open_version_4,
-                                        close_fixture),
+                                        close_machine),
         cmocka_unit_test_setup_teardown(transfers_are_new_in_version_4, open_fixture,
-                                        close_fixture),
+                                        close_machine),
         cmocka_unit_test_setup_teardown(origins_are_new_in_version_7, open_version_4,
-                                        close_fixture),
+                                        close_machine),
         cmocka_unit_test_setup_teardown(an_origin_belongs_to_the_revision_that_a_chair_imported,
-                                        open_version_4, close_fixture),
+                                        open_version_4, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

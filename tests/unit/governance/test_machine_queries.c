@@ -10,22 +10,7 @@
 #include "common/codec/writer.h"
 #include "common/base/state_version.h"
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
-
-static int open_fixture(void **state)
-{
-    (void)state;
-    machine_open(&fixture, NULL);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
-}
+#include "unit/support/one_machine.h"
 
 /* Expects the values of `key` in all items of a list, read page by page, as one text "a b c". The
  * next page begins after the last item's `cursor`. */
@@ -504,7 +489,7 @@ static void pages_end_after_many_other_items(void **state)
     }
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_default_machine, close_machine)
 
 int main(void)
 {

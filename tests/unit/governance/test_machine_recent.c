@@ -203,14 +203,14 @@ static void meetings_are_sorted_by_their_end(void **state)
     for (unsigned i = 0; i < 4; i++) {
         machine_ok(&fixture, "chair", "meeting.call",
                    "{'id': '%s', 'title': 'T', 'at': %llu, 'for_ms': 1000, 'repeat': '%s'}",
-                   calls[i][0], start_ms + (i + 1) * MACHINE_HOUR_MS, calls[i][1]);
+                   calls[i][0], start_ms + (i + 1) * HOUR_MS, calls[i][1]);
     }
     expect("w c a b", "meeting.list", " ");
     act("meeting.cancel", "c", "");
     machine_ok(&fixture, "chair", "meeting.update", "{'id': 'b', 'at': %llu}",
-               start_ms + 9 * MACHINE_HOUR_MS);
+               start_ms + 9 * HOUR_MS);
     expect("w b a c", "meeting.list", " ");
-    expect("w b", "meeting.list", "'since': %llu,", start_ms + 4 * MACHINE_HOUR_MS);
+    expect("w b", "meeting.list", "'since': %llu,", start_ms + 4 * HOUR_MS);
 }
 
 static void a_brief_ballot_has_no_rationale(void **state)

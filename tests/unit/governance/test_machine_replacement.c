@@ -11,29 +11,14 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
+#include "unit/support/one_machine.h"
 
 #define TOKEN "'hex:0909090909090909090909090909090909090909090909090909090909090909'"
-
-static struct machine_fixture fixture;
 
 static int open_fixture(void **state)
 {
     (void)state;
     machine_open_rules(&fixture, NULL, 3);
-    return 0;
-}
-
-static int open_first(void **state)
-{
-    (void)state;
-    machine_open(&fixture, NULL);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -253,12 +238,12 @@ static void under_the_first_rules(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(the_policy_is_set, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(a_standby_replaces_a_voter, open_fixture, close_fixture),
+        cmocka_unit_test_setup_teardown(the_policy_is_set, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(a_standby_replaces_a_voter, open_fixture, close_machine),
         cmocka_unit_test_setup_teardown(internal_commands_without_effect, open_fixture,
-                                        close_fixture),
-        cmocka_unit_test_setup_teardown(who_is_a_spare, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(under_the_first_rules, open_first, close_fixture),
+                                        close_machine),
+        cmocka_unit_test_setup_teardown(who_is_a_spare, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(under_the_first_rules, open_default_machine, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -39,7 +39,7 @@ static json_t *make_week(void)
 /* Sets log time to this many hours after the start of the week. */
 static void at(int hours)
 {
-    fixture.time_ms = (uint64_t)((int64_t)REPORT_START_MS + hours * (int64_t)REPORT_HOUR_MS);
+    fixture.time_ms = (uint64_t)((int64_t)REPORT_START_MS + hours * (int64_t)HOUR_MS);
 }
 
 static void admit_members(void)
@@ -147,7 +147,7 @@ static void other_events_of_a_week(void **state)
     vote("cat", "open", "yes");
     machine_ok(&fixture, "chair", "task.add",
                "{'on': 'proposal/P-1', 'title': 'Paint', 'owner': 'bob', 'due': %llu}",
-               (unsigned long long)(fixture.time_ms + REPORT_HOUR_MS));
+               (unsigned long long)(fixture.time_ms + HOUR_MS));
     at(20);
     machine_ok(&fixture, "bob", "comment.add", "{'on': 'proposal/P-1', 'body': 'Soon'}");
     json_t *report = make_week();
@@ -218,7 +218,7 @@ static void a_cluster_that_stored_no_events(void **state)
 
 static void add_task(const char *on, const char *title, int due_hours)
 {
-    unsigned long long due_ms = REPORT_START_MS + (uint64_t)due_hours * REPORT_HOUR_MS;
+    unsigned long long due_ms = REPORT_START_MS + (uint64_t)due_hours * HOUR_MS;
     machine_ok(&fixture, "chair", "task.add",
                "{'on': '%s', 'title': '%s', 'owner': 'bob', 'due': %llu}", on, title, due_ms);
 }
@@ -226,9 +226,8 @@ static void add_task(const char *on, const char *title, int due_hours)
 static json_t *make_day_until(int hours)
 {
     struct json_source fake;
-    uint64_t now_ms = REPORT_START_MS + (uint64_t)hours * REPORT_HOUR_MS;
-    const struct report_period day = {"day", now_ms - 24 * REPORT_HOUR_MS, now_ms + 1, NULL,
-                                      now_ms};
+    uint64_t now_ms = REPORT_START_MS + (uint64_t)hours * HOUR_MS;
+    const struct report_period day = {"day", now_ms - 24 * HOUR_MS, now_ms + 1, NULL, now_ms};
     return json_source_close(&fake, report_make(json_source_open(&fake, ask, NULL), &day));
 }
 

@@ -33,7 +33,7 @@ static uint64_t since_ms;
 
 static void begin(void)
 {
-    assembly.time_ms += REPORT_HOUR_MS;
+    assembly.time_ms += HOUR_MS;
     since_ms = assembly.time_ms;
 }
 
@@ -111,7 +111,7 @@ static void send_time(void)
 static void send_extend(void)
 {
     machine_submit(&assembly, "chair", "poll.extend", "{'id':'tea','closes_at':%llu}",
-                   (unsigned long long)(assembly.time_ms + 48 * REPORT_HOUR_MS));
+                   (unsigned long long)(assembly.time_ms + 48 * HOUR_MS));
 }
 
 static void send_file(void)
@@ -223,8 +223,7 @@ static void send_objection(void)
 static void send_open_link(void)
 {
     machine_submit(&assembly, "chair", "link.open", "{'key':'%s','most':1,'until':%llu}",
-                   machine_real_key("link"),
-                   (unsigned long long)(assembly.time_ms + 48 * REPORT_HOUR_MS));
+                   machine_real_key("link"), (unsigned long long)(assembly.time_ms + 48 * HOUR_MS));
 }
 
 static void send_close_link(void)
@@ -236,7 +235,7 @@ static void send_close_link(void)
 
 static void send_token(void)
 {
-    (void)node_step_invite(&assembly, "chair", "token", 2, 48 * REPORT_HOUR_MS);
+    (void)node_step_invite(&assembly, "chair", "token", 2, 48 * HOUR_MS);
 }
 
 static void send_end_token(void)
@@ -478,7 +477,7 @@ static void every_restore_is_listed(void **state)
     prepare(false);
     begin();
     send_restore();
-    assembly.time_ms += REPORT_HOUR_MS;
+    assembly.time_ms += HOUR_MS;
     send_restore();
     make();
     assert_int_equal(json_array_size(machine_at(report, "process.acts")), 2);
@@ -538,10 +537,10 @@ static void the_end_of_a_recovery_is_listed(void **state)
     prepare(false);
     send_recover();
     begin();
-    assembly_pass(6 * 24 * REPORT_HOUR_MS);
+    assembly_pass(6 * 24 * HOUR_MS);
     make();
     expect_written("bob gets a new key", false);
-    assembly_pass(24 * REPORT_HOUR_MS);
+    assembly_pass(24 * HOUR_MS);
     make();
     expect_written("bob gets a new key, because nobody stopped the recovery", true);
 }
@@ -554,11 +553,11 @@ static void the_end_of_a_departure_is_listed(void **state)
     machine_ok(&assembly, "chair", "departure.record", DEPARTURE);
     begin();
     for (unsigned day = 0; day < 13; day++) {
-        assembly_pass(24 * REPORT_HOUR_MS);
+        assembly_pass(24 * HOUR_MS);
     }
     make();
     expect_written("bob has left, because", false);
-    assembly_pass(23 * REPORT_HOUR_MS); /* begin() took an hour */
+    assembly_pass(23 * HOUR_MS); /* begin() took an hour */
     make();
     expect_written("bob has left, because nobody objected", true);
 }

@@ -4,10 +4,9 @@
 #include <string.h>
 
 #include "common/base/memory.h"
+#include "common/base/numbers.h"
 #include "unit/support/assembly.h"
 #include "unit/support/report_source.h"
-
-#define DAY_MS CONSTITUTION_DAY_MS
 
 static json_t *report;
 static uint64_t since_ms;
@@ -29,7 +28,7 @@ static json_t *ask(void *context, const char *method, json_t *params)
 static void begin(void)
 {
     assembly.time_ms = assembly.time_ms < REPORT_START_MS ? REPORT_START_MS
-                                                          : assembly.time_ms + REPORT_HOUR_MS;
+                                                          : assembly.time_ms + HOUR_MS;
     since_ms = assembly.time_ms;
     archived_through = 0;
 }

@@ -10,15 +10,7 @@
 
 #include "common/schema/schema.h"
 #include "unit/support/crowd.h"
-
-static struct machine_fixture fixture;
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
-}
+#include "unit/support/one_machine.h"
 
 /* Returns the screen's answer, or NULL if the command passes. */
 static json_t *screen(const struct buffer *command)
@@ -167,7 +159,7 @@ static void a_copy_gets_its_reply_after_a_suspension(void **state)
     json_t *again = screen(&command);
     assert_true(json_equal(again, first));
     expect_refusal(&other, "nonce_reused");
-    fixture.time_ms += 2 * MACHINE_HOUR_MS;
+    fixture.time_ms += 2 * HOUR_MS;
     set_status("ann", "active");
     expect_refusal(&command, "expired");
     json_decref(again);
@@ -196,11 +188,11 @@ static void version_4_stores_what_the_status_rules_out(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(exactly_what_the_status_rules_out_is_screened, close_fixture),
-        cmocka_unit_test_teardown(the_frozen_roll_decides_about_ballots, close_fixture),
-        cmocka_unit_test_teardown(a_copy_gets_its_reply_after_a_suspension, close_fixture),
-        cmocka_unit_test_teardown(a_withdrawal_uses_up_its_nonce, close_fixture),
-        cmocka_unit_test_teardown(version_4_stores_what_the_status_rules_out, close_fixture),
+        cmocka_unit_test_teardown(exactly_what_the_status_rules_out_is_screened, close_machine),
+        cmocka_unit_test_teardown(the_frozen_roll_decides_about_ballots, close_machine),
+        cmocka_unit_test_teardown(a_copy_gets_its_reply_after_a_suspension, close_machine),
+        cmocka_unit_test_teardown(a_withdrawal_uses_up_its_nonce, close_machine),
+        cmocka_unit_test_teardown(version_4_stores_what_the_status_rules_out, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

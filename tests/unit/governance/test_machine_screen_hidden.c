@@ -152,7 +152,7 @@ static void a_sealed_ballot_passes_only_if_it_would_be_accepted(void **state)
     machine_play_ballot(&fixture, "p", "ann", YES, &body);
     assert_int_equal(screen_body("ann", "ballot.cast"), MACHINE_PASSES);
     assert_false(screening.may_change);
-    assert_int_equal(screen_at(machine_now(&fixture) + MACHINE_HOUR_MS), MACHINE_PASSES);
+    assert_int_equal(screen_at(machine_now(&fixture) + HOUR_MS), MACHINE_PASSES);
     decide();
     (void)screen_at(0);
     expect_answer("ok", true);
@@ -220,7 +220,7 @@ static void a_share_passes_only_while_its_round_is_opening(void **state)
     assert_int_equal(screen_body("tr1", "trustee.share"), MACHINE_REFUSED);
     assert_int_equal(screen_share("p"), MACHINE_PASSES);
     decide();
-    fixture.time_ms += 8 * 24 * MACHINE_HOUR_MS; /* one share is not enough */
+    fixture.time_ms += 8 * 24 * HOUR_MS; /* one share is not enough */
     assert_int_equal(machine_close_due(&fixture), 2);
     assert_int_equal(screen_share("p"), MACHINE_REFUSED);
 }

@@ -8,18 +8,17 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "unit/support/crowd.h"
 #include "unit/support/machine_audit.h"
+#include "unit/support/one_machine.h"
 #include "unit/support/tracks.h"
-
-static struct machine_fixture fixture;
 
 #define ON_TRACK "{'id': 'S-#', 'title': 'Tea', 'body': 'b', 'track': 'open'}"
 #define POLL                                                                              \
     "{'id': 'poll-#', 'title': 'Budget', 'open_for_ms': 999999999, 'questions': [{'id': " \
     "'q', 'title': 'Q', 'policy': 'simple-majority'}]}"
 #define TASK_FOR(owner) "{'on': 'proposal/P', 'title': 'Cup', 'owner': '" owner "', 'due': 9000000}"
-#define DAY_MS          UINT64_C(86400000)
 #define NOTE            "{'task': 1, 'note': 'Again'}"
 
 static unsigned repeat(const char *author, const char *kind, unsigned count, const char *body)
@@ -35,13 +34,6 @@ static unsigned submit(const char *author, unsigned first, unsigned count)
 static size_t listed(const char *member, unsigned limit, const char *field, const char *text)
 {
     return crowd_count_todo(&fixture, member, limit, field, text);
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
 }
 
 /* --- Proposals and polls --- */
@@ -445,26 +437,26 @@ static void version_4_has_no_shares_but_fair_lists(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(proposals_on_tracks_have_a_share, close_fixture),
-        cmocka_unit_test_teardown(chairs_keep_places_for_polls, close_fixture),
-        cmocka_unit_test_teardown(given_tasks_have_a_share, close_fixture),
-        cmocka_unit_test_teardown(tasks_of_a_subject_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(proposals_on_tracks_have_a_share, close_machine),
+        cmocka_unit_test_teardown(chairs_keep_places_for_polls, close_machine),
+        cmocka_unit_test_teardown(given_tasks_have_a_share, close_machine),
+        cmocka_unit_test_teardown(tasks_of_a_subject_have_a_share, close_machine),
         cmocka_unit_test(a_meeting_has_a_new_share_each_year_from_version_6),
         cmocka_unit_test(a_task_takes_daily_notes_from_version_6),
-        cmocka_unit_test_teardown(chairs_keep_places_for_tasks, close_fixture),
-        cmocka_unit_test_teardown(a_task_can_always_be_finished, close_fixture),
-        cmocka_unit_test_teardown(mentions_have_a_share, close_fixture),
-        cmocka_unit_test_teardown(open_questions_have_a_share, close_fixture),
-        cmocka_unit_test_teardown(ignored_mentions_make_room_for_new_ones, close_fixture),
-        cmocka_unit_test_teardown(old_questions_wait_only_on_undecided_proposals, close_fixture),
-        cmocka_unit_test_teardown(an_edited_comment_ages_from_its_edit, close_fixture),
+        cmocka_unit_test_teardown(chairs_keep_places_for_tasks, close_machine),
+        cmocka_unit_test_teardown(a_task_can_always_be_finished, close_machine),
+        cmocka_unit_test_teardown(mentions_have_a_share, close_machine),
+        cmocka_unit_test_teardown(open_questions_have_a_share, close_machine),
+        cmocka_unit_test_teardown(ignored_mentions_make_room_for_new_ones, close_machine),
+        cmocka_unit_test_teardown(old_questions_wait_only_on_undecided_proposals, close_machine),
+        cmocka_unit_test_teardown(an_edited_comment_ages_from_its_edit, close_machine),
         cmocka_unit_test_teardown(old_questions_free_their_share_when_the_proposal_ends,
-                                  close_fixture),
-        cmocka_unit_test_teardown(a_comment_that_returns_to_a_list_ages_again, close_fixture),
+                                  close_machine),
+        cmocka_unit_test_teardown(a_comment_that_returns_to_a_list_ages_again, close_machine),
         cmocka_unit_test_teardown(a_new_answer_to_an_old_question_survives_the_upgrade,
-                                  close_fixture),
-        cmocka_unit_test_teardown(authors_take_turns, close_fixture),
-        cmocka_unit_test_teardown(version_4_has_no_shares_but_fair_lists, close_fixture),
+                                  close_machine),
+        cmocka_unit_test_teardown(authors_take_turns, close_machine),
+        cmocka_unit_test_teardown(version_4_has_no_shares_but_fair_lists, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -163,7 +163,7 @@ static void the_key_that_ended_last_is_tried_first(void **state)
         char seeds[2][16];
         (void)snprintf(seeds[0], sizeof seeds[0], "ann-%u", i);
         (void)snprintf(seeds[1], sizeof seeds[1], "ann-%u", i + 1);
-        fixture.time_ms += MACHINE_HOUR_MS; /* a member can add only 64 keys a day */
+        fixture.time_ms += HOUR_MS; /* a member can add only 64 keys a day */
         add_rotation(seeds[0], seeds[1]);
         EXPECT_CODES("ok");
     }

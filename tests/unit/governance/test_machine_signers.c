@@ -13,11 +13,10 @@
 
 #include "governance/cluster/signers.h"
 #include "unit/support/machine_fixture.h"
+#include "unit/support/one_machine.h"
 
 #define TOKEN "'hex:0909090909090909090909090909090909090909090909090909090909090909'"
 #define NODES 5u
-
-static struct machine_fixture fixture;
 
 /* "hex:..." of each node's public key, and the keys for signing. */
 static char keys[NODES + 1][80];
@@ -56,13 +55,6 @@ static int open_before(void **state)
 {
     (void)state;
     return open_rules(3);
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
 }
 
 static void replace(unsigned old, unsigned id)
@@ -288,11 +280,11 @@ static void under_earlier_rules(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_node_key_is_stored, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(the_signers_endorse_the_next, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(a_chair_puts_voters_in_force, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(links_for_each_set, open_fixture, close_fixture),
-        cmocka_unit_test_setup_teardown(under_earlier_rules, open_before, close_fixture),
+        cmocka_unit_test_setup_teardown(a_node_key_is_stored, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(the_signers_endorse_the_next, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(a_chair_puts_voters_in_force, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(links_for_each_set, open_fixture, close_machine),
+        cmocka_unit_test_setup_teardown(under_earlier_rules, open_before, close_machine),
     };
     return sodium_init() < 0 ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -124,7 +124,7 @@ static void signing_in_ends_the_oldest_key_and_has_limits(void **state)
     }
     /* A member can have had more than 256 keys, which was the limit of version 4. */
     for (unsigned i = 49; i <= 300; i++) {
-        keys_wait(MACHINE_HOUR_MS * (i == 49 ? 24 : 1));
+        keys_wait(HOUR_MS * (i == 49 ? 24 : 1));
         (void)snprintf(seed, sizeof seed, "device%u", i);
         SIGN_IN("ok", "ann", "spare0", seed);
     }
@@ -142,7 +142,7 @@ static void a_member_has_4096_device_keys_at_most(void **state)
     char seed[16];
     for (unsigned i = 2; i <= 4096; i++) {
         (void)snprintf(seed, sizeof seed, "device%u", i);
-        audited.time_ms += MACHINE_HOUR_MS;
+        audited.time_ms += HOUR_MS;
         EXPECT("ok", "ann", "member.add-key", "{'key':'%s','proof':'%s','name':'%0*u'}",
                machine_real_key(seed), keys_proof("ann", seed), (int)LIMIT_NAME_BYTES, i);
         EXPECT("ok", "ann", "member.remove-key", "{'key':'%s','reason':'%0*u'}",

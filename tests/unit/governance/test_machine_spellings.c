@@ -11,8 +11,7 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
+#include "unit/support/one_machine.h"
 
 static void admit(const char *id)
 {
@@ -28,13 +27,6 @@ static void open_cluster(unsigned rules)
     }
     machine_ok(&fixture, "chair", "member.revoke", "{'id': 'gone'}");
     machine_ok(&fixture, "ann", "proposal.submit", "{'id': 'P-1', 'title': 'Tea', 'body': 'x'}");
-}
-
-static int close_cluster(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
 }
 
 /* Lets ann comment, and expects the members whom the event names, and the warnings. */
@@ -169,12 +161,12 @@ static void test_a_search_at_its_limit_guesses_nobody(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(test_mentions_ignore_case_from_version_5_on, close_cluster),
-        cmocka_unit_test_teardown(test_mentions_are_exact_in_version_4, close_cluster),
-        cmocka_unit_test_teardown(test_names_after_the_limit_get_a_warning, close_cluster),
-        cmocka_unit_test_teardown(test_warnings_do_not_quote_a_hidden_text, close_cluster),
-        cmocka_unit_test_teardown(test_the_search_finds_what_a_full_scan_finds, close_cluster),
-        cmocka_unit_test_teardown(test_a_search_at_its_limit_guesses_nobody, close_cluster),
+        cmocka_unit_test_teardown(test_mentions_ignore_case_from_version_5_on, close_machine),
+        cmocka_unit_test_teardown(test_mentions_are_exact_in_version_4, close_machine),
+        cmocka_unit_test_teardown(test_names_after_the_limit_get_a_warning, close_machine),
+        cmocka_unit_test_teardown(test_warnings_do_not_quote_a_hidden_text, close_machine),
+        cmocka_unit_test_teardown(test_the_search_finds_what_a_full_scan_finds, close_machine),
+        cmocka_unit_test_teardown(test_a_search_at_its_limit_guesses_nobody, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

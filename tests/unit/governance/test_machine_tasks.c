@@ -9,8 +9,7 @@
 
 #include "governance/task/task.h"
 #include "unit/support/machine_fixture.h"
-
-static struct machine_fixture fixture;
+#include "unit/support/one_machine.h"
 
 /* Opens a cluster with the members ann, bob and dan, who is suspended, and with a proposal by ann
  * that is accepted by the decision "vote/q". "free/q" is a decision about no proposal. */
@@ -37,13 +36,6 @@ static int open_fixture(void **state)
                    "{'poll': '%s', 'answers': [{'q': 'q', 'a': 'yes'}]}", polls[i]);
         machine_ok(&fixture, "chair", "poll.close", "{'id': '%s'}", polls[i]);
     }
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -600,11 +592,11 @@ static void random_tasks(void **state)
                                    (unsigned long long)fixture.time_ms);
         assert_int_equal(json_array_size(machine_at(list, "items")), overdue);
         json_decref(list);
-        close_fixture(state);
+        close_machine(state);
     }
 }
 
-#define TASK_TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TASK_TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_machine)
 
 int main(void)
 {

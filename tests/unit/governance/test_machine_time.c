@@ -8,10 +8,10 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "governance/machine.h"
 #include "unit/support/machine_fixture.h"
 
-#define DAY_MS   (24 * MACHINE_HOUR_MS)
 #define AHEAD_MS (400 * DAY_MS)
 
 static struct machine_fixture fixture;
@@ -88,14 +88,14 @@ static void it_goes_back(void **state)
 
     /* The next entry's timestamp is a second later, and so is its log time. */
     fixture.time_ms += 1000;
-    sign("bob", MACHINE_START_MS + 8000 + MACHINE_HOUR_MS, now.epoch);
+    sign("bob", MACHINE_START_MS + 8000 + HOUR_MS, now.epoch);
     assert_string_equal(apply(), "ok");
     machine_expect_at(json_array_get(fixture.replies, 0), "time", "%llu",
                       (unsigned long long)(MACHINE_START_MS + 8000));
 
     /* A batch with an earlier timestamp does not change log time. */
     fixture.time_ms -= 900;
-    sign("eve", MACHINE_START_MS + 8000 + MACHINE_HOUR_MS, now.epoch);
+    sign("eve", MACHINE_START_MS + 8000 + HOUR_MS, now.epoch);
     assert_string_equal(apply(), "ok");
     assert_int_equal(times().time_ms, MACHINE_START_MS + 8000);
 }
@@ -125,13 +125,13 @@ static void no_old_command_comes_back(void **state)
     /* A command that was signed while log time was ahead cannot take effect when the clocks reach
      * that time. */
     struct machine_times now = times();
-    sign("bob", MACHINE_START_MS + AHEAD_MS + MACHINE_HOUR_MS, NULL);
+    sign("bob", MACHINE_START_MS + AHEAD_MS + HOUR_MS, NULL);
     fixture.time_ms = MACHINE_START_MS + AHEAD_MS + now.offset_ms;
     assert_string_equal(apply(), "expired");
     /* For commands that could not have been signed before the change, a client need not know the
      * epoch. */
     fixture.time_ms += 2 * DAY_MS;
-    sign("bob", MACHINE_START_MS + AHEAD_MS + 2 * DAY_MS + MACHINE_HOUR_MS, NULL);
+    sign("bob", MACHINE_START_MS + AHEAD_MS + 2 * DAY_MS + HOUR_MS, NULL);
     assert_string_equal(apply(), "ok");
     buffer_close(&old);
 }
@@ -150,21 +150,20 @@ static void each_time_begins_an_epoch(void **state)
     machine_expect_at(json_array_get(fixture.replies, 1), "code", "'expired'");
     machine_expect_at(json_array_get(fixture.replies, 2), "code", "'expired'");
     struct machine_times first = times();
-    sign("ada", 9000000 + MACHINE_HOUR_MS, first.epoch);
+    sign("ada", 9000000 + HOUR_MS, first.epoch);
     assert_string_equal(apply(), "ok");
 
     json_t *body = json_pack("{s:I}", "time", (json_int_t)8000000);
     uint8_t nonce[16] = {1, 2, 3};
     memcpy(nonce + 10, first.epoch, 6);
-    machine_command(&fixture, &command, "chair", nonce, 9000000 + MACHINE_HOUR_MS, "cluster.time",
-                    body);
+    machine_command(&fixture, &command, "chair", nonce, 9000000 + HOUR_MS, "cluster.time", body);
     json_decref(body);
     assert_string_equal(apply(), "ok");
     assert_int_equal(times().time_ms, 8000000);
     assert_int_equal(times().epoch_until_ms, first.epoch_until_ms);
-    sign("eve", 8000000 + MACHINE_HOUR_MS, first.epoch);
+    sign("eve", 8000000 + HOUR_MS, first.epoch);
     assert_string_equal(apply(), "expired");
-    sign("eve", 8000000 + MACHINE_HOUR_MS, times().epoch);
+    sign("eve", 8000000 + HOUR_MS, times().epoch);
     assert_string_equal(apply(), "ok");
 }
 
@@ -174,8 +173,8 @@ static void add_set_back(void)
     static const uint8_t nonce[16] = {9};
     json_t *body = json_pack("{s:I}", "time", (json_int_t)MACHINE_START_MS);
     fixture.time_ms += AHEAD_MS;
-    machine_command(&fixture, &command, "chair", nonce, fixture.time_ms + MACHINE_HOUR_MS,
-                    "cluster.time", body);
+    machine_command(&fixture, &command, "chair", nonce, fixture.time_ms + HOUR_MS, "cluster.time",
+                    body);
     json_decref(body);
     machine_add_bytes(&fixture, buffer_slice(&command));
 }
@@ -191,7 +190,7 @@ static void a_command_of_the_same_entry_takes_effect_once_at_most(void **state)
     assert_int_equal(open_fixture(state), 0);
 
     add_set_back();
-    sign("ada", MACHINE_START_MS + AHEAD_MS + MACHINE_HOUR_MS, foreseen.epoch);
+    sign("ada", MACHINE_START_MS + AHEAD_MS + HOUR_MS, foreseen.epoch);
     machine_add_bytes(&fixture, buffer_slice(&command));
     machine_apply_batch(&fixture, NULL);
     assert_memory_equal(times().epoch, foreseen.epoch, sizeof foreseen.epoch);
@@ -208,27 +207,27 @@ static void polls_keep_their_deadlines(void **state)
     machine_ok(&fixture, "chair", "poll.open",
                "{'id': 'p', 'title': 'P', 'closes_at': %llu, 'questions': "
                "[{'id': 'q', 'title': 'Q', 'policy': 'simple-majority'}]}",
-               (unsigned long long)(MACHINE_START_MS + DAY_MS + MACHINE_HOUR_MS));
+               (unsigned long long)(MACHINE_START_MS + DAY_MS + HOUR_MS));
     machine_ok(&fixture, "chair", "cluster.time", "{'time': %llu}",
                (unsigned long long)MACHINE_START_MS);
     json_t *poll = machine_ask(&fixture, "poll.get", "{'id': 'p'}");
     machine_expect_at(poll, "closes_at", "%llu",
-                      (unsigned long long)(MACHINE_START_MS + DAY_MS + MACHINE_HOUR_MS));
+                      (unsigned long long)(MACHINE_START_MS + DAY_MS + HOUR_MS));
     json_decref(poll);
     uint64_t offset_ms = times().offset_ms;
     assert_int_equal(offset_ms, DAY_MS);
     /* By the timestamps the poll is over, but log time reaches its end only a day later. */
-    fixture.time_ms += 2 * MACHINE_HOUR_MS;
+    fixture.time_ms += 2 * HOUR_MS;
     machine_apply_batch(&fixture, "['p']");
     poll = machine_ask(&fixture, "poll.get", "{'id': 'p'}");
     machine_expect_at(poll, "state", "'open'");
     json_decref(poll);
-    fixture.time_ms = MACHINE_START_MS + DAY_MS + MACHINE_HOUR_MS + 1 + offset_ms;
+    fixture.time_ms = MACHINE_START_MS + DAY_MS + HOUR_MS + 1 + offset_ms;
     machine_apply_batch(&fixture, "['p']");
     poll = machine_ask(&fixture, "poll.get", "{'id': 'p'}");
     machine_expect_at(poll, "state", "'closed'");
     machine_expect_at(poll, "closed_at", "%llu",
-                      (unsigned long long)(MACHINE_START_MS + DAY_MS + MACHINE_HOUR_MS + 1));
+                      (unsigned long long)(MACHINE_START_MS + DAY_MS + HOUR_MS + 1));
     json_decref(poll);
 }
 

@@ -6,9 +6,8 @@
 
 #include <cmocka.h>
 
+#include "unit/support/one_machine.h"
 #include "unit/support/tracks.h"
-
-static struct machine_fixture fixture;
 
 /* Submits the proposal `a` by ann, with a review that needs `approvals` by experts. The experts are
  * ann, eve, fay and gus. */
@@ -96,14 +95,7 @@ static int open_fixture(void **state)
     return 0;
 }
 
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
-}
-
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_machine)
 
 int main(void)
 {

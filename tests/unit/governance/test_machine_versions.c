@@ -12,15 +12,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/state/keys.h"
-
-static struct machine_fixture fixture;
-
-static int open_first(void **state)
-{
-    (void)state;
-    machine_open(&fixture, NULL);
-    return 0;
-}
+#include "unit/support/one_machine.h"
 
 static int open_later(void **state)
 {
@@ -33,13 +25,6 @@ static int open_empty(void **state)
 {
     (void)state;
     machine_open_empty(&fixture, NULL);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -251,17 +236,19 @@ static void a_switch_too_far_stops(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(the_switch_is_unknown, open_first, close_fixture),
-        cmocka_unit_test_setup_teardown(the_reply_is_that_of_before, open_first, close_fixture),
-        cmocka_unit_test_setup_teardown(a_later_batch_alone_changes_nothing, open_first,
-                                        close_fixture),
-        cmocka_unit_test_setup_teardown(a_chair_switches, open_first, close_fixture),
-        cmocka_unit_test_setup_teardown(the_switch_is_in_force_at_once, open_first, close_fixture),
-        cmocka_unit_test_setup_teardown(a_genesis_says_its_rules, open_later, close_fixture),
-        cmocka_unit_test_setup_teardown(an_early_genesis_has_no_rules, open_empty, close_fixture),
+        cmocka_unit_test_setup_teardown(the_switch_is_unknown, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(the_reply_is_that_of_before, open_default_machine,
+                                        close_machine),
+        cmocka_unit_test_setup_teardown(a_later_batch_alone_changes_nothing, open_default_machine,
+                                        close_machine),
+        cmocka_unit_test_setup_teardown(a_chair_switches, open_default_machine, close_machine),
+        cmocka_unit_test_setup_teardown(the_switch_is_in_force_at_once, open_default_machine,
+                                        close_machine),
+        cmocka_unit_test_setup_teardown(a_genesis_says_its_rules, open_later, close_machine),
+        cmocka_unit_test_setup_teardown(an_early_genesis_has_no_rules, open_empty, close_machine),
         cmocka_unit_test_setup_teardown(an_unknown_internal_command_is_corrupt, open_later,
-                                        close_fixture),
-        cmocka_unit_test_setup_teardown(a_switch_too_far_stops, open_later, close_fixture),
+                                        close_machine),
+        cmocka_unit_test_setup_teardown(a_switch_too_far_stops, open_later, close_machine),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
+#include "unit/support/one_machine.h"
 #include "unit/support/tracks.h"
 
 #define TALK "{'name': 'talk', 'kind': 'discussion', 'at_least': 3600000, 'at_most': 7200000}"
@@ -13,19 +14,10 @@
     "{'name': 'vote', 'kind': 'vote', 'policy': 'simple-majority', 'open_for': 3600000}, " \
     "{'name': 'rest', 'kind': 'work', 'within': 3600000}"
 
-static struct machine_fixture fixture;
-
 static int open_fixture(void **state)
 {
     (void)state;
     tracks_open(&fixture);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -92,7 +84,7 @@ static void tasks_on_a_decision_with_two_winners(void **state)
     tracks_expect(&fixture, "c", "submitted: talk 1 active");
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_machine)
 
 int main(void)
 {

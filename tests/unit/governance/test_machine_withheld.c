@@ -221,7 +221,7 @@ static void an_officer_has_a_hundred_a_day(void **state)
     }
     refuse_withholding("withhold_day_full", "ada", "x");
     withhold("cy", "x");
-    assembly_pass(CONSTITUTION_DAY_MS);
+    assembly_pass(DAY_MS);
     withhold("ada", "x");
 }
 
@@ -311,7 +311,7 @@ static void a_revision_removes_a_text_from_a_vote(void **state)
     withhold("ada", "Leak");
     assembly_expect("a", "title", MARK(1));
     machine_ok(&assembly, "bob", "proposal.revise", "{'id':'a','title':'Clean'}");
-    assembly_pass(CONSTITUTION_DAY_MS);
+    assembly_pass(DAY_MS);
     assembly_expect("a", "stage", "'voting'");
     assembly_expect("a", "history.0.title", MARK(1));
     assembly_expect_answer("proposal.get", "{'id':'a','revision':1}", "title", MARK(1));

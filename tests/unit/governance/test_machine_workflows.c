@@ -8,21 +8,13 @@
 #include <cmocka.h>
 
 #include "unit/support/machine_fixture.h"
+#include "unit/support/one_machine.h"
 #include "unit/support/tracks.h"
-
-static struct machine_fixture fixture;
 
 static int open_fixture(void **state)
 {
     (void)state;
     tracks_open(&fixture);
-    return 0;
-}
-
-static int close_fixture(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
     return 0;
 }
 
@@ -656,7 +648,7 @@ static void a_resolved_concern_does_not_end_the_work(void **state)
     tracks_expect(&fixture, "a", "submitted: rest 2 active");
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_fixture)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_fixture, close_machine)
 
 int main(void)
 {

@@ -30,7 +30,7 @@ struct conclave_client *client_of_one(const struct fake_node *node, uint64_t tim
 
 uint64_t client_clock_ms(void)
 {
-    return clock_monotonic_ms(&clock_system);
+    return monotonic_now_ms();
 }
 
 enum conclave_code client_submit(struct conclave_client *client, uint8_t nonce[16],

@@ -89,7 +89,7 @@ void keys_open_poll(const char *id)
     machine_ok(&audited, "chair", "poll.open",
                "{'id':'%s','title':'Lunch','closes_at':%llu,"
                "'questions':[{'id':'q','title':'Q','policy':'simple-majority'}]}",
-               id, (unsigned long long)(audited.time_ms + 24 * MACHINE_HOUR_MS));
+               id, (unsigned long long)(audited.time_ms + 24 * HOUR_MS));
 }
 
 void keys_wait(uint64_t ms)

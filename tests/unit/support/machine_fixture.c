@@ -369,12 +369,12 @@ void machine_command(struct machine_fixture *fixture, struct buffer *command, co
         memcpy(fresh + 16 - sizeof fixture->epoch, fixture->epoch, sizeof fixture->epoch);
     }
     fixture->nonces++;
-    struct envelope head = {
-        .cluster = slice_of(fixture->cluster, sizeof fixture->cluster),
-        .author = slice_of_text(author),
-        .nonce = slice_of(nonce == NULL ? fresh : nonce, 16),
-        .not_after_ms = not_after_ms == 0 ? machine_now(fixture) + MACHINE_HOUR_MS : not_after_ms,
-        .kind = slice_of_text(kind)};
+    struct envelope head = {.cluster = slice_of(fixture->cluster, sizeof fixture->cluster),
+                            .author = slice_of_text(author),
+                            .nonce = slice_of(nonce == NULL ? fresh : nonce, 16),
+                            .not_after_ms = not_after_ms == 0 ? machine_now(fixture) + HOUR_MS
+                                                              : not_after_ms,
+                            .kind = slice_of_text(kind)};
     struct buffer envelope;
     buffer_init(&envelope, LIMIT_FRAME_BYTES);
     envelope_write_head(&envelope, &head);

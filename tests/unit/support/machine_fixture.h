@@ -14,12 +14,12 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
+#include "common/base/numbers.h"
 #include "governance/machine.h"
 #include "common/kv/kv_digest.h"
 #include "unit/support/machine_json.h"
 
 #define MACHINE_START_MS UINT64_C(1000000)
-#define MACHINE_HOUR_MS  UINT64_C(3600000)
 
 struct machine_fixture {
     struct kv *stores[2];

@@ -7,13 +7,12 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "common/auth/node_author.h"
 #include "common/auth/statement.h"
 #include "support/packed.h"
 #include "unit/support/nodes_fixture.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 void nodes_open(struct nodes_fixture *fixture, uint64_t seed, unsigned node_count)
 {

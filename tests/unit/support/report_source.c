@@ -26,7 +26,7 @@ static json_t *time_of(const json_t *value)
         return NULL;
     }
     long long hours = strtoll(text + 1, NULL, 10);
-    return json_integer((json_int_t)REPORT_START_MS + hours * (json_int_t)REPORT_HOUR_MS);
+    return json_integer((json_int_t)REPORT_START_MS + hours * (json_int_t)HOUR_MS);
 }
 
 void report_put_times(json_t *value)

@@ -6,11 +6,11 @@
 #define TESTS_UNIT_SUPPORT_REPORT_SOURCE_H
 
 #include "client/report/facts/poll_ballots.h"
+#include "common/base/numbers.h"
 #include "unit/support/json_source.h"
 
 #define REPORT_START_MS UINT64_C(1767571200000) /* 2026-01-05T00:00:00Z */
-#define REPORT_HOUR_MS  UINT64_C(3600000)
-#define REPORT_WEEK_MS  (168 * REPORT_HOUR_MS)
+#define REPORT_WEEK_MS  (168 * HOUR_MS)
 
 /* Replaces texts such as "@30" with their times. */
 void report_put_times(json_t *value);

@@ -4,9 +4,9 @@
 
 #include "unit/support/machine_fixture.h"
 
-#define HOUR   MACHINE_HOUR_MS
+#define HOUR   HOUR_MS
 #define MINUTE (HOUR / 60)
-#define DAY    (24 * MACHINE_HOUR_MS)
+#define DAY    (24 * HOUR_MS)
 
 /* Opens a cluster with the chair, the author ann, and eve and fay, who are technical experts. */
 void tracks_open(struct machine_fixture *fixture);

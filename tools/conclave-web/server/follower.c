@@ -224,7 +224,7 @@ static bool choose_newest(struct follower *follower)
                                                                 : follower->config.unserved);
         return false;
     }
-    if (clock_monotonic_ms(&clock_system) < follower->paused_until_ms) {
+    if (monotonic_now_ms() < follower->paused_until_ms) {
         return false;
     }
     enum conclave_code code = sites_configure(&follower->candidate, follower->own,
@@ -319,7 +319,7 @@ bool follower_recover(struct follower *follower, const char *reason)
     if (!json_equal(follower->chosen, follower->served)) {
         set_trouble(follower, reason);
         replace(&follower->chosen, follower->served);
-        follower->paused_until_ms = clock_monotonic_ms(&clock_system) + REOPEN_AFTER_MS;
+        follower->paused_until_ms = monotonic_now_ms() + REOPEN_AFTER_MS;
         return true;
     }
     if (follower->has_asked_at_start) {

@@ -96,7 +96,7 @@ static void store_list(const struct known_nodes *nodes, struct answer list)
 
 void known_nodes_read(struct known_nodes *nodes, struct conclave_client *client)
 {
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     if (!nodes->follows || (nodes->read_ms != 0 && now_ms - nodes->read_ms < READ_EVERY_MS)) {
         return;
     }

@@ -87,7 +87,7 @@ static void node_asked(struct upstream_job *job)
     monitoring->probing = false;
     monitoring->failure = probe->failure;
     if (probe->code == CONCLAVE_OK) {
-        monitoring->answered_ms = clock_monotonic_ms(&clock_system);
+        monitoring->answered_ms = monotonic_now_ms();
         monitoring->led_ms = probe->has_leader ? monitoring->answered_ms : monitoring->led_ms;
     }
     memory_free(probe);
@@ -120,7 +120,7 @@ static void start_probe(evutil_socket_t none, short what, void *context)
 
 static bool is_recent(uint64_t time_ms)
 {
-    return time_ms > 0 && clock_monotonic_ms(&clock_system) - time_ms < READY_MS;
+    return time_ms > 0 && monotonic_now_ms() - time_ms < READY_MS;
 }
 
 /* Returns whether the gateway is ready. It is also ready if the cluster stores no events, because
@@ -132,12 +132,6 @@ static bool is_ready(const struct monitoring *monitoring)
 }
 
 /* --- Metrics --- */
-
-static void gauge(struct exposition *to, const char *name, const char *help, uint64_t value)
-{
-    exposition_family(to, name, EXPOSITION_GAUGE, help);
-    exposition_gauge(to, NULL, value);
-}
 
 static void write_requests(struct exposition *to, const struct http_metrics *metrics)
 {
@@ -177,12 +171,15 @@ static void write_metrics(const struct monitoring *monitoring, struct exposition
     struct process_usage usage;
     exposition_family(to, "conclave_web", EXPOSITION_INFO, "Version of the program.");
     exposition_info(to, version_metric_label);
-    gauge(to, "conclave_web_ready", "1 if a node has answered lately and events can be read.",
-          is_ready(monitoring));
+    exposition_single_gauge(to, "conclave_web_ready",
+                            "1 if a node has answered lately and events can be read.",
+                            is_ready(monitoring));
     write_requests(to, http_metrics(gateway->http));
-    gauge(to, "conclave_web_connections", "Open connections, without event streams.",
-          http_connection_count(gateway->http));
-    gauge(to, "conclave_web_streams", "Open event streams.", http_stream_count(gateway->http));
+    exposition_single_gauge(to, "conclave_web_connections",
+                            "Open connections, without event streams.",
+                            http_connection_count(gateway->http));
+    exposition_single_gauge(to, "conclave_web_streams", "Open event streams.",
+                            http_stream_count(gateway->http));
     exposition_family(to, "conclave_web_pipelined_ballots", EXPOSITION_COUNTER,
                       "Ballots that were decided without a thread or a signature check here.");
     exposition_counter(to, NULL, pipeline_decided_count(gateway->pipeline));

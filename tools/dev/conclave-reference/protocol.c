@@ -1,4 +1,5 @@
 /* Prints the generated sections of docs/reference/PROTOCOL.md, in Markdown. */
+#include "common/base/numbers.h"
 #include "reference.h"
 
 #include <inttypes.h>
@@ -7,9 +8,8 @@
 #include "common/schema/schema.h"
 #include "common/schema/shape.h"
 
-#define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
-#define PATH_BYTES      64u
-#define OR              "\\|" /* an escaped `|`, which does not end a Markdown table cell */
+#define PATH_BYTES 64u
+#define OR         "\\|" /* an escaped `|`, which does not end a Markdown table cell */
 
 /* --- Types --- */
 

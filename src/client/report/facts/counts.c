@@ -4,9 +4,7 @@
 #include "client/report/facts/facts.h"
 #include "client/report/timezone.h"
 #include "client/report/compose.h"
-
-#define HOUR_MS UINT64_C(3600000)
-#define DAY_MS  (24 * HOUR_MS)
+#include "common/base/numbers.h"
 
 /* Returns the number of equal parts into which a period is divided. A part is about an hour, a day,
  * a week or 30 days long: the shortest of these that gives at most PARTS_MAX parts. */

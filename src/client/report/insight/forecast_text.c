@@ -4,8 +4,7 @@
 #include "client/report/insight/forecast.h"
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
-
-#define MINUTE_MS 60000u
+#include "common/base/numbers.h"
 
 /* Returns a phrase that says how many forecasts for earlier polls were right. */
 static const char *describe_check(struct answer part)

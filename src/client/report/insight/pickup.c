@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#include "common/base/numbers.h"
+
 /* The arguments of a forecast. All polls are compared at the same moment. */
 struct aim {
     const struct pickup_poll *polls;
@@ -128,13 +130,6 @@ static bool is_usable(const struct aim *aim, const struct pickup_poll *poll,
            view_known(earlier, aim->now).left > 0;
 }
 
-static int compare_numbers(const void *first, const void *second)
-{
-    uint64_t a = *(const uint64_t *)first;
-    uint64_t b = *(const uint64_t *)second;
-    return a < b ? -1 : a > b;
-}
-
 /* Forecasts one poll. Sets the interval and the median in `range`, and the simple guess in `guess`.
  * Returns false if there are too few earlier polls. */
 static bool forecast(const struct aim *aim, const struct pickup_poll *poll, struct pickup *range,
@@ -155,8 +150,8 @@ static bool forecast(const struct aim *aim, const struct pickup_poll *poll, stru
     if (count < PICKUP_MIN) {
         return false;
     }
-    qsort(values, count, sizeof values[0], compare_numbers);
-    qsort(guesses, count, sizeof guesses[0], compare_numbers);
+    qsort(values, count, sizeof values[0], compare_u64);
+    qsort(guesses, count, sizeof guesses[0], compare_u64);
     /* How many values the interval leaves out on each side. */
     size_t outside = count < PICKUP_TRIMMED ? 0 : 1;
     range->from = values[outside];

@@ -7,10 +7,9 @@
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
 #include "client/words/outcome.h"
+#include "common/base/numbers.h"
 
 #define WIDTH 360u
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* Returns have/of of `length`, rounded, and at least 1 if `have` is not 0. */
 static uint64_t scale(uint64_t have, uint64_t of, uint64_t length)
@@ -60,7 +59,7 @@ void chart_outcomes(struct layout *layout)
     static const char *const outcomes[] = {"passed",      "failed",          "rejected_by_veto",
                                            "to_revision", "experts_missing", "no_quorum",
                                            "tied",        "cancelled"};
-    uint64_t counts[COUNT(outcomes)] = {0};
+    uint64_t counts[COUNT_OF(outcomes)] = {0};
     uint64_t most = 0;
     unsigned rows = 0;
     struct builder text = builder_begin(layout->scope);
@@ -69,7 +68,7 @@ void chart_outcomes(struct layout *layout)
         if (answer_has(decision, "imported") || answer_has(decision, "straw")) {
             continue;
         }
-        for (size_t j = 0; j < COUNT(outcomes); j++) {
+        for (size_t j = 0; j < COUNT_OF(outcomes); j++) {
             counts[j] += answer_is(decision, "outcome", outcomes[j]);
             rows += counts[j] == 1 && answer_is(decision, "outcome", outcomes[j]);
             most = counts[j] > most ? counts[j] : most;
@@ -79,7 +78,7 @@ void chart_outcomes(struct layout *layout)
         return;
     }
     begin(layout, "outcomes", "Decisions by outcome", rows * OUTCOME_ROW);
-    for (size_t j = 0; j < COUNT(outcomes); j++) {
+    for (size_t j = 0; j < COUNT_OF(outcomes); j++) {
         if (counts[j] > 0) {
             builder_format(&text, "%s%s: %" PRIu64, text.size == 0 ? "" : ", ",
                            words_outcome(layout->scope, outcomes[j]), counts[j]);
@@ -87,7 +86,7 @@ void chart_outcomes(struct layout *layout)
     }
     layout_format(layout, "<desc id=\"outcomes-text\">%s</desc>\n", text.text);
     unsigned y = 0;
-    for (size_t j = 0; j < COUNT(outcomes); j++) {
+    for (size_t j = 0; j < COUNT_OF(outcomes); j++) {
         if (counts[j] > 0) {
             uint64_t width = scale(counts[j], most, OUTCOME_BAR);
             put_text(layout, 0, y + 20, "", words_outcome(layout->scope, outcomes[j]));
@@ -237,20 +236,20 @@ void chart_activity(struct layout *layout)
     struct answer activity = answer_at(layout->report, "activity");
     uint64_t total = 0;
     answer_foreach (part, activity, "") {
-        for (size_t j = 0; j < COUNT(kinds); j++) {
+        for (size_t j = 0; j < COUNT_OF(kinds); j++) {
             total += answer_u64(part, kinds[j][0]);
         }
     }
     if (total == 0) {
         return;
     }
-    begin(layout, "activity", "Activity over the period", COUNT(kinds) * STRIP_ROW + 16);
+    begin(layout, "activity", "Activity over the period", COUNT_OF(kinds) * STRIP_ROW + 16);
     layout_put(layout,
                "<desc id=\"activity-text\">The table \"Activity\" has the numbers.</desc>\n");
-    for (size_t j = 0; j < COUNT(kinds); j++) {
+    for (size_t j = 0; j < COUNT_OF(kinds); j++) {
         put_strip(layout, kinds[j][0], kinds[j][1], (unsigned)j * STRIP_ROW);
     }
-    put_dates(layout, 0, COUNT(kinds) * STRIP_ROW + 12);
+    put_dates(layout, 0, COUNT_OF(kinds) * STRIP_ROW + 12);
     layout_put(layout, "</svg>\n</figure>\n");
 }
 

@@ -6,8 +6,7 @@
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
 #include "client/words/time.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#include "common/base/numbers.h"
 
 /* --- Numbers of the period --- */
 
@@ -26,10 +25,10 @@ static void write_part(struct layout *layout, struct answer part)
 {
     static const char *const names[] = {"ballots", "comments", "proposals", "decisions"};
     bool is_day = timezone_starts_day(layout->zone, answer_u64(part, "since"));
-    const char *cells[COUNT(names) + 1] = {is_day ? layout_day(layout, part, "since")
-                                                  : layout_time(layout, part, "since")};
+    const char *cells[COUNT_OF(names) + 1] = {is_day ? layout_day(layout, part, "since")
+                                                     : layout_time(layout, part, "since")};
     uint64_t total = 0;
-    for (size_t i = 0; i < COUNT(names); i++) {
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
         total += answer_u64(part, names[i]);
         cells[i + 1] = label_measure(part, names[i]);
     }
@@ -45,7 +44,7 @@ static void write_activity(struct layout *layout)
                                                    {"Comments", 12},
                                                    {"Proposals", 12},
                                                    {"Decisions", 12}};
-    layout->form->table(layout, "Activity", columns, COUNT(columns));
+    layout->form->table(layout, "Activity", columns, COUNT_OF(columns));
     answer_foreach (part, layout->report, "activity") {
         write_part(layout, part);
     }
@@ -105,7 +104,7 @@ void layout_write_measures(struct layout *layout)
                          label_range(answer_at(layout->report, "before")),
                          is_over(layout->report) ? "" : " This one is not over yet.");
     }
-    layout->form->table(layout, "Measures", columns, compares ? COUNT(columns) : 2);
+    layout->form->table(layout, "Measures", columns, compares ? COUNT_OF(columns) : 2);
     answer_foreach (measure, measures, "") {
         const char *const cells[] = {label_measure_name(measure), label_measure(measure, "now"),
                                      label_measure(measure, "before"), label_change(measure)};
@@ -142,9 +141,9 @@ static void write_person(struct layout *layout, struct answer person)
 {
     static const char *const names[] = {"open",    "reasons",   "comments",
                                         "reviews", "proposals", "tasks"};
-    const char *cells[COUNT(names) + 2] = {
+    const char *cells[COUNT_OF(names) + 2] = {
         name_of(layout, person), answer_format(person, "{ballots:number} of {of:number}")};
-    for (size_t i = 0; i < COUNT(names); i++) {
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
         cells[i + 2] = phrase_number(layout->scope, answer_u64(person, names[i]));
     }
     layout->form->row(layout, cells);
@@ -167,7 +166,7 @@ void layout_write_people(struct layout *layout)
                      "%s took part. Ballots are those in polls that closed in the period, and Open "
                      "those in polls that were still open.",
                      phrase_count(layout->scope, long_list_count(people, ""), "member", "members"));
-    layout->form->table(layout, "Members and their contributions", columns, COUNT(columns));
+    layout->form->table(layout, "Members and their contributions", columns, COUNT_OF(columns));
     for (size_t i = 0; i < choice.count; i++) {
         write_person(layout, long_list_item(people, choice.items[i], layout->scope));
     }
@@ -192,7 +191,7 @@ void layout_write_silent(struct layout *layout)
     layout->form->section(layout, "silent", "Who did nothing");
     layout_paragraph(layout, "%s had no ballot, comment, review, proposal or finished task.",
                      phrase_count(layout->scope, long_list_count(silent, ""), "member", "members"));
-    layout->form->table(layout, "Members who did nothing", columns, COUNT(columns));
+    layout->form->table(layout, "Members who did nothing", columns, COUNT_OF(columns));
     for (size_t i = 0; i < choice.count; i++) {
         struct answer person = long_list_item(silent, choice.items[i], layout->scope);
         const char *cells[] = {name_of(layout, person),

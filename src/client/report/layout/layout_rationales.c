@@ -4,8 +4,7 @@
 #include "client/answer/phrase.h"
 #include "client/report/compose.h"
 #include "client/report/tables/tables.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#include "common/base/numbers.h"
 
 #define NAMED 3u /* most members named in a line; the others are only counted */
 
@@ -23,7 +22,7 @@ static struct answer describe_group(const struct group *group, struct answer cop
 {
     struct answer first = long_list_item(copies, group->firsts[0], scope);
     struct answer members = compose_array(scope);
-    for (size_t i = 0; i < group->count && i < COUNT(group->firsts); i++) {
+    for (size_t i = 0; i < group->count && i < COUNT_OF(group->firsts); i++) {
         compose_add_text(members,
                          answer_text(long_list_item(copies, group->firsts[i], scope), "member"));
     }
@@ -48,7 +47,7 @@ static struct answer group_copies(struct answer copies)
         if (group.count == 0 || answer_u64(copy, "percent") < group.percent) {
             group.percent = answer_u64(copy, "percent");
         }
-        if (group.count++ < COUNT(group.firsts)) {
+        if (group.count++ < COUNT_OF(group.firsts)) {
             group.firsts[group.count - 1] = copy_walk.count - 1;
         }
         spill_set(groups, number, &group);
@@ -110,8 +109,8 @@ static void write_findings(struct layout *layout, struct answer rationales, uint
                 {"repeat themselves", answer_u64(rationales, "padded")},
                 {"mention nothing of the proposal", answer_u64(rationales, "vague")},
                 {"resemble an earlier voter's", answer_u64(rationales, "copied")}};
-    layout->form->table(layout, "Quality of the reasons", columns, COUNT(columns));
-    for (size_t i = 0; i < COUNT(rows); i++) {
+    layout->form->table(layout, "Quality of the reasons", columns, COUNT_OF(columns));
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
         const char *const cells[] = {rows[i].name, phrase_number(layout->scope, rows[i].count),
                                      phrase_share(layout->scope, rows[i].count, reasons)};
         layout->form->row(layout, cells);

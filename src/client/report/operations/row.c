@@ -3,8 +3,7 @@
 
 #include "client/report/compose.h"
 #include "client/report/label.h"
-
-#define MINUTE_MS 60000u
+#include "common/base/numbers.h"
 
 void row_add(struct operations *operations, const struct row *row)
 {

@@ -18,6 +18,7 @@
 #include "client/report/rationales/quality.h"
 #include "client/report/rationales/words.h"
 #include "client/report/tables/tables.h"
+#include "common/base/numbers.h"
 
 #define SKETCH_MAX     256u /* texts with fewer shingles are compared exactly */
 #define KEY_HASHES     16u
@@ -59,18 +60,11 @@ struct quality_texts {
     uint64_t steps; /* see quality_texts_steps; without those of the index */
 };
 
-static int compare_hashes(const void *a, const void *b)
-{
-    uint64_t left = *(const uint64_t *)a;
-    uint64_t right = *(const uint64_t *)b;
-    return (left > right) - (left < right);
-}
-
 /* Sorts the hashes, removes duplicates, and keeps the SKETCH_MAX smallest ones. */
 static void reduce(struct sketch *sketch)
 {
     uint32_t count = 0;
-    qsort(sketch->hashes, sketch->count, sizeof sketch->hashes[0], compare_hashes);
+    qsort(sketch->hashes, sketch->count, sizeof sketch->hashes[0], compare_u64);
     for (uint32_t i = 0; i < sketch->count && count < SKETCH_MAX; i++) {
         if (i == 0 || sketch->hashes[i] != sketch->hashes[i - 1]) {
             sketch->hashes[count++] = sketch->hashes[i];

@@ -5,6 +5,7 @@
 
 #include "common/base/buffer.h"
 #include "common/base/memory.h"
+#include "common/base/numbers.h"
 
 #define TERMS_MIN      3u   /* a text with fewer terms is not compared */
 #define LANGUAGE_WORDS 100u /* how many words are read to find the language */
@@ -76,13 +77,6 @@ uint32_t terms_languages(struct slice about)
     return count < TERMS_MIN ? 0 : likely;
 }
 
-static int compare_stems(const void *a, const void *b)
-{
-    uint64_t left = *(const uint64_t *)a;
-    uint64_t right = *(const uint64_t *)b;
-    return (left > right) - (left < right);
-}
-
 struct quality_terms *quality_terms_new(struct slice about)
 {
     struct quality_terms *terms = memory_allocate_zeroed(1, sizeof *terms);
@@ -102,7 +96,7 @@ struct quality_terms *quality_terms_new(struct slice about)
     }
     if (terms->stems.size > 0) {
         qsort(terms->stems.data, terms->stems.size / sizeof(uint64_t), sizeof(uint64_t),
-              compare_stems);
+              compare_u64);
     }
     terms->languages = terms_languages(about);
     return terms;
@@ -127,5 +121,5 @@ bool quality_terms_have(const struct quality_terms *terms, uint64_t stem)
     ASSERT(terms != NULL);
     return terms->stems.size > 0 &&
            bsearch(&stem, terms->stems.data, terms->stems.size / sizeof stem, sizeof stem,
-                   compare_stems) != NULL;
+                   compare_u64) != NULL;
 }

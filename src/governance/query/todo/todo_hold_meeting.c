@@ -11,8 +11,8 @@
 #include "governance/state/recent.h"
 #include "governance/state/subject.h"
 
-#define AGENDA_AHEAD_MS MEETING_DAY_MS
-#define MINUTES_FOR_MS  (7u * MEETING_DAY_MS)
+#define AGENDA_AHEAD_MS DAY_MS
+#define MINUTES_FOR_MS  (7u * DAY_MS)
 #define DECISIONS_READ  64u /* the latest ones, among which straw polls do not count */
 
 static enum conclave_code add(const struct todo *todo, const char *kind,

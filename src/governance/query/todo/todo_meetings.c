@@ -13,10 +13,10 @@
 #include "governance/state/subject.h"
 #include "governance/track/track_store.h"
 
-#define NEWS_MS        (7u * MEETING_DAY_MS)
-#define RARE_NEAR_MS   (28u * MEETING_DAY_MS)
-#define MAIL_MS        MEETING_DAY_MS /* added to a notice, so that mails arrive before it begins */
-#define LATER_MAX      53u            /* a year of weekly meetings */
+#define NEWS_MS        (7u * DAY_MS)
+#define RARE_NEAR_MS   (28u * DAY_MS)
+#define MAIL_MS        DAY_MS /* added to a notice, so that mails arrive before it begins */
+#define LATER_MAX      53u    /* a year of weekly meetings */
 #define NOTICE_UNKNOWN UINT64_MAX
 
 /* Completes the item and adds it, if the member is invited to the meeting. */

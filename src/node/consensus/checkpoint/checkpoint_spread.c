@@ -1,9 +1,8 @@
 /* Sends final checkpoints. Nodes that joined after genesis and do not sign get them too. */
 #include "node/consensus/checkpoint/checkpoint_spread.h"
 
+#include "common/base/numbers.h"
 #include "node/consensus/halt/lookahead.h"
-
-#define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
 
 static const struct checkpoint_holder *find(const struct checkpoints *checkpoints, uint64_t node_id)
 {

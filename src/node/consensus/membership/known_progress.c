@@ -1,14 +1,10 @@
 /* Sends and records how far the nodes' logs are. See the header. */
 #include "node/consensus/membership/known_progress.h"
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "node/consensus/core.h"
 #include "node/consensus/propose/upgrade.h"
-
-static uint64_t lower(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
 
 static void report(const struct replica *replica, uint64_t node_id, uint64_t term, uint64_t index)
 {
@@ -32,7 +28,7 @@ void progress_run(struct replica *replica)
     }
     replica->progress_ms = replica->now_ms + PROGRESS_PERIOD_MS;
     const struct message_log_held held = {
-        .term = term, .index = lower(replica->raft.last_stored, replica->commit_index)};
+        .term = term, .index = min_u64(replica->raft.last_stored, replica->commit_index)};
     for (unsigned i = 0; i < configuration->n; i++) {
         uint64_t node_id = configuration->servers[i].id;
         uint64_t match_term, match_index;
@@ -59,6 +55,6 @@ bool replica_acknowledged(const struct replica *replica, uint64_t node_id, uint6
         return false;
     }
     *term = raft_current_term(&replica->raft);
-    *index = lower(match_index, replica->commit_index);
+    *index = min_u64(match_index, replica->commit_index);
     return true;
 }

@@ -4,6 +4,7 @@
 
 #include "common/base/log_repeat.h"
 #include "common/base/memory.h"
+#include "common/base/numbers.h"
 #include "common/base/seeded.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
@@ -23,7 +24,6 @@
 #define LOG_READ_METHOD        "log.read"
 #define LOG_ORIGINAL_METHOD    "log.original" /* only for members and trustees */
 #define LOG_READ_LIMIT_DEFAULT 100u
-#define COUNT_OF(array)        (sizeof(array) / sizeof((array)[0]))
 
 /* --- log.read --- */
 

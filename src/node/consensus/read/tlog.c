@@ -8,6 +8,7 @@
 
 #include "common/auth/auth.h"
 #include "common/base/memory.h"
+#include "common/base/numbers.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "node/consensus/core.h"
@@ -17,14 +18,7 @@
 #include "governance/text/withheld.h"
 #include "proof/tlog/receipt.h"
 
-#define LEAVES_DEFAULT  100u
-#define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
-
-static void write_u64(struct buffer *answer, const char *name, uint64_t value)
-{
-    codec_write_text(answer, name);
-    codec_write_u64(answer, value);
-}
+#define LEAVES_DEFAULT 100u
 
 static void write_hash(struct buffer *answer, const char *name, const struct merkle_hash *hash)
 {
@@ -63,10 +57,10 @@ static enum conclave_code answer_checkpoint(struct replica *replica,
         final = rv == CONCLAVE_OK; /* without its links no client could verify the checkpoint */
     }
     struct codec_map map = codec_map_begin(answer);
-    write_u64(answer, "index", replica->state.applied_index);
-    write_u64(answer, "size", replica->tree.size);
+    codec_pair_u64(answer, "index", replica->state.applied_index);
+    codec_pair_u64(answer, "size", replica->tree.size);
     write_hash(answer, "root", &root);
-    write_u64(answer, "final", final ? checkpoints->final.size : 0);
+    codec_pair_u64(answer, "final", final ? checkpoints->final.size : 0);
     codec_write_text(answer, "note");
     if (final) {
         codec_write_string(answer, buffer_slice(&checkpoints->final_note));
@@ -110,11 +104,11 @@ static enum conclave_code answer_signers(const struct replica *replica,
     TRY(signers_load(transaction, &in_force));
     TRY(signers_wanted(transaction, &wanted));
     struct codec_map map = codec_map_begin(answer);
-    write_u64(answer, "index", replica->state.applied_index);
-    write_u64(answer, "rules", replica->state_version);
-    write_u64(answer, "number", in_force.number);
+    codec_pair_u64(answer, "index", replica->state.applied_index);
+    codec_pair_u64(answer, "rules", replica->state_version);
+    codec_pair_u64(answer, "number", in_force.number);
     write_signers(answer, "nodes", &in_force, replica);
-    write_u64(answer, "needed", signers_majority(&in_force));
+    codec_pair_u64(answer, "needed", signers_majority(&in_force));
     codec_write_text(answer, "same");
     codec_write_bool(answer, signers_equal(&in_force, &wanted));
     write_signers(answer, "next", &wanted, replica);
@@ -189,14 +183,14 @@ static enum conclave_code answer_proof(struct replica *replica, struct kv_transa
         TRY(merkle_root_at(&reader, params.from, &from_root));
     }
     struct codec_map map = codec_map_begin(answer);
-    write_u64(answer, "index", replica->state.applied_index);
+    codec_pair_u64(answer, "index", replica->state.applied_index);
     if (inclusion) {
-        write_u64(answer, "leaf", params.leaf);
+        codec_pair_u64(answer, "leaf", params.leaf);
     } else {
-        write_u64(answer, "from", params.from);
+        codec_pair_u64(answer, "from", params.from);
         write_hash(answer, "from_root", &from_root);
     }
-    write_u64(answer, "to", params.to);
+    codec_pair_u64(answer, "to", params.to);
     write_hash(answer, "root", &root);
     write_proof(answer, &proof);
     codec_map_end(map);
@@ -256,7 +250,7 @@ static enum conclave_code answer_leaves(struct replica *replica, struct kv_trans
     }
     if (rv == CONCLAVE_OK) {
         struct codec_map map = codec_map_begin(answer);
-        write_u64(answer, "index", replica->state.applied_index);
+        codec_pair_u64(answer, "index", replica->state.applied_index);
         codec_write_text(answer, "items");
         codec_write_array(answer, page.count);
         if (page.count > 0) {
@@ -264,7 +258,7 @@ static enum conclave_code answer_leaves(struct replica *replica, struct kv_trans
         }
         codec_write_text(answer, "more");
         codec_write_bool(answer, params.from < size && page.count < size - params.from);
-        write_u64(answer, "size", size);
+        codec_pair_u64(answer, "size", size);
         codec_map_end(map);
         rv = answer->status;
     }
@@ -553,9 +547,9 @@ static enum conclave_code answer_receipt(struct replica *replica,
     }
     if (rv == CONCLAVE_OK) {
         struct codec_map map = codec_map_begin(answer);
-        write_u64(answer, "index", replica->state.applied_index);
-        write_u64(answer, "leaf", number);
-        write_u64(answer, "size", checkpoints->final.size);
+        codec_pair_u64(answer, "index", replica->state.applied_index);
+        codec_pair_u64(answer, "leaf", number);
+        codec_pair_u64(answer, "size", checkpoints->final.size);
         codec_write_text(answer, "receipt");
         codec_write_string(answer, buffer_slice(&text));
         codec_map_end(map);

@@ -9,16 +9,6 @@
 #include "proof/audit/trustees.h"
 #include "proof/audit/recovery.h"
 
-static bool is(const struct audit_case *command, const char *kind)
-{
-    return slice_is_text(command->envelope->kind, kind);
-}
-
-static struct slice field(const struct audit_case *command, const char *name)
-{
-    return value_bytes(value_get(command->envelope->body, name));
-}
-
 /* Turns an objection in command->error into the audit's fault. */
 static enum conclave_code conclude(struct audit_case *command, enum conclave_code code,
                                    enum audit_invariant invariant)
@@ -41,7 +31,7 @@ static enum conclave_code cast(struct audit_case *command)
     if (code != CONCLAVE_BAD_REQUEST) {
         return code;
     }
-    const struct audit_poll *poll = audit_polls_find(&audit->polls, field(command, "poll"));
+    const struct audit_poll *poll = audit_polls_find(&audit->polls, case_bytes(command, "poll"));
     return poll != NULL && audit_roll_voter(&audit->polls, poll, command->author->number, &voter) ==
                                CONCLAVE_NOT_FOUND
                ? conclude(command, code, AUDIT_INVARIANT_ROLL)
@@ -53,43 +43,44 @@ static enum conclave_code cast(struct audit_case *command)
 static enum conclave_code apply_to_proposal(struct audit_case *command)
 {
     struct audit *audit = command->audit;
-    struct audit_authorship *proposal = audit_authorship_find(&audit->rights, field(command, "id"));
+    struct audit_authorship *proposal =
+        audit_authorship_find(&audit->rights, case_bytes(command, "id"));
     ASSERT(proposal != NULL); /* audit_rights_apply has found or added it */
     if (audit_enact_is_due(audit, proposal)) {
         return audit_break(audit, AUDIT_INVARIANT_CAUSE,
                            "a %.*s of \"%s\" was accepted, but it came too late",
                            SHOWN(command->envelope->kind), proposal->id);
     }
-    if (is(command, "proposal.submit") || is(command, "proposal.revise")) {
+    if (case_is(command, "proposal.submit") || case_is(command, "proposal.revise")) {
         proposal->revised_index = audit->summary.last_index;
         TRY(audit_replaced_apply(&audit->links, command->envelope));
         return audit_place_revision(command, proposal);
     }
-    if (is(command, "proposal.withdraw")) {
+    if (case_is(command, "proposal.withdraw")) {
         if (proposal->run.state != AUDIT_RUN_NONE) {
             audit_steps_turn(audit, proposal, AUDIT_TURN_WITHDRAW);
         }
         return audit_attached_check_unlocked(audit, proposal, true);
     }
-    if (is(command, "proposal.share") || is(command, "proposal.decline")) {
+    if (case_is(command, "proposal.share") || case_is(command, "proposal.decline")) {
         return CONCLAVE_OK;
     }
-    if (is(command, "proposal.join")) {
+    if (case_is(command, "proposal.join")) {
         TRY(audit_place_check_owner(audit, proposal, audit_steps_track(proposal), command->author));
         return conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS);
     }
-    if (!is(command, "proposal.review") && !is(command, "proposal.transfer")) {
+    if (!case_is(command, "proposal.review") && !case_is(command, "proposal.transfer")) {
         return audit_managers_apply(command, proposal);
     }
     /* The review of a qualified option only sponsors it. */
-    bool reviews = is(command, "proposal.review");
+    bool reviews = case_is(command, "proposal.review");
     if (reviews) {
         TRY(audit_option_review(command, proposal));
     }
     if (!reviews || !audit_attached_is_qualified(proposal)) {
         TRY(conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS));
     }
-    return is(command, "proposal.transfer")
+    return case_is(command, "proposal.transfer")
                ? audit_place_check_owner(audit, proposal, audit_steps_track(proposal),
                                          audit->people.all[proposal->author])
                : CONCLAVE_OK;
@@ -101,22 +92,23 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
 static bool has_reached_aim(const struct audit_case *command)
 {
     const struct audit *audit = command->audit;
-    if (command->enacted != NULL && (is(command, "poll.close") || is(command, "poll.cancel"))) {
-        const struct audit_poll *poll = audit_polls_find(&audit->polls, field(command, "id"));
+    if (command->enacted != NULL &&
+        (case_is(command, "poll.close") || case_is(command, "poll.cancel"))) {
+        const struct audit_poll *poll = audit_polls_find(&audit->polls, case_bytes(command, "id"));
         return poll != NULL &&
                (poll->state != AUDIT_POLL_OPEN || audit->times.now_ms > poll->closes_ms ||
                 audit_poll_is_paused(poll));
     }
-    if (command->enacted != NULL && is(command, "member.remove-key")) {
+    if (command->enacted != NULL && case_is(command, "member.remove-key")) {
         const struct audit_person *owner =
-            field(command, "id").size == 0
+            case_bytes(command, "id").size == 0
                 ? command->author
-                : audit_people_find(&audit->people, field(command, "id"));
-        if (owner == NULL || field(command, "key").size != AUDIT_KEY_BYTES) {
+                : audit_people_find(&audit->people, case_bytes(command, "id"));
+        if (owner == NULL || case_bytes(command, "key").size != AUDIT_KEY_BYTES) {
             return false;
         }
-        const struct audit_access *spare = audit_people_access(owner, field(command, "key"));
-        return !audit_people_has_key(owner, field(command, "key").data) &&
+        const struct audit_access *spare = audit_people_access(owner, case_bytes(command, "key"));
+        return !audit_people_has_key(owner, case_bytes(command, "key").data) &&
                (spare == NULL || spare->ended);
     }
     return false;
@@ -136,14 +128,14 @@ static enum conclave_code record(struct audit_case *command)
     if (audit_floor_is_command(kind)) {
         return audit_floor_apply(command);
     }
-    if (is(command, "member.affiliate")) {
+    if (case_is(command, "member.affiliate")) {
         return audit_caps_affiliate(command);
     }
-    if (is(command, "member.describe") &&
+    if (case_is(command, "member.describe") &&
         value_get(command->envelope->body, "affiliation") != NULL) {
         TRY(audit_caps_affiliate(command));
     }
-    if (is(command, "poll.open")) {
+    if (case_is(command, "poll.open")) {
         return audit_votes_open_straw(command);
     }
     return has_reached_aim(command) ? CONCLAVE_OK : audit_record_command(command);
@@ -177,11 +169,11 @@ static enum conclave_code check_and_apply(struct audit_case *command)
     if (audit_kind_begins(command->envelope->kind, "proposal.")) {
         TRY(audit_option_check_command(command));
     }
-    if (is(command, "poll.extend")) {
+    if (case_is(command, "poll.extend")) {
         TRY(audit_floor_check_extension(command));
     }
     /* A straw poll names no proposal, which audit_votes_open_straw checks. */
-    if (!is(command, "poll.open")) {
+    if (!case_is(command, "poll.open")) {
         TRY(command->enacted != NULL
                 ? audit_action_apply(&action)
                 : audit_rights_apply(&audit->rights, command->author, audit->times.now_ms,
@@ -193,7 +185,7 @@ static enum conclave_code check_and_apply(struct audit_case *command)
 
 enum conclave_code audit_bound_command(struct audit_case *command)
 {
-    if (command->enacted == NULL && is(command, "ballot.cast")) {
+    if (command->enacted == NULL && case_is(command, "ballot.cast")) {
         TRY(cast(command));
     } else {
         TRY(conclude(command, check_and_apply(command), AUDIT_INVARIANT_CAUSE));

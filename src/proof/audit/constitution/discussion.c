@@ -1,13 +1,13 @@
 /* See discussion.h. */
 #include "proof/audit/constitution/discussion.h"
 
+#include "common/base/numbers.h"
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/constitution.h"
 #include "proof/audit/constitution/floor.h"
 #include "proof/audit/core.h"
 #include "proof/audit/run.h"
 
-#define DAY_MS     UINT64_C(86400000)
 #define REWRITE_MS 600000u /* for the authors of amendments that another one has outdated */
 
 enum conclave_code audit_concern_raise(const struct audit_action *action,

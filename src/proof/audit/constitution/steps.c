@@ -1,6 +1,7 @@
 /* Checks how proposals move along their tracks under a constitution. Each event about a step needs
  * a cause: a turn that a command or a vote has given the proposal in the same part of the entry, a
  * condition or a deadline of the step, or an amendment. See constitution.h. */
+#include "common/base/numbers.h"
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/floor.h"
@@ -8,8 +9,6 @@
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
 #include "proof/audit/run.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 /* One event about a proposal. */
 struct change {

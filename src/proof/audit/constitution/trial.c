@@ -18,16 +18,6 @@ static enum conclave_code require(bool condition)
     return condition ? CONCLAVE_OK : MAY_FAIL;
 }
 
-static bool is(const struct audit_case *effect, const char *kind)
-{
-    return slice_is_text(effect->envelope->kind, kind);
-}
-
-static const msgpack_object *field(const struct audit_case *effect, const char *name)
-{
-    return value_get(effect->envelope->body, name);
-}
-
 /* --- Groups --- */
 
 /* Returns true if the group exists, and the effect may change it. An addition can also fail because
@@ -48,15 +38,15 @@ static bool has_too_many_groups(const struct audit *trial, const struct audit_pe
 /* Adds the members whom the effect changes to `members`. */
 static enum conclave_code try_group(struct audit_case *effect, uint64_t *members)
 {
-    struct slice name = value_bytes(field(effect, "group"));
-    if (!can_change(effect, name, !is(effect, "group.remove")) ||
-        (is(effect, "group.call-election") && !audit_track_allows(effect, "rules", name)) ||
-        (is(effect, "group.elect") && !audit_file_fixes_effects(effect->track))) {
+    struct slice name = value_bytes(case_field(effect, "group"));
+    if (!can_change(effect, name, !case_is(effect, "group.remove")) ||
+        (case_is(effect, "group.call-election") && !audit_track_allows(effect, "rules", name)) ||
+        (case_is(effect, "group.elect") && !audit_file_fixes_effects(effect->track))) {
         return MAY_FAIL;
     }
-    *members += value_true(field(effect, "all"))
+    *members += value_true(case_field(effect, "all"))
                     ? audit_groups_find(&effect->audit->constitution.groups, name)->taken
-                    : value_count(field(effect, "members"));
+                    : value_count(case_field(effect, "members"));
     return audit_holders_apply(effect);
 }
 
@@ -82,8 +72,8 @@ static const struct audit_person *owner_of(const struct audit_people *people, st
 static enum conclave_code try_remove_key(const struct audit_case *effect)
 {
     const struct audit_people *people = &effect->audit->people;
-    const msgpack_object *id = field(effect, "id");
-    struct slice key = value_bytes(field(effect, "key"));
+    const msgpack_object *id = case_field(effect, "id");
+    struct slice key = value_bytes(case_field(effect, "key"));
     const struct audit_person *owner = owner_of(people, key);
     if (owner == NULL || (id == NULL ? owner != effect->author : !value_is(id, owner->id)) ||
         !audit_track_allows(effect, "membership", slice_of("", 0))) {
@@ -110,16 +100,17 @@ static enum conclave_code try_affiliate(struct audit_case *effect)
 static bool fits_member(const struct audit_case *effect, const struct audit_person *person)
 {
     const struct audit_people *people = &effect->audit->people;
-    if (is(effect, "member.admit")) {
-        return person != NULL ? person->applies
-                              : people->count < LIMIT_MEMBERS &&
-                                    owner_of(people, value_bytes(field(effect, "key"))) == NULL;
+    if (case_is(effect, "member.admit")) {
+        return person != NULL
+                   ? person->applies
+                   : people->count < LIMIT_MEMBERS &&
+                         owner_of(people, value_bytes(case_field(effect, "key"))) == NULL;
     }
     /* A whole list also concerns labels that are no groups, which the trial does not follow. */
-    return person != NULL && person->run_by == NULL && field(effect, "classes") == NULL &&
-           field(effect, "roles") == NULL &&
-           !(person->revoked && (value_is(field(effect, "status"), "active") ||
-                                 value_is(field(effect, "status"), "applicant")));
+    return person != NULL && person->run_by == NULL && case_field(effect, "classes") == NULL &&
+           case_field(effect, "roles") == NULL &&
+           !(person->revoked && (value_is(case_field(effect, "status"), "active") ||
+                                 value_is(case_field(effect, "status"), "applicant")));
 }
 
 static enum conclave_code try_member(struct audit_case *effect)
@@ -127,14 +118,14 @@ static enum conclave_code try_member(struct audit_case *effect)
     static const char *const lists[] = {"classes",   "roles",          "add_classes",
                                         "add_roles", "remove_classes", "remove_roles"};
     const size_t adding = 4;
-    struct slice id = value_bytes(field(effect, "id"));
-    bool only_groups = is(effect, "member.update") && field(effect, "status") == NULL &&
-                       field(effect, "weight") == NULL && field(effect, "name") == NULL &&
-                       field(effect, "model") == NULL && field(effect, "kind") == NULL;
+    struct slice id = value_bytes(case_field(effect, "id"));
+    bool only_groups = case_is(effect, "member.update") && case_field(effect, "status") == NULL &&
+                       case_field(effect, "weight") == NULL && case_field(effect, "name") == NULL &&
+                       case_field(effect, "model") == NULL && case_field(effect, "kind") == NULL;
     uint32_t named = 0;
     bool fits = fits_member(effect, audit_people_find(&effect->audit->people, id));
     for (size_t list = 0; list < sizeof lists / sizeof lists[0]; list++) {
-        const msgpack_object *names = field(effect, lists[list]);
+        const msgpack_object *names = case_field(effect, lists[list]);
         for (uint32_t i = 0; i < value_count(names); i++, named++) {
             fits = fits && can_change(effect, value_name(names, i), list < adding);
         }
@@ -146,7 +137,7 @@ static enum conclave_code try_member(struct audit_case *effect)
     enum conclave_code code = audit_holders_apply(effect);
     const struct audit_person *person = audit_people_find(&effect->audit->people, id);
     for (size_t list = 0; list < adding; list++) {
-        const msgpack_object *names = field(effect, lists[list]);
+        const msgpack_object *names = case_field(effect, lists[list]);
         for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(names); i++) {
             code = require(audit_labels_have(&person->groups, "", value_name(names, i)));
         }
@@ -161,10 +152,10 @@ static enum conclave_code try_amendment(const struct audit_case *effect, struct 
 {
     struct audit *trial = effect->audit;
     const struct audit_file *file = trial->constitution.file;
-    const msgpack_object *groups = value_get(field(effect, "file"), "groups");
-    const msgpack_object *meetings = value_get(field(effect, "file"), "meetings");
-    bool fits = audit_file_amends(effect->track) && field(effect, "file") != NULL &&
-                slice_equal(value_bytes(field(effect, "replaces")),
+    const msgpack_object *groups = value_get(case_field(effect, "file"), "groups");
+    const msgpack_object *meetings = value_get(case_field(effect, "file"), "meetings");
+    bool fits = audit_file_amends(effect->track) && case_field(effect, "file") != NULL &&
+                slice_equal(value_bytes(case_field(effect, "replaces")),
                             slice_of(file->sha256, sizeof file->sha256));
     for (uint32_t i = 0; fits && i < value_pairs(groups); i++) {
         /* A new group also concerns labels that are no groups. */
@@ -182,7 +173,7 @@ static enum conclave_code try_amendment(const struct audit_case *effect, struct 
     if (!fits) {
         return MAY_FAIL;
     }
-    *next->map = *field(effect, "file");
+    *next->map = *case_field(effect, "file");
     trial->constitution.file = next;
     return audit_holders_adopt(trial, file);
 }
@@ -204,9 +195,9 @@ static enum conclave_code try_effects(struct audit *trial, const struct audit_au
         members += audit_kind_begins(envelope.kind, "member.");
         TRY(audit_kind_begins(envelope.kind, "group.") ? try_group(&effect, &members)
             : audit_changes_member(envelope.kind)      ? try_member(&effect)
-            : is(&effect, "member.remove-key")         ? try_remove_key(&effect)
-            : is(&effect, "member.affiliate")          ? try_affiliate(&effect)
-            : is(&effect, "constitution.apply")        ? try_amendment(&effect, next)
+            : case_is(&effect, "member.remove-key")    ? try_remove_key(&effect)
+            : case_is(&effect, "member.affiliate")     ? try_affiliate(&effect)
+            : case_is(&effect, "constitution.apply")   ? try_amendment(&effect, next)
                                                        : MAY_FAIL);
         for (const struct audit_person *person = trial->constitution.first_touched; person != NULL;
              person = person->next_touched) {

@@ -109,11 +109,6 @@ static void unfold(struct buffer *text)
     assert_true(codec_utf8_valid(buffer_slice(text)));
 }
 
-static void append(struct buffer *buffer, const char *text)
-{
-    buffer_append(buffer, text, strlen(text));
-}
-
 /* Expects a calendar with this name and these events. `events` ends with NULL. */
 static void expect(struct answers *answers, const struct calendar_options *options,
                    const char *name, const char *const *events)
@@ -130,15 +125,16 @@ static void expect(struct answers *answers, const struct calendar_options *optio
     (void)json_source_close(&fake, answer_borrow(NULL, NULL));
     unfold(&text);
     buffer_append(&text, "", 1);
-    append(&expected, "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Conclave//Calendar//EN\nNAME:");
-    append(&expected, name);
-    append(&expected, "\nX-WR-CALNAME:");
-    append(&expected, name);
-    append(&expected, "\nREFRESH-INTERVAL;VALUE=DURATION:PT1H\nX-PUBLISHED-TTL:PT1H\n");
+    buffer_append_text(&expected,
+                       "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Conclave//Calendar//EN\nNAME:");
+    buffer_append_text(&expected, name);
+    buffer_append_text(&expected, "\nX-WR-CALNAME:");
+    buffer_append_text(&expected, name);
+    buffer_append_text(&expected, "\nREFRESH-INTERVAL;VALUE=DURATION:PT1H\nX-PUBLISHED-TTL:PT1H\n");
     for (; events[event_count] != NULL; event_count++) {
-        append(&expected, events[event_count]);
+        buffer_append_text(&expected, events[event_count]);
     }
-    append(&expected, "END:VCALENDAR\n");
+    buffer_append_text(&expected, "END:VCALENDAR\n");
     buffer_append(&expected, "", 1);
     assert_string_equal((char *)text.data, (char *)expected.data);
     assert_int_equal(count, event_count);

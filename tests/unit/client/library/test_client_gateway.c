@@ -13,11 +13,11 @@
 
 #include "client/library/client.h"
 #include "client/library/pin.h"
+#include "common/base/numbers.h"
 #include "unit/support/client_calls.h"
 #include "unit/support/fake_http.h"
 
 #define PACKED_HEAD "\r\nContent-Type: application/vnd.msgpack"
-#define MINUTE_MS   60000u
 #define STEPS_MAX   8u
 
 /* A step of the server. With `response`, it answers 200 with "[1, msgid," and these bytes. */

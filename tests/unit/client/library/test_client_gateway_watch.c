@@ -10,6 +10,7 @@
 #include <stdio.h>
 
 #include "client/library/gateway.h"
+#include "common/base/buffer.h"
 
 #define ROUNDS       2000u
 #define STREAM_BYTES 65536u
@@ -23,27 +24,22 @@ static uint64_t pick(uint64_t *seed, uint64_t bound)
     return *seed % bound;
 }
 
-static void append_text(struct buffer *stream, const char *text)
-{
-    buffer_append(stream, text, strlen(text));
-}
-
 /* Appends a line that must have no effect, although parts of it look like an id or a reset. */
 static void append_noise(struct buffer *stream, uint64_t *seed)
 {
     static const char *const starts[] = {
         "data: ", ":", " ", "id: -", "id: 18446744073709551616", "event: resets"};
     static const char *const parts[] = {"id: 9999999", "event: reset", "\r", "%s%n"};
-    append_text(stream, starts[pick(seed, sizeof starts / sizeof starts[0])]);
+    buffer_append_text(stream, starts[pick(seed, sizeof starts / sizeof starts[0])]);
     for (uint64_t count = pick(seed, 40); count > 0; count--) {
         uint8_t byte = (uint8_t)pick(seed, 256);
         if (byte == '\n' || pick(seed, 2) == 0) {
-            append_text(stream, parts[pick(seed, sizeof parts / sizeof parts[0])]);
+            buffer_append_text(stream, parts[pick(seed, sizeof parts / sizeof parts[0])]);
         } else {
             buffer_append(stream, &byte, 1);
         }
     }
-    append_text(stream, "\n");
+    buffer_append_text(stream, "\n");
 }
 
 /* Writes random lines, and returns the highest id among them. */
@@ -55,7 +51,7 @@ static uint64_t write_stream(struct buffer *stream, uint64_t *seed)
         uint64_t id = pick(seed, 1000000);
         append_noise(stream, seed);
         snprintf(line, sizeof line, "id: %" PRIu64 "\n\n", id);
-        append_text(stream, line);
+        buffer_append_text(stream, line);
         highest = id > highest ? id : highest;
     }
     return highest;
@@ -71,7 +67,8 @@ static void a_stream_means_the_same_however_it_is_cut(void **state)
         buffer_init(&body, STREAM_BYTES);
         uint64_t highest = write_stream(&stream, &seed);
         bool resets = pick(&seed, 4) == 0;
-        append_text(&stream, resets ? "event: reset\n" : "id: 1000000"); /* an incomplete line */
+        buffer_append_text(&stream,
+                           resets ? "event: reset\n" : "id: 1000000"); /* an incomplete line */
         uint64_t announced = 0;
         bool goes_on = true;
         for (size_t at = 0; at < stream.size;) {

@@ -14,12 +14,12 @@
 
 #include "client/library/peek.h"
 #include "client/library/precheck.h"
+#include "common/base/numbers.h"
 #include "support/tier.h"
 #include "unit/support/machine_fixture.h"
 
-#define COUNT(array_) (sizeof(array_) / sizeof((array_)[0]))
-#define BALLOTS       1500u /* for each seed and poll */
-#define CASES_KEPT    4u    /* of each poll and reason */
+#define BALLOTS    1500u /* for each seed and poll */
+#define CASES_KEPT 4u    /* of each poll and reason */
 
 static struct machine_fixture fixture;
 static uint64_t random_state;
@@ -33,7 +33,7 @@ static size_t draw(size_t limit)
     return (size_t)((z ^ (z >> 31)) % limit);
 }
 
-#define PICK(array_) ((array_)[draw(COUNT(array_))])
+#define PICK(array_) ((array_)[draw(COUNT_OF(array_))])
 
 static const char *const members[][2] = {
     {"ann", "'classes': ['in', 'g']"},
@@ -105,16 +105,16 @@ static const char *const reviews[] = {
 
 static void found_cluster(void)
 {
-    for (size_t i = 0; i < COUNT(members); i++) {
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
         machine_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', %s}",
                    members[i][0], machine_key(members[i][0]), members[i][1]);
     }
-    for (size_t i = 0; i < COUNT(policies); i++) {
+    for (size_t i = 0; i < COUNT_OF(policies); i++) {
         machine_ok(&fixture, "chair", "policy.put", "{'id': '%s', 'policy': {%s}}", policies[i][0],
                    policies[i][1]);
     }
     static const char *const trustees[] = {"tr1", "tr2", "tr3"};
-    for (size_t i = 0; i < COUNT(trustees); i++) {
+    for (size_t i = 0; i < COUNT_OF(trustees); i++) {
         machine_ok(&fixture, "chair", "trustee.add", "{'id': '%s', 'key': '%s'}", trustees[i],
                    machine_real_key(trustees[i]));
     }
@@ -239,7 +239,7 @@ static json_t *read_facts(const char *id, const char *twin)
     json_t *facts = json_pack("{s:o, s:{}, s:{}, s:[]}", "poll",
                               machine_ask(&fixture, "poll.get", "{'id': '%s'}", id), "voters",
                               "members", "cases");
-    for (size_t i = 0; i < COUNT(members); i++) {
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
         const char *member = members[i][0];
         json_t *roll =
             machine_ask(&fixture, "poll.roll", "{'id': '%s', 'member': '%s'}", twin, member);
@@ -310,9 +310,9 @@ static void the_client_refuses_what_the_state_machine_refuses(void **state)
     json_t *polls = json_array();
     found_cluster();
     json_array_append_new(polls, compare_poll("few", "few-sealed", PLAIN_QUESTIONS, reasons));
-    json_array_append_new(polls, compare_poll("all", "all-sealed", COUNT(policies), reasons));
+    json_array_append_new(polls, compare_poll("all", "all-sealed", COUNT_OF(policies), reasons));
     assert_true(json_integer_value(json_object_get(reasons, "ok")) >= BALLOTS / 10);
-    for (size_t i = 0; tier_first_seed() == 1 && i < COUNT(expected); i++) {
+    for (size_t i = 0; tier_first_seed() == 1 && i < COUNT_OF(expected); i++) {
         if (json_object_get(reasons, refusal_name(expected[i])) == NULL) {
             fail_msg("no ballot was refused with %s", refusal_name(expected[i]));
         }

@@ -10,11 +10,12 @@
 #include <conclave/limits.h>
 
 #include "client/library/client.h"
+#include "common/base/numbers.h"
 #include "common/codec/envelope.h"
 #include "unit/support/client_calls.h"
 
-#define HOUR_MS   3600000
-#define SECOND_MS 1000
+#define SIGNED_HOUR_MS ((int64_t)HOUR_MS)
+#define SECOND_MS      1000
 
 /* {"code": "ok"} */
 static const uint8_t reply_ok[] = {0x81, 0xa4, 'c', 'o', 'd', 'e', 0xa2, 'o', 'k'};
@@ -43,7 +44,7 @@ static uint64_t moved_wall(void *context)
 static uint64_t true_monotonic(void *context)
 {
     (void)context;
-    return clock_monotonic_ms(&clock_system);
+    return monotonic_now_ms();
 }
 
 static void time_is_measured_against_the_round_trip(void **state)
@@ -150,12 +151,12 @@ static void commands_are_dated_by_the_cluster(void **state)
         const char *cluster_text;
         int64_t dated_ms; /* offset of the command's date from the true time */
     } cases[] = {
-        {-2 * HOUR_MS, "0", 0},
-        {2 * HOUR_MS, "0", 0},
-        {0, "7200000", 2 * HOUR_MS},
-        {-2 * HOUR_MS, NULL, -2 * HOUR_MS}, /* the node does not report its time */
+        {-2 * SIGNED_HOUR_MS, "0", 0},
+        {2 * SIGNED_HOUR_MS, "0", 0},
+        {0, "7200000", 2 * SIGNED_HOUR_MS},
+        {-2 * SIGNED_HOUR_MS, NULL, -2 * SIGNED_HOUR_MS}, /* the node does not report its time */
         {0, "86000000", 86000000},
-        {30 * HOUR_MS, "0", 0},
+        {30 * SIGNED_HOUR_MS, "0", 0},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const struct fake_script script[] = {{.step = FAKE_HELLO, .text = cases[i].cluster_text},
@@ -170,7 +171,7 @@ static void commands_are_dated_by_the_cluster(void **state)
         assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_OK);
         int64_t not_after_ms, nonce_ms;
         read_command(node, 1, &not_after_ms, &nonce_ms);
-        assert_about(not_after_ms, cases[i].dated_ms + HOUR_MS);
+        assert_about(not_after_ms, cases[i].dated_ms + SIGNED_HOUR_MS);
         assert_about(nonce_ms, cases[i].dated_ms);
         conclave_close(client);
         fake_node_stop(node);
@@ -187,7 +188,7 @@ static void late_times_need_a_majority(void **state)
         int64_t dated_ms;
     } cases[] = {
         {{"90000000", "0", "1000"}, 0},
-        {{"90000000", "89990000", "0"}, 25 * HOUR_MS},
+        {{"90000000", "89990000", "0"}, 25 * SIGNED_HOUR_MS},
         {{"90000000", NULL, NULL}, 0},
         {{"0", "90000000", "90000000"}, 0}, /* two answers that agree are enough */
     };
@@ -207,7 +208,7 @@ static void late_times_need_a_majority(void **state)
         assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_OK);
         int64_t not_after_ms, nonce_ms;
         read_command(nodes[0], 1, &not_after_ms, &nonce_ms);
-        assert_about(not_after_ms, cases[i].dated_ms + HOUR_MS);
+        assert_about(not_after_ms, cases[i].dated_ms + SIGNED_HOUR_MS);
         conclave_close(client);
         for (size_t j = 0; j < 3; j++) {
             fake_node_stop(nodes[j]);
@@ -227,7 +228,7 @@ static void time_is_asked_again_when_the_clock_was_set(void **state)
                                                 {.step = FAKE_ANSWER, .result = PACKED(reply_ok)}};
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct conclave_client *client = client_of_one(node, ENOUGH_MS);
-    int64_t own_ms = -2 * HOUR_MS;
+    int64_t own_ms = -2 * SIGNED_HOUR_MS;
     const struct clock clock = {&own_ms, true_monotonic, moved_wall, NULL};
     struct conclave_time time;
     struct conclave_bytes reply;
@@ -240,7 +241,7 @@ static void time_is_asked_again_when_the_clock_was_set(void **state)
     assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_OK);
     conclave_time(client, &time);
     assert_true(time.known);
-    assert_about(time.offset_ms, -2 * HOUR_MS + SECOND_MS / 2);
+    assert_about(time.offset_ms, -2 * SIGNED_HOUR_MS + SECOND_MS / 2);
     own_ms = 0;
     conclave_time(client, &time);
     assert_false(time.known);
@@ -269,7 +270,7 @@ static void the_machines_clock_is_compared_with_the_nodes_clocks(void **state)
     int64_t not_after_ms, nonce_ms;
     assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_OK);
     read_command(node, 1, &not_after_ms, &nonce_ms);
-    assert_about(not_after_ms, 3 * HOUR_MS);
+    assert_about(not_after_ms, 3 * SIGNED_HOUR_MS);
     conclave_time(client, &time);
     assert_true(time.known);
     assert_true(time.offset_ms < 60 * SECOND_MS && time.offset_ms > -60 * SECOND_MS);

@@ -9,8 +9,7 @@
 #include <string.h>
 
 #include "client/list/people.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#include "common/base/numbers.h"
 
 /* Returns the rows as "Ann Lee; Cy Old [Status=]": each with its marks that are doubts. A row with
  * a doubt of its own is that doubt, such as "unclear". */
@@ -97,7 +96,7 @@ static void a_row_without_a_vote_is_marked(void **state)
         {"Votes", "1", "keine"},
         {"Votes", "2 shares", "deceased"},
     };
-    for (size_t i = 0; i < COUNT(columns); i++) {
+    for (size_t i = 0; i < COUNT_OF(columns); i++) {
         struct scope scope = {0};
         assert_string_equal(
             read_column(&scope, columns[i].title, columns[i].of_voter, columns[i].of_other),
@@ -123,7 +122,7 @@ static void other_columns_mark_nobody(void **state)
         {"Shares", "2", ""},
         {"Voting member", "", ""},
     };
-    for (size_t i = 0; i < COUNT(columns); i++) {
+    for (size_t i = 0; i < COUNT_OF(columns); i++) {
         struct scope scope = {0};
         assert_string_equal(read_column(&scope, columns[i][0], columns[i][1], columns[i][2]),
                             "Ann Lee; Cy Old");
@@ -187,7 +186,7 @@ static void the_header_is_found(void **state)
         "\"Name\nas in the passport\",Email * required,Voting\n",
         "Name - in full,Email (such as ada@example.org),Voting\n",
     };
-    for (size_t i = 0; i < COUNT(beginnings); i++) {
+    for (size_t i = 0; i < COUNT_OF(beginnings); i++) {
         struct scope scope = {0};
         const char *text = scope_format(
             &scope, "%sAnn Lee,a@example.org,x\nCy Old,c@example.org,\n", beginnings[i]);
@@ -208,7 +207,7 @@ static void no_person_is_taken_for_the_header(void **state)
         {"Name,Name - emergency contact\nAnn Lee,Bo Ray\n", "Ann Lee"},
         {"First name,Last name,Name: partner\nAnn,Lee,Bo Ray\n", "Ann Lee"},
     };
-    for (size_t i = 0; i < COUNT(lists); i++) {
+    for (size_t i = 0; i < COUNT_OF(lists); i++) {
         struct scope scope = {0};
         assert_string_equal(read_rows(&scope, lists[i][0]), lists[i][1]);
         scope_clear(&scope);

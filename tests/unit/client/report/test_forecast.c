@@ -24,8 +24,8 @@ static json_t *ballots_of(unsigned hour, const unsigned *hours)
     json_t *ballots = json_array();
     for (unsigned i = 0; hours[i] != 0; i++) {
         json_t *ballot = report_json("{'ballot': 1, 'answers': [{'q': 'a', 'a': 'yes'}]}");
-        json_t *time = json_integer(
-            (json_int_t)(REPORT_START_MS + (hour + hours[i]) * (uint64_t)REPORT_HOUR_MS));
+        json_t *time =
+            json_integer((json_int_t)(REPORT_START_MS + (hour + hours[i]) * (uint64_t)HOUR_MS));
         assert_int_equal(json_object_set_new(ballot, "time", time), 0);
         assert_int_equal(json_array_append_new(ballots, ballot), 0);
     }

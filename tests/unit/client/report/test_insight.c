@@ -257,8 +257,7 @@ static void ballots_before_the_text_was_read(void **state)
     const unsigned after_ms[] = {599, 600, 3, 0, 0};
     json_t *ballots = json_object_get(json_object_get(answers, "ballot.list"), "lunch");
     for (size_t i = 0; i < json_array_size(ballots); i++) {
-        json_t *time =
-            json_integer((json_int_t)(REPORT_START_MS + 20 * REPORT_HOUR_MS + after_ms[i]));
+        json_t *time = json_integer((json_int_t)(REPORT_START_MS + 20 * HOUR_MS + after_ms[i]));
         assert_int_equal(json_object_set_new(json_array_get(ballots, i), "time", time), 0);
     }
     assert_int_equal(json_array_remove(ballots, 3), 0);

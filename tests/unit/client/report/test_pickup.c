@@ -9,8 +9,8 @@
 #include <cmocka.h>
 
 #include "client/report/insight/pickup.h"
+#include "common/base/numbers.h"
 
-#define DAY_MS  86400000u
 #define PERCENT (PICKUP_END / 100)
 #define HALF    (PICKUP_END / 2)
 #define VOTES   100u

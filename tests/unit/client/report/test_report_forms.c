@@ -14,11 +14,10 @@
 #include <locale.h>
 
 #include "client/report/report.h"
+#include "common/base/numbers.h"
 #include "unit/support/machine_json.h"
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* A command is longer than a line, and must not be wrapped. */
 #define COMMAND                                                                              \
@@ -200,7 +199,7 @@ static void the_text_has_every_section(void **state)
         "  warning: Free tea\n      limit: 85.5 %\n  ok: Free tea\n      limit: 5 min\n"};
     struct buffer buffer;
     const char *text = written(full_report("Free tea"), report_write_text, &buffer);
-    for (size_t i = 0; i < COUNT(parts); i++) {
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
         if (strstr(text, parts[i]) == NULL) {
             fail_msg("missing:\n%s\nin:\n%s", parts[i], text);
         }
@@ -213,8 +212,8 @@ static void the_text_has_every_section(void **state)
 static void terminals_get_no_control_characters(void **state)
 {
     (void)state;
-    for (size_t i = 0; i < COUNT(nasty); i++) {
-        for (size_t form = 0; form < COUNT(forms); form++) {
+    for (size_t i = 0; i < COUNT_OF(nasty); i++) {
+        for (size_t form = 0; form < COUNT_OF(forms); form++) {
             struct buffer buffer;
             const char *text = written(full_report(nasty[i]), forms[form], &buffer);
             for (; *text != '\0'; text++) {
@@ -251,7 +250,7 @@ static void markdown_has_the_same_structure_with_any_text(void **state)
     count_nodes(written(full_report("Tea"), report_write_markdown, &buffer), expected);
     buffer_close(&buffer);
     assert_int_equal(expected[KIND(CMARK_NODE_HEADING)], 12); /* the title and eleven sections */
-    for (size_t i = 0; i < COUNT(nasty); i++) {
+    for (size_t i = 0; i < COUNT_OF(nasty); i++) {
         unsigned counts[NODE_KINDS] = {0};
         const char *text = written(full_report(nasty[i]), report_write_markdown, &buffer);
         count_nodes(text, counts);
@@ -314,7 +313,7 @@ static unsigned check_html(const char *html)
             assert_true(depth > 0);
             assert_string_equal(open[--depth].name, name);
         } else if (!is_single) {
-            assert_true(depth < COUNT(open));
+            assert_true(depth < COUNT_OF(open));
             memcpy(open[depth++].name, name, sizeof name);
         }
         count += !closes;
@@ -331,7 +330,7 @@ static void html_has_the_same_elements_with_any_text(void **state)
     unsigned expected = check_html(written(full_report("Tea"), report_write_html, &buffer));
     buffer_close(&buffer);
     assert_true(expected > 100);
-    for (size_t i = 0; i < COUNT(nasty); i++) {
+    for (size_t i = 0; i < COUNT_OF(nasty); i++) {
         const char *html = written(full_report(nasty[i]), report_write_html, &buffer);
         assert_int_equal(check_html(html), expected);
         buffer_close(&buffer);
@@ -347,7 +346,7 @@ static void html_needs_nothing_else(void **state)
                                         "@import", "<script",  "<link"};
     struct buffer buffer;
     const char *html = written(full_report("Tea"), report_write_html, &buffer);
-    for (size_t i = 0; i < COUNT(parts); i++) {
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
         assert_null(strstr(html, parts[i]));
     }
     assert_non_null(strstr(html, "<html lang=\"en\">"));
@@ -441,7 +440,7 @@ static void similar_reasons_are_grouped(void **state)
 static void the_same_report_gives_the_same_bytes(void **state)
 {
     (void)state;
-    for (size_t form = 0; form < COUNT(forms); form++) {
+    for (size_t form = 0; form < COUNT_OF(forms); form++) {
         struct buffer first;
         struct buffer second;
         assert_string_equal(written(full_report("Tea"), forms[form], &first),
@@ -470,7 +469,7 @@ static void periods_have_names(void **state)
          "22 Dec 2026, 01:40 UTC to 29 Dec 2026, 01:40 UTC"},
         {"", 1798070400, 1798329600, "24 Dec 2026 to 26 Dec 2026", "24 Dec 2026 to 26 Dec 2026"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct scope scope = {0};
         json_t *period = json_pack("{s:s, s:I, s:I}", "name", cases[i].name, "since",
                                    cases[i].since_s * 1000, "until", cases[i].until_s * 1000);

@@ -7,8 +7,7 @@
 #include <cmocka.h>
 
 #include "client/report/period.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#include "common/base/numbers.h"
 
 /* The times were calculated with `date -u -d DAY +%s`. The first days of weeks are from a
  * calendar. */
@@ -31,7 +30,7 @@ static void calendar_periods(void **state)
         {"2026-Q1", "quarter", 1767225600, 1775001600},
         {"2026-Q4", "quarter", 1790812800, 1798761600},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct report_period period;
         bool is_length;
         assert_true(period_parse(cases[i].text, NULL, 1, &period, &is_length));
@@ -52,7 +51,7 @@ static void lengths_end_with_the_log(void **state)
     const uint64_t end_ms = 1798761600123u;
     struct report_period period;
     bool is_length;
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         assert_true(period_parse(cases[i].text, NULL, end_ms, &period, &is_length));
         assert_true(is_length);
         assert_string_equal(period.name, cases[i].text);
@@ -72,7 +71,7 @@ static void other_texts_are_no_periods(void **state)
         "2026-W00", "2027-W53",   "2026-W54",   "2026-W5",    "2026-Q0",    "2026-Q5",
         "2026-Q",   "2026-Q44",   "26-12-24",   "1970-01",    "2026/12/24", "2026-12-",
         " 2026-12", "2026-w52",   "2026-1224",  "-2026-12",   "2026-W52 "};
-    for (size_t i = 0; i < COUNT(texts); i++) {
+    for (size_t i = 0; i < COUNT_OF(texts); i++) {
         struct report_period period;
         bool is_length;
         assert_false(period_parse(texts[i], NULL, 1798761600000u, &period, &is_length));

@@ -15,9 +15,7 @@
 #include "client/report/period.h"
 #include "client/report/timezone.h"
 #include "client/report/label.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-#define HOUR_MS      UINT64_C(3600000)
+#include "common/base/numbers.h"
 
 static void expect_title(const struct report_period *period, const char *title, const char *range)
 {
@@ -54,7 +52,7 @@ static void periods_are_days_of_the_zone(void **state)
         {"+05:30", "2026-12-24", 1798050600, 1798137000, "Thursday, 24 December 2026",
          "24 Dec 2026"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct report_period period;
         bool is_length;
         assert_true(period_parse(cases[i].text, cases[i].zone, 1, &period, &is_length));
@@ -84,15 +82,15 @@ static void activity_is_divided_at_midnights(void **state)
     counts_open(&counts, &scope, "Europe/Berlin", starts_s[0] * 1000u,
                 starts_s[3] * 1000u + 12 * HOUR_MS);
     assert_false(scope.failed);
-    assert_int_equal(counts.part_count, COUNT(starts_s));
-    for (size_t i = 0; i < COUNT(starts_s); i++) {
+    assert_int_equal(counts.part_count, COUNT_OF(starts_s));
+    for (size_t i = 0; i < COUNT_OF(starts_s); i++) {
         assert_int_equal(counts.parts[i].since_ms, starts_s[i] * 1000u);
     }
     counts_close(&counts);
     scope_clear(&scope);
     for (uint64_t days = 2; days < 4000; days += 1 + days / 16) {
         counts_open(&counts, &scope, "Europe/Berlin", starts_s[0] * 1000u,
-                    starts_s[0] * 1000u + days * TIMEZONE_DAY_MS);
+                    starts_s[0] * 1000u + days * DAY_MS);
         assert_false(scope.failed);
         for (size_t i = 1; i < counts.part_count; i++) {
             assert_int_equal(timezone_clock("Europe/Berlin", counts.parts[i].since_ms).tm_hour, 0);
@@ -112,10 +110,10 @@ static void only_zones_are_known(void **state)
     static const char *const bad[] = {
         "",          "Europe", "Europe/Berln", "Europe//Berlin", "Europe/../UTC", "/etc/localtime",
         "right/UTC", "+5:30",  "+05:60",       "+24:00",         "CET-1"};
-    for (size_t i = 0; i < COUNT(good); i++) {
+    for (size_t i = 0; i < COUNT_OF(good); i++) {
         assert_true(timezone_known(good[i]));
     }
-    for (size_t i = 0; i < COUNT(bad); i++) {
+    for (size_t i = 0; i < COUNT_OF(bad); i++) {
         assert_false(timezone_known(bad[i]));
     }
 }
@@ -172,10 +170,10 @@ static void threads_have_their_own_zones(void **state)
                                {.zone = NULL, .expected = "24 Dec 2026, 23:30 UTC"}};
     assert_int_equal(setenv("TZ", "Asia/Tokyo", 1), 0);
     assert_true(timezone_prepare());
-    for (size_t i = 0; i < COUNT(readers); i++) {
+    for (size_t i = 0; i < COUNT_OF(readers); i++) {
         assert_int_equal(pthread_create(&readers[i].thread, NULL, read_times, &readers[i]), 0);
     }
-    for (size_t i = 0; i < COUNT(readers); i++) {
+    for (size_t i = 0; i < COUNT_OF(readers); i++) {
         assert_int_equal(pthread_join(readers[i].thread, NULL), 0);
         assert_int_equal(readers[i].wrong, 0);
     }

@@ -10,10 +10,10 @@
 #include "client/trouble/trouble.h"
 #include "client/words/catalogue.h"
 #include "client/words/words.h"
+#include "common/base/numbers.h"
 #include "common/codec/utf8.h"
 
-#define MINUTE_MS 60000ull
-#define NOW_MS    1800000000000ull
+#define NOW_MS 1800000000000ull
 
 static struct scope scope;
 

@@ -16,12 +16,12 @@
 #include "client/words/route.h"
 #include "client/words/step.h"
 #include "client/words/todo.h"
+#include "common/base/numbers.h"
 #include "common/codec/refusal.h"
 #include "unit/support/machine_json.h"
 
 /* Thursday 2026-12-17T15:00:00Z, from `date -d @1797519600` */
 #define NOW_MS 1797519600000ull
-#define DAY_MS 86400000ll
 
 __attribute__((format(printf, 2, 3))) static void expect(const char *sentence, const char *format,
                                                          ...)

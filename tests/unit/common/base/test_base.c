@@ -207,10 +207,10 @@ static void test_slices(void **state)
 static void test_clock(void **state)
 {
     (void)state;
-    uint64_t before = clock_monotonic_ms(&clock_system);
+    uint64_t before = monotonic_now_ms();
     /* after the beginning of 2024 */
     assert_true(clock_wall_ms(&clock_system) > UINT64_C(1704067200000));
-    assert_true(clock_monotonic_ms(&clock_system) >= before);
+    assert_true(monotonic_now_ms() >= before);
     uint64_t seen = random_next(&random_system);
     unsigned same = 0;
     for (unsigned i = 0; i < 8; i++) {

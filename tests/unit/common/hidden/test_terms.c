@@ -7,6 +7,7 @@
 #include <sodium.h>
 
 #include "common/base/memory.h"
+#include "common/base/numbers.h"
 #include "common/hidden/secret_choices.h"
 #include "common/hidden/secret_result.h"
 #include "support/keyholders.h"
@@ -16,7 +17,6 @@
 #define WORD(end) "'hex:" ZEROS "000000000000000000000000000000" end "'"
 #define BASE      "'hex:5866666666666666666666666666666666666666666666666666666666666666'"
 #define TRUSTEES  "['t1'," WORD("01") ",'ann'],['t2'," WORD("02") ",'ann']"
-#define COUNT(a)  (sizeof(a) / sizeof(a)[0])
 
 static struct terms terms;
 static struct buffer packed;
@@ -77,7 +77,7 @@ static void terms_with_a_wrong_field_are_refused(void **state)
         {11, "[['q','yesno',[],false,0,0,0],['q','yesno',[],false,0,0,0]]"},
         {11, "[['q','stv',['a','b'],false,0,0,0],['r','ranked',['a','b'],false,0,0,0]]"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         if (read_terms_with(cases[i].field, cases[i].value) != CONCLAVE_BAD_VALUE) {
             fail_msg("field %zu may be %s", cases[i].field, cases[i].value);
         }
@@ -135,7 +135,7 @@ static void every_score_of_a_range_has_digits(void **state)
     (void)state;
     static const uint32_t ranges[][2] = {{0, 1}, {0, 2},  {1, 5},   {0, 7},
                                          {0, 8}, {0, 10}, {3, 1000}};
-    for (size_t i = 0; i < COUNT(ranges); i++) {
+    for (size_t i = 0; i < COUNT_OF(ranges); i++) {
         memset(&terms, 0, sizeof terms);
         keyholders_ask(&terms, "q",
                        (struct terms_question){
@@ -186,7 +186,7 @@ static void illegal_answers_are_refused_and_wiped(void **state)
         {"{'q':'r','a':['a','none']}", REFUSAL_OPTION_UNKNOWN},
     };
     ask_four();
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct secret_choices choices;
         struct codec_error error;
         assert_int_not_equal(
@@ -245,7 +245,7 @@ static void a_result_must_be_possible(void **state)
     };
     static struct secret_result result;
     ask_four();
-    for (size_t i = 0; i < COUNT(impossible); i++) {
+    for (size_t i = 0; i < COUNT_OF(impossible); i++) {
         if (read_result(&result, impossible[i]) != CONCLAVE_BAD_VALUE) {
             fail_msg("accepted: %s", impossible[i]);
         }

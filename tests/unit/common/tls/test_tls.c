@@ -378,12 +378,12 @@ static void test_end_of_the_ca(void **state)
     struct tls_files files = {.ca = path, .certificate = one.certificate, .key = one.key};
     assert_int_equal(tls_context_open(&files, &context, &error), CONCLAVE_OK);
     uint64_t left_ms = tls_context_ca_expires_ms(context) - now_ms;
-    assert_in_range(left_ms, 9 * TEST_DAY_MS, 10 * TEST_DAY_MS); /* test_ca_make: 10 days */
+    assert_in_range(left_ms, 9 * DAY_MS, 10 * DAY_MS); /* test_ca_make: 10 days */
     tls_context_release(context);
     files = (struct tls_files){.ca = path}; /* without a certificate, only the CA matters */
     assert_int_equal(tls_context_open(&files, &context, &error), CONCLAVE_OK);
     left_ms = tls_context_ca_expires_ms(context) - now_ms;
-    assert_in_range(left_ms, 2 * TEST_DAY_MS, 3 * TEST_DAY_MS);
+    assert_in_range(left_ms, 2 * DAY_MS, 3 * DAY_MS);
     tls_context_release(context);
     test_ca_remove(&former);
 }

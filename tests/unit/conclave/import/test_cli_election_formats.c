@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/buffer.h"
 #include "common/json/convert.h"
 #include "tools/conclave/import/election/csv_options.h"
 #include "tools/conclave/import/election/file_limits.h"
@@ -24,11 +25,6 @@ struct example {
 
 static struct election election; /* large */
 
-static void append(struct buffer *text, const char *words)
-{
-    buffer_append(text, words, strlen(words));
-}
-
 static void describe_ballots(struct buffer *text)
 {
     for (size_t i = 0; i < bag_count(&election.ballots); i++) {
@@ -37,10 +33,12 @@ static void describe_ballots(struct buffer *text)
         election_ballot(&election, bag_at(&election.ballots, i), &marks);
         snprintf(count, sizeof count, "%s%u", i == 0 ? "" : "; ",
                  (unsigned)bag_at(&election.ballots, i)->weight);
-        append(text, count);
+        buffer_append_text(text, count);
         for (uint32_t j = 0; j < marks.count; j++) {
-            append(text, j == 0 ? " " : marks.items[j].rank == marks.items[j - 1].rank ? "=" : ">");
-            append(text, election.candidates[marks.items[j].candidate].name);
+            buffer_append_text(text, j == 0                                           ? " "
+                                     : marks.items[j].rank == marks.items[j - 1].rank ? "="
+                                                                                      : ">");
+            buffer_append_text(text, election.candidates[marks.items[j].candidate].name);
         }
     }
 }
@@ -69,10 +67,10 @@ static size_t read_bytes(const struct example *example, struct slice bytes, stru
     if (problem == NULL) {
         describe_ballots(text);
     } else {
-        append(text, "line ");
-        append(text, convert_text(problem, "line"));
-        append(text, ": ");
-        append(text, convert_text(problem, "text"));
+        buffer_append_text(text, "line ");
+        buffer_append_text(text, convert_text(problem, "line"));
+        buffer_append_text(text, ": ");
+        buffer_append_text(text, convert_text(problem, "text"));
     }
     buffer_append(text, "", 1);
     bounded_file_close(&input);
@@ -102,7 +100,7 @@ static size_t expect_bytes(const struct example *example, struct slice bytes)
 static void write_wide(struct slice text, struct buffer *wide)
 {
     buffer_init(wide, 4 * text.size + 2);
-    append(wide, "\xff\xfe");
+    buffer_append_text(wide, "\xff\xfe");
     for (size_t i = 0; i < text.size; i++) {
         const uint8_t units[] = {'\r', 0, text.data[i], 0};
         buffer_append(wide, text.data[i] == '\n' ? units : units + 2, text.data[i] == '\n' ? 4 : 2);
@@ -397,7 +395,7 @@ static void the_option_names_each_format(void **state)
     for (; election_forms[i] != NULL; i++) {
         struct buffer contents;
         buffer_init(&contents, 100);
-        append(&contents, "Choice 1,Choice 2\nAnn,Bob\n");
+        buffer_append_text(&contents, "Choice 1,Choice 2\nAnn,Bob\n");
         election_init(&election);
         election.problems.file = "ballots";
         election.form = election_forms[i];
@@ -416,9 +414,9 @@ static void the_option_names_each_format(void **state)
 static void fill(struct buffer *file, const char *start, const char *part, size_t size)
 {
     buffer_init(file, 2 * size);
-    append(file, start);
+    buffer_append_text(file, start);
     while (file->size < size) {
-        append(file, part);
+        buffer_append_text(file, part);
     }
 }
 
@@ -482,7 +480,7 @@ static void elections_have_one_limit_together(void **state)
         const struct example example = {cases[i][0], .expected = "line 1: elections together"};
         struct buffer file;
         fill(&file, cases[i][0], cases[i][1], 2 * FILE_LIMITS_MIB);
-        append(&file, cases[i][2]);
+        buffer_append_text(&file, cases[i][2]);
         (void)expect_bytes(&example, buffer_slice(&file));
         buffer_close(&file);
     }

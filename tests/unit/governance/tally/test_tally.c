@@ -9,11 +9,10 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "governance/tally/tally.h"
 #include "unit/support/tally_notation.h"
 #include "unit/support/tally_rules.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 struct poll_case {
     const struct tally_rule *rule;
@@ -65,7 +64,7 @@ static void test_simple_majority(void **state)
         {&simple_majority, "y", TALLY_PASSED, "1/1 > 1/2: yes"},
         {&simple_majority, "n", TALLY_FAILED, "0/1 > 1/2: no"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_super_majority(void **state)
@@ -81,7 +80,7 @@ static void test_super_majority(void **state)
         {&super_majority_80, "y y y y - - - - -", TALLY_NO_QUORUM,
          "quorum 4/9 >= 1/2 of heads: no"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_unanimous(void **state)
@@ -97,7 +96,7 @@ static void test_unanimous(void **state)
         {&unanimous, "y*1000000000 y n", TALLY_FAILED, "1000000001/1000000002 >= 1/1: no"},
         {&unanimous, "a a a", TALLY_FAILED, "0/0 >= 1/1: no"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_expert_review(void **state)
@@ -125,7 +124,7 @@ static void test_expert_review(void **state)
         {&no_objections, "y _oEx", TALLY_EXPERTS_MISSING,
          "experts: 0 of 0 approvals, 1 objections of at most 0: no"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 /* --- The parts of a policy. --- */
@@ -147,7 +146,7 @@ static void test_base(void **state)
         /* experts without a vote are not eligible */
         {&eligible, "y y - -o -oE", TALLY_PASSED, "2/3 > 1/2: yes"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_weights(void **state)
@@ -162,7 +161,7 @@ static void test_weights(void **state)
         {&score_60, "10*3 1", TALLY_PASSED, "31/40 >= 60/100: yes"}, /* 30 + 1 of 10 x 4 */
         {&score_60, "10 1*3", TALLY_FAILED, "13/40 >= 60/100: no"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_quorum(void **state)
@@ -180,7 +179,7 @@ static void test_quorum(void **state)
         /* no quorum by default: one ballot decides */
         {&decisive, "y - - - - - - - - -", TALLY_PASSED, "1/1 > 1/2: yes"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_ties_and_nothing(void **state)
@@ -213,7 +212,7 @@ static void test_ties_and_nothing(void **state)
         /* more than all never passes */
         {&more_than_all, "y y y", TALLY_FAILED, "3/3 > 1/1: no"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_score(void **state)
@@ -236,7 +235,7 @@ static void test_score(void **state)
         {&score_0_to_3, "3 0 3", TALLY_PASSED, "6/9 >= 2/3: yes"},
         {&score_0_to_3, "3 0 2", TALLY_FAILED, "5/9 >= 2/3: no"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_veto_thresholds(void **state)
@@ -262,7 +261,7 @@ static void test_veto_thresholds(void **state)
         /* the veto class has no member on the roll, so there is no veto */
         {&hive, "10 10", TALLY_PASSED, "20/20 >= 60/100: yes"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_veto_share(void **state)
@@ -284,7 +283,7 @@ static void test_veto_share(void **state)
         /* veto shares count members, not weight: 1 of 3; 1000 x 1 + 10 + 10 of 10 x 1002 */
         {&hive, "1c!*1000 10c 10c", TALLY_FAILED, "1020/10020 >= 60/100: no"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 static void test_veto_explicit(void **state)
@@ -299,7 +298,7 @@ static void test_veto_explicit(void **state)
         {&explicit_veto, "y ac! -c", TALLY_TO_REVISION, "veto 1/2 >= 50/100 of class: yes"},
         {&explicit_veto, "y y ac! -c -c", TALLY_PASSED, "2/2 > 1/2: yes"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 /* Each condition takes effect alone and together with all later ones. The first one decides. */
@@ -318,7 +317,7 @@ static void test_order_of_gates(void **state)
          "experts: 1 of 1 approvals, 2 objections of at most 1: no"},
         {&all_gates, "y yc yE+ yEx", TALLY_PASSED, "4/4 > 1/2: yes"},
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 /* All figures are computed, whichever condition has decided. */
@@ -404,7 +403,7 @@ static void test_minute_0003(void **state)
         {"020", 25, &score_60, TALLY_FAILED, "25/100 >= 60/100: no"},
     };
     static const struct tally_roll roll = {.heads = 10, .weight = 10};
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct tally tally = {0};
         struct tally_verdict verdict;
         char text[TALLY_TEXT_BYTES];
@@ -426,7 +425,7 @@ static void test_minute_0002(void **state)
         {&decisive, "y y n n n n n n n n", TALLY_FAILED, "2/10 > 1/2: no"},  /* P-041 */
         {&decisive, "y n n n n n n n n n", TALLY_FAILED, "1/10 > 1/2: no"},  /* P-049 */
     };
-    check_polls(cases, COUNT(cases));
+    check_polls(cases, COUNT_OF(cases));
 }
 
 int main(void)

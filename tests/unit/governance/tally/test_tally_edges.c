@@ -14,10 +14,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/numbers.h"
 #include "governance/tally/tally.h"
 #include "unit/support/tally_rules.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static void test_revote(void **state)
 {
@@ -115,7 +114,7 @@ static void test_share_reaches(void **state)
         {333333333333333333, 1000000000000000000, {1, 3}, false, false},
         {333333333333333334, 1000000000000000000, {1, 3}, true, true},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         assert_int_equal(
             tally_share_reaches(cases[i].share, cases[i].of, cases[i].fraction, TALLY_AT_LEAST),
             cases[i].at_least);
@@ -132,7 +131,7 @@ static void test_rule_valid(void **state)
     const struct tally_rule *const valid[] = {
         &simple_majority,  &super_majority_80, &unanimous, &expert_review, &hive,
         &at_least_nothing, &more_than_all,     &all_gates, &hive_answered, &third_of_weight};
-    for (size_t i = 0; i < COUNT(valid); i++) {
+    for (size_t i = 0; i < COUNT_OF(valid); i++) {
         assert_true(tally_rule_valid(valid[i], &why));
     }
 #define BUT(base_rule, field_, value_)           \
@@ -290,7 +289,7 @@ static void test_answers_that_do_not_fit_abort(void **state)
         {&expert_review, &outside, &review, false, false},
         {&decisive, &outside, &review, false, true},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         assert_int_equal(
             add_aborts(cases[i].rule, cases[i].voter, cases[i].answer, cases[i].removes),
             cases[i].aborts);

@@ -8,10 +8,9 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "governance/tally/tally.h"
 #include "unit/support/tally_notation.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static const struct tally_rule simple_majority = {.method = TALLY_YESNO,
                                                   .base = TALLY_DECISIVE,
@@ -117,7 +116,7 @@ static void test_yesno(void **state)
         {&eligible, "a a a - -", true}, /* at best 2 of 5 */
         {&eligible, "_ _ - -", true},   /* at best 2 of 4, not more than half */
     };
-    check_settled(cases, COUNT(cases));
+    check_settled(cases, COUNT_OF(cases));
 }
 
 static void test_weights(void **state)
@@ -130,7 +129,7 @@ static void test_weights(void **state)
         {&decisive, "n*5 -*3 -*2", true},  /* at best 5 of 10 */
         {&decisive, "n*5 -*3 -*3", false},
     };
-    check_settled(cases, COUNT(cases));
+    check_settled(cases, COUNT_OF(cases));
 }
 
 static void test_quorum(void **state)
@@ -148,7 +147,7 @@ static void test_quorum(void **state)
         {&unanimous, "y _ -", true}, /* 3 of 3 is no longer possible */
         {&unanimous, "y y a", true},
     };
-    check_settled(cases, COUNT(cases));
+    check_settled(cases, COUNT_OF(cases));
 }
 
 static void test_score(void **state)
@@ -167,7 +166,7 @@ static void test_score(void **state)
         {&score_60, "10*3 -", true},  /* at worst 31 of 40 */
         {&score_60, "10 -*3", false}, /* at worst 13 of 40 */
     };
-    check_settled(cases, COUNT(cases));
+    check_settled(cases, COUNT_OF(cases));
 }
 
 static void test_veto(void **state)
@@ -193,7 +192,7 @@ static void test_veto(void **state)
         /* certainly failed, but a veto would change it to rejected */
         {&hive, "1 1 1 1 -c", false},
     };
-    check_settled(cases, COUNT(cases));
+    check_settled(cases, COUNT_OF(cases));
 }
 
 static void test_experts(void **state)
@@ -211,7 +210,7 @@ static void test_experts(void **state)
         {&experts, "y y n -E", false},     /* can still vote and review */
         {&experts, "yE+ _oE+ y -", true},  /* at worst 2 of 3 */
     };
-    check_settled(cases, COUNT(cases));
+    check_settled(cases, COUNT_OF(cases));
 }
 
 int main(void)

@@ -8,15 +8,16 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "node/consensus/propose/clocks.h"
 #include "node/consensus/replica_metrics.h"
 #include "support/packed.h"
 #include "support/world.h"
 
-#define TIMEOUT_MS UINT64_C(5000)
-#define HOUR_MS    INT64_C(3600000)
-#define DAY_MS     (24 * HOUR_MS)
-#define BOUND_MS   ((int64_t)LIMIT_CLOCK_OFFSET_MS)
+#define SIGNED_HOUR_MS ((int64_t)HOUR_MS)
+#define SIGNED_DAY_MS  ((int64_t)DAY_MS)
+#define TIMEOUT_MS     UINT64_C(5000)
+#define BOUND_MS       ((int64_t)LIMIT_CLOCK_OFFSET_MS)
 
 /* Largest error of an estimate: half a round trip in the virtual network, and one millisecond. */
 #define ERROR_MS 20
@@ -149,7 +150,7 @@ static int64_t write_one(struct fixture *fixture)
         unsigned leader = world_await_leader(world, TIMEOUT_MS);
         assert_int_not_equal(leader, 0);
         actor_admit(&world->chair, &fixture->command, world->cluster_id,
-                    world_wall_ms(world) + (uint64_t)DAY_MS / 2, &member);
+                    world_wall_ms(world) + (uint64_t)SIGNED_DAY_MS / 2, &member);
         const struct world_answer *answer = world_await(
             world, world_submit(world, leader, buffer_slice(&fixture->command), TIMEOUT_MS));
         if (answer->code != CONCLAVE_OK) {
@@ -184,7 +185,7 @@ static void test_leader_ahead_for_a_moment(void **state)
     world_start_all(fixture.world);
     assert_within(write_one(&fixture), -LATE_MS, 0);
     unsigned wrong = world_leader(fixture.world);
-    set_clock(&fixture, wrong, 400 * DAY_MS);
+    set_clock(&fixture, wrong, 400 * SIGNED_DAY_MS);
     for (unsigned i = 0; i < 20;
          i++) { /* each entry is within the bound of the clocks, whatever the last one had */
         assert_within(write_one(&fixture), -LATE_MS, BOUND_MS + ERROR_MS);
@@ -205,7 +206,7 @@ static void test_first_stamp_waits(void **state)
         for (uint64_t seed = 40; seed < 46; seed++) {
             struct fixture fixture;
             open_fixture(&fixture, seed, 3);
-            set_clock(&fixture, wrong, 400 * DAY_MS);
+            set_clock(&fixture, wrong, 400 * SIGNED_DAY_MS);
             world_start_all(fixture.world);
             assert_within(write_one(&fixture), -LATE_MS, BOUND_MS + ERROR_MS);
             close_fixture(&fixture);
@@ -222,7 +223,7 @@ static void test_leader_behind(void **state)
     (void)write_one(&fixture);
     unsigned wrong = world_leader(fixture.world);
     world_run(fixture.world, 5000);
-    set_clock(&fixture, wrong, -400 * DAY_MS);
+    set_clock(&fixture, wrong, -400 * SIGNED_DAY_MS);
     assert_within(write_one(&fixture), -BOUND_MS - 100, 0);
     assert_true(world_run_until(fixture.world, leads_another, &wrong, 10000));
     assert_within(write_one(&fixture), -100, 0);
@@ -234,9 +235,9 @@ static void test_three_clocks(void **state)
     (void)state;
     struct fixture fixture;
     open_fixture(&fixture, 33, 3);
-    set_clock(&fixture, 1, -3 * DAY_MS);
+    set_clock(&fixture, 1, -3 * SIGNED_DAY_MS);
     set_clock(&fixture, 2, 2000);
-    set_clock(&fixture, 3, 5 * DAY_MS);
+    set_clock(&fixture, 3, 5 * SIGNED_DAY_MS);
     world_start_all(fixture.world);
     for (unsigned i = 0; i < 10; i++) {
         assert_within(write_one(&fixture), 2000 - BOUND_MS - 100, 2000 + BOUND_MS + ERROR_MS);
@@ -254,13 +255,13 @@ static void test_two_nodes(void **state)
         open_fixture(&fixture, 34, 2);
         world_start_all(fixture.world);
         (void)write_one(&fixture);
-        set_clock(&fixture, wrong, 400 * DAY_MS);
+        set_clock(&fixture, wrong, 400 * SIGNED_DAY_MS);
         assert_within(write_one(&fixture), -LATE_MS, BOUND_MS + ERROR_MS);
         world_run(fixture.world, 10000);
         assert_int_equal(world_leader(fixture.world), 3 - wrong);
         assert_within(write_one(&fixture), -100, ERROR_MS);
         /* Log time is far ahead of this clock, which has lost its date, so it does not count. */
-        set_clock(&fixture, wrong, -400 * DAY_MS);
+        set_clock(&fixture, wrong, -400 * SIGNED_DAY_MS);
         world_run(fixture.world, 10000);
         assert_within(write_one(&fixture), -100, ERROR_MS);
         close_fixture(&fixture);
@@ -302,7 +303,7 @@ static void test_leads_when_nobody_else_can(void **state)
     world_crash(world, behind);
     world->cut[leader][behind] = true;
     (void)write_one(&fixture);
-    set_clock(&fixture, wrong, 400 * DAY_MS);
+    set_clock(&fixture, wrong, 400 * SIGNED_DAY_MS);
     world_run(world, 3000);
     assert_int_equal(world_leader(world), leader);
     assert_int_equal(world_start(world, behind), CONCLAVE_OK);
@@ -323,8 +324,8 @@ static void test_wrong_minority_answers_first(void **state)
     for (uint64_t seed = 100; seed < 130; seed++) {
         struct fixture fixture;
         open_fixture(&fixture, seed, 5);
-        set_clock(&fixture, 4, HOUR_MS);
-        set_clock(&fixture, 5, HOUR_MS);
+        set_clock(&fixture, 4, SIGNED_HOUR_MS);
+        set_clock(&fixture, 5, SIGNED_HOUR_MS);
         world_start_all(fixture.world);
         (void)write_one(&fixture);
         world_run(fixture.world, 8000);

@@ -8,12 +8,12 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "node/consensus/raft/message.h"
 #include "support/replica_change.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u
-#define DAY_MS     (24u * 3600u * 1000u)
 #define MEMBERS    150u
 
 /* More than 20 missing entries count as far behind. A chunk has about six entries. */
@@ -35,13 +35,6 @@ static void close_world(struct world *world)
     }
     assert_string_equal(world->broken, "");
     world_close(world);
-}
-
-static struct replica_status status_of(struct world *world, unsigned node)
-{
-    struct replica_status status;
-    replica_status(world->nodes[node].replica, &status);
-    return status;
 }
 
 static enum conclave_code admitted(struct world *world, unsigned node, unsigned number)
@@ -81,19 +74,19 @@ static unsigned leave_one_behind(struct world *world)
 static bool is_busy(struct world *world, void *context)
 {
     const unsigned *node = context;
-    return world->nodes[*node].up && status_of(world, *node).catchup.counts.chunks >= 2;
+    return world->nodes[*node].up && world_status(world, *node).catchup.counts.chunks >= 2;
 }
 
 static bool is_over(struct world *world, void *context)
 {
     const unsigned *node = context;
-    struct replica_status status = status_of(world, *node);
+    struct replica_status status = world_status(world, *node);
     return status.catchup.counts.ended == 1 && !status.catchup.active;
 }
 
 static uint64_t served(struct world *world, unsigned node)
 {
-    return world->nodes[node].up ? status_of(world, node).catchup.counts.served_chunks : 0;
+    return world->nodes[node].up ? world_status(world, node).catchup.counts.served_chunks : 0;
 }
 
 static void test_a_follower_sends_the_chunks(void **state)
@@ -105,13 +98,13 @@ static void test_a_follower_sends_the_chunks(void **state)
     unsigned source = 6 - behind - leader;
     assert_int_equal(world_start(world, behind), CONCLAVE_OK);
     assert_true(world_run_until(world, is_busy, &behind, 5000));
-    struct replica_status status = status_of(world, behind);
+    struct replica_status status = world_status(world, behind);
     assert_true(status.catchup.active && status.catchup.source_id == source);
     assert_true(status.catchup.target_index > MEMBERS);
     assert_true(status.catchup.bytes > 2000);
     assert_true(world_run_until(world, is_over, &behind, 5000));
     assert_true(world_await_equal(world, 5000));
-    status = status_of(world, behind);
+    status = world_status(world, behind);
     assert_true(status.catchup.counts.begun == 1 && status.catchup.counts.chunks >= 15);
     assert_true(status.catchup.counts.timeouts == 0 && status.catchup.counts.refused == 0);
     assert_true(served(world, source) == status.catchup.counts.chunks);
@@ -143,7 +136,7 @@ static void beside_old_programs(const uint32_t old[4], bool in_chunks)
     assert_int_equal(world_start(world, 3), CONCLAVE_OK);
     assert_true(world_await_equal(world, 20000));
     assert_true((served(world, 1) + served(world, 2) > 0) == in_chunks);
-    assert_true((status_of(world, 3).catchup.counts.begun > 0) == in_chunks);
+    assert_true((world_status(world, 3).catchup.counts.begun > 0) == in_chunks);
     for (unsigned node = 1; node <= 2; node++) {
         assert_true(old[node] == 0 || served(world, node) == 0);
     }
@@ -168,7 +161,7 @@ static void test_not_for_a_few(void **state)
     unsigned behind = leave_one_behind(world);
     assert_int_equal(world_start(world, behind), CONCLAVE_OK);
     assert_true(world_await_equal(world, 10000));
-    assert_true(status_of(world, behind).catchup.counts.begun == 0);
+    assert_true(world_status(world, behind).catchup.counts.begun == 0);
     close_world(world);
 }
 
@@ -204,12 +197,12 @@ static void test_another_source(void **state)
     unsigned leader = world_await_leader(world, 5000);
     assert_int_equal(world_start(world, behind), CONCLAVE_OK);
     assert_true(world_run_until(world, is_busy, &behind, 5000));
-    unsigned source = (unsigned)status_of(world, behind).catchup.source_id;
+    unsigned source = (unsigned)world_status(world, behind).catchup.source_id;
     uint64_t chunks = served(world, source);
     world_crash(world, source);
     assert_true(world_run_until(world, is_over, &behind, 10000));
     assert_true(world_await_equal(world, 5000));
-    struct replica_catchup_counts counts = status_of(world, behind).catchup.counts;
+    struct replica_catchup_counts counts = world_status(world, behind).catchup.counts;
     assert_true(counts.sources == 1 && counts.timeouts == 1);
     uint64_t others = 0;
     for (unsigned node = 1; node <= 5; node++) {
@@ -235,13 +228,13 @@ static void test_a_lost_connection_is_no_wait(void **state)
     unsigned behind = leave_one_behind(world);
     assert_int_equal(world_start(world, behind), CONCLAVE_OK);
     assert_true(world_run_until(world, is_busy, &behind, 5000));
-    unsigned source = (unsigned)status_of(world, behind).catchup.source_id;
+    unsigned source = (unsigned)world_status(world, behind).catchup.source_id;
     world_crash(world, source);
     world_run(world, 50);
     replica_peer_lost(world->nodes[behind].replica, source);
     replica_tick(world->nodes[behind].replica);
     assert_true(world_run_until(world, is_over, &behind, 1500));
-    assert_true(status_of(world, behind).catchup.counts.timeouts == 0);
+    assert_true(world_status(world, behind).catchup.counts.timeouts == 0);
     close_world(world);
 }
 
@@ -275,7 +268,7 @@ static void test_all_connections_lost(void **state)
     world_heal(world);
     assert_true(world_run_until(world, is_over, &behind, 10000));
     assert_true(world_await_equal(world, 5000));
-    struct replica_catchup_counts counts = status_of(world, behind).catchup.counts;
+    struct replica_catchup_counts counts = world_status(world, behind).catchup.counts;
     assert_true(counts.given_up == 0 && counts.timeouts == 0);
     close_world(world);
 }
@@ -308,7 +301,7 @@ static void test_catchup_continues_after_a_restart(void **state)
     uint64_t chunks = 0;
     for (unsigned life = 0; life < 4; life++) {
         assert_true(world_run_until(world, is_busy, &behind, 5000));
-        chunks += status_of(world, behind).catchup.counts.chunks;
+        chunks += world_status(world, behind).catchup.counts.chunks;
         world_crash(world, behind);
         if (life == 2) {
             world_wipe_state(world, behind);
@@ -316,7 +309,7 @@ static void test_catchup_continues_after_a_restart(void **state)
         assert_int_equal(world_start(world, behind), CONCLAVE_OK);
     }
     assert_true(world_run_until(world, is_over, &behind, 5000));
-    struct replica_catchup_counts counts = status_of(world, behind).catchup.counts;
+    struct replica_catchup_counts counts = world_status(world, behind).catchup.counts;
     assert_true(world_await_equal(world, 5000));
     /* About 25 chunks; each restart may have lost one. */
     assert_true(counts.chunks + chunks <= 25 + 2 * 4);
@@ -344,7 +337,7 @@ static void test_chunks_do_not_keep_a_leader_alive(void **state)
         next = world_leader(world);
     }
     assert_int_equal(next, 6 - behind - leader);
-    assert_true(status_of(world, behind).catchup.active);
+    assert_true(world_status(world, behind).catchup.active);
     assert_true(world_run_until(world, is_over, &behind, 60000));
     assert_int_equal(world_start(world, leader), CONCLAVE_OK);
     assert_true(world_await_equal(world, 10000));
@@ -362,9 +355,9 @@ static void test_catchup_keeps_its_rate_limit(void **state)
     assert_int_equal(world_start(world, behind), CONCLAVE_OK);
     assert_true(world_run_until(world, is_busy, &behind, 5000));
     uint64_t begun_ms = world->now_ms;
-    uint64_t before = status_of(world, behind).catchup.bytes;
+    uint64_t before = world_status(world, behind).catchup.bytes;
     assert_true(world_run_until(world, is_over, &behind, 60000));
-    uint64_t bytes = status_of(world, behind).catchup.counts.bytes - before;
+    uint64_t bytes = world_status(world, behind).catchup.counts.bytes - before;
     uint64_t least_ms = (bytes - 2500) * 1000 / 20000; /* the first chunk is sent at once */
     assert_true(world->now_ms - begun_ms >= least_ms);
     assert_true(world->now_ms - begun_ms <= 2 * least_ms);
@@ -453,7 +446,7 @@ static void test_a_new_node(void **state)
                      CONCLAVE_OK);
     assert_true(world_run_until(world, is_over, &added, 10000));
     assert_true(world_await_equal(world, 5000));
-    struct replica_catchup_counts counts = status_of(world, added).catchup.counts;
+    struct replica_catchup_counts counts = world_status(world, added).catchup.counts;
     assert_true(counts.chunks >= 15 && counts.sources >= 1);
     assert_true(served(world, leader) <= 2);
     close_world(world);
@@ -483,7 +476,7 @@ static void test_uncommitted_entries_are_replaced(void **state)
     admit(world, 0, MEMBERS);
     assert_int_equal(world_start(world, alone), CONCLAVE_OK);
     assert_true(world_run_until(world, is_over, &alone, 10000));
-    assert_true(status_of(world, alone).catchup.counts.refused >= 1);
+    assert_true(world_status(world, alone).catchup.counts.refused >= 1);
     assert_true(world_await_equal(world, 5000));
     close_world(world);
 }
@@ -512,7 +505,7 @@ static void on_sent(void *context, unsigned from, unsigned to, struct slice mess
 static void capture(struct world *world, unsigned behind, struct captured *captured)
 {
     *captured = (struct captured){.to = behind, .wanted = true};
-    captured->from = (unsigned)status_of(world, behind).catchup.source_id;
+    captured->from = (unsigned)world_status(world, behind).catchup.source_id;
     buffer_init(&captured->chunk, LIMIT_PEER_FRAME_BYTES);
     world->watch.context = captured;
     world->watch.sent = on_sent;
@@ -537,10 +530,10 @@ static void test_a_damaged_chunk(void **state)
     assert_true(world_run_until(world, is_busy, &behind, 5000));
     struct captured captured;
     capture(world, behind, &captured);
-    uint64_t chunks = status_of(world, behind).catchup.counts.chunks;
+    uint64_t chunks = world_status(world, behind).catchup.counts.chunks;
     captured.chunk.data[captured.chunk.size / 2] ^= 1;
     world_inject(world, captured.from, behind, buffer_slice(&captured.chunk));
-    struct replica_catchup_counts counts = status_of(world, behind).catchup.counts;
+    struct replica_catchup_counts counts = world_status(world, behind).catchup.counts;
     assert_true(counts.damaged == 1 && counts.chunks == chunks);
     /* Another source is asked at once. The late chunk of the first one is ignored. */
     assert_true(world_run_until(world, is_over, &behind, 2000));
@@ -548,7 +541,7 @@ static void test_a_damaged_chunk(void **state)
     world_inject(world, captured.from, behind, buffer_slice(&captured.chunk));
     world_heal(world);
     assert_true(world_await_equal(world, 5000));
-    assert_true(status_of(world, behind).catchup.counts.sources == 1);
+    assert_true(world_status(world, behind).catchup.counts.sources == 1);
     buffer_close(&captured.chunk);
     close_world(world);
 }
@@ -566,9 +559,9 @@ static void test_only_the_requested_chunk_is_accepted(void **state)
     assert_true(world_run_until(world, is_busy, &behind, 5000));
     struct captured captured;
     capture(world, behind, &captured);
-    struct replica_status before = status_of(world, behind);
+    struct replica_status before = world_status(world, behind);
     world_inject(world, leader, behind, buffer_slice(&captured.chunk));
-    assert_true(status_of(world, behind).last_index == before.last_index);
+    assert_true(world_status(world, behind).last_index == before.last_index);
     struct message message;
     assert_int_equal(message_decode(&message, captured.from, buffer_slice(&captured.chunk)),
                      CONCLAVE_OK);
@@ -590,7 +583,7 @@ static void test_only_the_requested_chunk_is_accepted(void **state)
     message_write_catchup_body(&body, &chunk, buffer_slice(&entries));
     message_write_catchup_chunk(&later, buffer_slice(&body));
     world_inject(world, captured.from, behind, buffer_slice(&later));
-    assert_true(status_of(world, behind).last_index == before.last_index);
+    assert_true(world_status(world, behind).last_index == before.last_index);
     message_close(&message);
     buffer_close(&entries);
     buffer_close(&body);
@@ -640,7 +633,7 @@ static void test_only_committed_entries_are_sent(void **state)
     struct world *world = open_world(usual);
     admit(world, 0, 10);
     unsigned leader = world_await_leader(world, 5000);
-    uint64_t committed = status_of(world, leader).commit_index;
+    uint64_t committed = world_status(world, leader).commit_index;
     world_isolate(world, leader);
     struct actor member;
     struct buffer command;
@@ -651,7 +644,7 @@ static void test_only_committed_entries_are_sent(void **state)
     (void)world_submit(world, leader, buffer_slice(&command), TIMEOUT_MS);
     buffer_close(&command);
     world_run(world, 20);
-    assert_true(status_of(world, leader).last_index == committed + 1);
+    assert_true(world_status(world, leader).last_index == committed + 1);
     struct answers answers = {0};
     world->watch.context = &answers;
     world->watch.sent = on_answer;

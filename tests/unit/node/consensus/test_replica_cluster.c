@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "support/packed.h"
 #include "support/world.h"
@@ -15,7 +16,6 @@
 
 #define MEMBERS    9u
 #define TIMEOUT_MS 5000u
-#define DAY_MS     (24u * 3600u * 1000u)
 
 struct fixture {
     struct world *world;

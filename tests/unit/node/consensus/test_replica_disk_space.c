@@ -7,13 +7,13 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "common/kv/kv_memory.h"
 #include "support/kv_faulty.h"
 #include "support/log_memory.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u
-#define DAY_MS     (24u * 3600u * 1000u)
 
 static struct world *open_world(unsigned node_count)
 {
@@ -48,13 +48,6 @@ static enum conclave_code admitted(struct world *world, unsigned node, const cha
     return world_await(world, admit(world, node, id))->code;
 }
 
-static struct replica_status status_of(struct world *world, unsigned node)
-{
-    struct replica_status status;
-    replica_status(world->nodes[node].replica, &status);
-    return status;
-}
-
 static unsigned start(struct world *world)
 {
     world_start_all(world);
@@ -87,11 +80,11 @@ static void test_a_leader_without_room_hands_over(void **state)
     uint64_t token = admit(world, leader, "refused");
     assert_int_equal(world_answer(world, token)->code, CONCLAVE_DISK_FULL);
     assert_true(world_run_until(world, another_leads, &leader, 1000));
-    assert_true(status_of(world, leader).disk_full);
+    assert_true(world_status(world, leader).disk_full);
     assert_int_equal(admitted(world, leader, "forwarded"), CONCLAVE_OK);
     unsigned next = world_leader(world);
     assert_int_not_equal(next, leader);
-    assert_false(status_of(world, next).disk_full);
+    assert_false(world_status(world, next).disk_full);
     uint64_t stored = log_last_index(world->nodes[leader].log);
     for (unsigned i = 0; i < 20; i++) {
         char id[] = {'m', (char)('a' + i), '\0'};
@@ -102,7 +95,7 @@ static void test_a_leader_without_room_hands_over(void **state)
     /* It still votes, and it serves reads again when it has space. */
     fill(world, leader, false, false);
     assert_true(world_await_equal(world, 5000));
-    assert_false(status_of(world, leader).disk_full);
+    assert_false(world_status(world, leader).disk_full);
     assert_int_equal(world_await(world, world_read(world, leader, TIMEOUT_MS))->code, CONCLAVE_OK);
     close_world(world);
 }
@@ -146,9 +139,9 @@ static void test_no_room_anywhere(void **state)
         assert_int_equal(world_await(world, world_read(world, node, TIMEOUT_MS))->code,
                          CONCLAVE_OK);
     }
-    uint64_t term = status_of(world, leader).term;
+    uint64_t term = world_status(world, leader).term;
     world_run(world, 10000);
-    assert_true(status_of(world, leader).term == term); /* leadership is not passed around */
+    assert_true(world_status(world, leader).term == term); /* leadership is not passed around */
     for (unsigned node = 1; node <= 3; node++) {
         fill(world, node, false, false);
     }
@@ -186,7 +179,7 @@ static void test_a_vote_that_finds_no_room(void **state)
     world_run(world, 1000); /* the other node asks for its vote, or it stands for election itself */
     struct log_vote vote;
     assert_int_equal(log_load_vote(world->nodes[mute].log, &vote), CONCLAVE_OK);
-    assert_true(status_of(world, mute).term > vote.term);
+    assert_true(world_status(world, mute).term > vote.term);
     assert_int_equal(world_leader(world), 0);
     watched = mute;
     heard = 0;
@@ -202,7 +195,7 @@ static void test_a_vote_that_finds_no_room(void **state)
     world_run(world, 3000);
     assert_true(heard > 0);
     assert_int_equal(log_load_vote(world->nodes[mute].log, &vote), CONCLAVE_OK);
-    assert_true(status_of(world, mute).term == vote.term);
+    assert_true(world_status(world, mute).term == vote.term);
     /* one of the two nodes that can store entries is down */
     assert_int_equal(world_leader(world), 0);
     assert_int_equal(world_start(world, leader), CONCLAVE_OK);
@@ -226,8 +219,9 @@ static void test_the_state_waits_for_room(void **state)
     uint64_t token = admit(world, leader, "held");
     world_run(world, 1000);
     assert_int_equal(world_answer(world, token)->state, WORLD_WAITING);
-    assert_true(status_of(world, leader).disk_full);
-    assert_true(status_of(world, leader).commit_index > status_of(world, leader).applied_index);
+    assert_true(world_status(world, leader).disk_full);
+    assert_true(world_status(world, leader).commit_index >
+                world_status(world, leader).applied_index);
     assert_int_equal(world_answer(world, admit(world, leader, "no"))->code, CONCLAVE_DISK_FULL);
     /* A read cannot be served without these entries, and fails with the reason. */
     assert_int_equal(world_await(world, world_read(world, leader, 500))->code, CONCLAVE_DISK_FULL);

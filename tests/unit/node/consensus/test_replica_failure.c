@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
+#include "common/base/numbers.h"
 #include "node/consensus/raft/message.h"
 #include "common/kv/kv_memory.h"
 #include "support/kv_faulty.h"
@@ -17,7 +18,6 @@
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u
-#define DAY_MS     (24u * 3600u * 1000u)
 
 static struct world *open_world(unsigned node_count)
 {
@@ -44,13 +44,6 @@ static uint64_t admit(struct world *world, unsigned node, const char *id)
     return token;
 }
 
-static struct replica_status status_of(struct world *world, unsigned node)
-{
-    struct replica_status status;
-    replica_status(world->nodes[node].replica, &status);
-    return status;
-}
-
 static unsigned start(struct world *world)
 {
     world_start_all(world);
@@ -63,7 +56,7 @@ static unsigned start(struct world *world)
 static void assert_inert(struct world *world, unsigned node, enum conclave_code code)
 {
     assert_int_equal(world->nodes[node].failure, code);
-    struct replica_status status = status_of(world, node);
+    struct replica_status status = world_status(world, node);
     assert_int_equal(status.state, REPLICA_UNAVAILABLE);
     assert_false(status.ready);
     assert_true(replica_deadline_ms(world->nodes[node].replica) == UINT64_MAX);
@@ -108,16 +101,16 @@ static void test_a_missing_state_is_rebuilt_without_other_nodes(void **state)
     assert_int_equal(world_await(world, admit(world, leader, "ada"))->code, CONCLAVE_OK);
     assert_int_equal(world_await(world, admit(world, leader, "bob"))->code, CONCLAVE_OK);
     assert_true(world_await_equal(world, 5000));
-    uint64_t applied_index = status_of(world, 1).applied_index;
+    uint64_t applied_index = world_status(world, 1).applied_index;
     assert_true(applied_index > REPLICA_BOOTSTRAP_ENTRIES);
     for (unsigned node = 1; node <= 3; node++) {
         world_crash(world, node);
     }
     world_wipe_state(world, 1);
     assert_int_equal(world_start(world, 1), CONCLAVE_OK);
-    assert_int_equal(status_of(world, 1).applied_index, 0);
+    assert_int_equal(world_status(world, 1).applied_index, 0);
     world_run(world, 1000);
-    assert_int_equal(status_of(world, 1).applied_index, applied_index);
+    assert_int_equal(world_status(world, 1).applied_index, applied_index);
     assert_int_equal(world_start(world, 2), CONCLAVE_OK);
     assert_int_equal(world_start(world, 3), CONCLAVE_OK);
     assert_true(world_await_equal(world, 5000));
@@ -273,7 +266,7 @@ static void test_disks_that_do_not_fit_are_refused(void **state)
         CONCLAVE_OK);
     assert_int_equal(try_open(world, 1, 1, empty, kv), CONCLAVE_INTERNAL);
     /* As long, but with another term at the last applied entry. */
-    struct replica_status status = status_of(world, 2);
+    struct replica_status status = world_status(world, 2);
     const struct log_entry other = {99, LOG_ENTRY_BARRIER, slice_of("12345678", 8)};
     for (uint64_t index = 3; index <= status.applied_index; index++) {
         assert_int_equal(log_append(empty, index, &other, 1), CONCLAVE_OK);
@@ -449,7 +442,7 @@ static void test_committed_entries_are_not_replaced(void **state)
     assert_int_equal(world_start(world, 1), CONCLAVE_OK);
     inject_barrier(world, 2, 1, 5);
     world_run(world, 10);
-    assert_int_equal(status_of(world, 1).applied_index, 3);
+    assert_int_equal(world_status(world, 1).applied_index, 3);
     for (unsigned i = 0; i < 2; i++) {
         inject_barrier(world, 3, 1, 6);
         world_run(world, 10);
@@ -493,10 +486,10 @@ static void test_garbage_from_peers_is_counted_and_dropped(void **state)
         count++;
     }
     assert_true(count > 10000);
-    assert_int_equal(status_of(world, leader).messages_malformed, count);
+    assert_int_equal(world_status(world, leader).messages_malformed, count);
     world_inject(world, leader, leader, slice_of("\x92\x01\x05", 3)); /* from itself */
-    assert_int_equal(status_of(world, leader).messages_malformed, count + 1);
-    assert_int_equal(status_of(world, leader).state, REPLICA_LEADER);
+    assert_int_equal(world_status(world, leader).messages_malformed, count + 1);
+    assert_int_equal(world_status(world, leader).state, REPLICA_LEADER);
     assert_int_equal(world_await(world, admit(world, leader, "one"))->code, CONCLAVE_OK);
     close_world(world);
 }

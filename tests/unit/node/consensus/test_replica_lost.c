@@ -11,11 +11,10 @@
 #include <cmocka.h>
 
 #include "common/auth/join.h"
+#include "common/base/numbers.h"
 #include "node/consensus/membership/contact.h"
 #include "node/consensus/raft/message.h"
 #include "support/world_lost.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 struct fixture {
     struct world *world;

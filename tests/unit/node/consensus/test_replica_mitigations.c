@@ -12,13 +12,13 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "node/consensus/core.h"
 #include "node/consensus/raft/driver.h"
 #include "support/replica_change.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u
-#define DAY_MS     (24u * 3600u * 1000u)
 
 /* With an uncommitted entry, the next one waits for at least this many commands. */
 #define WORTH_AN_ENTRY 16u

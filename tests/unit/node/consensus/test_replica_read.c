@@ -10,13 +10,13 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "node/consensus/raft/message.h"
 #include "support/packed.h"
 #include "support/world.h"
 
 #define VOTERS 6u
-#define DAY_MS (24u * 3600u * 1000u)
 
 static unsigned asked[LIMIT_NODES + 1]; /* number of pings to each node */
 

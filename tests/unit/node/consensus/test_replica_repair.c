@@ -8,12 +8,12 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "node/consensus/raft/message.h"
 #include "support/log_memory.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u
-#define DAY_MS     (24u * 3600u * 1000u)
 #define BIT        77u
 
 static struct world *open_world(unsigned node_count)
@@ -44,13 +44,6 @@ static enum conclave_code admitted(struct world *world, unsigned node, const cha
     return world_await(world, token)->code;
 }
 
-static struct replica_status status_of(struct world *world, unsigned node)
-{
-    struct replica_status status;
-    replica_status(world->nodes[node].replica, &status);
-    return status;
-}
-
 static enum conclave_code copy_entry(void *context, uint64_t index, const struct log_entry *entry)
 {
     (void)index;
@@ -68,7 +61,7 @@ static enum conclave_code entry_of(struct world *world, unsigned node, uint64_t 
 static bool is_whole(struct world *world, void *context)
 {
     const unsigned *node = context;
-    return status_of(world, *node).repairing == 0;
+    return world_status(world, *node).repairing == 0;
 }
 
 /* Starts a cluster in which all nodes have the entry `*index`, a command. Returns the leader. */
@@ -88,7 +81,7 @@ static void damage(struct world *world, unsigned node, uint64_t index)
 {
     log_memory_corrupt(world->nodes[node].log, index, BIT);
     assert_int_equal(replica_repair(world->nodes[node].replica, index), CONCLAVE_OK);
-    assert_true(status_of(world, node).repairing == index);
+    assert_true(world_status(world, node).repairing == index);
     replica_tick(world->nodes[node].replica);
 }
 
@@ -113,7 +106,7 @@ static void test_a_follower_is_repaired(void **state)
     unsigned ill = leader % 3 + 1;
     /* An undamaged entry needs no repair. */
     assert_int_equal(replica_repair(world->nodes[ill].replica, index), CONCLAVE_OK);
-    assert_true(status_of(world, ill).repairing == 0);
+    assert_true(world_status(world, ill).repairing == 0);
     damage(world, ill, index);
     assert_true(world_run_until(world, is_whole, &ill, 1000));
     expect_same(world, ill, leader, index);
@@ -153,11 +146,11 @@ static void test_a_node_with_a_damaged_entry_does_not_vote(void **state)
     world_crash(world, leader);
     world->cut[ill][other] = true; /* only messages from the damaged node are lost */
     damage(world, ill, index);
-    uint64_t term = status_of(world, ill).term;
+    uint64_t term = world_status(world, ill).term;
     world_run(world, 5000);
     assert_int_equal(world_leader(world), 0);
-    assert_true(status_of(world, ill).repairing == index);
-    assert_true(status_of(world, ill).term == term);
+    assert_true(world_status(world, ill).repairing == index);
+    assert_true(world_status(world, ill).term == term);
     world->cut[ill][other] = false;
     assert_true(world_run_until(world, is_whole, &ill, 2000));
     unsigned next = world_await_leader(world, 5000);
@@ -253,10 +246,10 @@ static void test_only_the_original_bytes_are_accepted(void **state)
     answer.term--;
     answer.index++;
     inject(world, leader, ill, &answer);
-    assert_true(status_of(world, ill).repairing == index);
+    assert_true(world_status(world, ill).repairing == index);
     answer.index--;
     inject(world, leader, ill, &answer);
-    assert_true(status_of(world, ill).repairing == 0);
+    assert_true(world_status(world, ill).repairing == 0);
     expect_same(world, ill, leader, index);
     buffer_close(&data);
     world_heal(world);
@@ -276,7 +269,7 @@ static void test_a_damaged_head_is_not_repaired(void **state)
     for (size_t bit = 0; bit < 256; bit += 13) {
         log_memory_corrupt_head(world->nodes[ill].log, index, bit);
         assert_int_equal(replica_repair(world->nodes[ill].replica, index), CONCLAVE_CORRUPT);
-        assert_true(status_of(world, ill).repairing == 0);
+        assert_true(world_status(world, ill).repairing == 0);
         log_memory_corrupt_head(world->nodes[ill].log, index, bit);
     }
     close_world(world);

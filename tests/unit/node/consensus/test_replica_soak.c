@@ -19,6 +19,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "support/packed.h"
 #include "support/tier.h"
@@ -30,7 +31,6 @@
 #define MEMBERS    8u
 #define VOTES_MAX  1200u
 #define STORM_MS   60000u
-#define DAY_MS     (24u * 3600u * 1000u)
 #define REQUEST_MS 5000u
 
 /* A command with the tokens of all its attempts. */

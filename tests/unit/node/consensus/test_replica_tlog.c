@@ -62,13 +62,6 @@ static void admit(struct world *world, unsigned node)
     assert_int_equal(world_await(world, token)->code, CONCLAVE_OK);
 }
 
-static struct replica_status status_of(struct world *world, unsigned node)
-{
-    struct replica_status status;
-    replica_status(world->nodes[node].replica, &status);
-    return status;
-}
-
 /* Returns the newest final checkpoint of a node. */
 static struct checkpoint_verdict final_of(struct world *world, unsigned node, struct note *note,
                                           struct buffer *answer)
@@ -97,7 +90,7 @@ static bool all_final(struct world *world, void *context)
 {
     const uint64_t *size = context;
     for (unsigned id = 1; id <= world->config.node_count; id++) {
-        if (world->nodes[id].up && status_of(world, id).final_size < *size) {
+        if (world->nodes[id].up && world_status(world, id).final_size < *size) {
             return false;
         }
     }
@@ -123,7 +116,7 @@ static void assert_one_record(struct world *world, uint64_t size)
         if (!world->nodes[id].up) {
             continue;
         }
-        struct replica_status status = status_of(world, id);
+        struct replica_status status = world_status(world, id);
         struct checkpoint_verdict verdict = final_of(world, id, note, &answer);
         assert_int_equal(status.tlog_size, size);
         assert_int_equal(status.final_size, size);
@@ -263,7 +256,7 @@ static void a_slow_follower_gets_hurried_checkpoints(void **state)
         admit(world, leader);
         (void)world_await_final(world, leader, size, TIMEOUT_MS);
     }
-    assert_true(status_of(world, slow).final_size > 100);
+    assert_true(world_status(world, slow).final_size > 100);
     world_run(world, 500);
     assert_one_record(world, 201);
     close_world(world);
@@ -325,8 +318,8 @@ static void a_returning_node_gets_the_newest_checkpoint(void **state)
         admit(world, leader);
     }
     world_run(world, 5000);
-    assert_true(status_of(world, away).final_size < 6);
-    assert_int_equal(status_of(world, leader).final_size, 6);
+    assert_true(world_status(world, away).final_size < 6);
+    assert_int_equal(world_status(world, leader).final_size, 6);
     world_heal(world);
     await_final(world, 6);
     assert_one_record(world, 6);
@@ -346,7 +339,7 @@ static void no_majority_no_final(void **state)
     assert_int_equal(world_answer(world, token)->answered_ms - world_answer(world, token)->asked_ms,
                      3000);
     for (unsigned id = 1; id <= 3; id++) {
-        assert_int_equal(status_of(world, id).final_size, 0);
+        assert_int_equal(world_status(world, id).final_size, 0);
     }
     close_world(world);
 }
@@ -394,8 +387,8 @@ static void a_checkpoint_that_got_lost(void **state)
     world->cut[1][keyless] = true;
     admit(world, keyless);
     world_run(world, TIMEOUT_MS);
-    assert_int_equal(status_of(world, 1).final_size, 2);
-    assert_int_equal(status_of(world, keyless).final_size, 1);
+    assert_int_equal(world_status(world, 1).final_size, 2);
+    assert_int_equal(world_status(world, keyless).final_size, 1);
     world_heal(world);
     await_final(world, 2);
     assert_int_equal(world_leader(world), keyless);
@@ -427,7 +420,7 @@ static void a_signature_waits_until_it_is_kept(void **state)
     world_start_all(world);
     assert_int_equal(world_await_leader(world, TIMEOUT_MS), 1);
     world_run(world, 500);
-    assert_int_equal(status_of(world, 1).final_size, 0);
+    assert_int_equal(world_status(world, 1).final_size, 0);
     await_final(world, 1);
     assert_one_record(world, 1);
     close_world(world);
@@ -467,7 +460,7 @@ static void add_node(struct world *world, unsigned node)
 static bool votes(struct world *world, void *context)
 {
     const unsigned *node = context;
-    return status_of(world, *node).voter;
+    return world_status(world, *node).voter;
 }
 
 /* The leader has no key in the genesis. It still has the newest final checkpoint, and the other
@@ -482,7 +475,7 @@ static void a_leader_without_a_key(void **state)
     add_node(world, joined);
     assert_true(world_run_until(world, votes, &joined, TIMEOUT_MS));
     await_final(world, 2);
-    assert_int_equal(status_of(world, joined).final_size, 2);
+    assert_int_equal(world_status(world, joined).final_size, 2);
     for (unsigned i = 0; i < 50 && world_await_leader(world, TIMEOUT_MS) != joined; i++) {
         unsigned leader = world_leader(world);
         world_crash(world, leader);
@@ -531,12 +524,12 @@ static void spoil_tree(struct world *world, unsigned node)
 static bool run_to_divergence(struct world *world, unsigned node)
 {
     uint64_t end_ms = world->now_ms + TIMEOUT_MS;
-    while (world->now_ms < end_ms && status_of(world, node).diverged_size == 0) {
+    while (world->now_ms < end_ms && world_status(world, node).diverged_size == 0) {
         (void)world_read(world, node, 1000);
         (void)world_step(world);
         world->broken[0] = 0;
     }
-    return status_of(world, node).diverged_size != 0;
+    return world_status(world, node).diverged_size != 0;
 }
 
 /* A follower with another tree is detected and quarantined, also after a restart. After its state
@@ -557,18 +550,18 @@ static void another_record_is_caught(void **state)
     assert_int_equal(world_start(world, liar), CONCLAVE_OK);
     admit(world, leader);
     assert_true(run_to_divergence(world, liar));
-    struct replica_status status = status_of(world, liar);
+    struct replica_status status = world_status(world, liar);
     assert_int_equal(status.state, REPLICA_UNAVAILABLE);
     assert_false(status.ready);
     assert_memory_not_equal(status.diverged_own, status.diverged_other, 32);
     assert_int_equal(world->nodes[liar].failure, CONCLAVE_OK); /* it stays up to answer queries */
 
     admit(world, leader); /* the others continue without it */
-    uint64_t applied = status_of(world, liar).applied_index;
+    uint64_t applied = world_status(world, liar).applied_index;
     world_run(world, 3000);
-    assert_int_equal(status_of(world, liar).applied_index, applied);
+    assert_int_equal(world_status(world, liar).applied_index, applied);
     assert_int_equal(replica_deadline_ms(world->nodes[liar].replica), UINT64_MAX); /* it sleeps */
-    assert_int_equal(status_of(world, leader).final_size, 5);
+    assert_int_equal(world_status(world, leader).final_size, 5);
 
     world_crash(world, liar);
     assert_int_equal(world_start(world, liar), CONCLAVE_OK);
@@ -577,7 +570,7 @@ static void another_record_is_caught(void **state)
     world_wipe_state(world, liar);
     assert_int_equal(world_start(world, liar), CONCLAVE_OK);
     await_final(world, 5);
-    assert_int_equal(status_of(world, liar).diverged_size, 0);
+    assert_int_equal(world_status(world, liar).diverged_size, 0);
     assert_one_record(world, 5);
     close_world(world);
 }
@@ -632,8 +625,8 @@ static void a_lying_leader_is_not_believed(void **state)
     assert_int_equal(world_start(world, other), CONCLAVE_OK);
     assert_true(run_to_divergence(world, other));
     world_run(world, 100);
-    assert_true(status_of(world, liar).disagreements > 0);
-    assert_int_equal(status_of(world, liar).final_size, 0);
+    assert_true(world_status(world, liar).disagreements > 0);
+    assert_int_equal(world_status(world, liar).final_size, 0);
     close_world(world);
 }
 

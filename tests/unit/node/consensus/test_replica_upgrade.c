@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "node/consensus/core.h"
 #include "node/consensus/propose/batch.h"
 #include "node/consensus/propose/upgrade.h"
@@ -15,7 +16,6 @@
 #include "support/world.h"
 
 #define TIMEOUT_MS UINT64_C(5000)
-#define DAY_MS     UINT64_C(86400000)
 
 struct fixture {
     struct world *world;

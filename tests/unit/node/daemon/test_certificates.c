@@ -6,11 +6,10 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "node/daemon/certificates.h"
 #include "support/certificates.h"
 
-#define HOUR_MS UINT64_C(3600000)
-#define DAY_MS  (24 * HOUR_MS)
 #define ENDS_MS (UINT64_C(1700000000000) + 100 * DAY_MS)
 
 /* Counts the warnings between two times before the end. The certificate is checked as often as on a

@@ -46,7 +46,7 @@ static struct sockaddr_in free_address(void)
 static uint64_t monotonic(void *context)
 {
     const struct fixture *fixture = context;
-    return fixture->still_ms != 0 ? fixture->still_ms : clock_monotonic_ms(&clock_system);
+    return fixture->still_ms != 0 ? fixture->still_ms : monotonic_now_ms();
 }
 
 static uint64_t wall(void *context)
@@ -239,12 +239,12 @@ static void test_slow_requests_make_room_for_complete_ones(void **state)
         files[i] = dial(fixture);
         send_text(files[i], "GET /livez HTTP/1.1\r\nX: ");
     }
-    uint64_t began_ms = clock_monotonic_ms(&clock_system);
+    uint64_t began_ms = monotonic_now_ms();
     int file = dial(fixture);
     send_text(file, "GET /livez HTTP/1.1\r\nHost: x\r\n\r\n");
     struct pollfd answered = {.fd = file, .events = POLLIN};
     while (poll(&answered, 1, 50) == 0) {
-        assert_true(clock_monotonic_ms(&clock_system) - began_ms < MONITORING_CONNECTION_MS);
+        assert_true(monotonic_now_ms() - began_ms < MONITORING_CONNECTION_MS);
         for (size_t i = 0; i < MONITORING_CONNECTIONS; i++) {
             (void)send(files[i], "a", 1, MSG_NOSIGNAL); /* keeps an idle timeout from expiring */
         }

@@ -29,12 +29,6 @@ static void connect_host(uint64_t connection, uint8_t host)
     access_grant(session_find(fixture->rpc, connection), slice_of_text("ada"), key);
 }
 
-static void write_text(struct buffer *buffer, const char *name, const char *text)
-{
-    codec_write_text(buffer, name);
-    codec_write_text(buffer, text);
-}
-
 static int set_up(void **state)
 {
     (void)state;
@@ -52,9 +46,9 @@ static int set_up(void **state)
         codec_write_map(&nodes, 5);
         codec_write_text(&nodes, "id");
         codec_write_u64(&nodes, host);
-        write_text(&nodes, "role", "voter");
-        write_text(&nodes, "peer", "a:1");
-        write_text(&nodes, "client", "a:2");
+        codec_pair_text(&nodes, "role", "voter");
+        codec_pair_text(&nodes, "peer", "a:1");
+        codec_pair_text(&nodes, "client", "a:2");
         codec_write_text(&nodes, "reader");
         codec_write_bytes(&nodes, slice_of(key, AUTH_PUBLIC_KEY_BYTES));
     }
@@ -84,7 +78,7 @@ static void send_bytes(uint64_t connection, uint32_t id, const char *method, con
     struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "node");
     codec_write_u64(&params, 1);
-    write_text(&params, "service", "mail");
+    codec_pair_text(&params, "service", "mail");
     if (bytes != NULL) {
         codec_write_text(&params, field);
         codec_write_bytes(&params, slice_of_text(bytes));

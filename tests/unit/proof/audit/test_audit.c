@@ -11,6 +11,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "proof/audit/audit.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
@@ -18,7 +19,6 @@
 #include "support/shorthands.h"
 
 #define CREATED_MS  UINT64_C(1000000)
-#define HOUR_MS     UINT64_C(3600000)
 #define ENTRIES_MAX 16u
 #define ITEMS_MAX   4u
 

@@ -9,13 +9,13 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "proof/audit/audit.h"
 #include "support/actors.h"
 #include "unit/support/machine_json.h"
 #include "support/shorthands.h"
 
 #define CREATED_MS UINT64_C(1000000)
-#define HOUR_MS    UINT64_C(3600000)
 #define COMMANDS   8u
 
 static struct actor chair, ada, bob, cyd;

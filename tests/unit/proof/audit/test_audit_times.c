@@ -7,9 +7,8 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "proof/audit/times.h"
-
-#define HOUR_MS UINT64_C(3600000)
 
 static const char *objection(const struct audit_times *times, uint64_t not_after_ms)
 {

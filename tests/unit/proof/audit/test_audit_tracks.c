@@ -6,10 +6,9 @@
 
 #include <cmocka.h>
 
+#include "common/base/numbers.h"
 #include "proof/audit/tracks.h"
 #include "unit/support/machine_fixture.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 /* Reads a command like the auditor, which gets its kind and its body from the envelope. */
 static void take(struct audit_tracks *tracks, const char *kind, const char *body)

@@ -149,7 +149,7 @@ static void hold_poll(const char *fields, const char *cy)
 
 static void reach_deadline(void)
 {
-    scene.time_ms += MACHINE_HOUR_MS + 1;
+    scene.time_ms += HOUR_MS + 1;
     assert_true(machine_play_lead(&scene));
 }
 

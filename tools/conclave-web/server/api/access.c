@@ -66,11 +66,6 @@ const struct role_rule access_rule_health = {"health", ROLES_READERS, ROLES_ALL}
 const struct role_rule access_rule_troubles = {TROUBLE_GATEWAY_METHOD, ROLES_INSIDERS,
                                                ROLES_INSIDERS}; /* as host.reports */
 
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 void access_changed(struct access *access)
 {
     access->generation++;
@@ -100,7 +95,7 @@ void access_close(struct access *access)
 static bool is_fresh(const struct access *access, uint64_t generation, uint64_t since_ms)
 {
     return since_ms > 0 && generation == access->generation &&
-           now_ms() - since_ms < LIMIT_WEB_ACCESS_MS;
+           monotonic_now_ms() - since_ms < LIMIT_WEB_ACCESS_MS;
 }
 
 static bool is_usable(const struct access *access, const struct access_member *member,
@@ -129,10 +124,10 @@ static void keep_settings(struct access *access, const struct signer_hello *hell
 {
     uint64_t clock = hello->clock_ms == 0 ? clock_wall_ms(&clock_system) : hello->clock_ms;
     access->settings.generation = generation;
-    access->settings.since_ms = hello->has_cluster_id ? now_ms() : 0;
+    access->settings.since_ms = hello->has_cluster_id ? monotonic_now_ms() : 0;
     access->settings.reads_public = hello->reads_public;
     access->settings.has_leader = hello->has_leader;
-    access->settings.clock_ms = (int64_t)(clock - now_ms());
+    access->settings.clock_ms = (int64_t)(clock - monotonic_now_ms());
     memcpy(access->settings.cluster_id, hello->cluster_id, sizeof hello->cluster_id);
 }
 
@@ -147,7 +142,7 @@ static bool keep_member(struct access *access, const struct signer *signer, uint
         return false;
     }
     *member = (struct access_member){.generation = generation,
-                                     .since_ms = now_ms(),
+                                     .since_ms = monotonic_now_ms(),
                                      .roles = keys->roles,
                                      .has_vote = keys->has_vote,
                                      .is_stale = signer->is_stale,
@@ -447,7 +442,7 @@ static bool check_token(struct gateway *gateway, struct http_request *request,
                         const msgpack_object_map *params, const char *path)
 {
     struct access *access = &gateway->api->access;
-    uint64_t now = now_ms() + (uint64_t)access->settings.clock_ms;
+    uint64_t now = monotonic_now_ms() + (uint64_t)access->settings.clock_ms;
     if (memcmp(token->cluster_id, access->settings.cluster_id, sizeof token->cluster_id) != 0) {
         return refuse(request, CONCLAVE_PROOF_NEEDED, "the token is for another cluster");
     }

@@ -90,7 +90,7 @@ void job_answer_json(struct api_job *job, struct answer value)
 
 uint64_t job_time_left_ms(uint64_t deadline_ms)
 {
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     return deadline_ms > now_ms ? deadline_ms - now_ms : 0;
 }
 

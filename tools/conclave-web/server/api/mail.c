@@ -165,8 +165,7 @@ static void forward(struct gateway *gateway, struct http_request *request, const
     *job = (struct mail_job){.job = {.run = forward_run, .done = forward_done},
                              .mail = mail,
                              .request = request,
-                             .end_ms = clock_monotonic_ms(&clock_system) +
-                                       LIMIT_WEB_MAIL_S * UINT64_C(1000),
+                             .end_ms = monotonic_now_ms() + LIMIT_WEB_MAIL_S * UINT64_C(1000),
                              .answer = {.scope = &job->scope},
                              .exists = true};
     job->forwarded = (struct mailers_request){

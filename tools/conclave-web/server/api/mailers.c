@@ -14,11 +14,6 @@
 #define PROBE_MS 3000u
 #define PAUSE_MS 250
 
-static uint64_t clock_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 enum conclave_code mailers_open(struct mailers *mailers, const char *address,
                                 const struct conclave_options *host)
 {
@@ -133,14 +128,14 @@ static enum mailers_found probe(struct mailers *mailers, uint64_t node, uint32_t
 {
     const struct mailers_request request = {"/role", "", slice_of_text("{}")};
     struct scope scope = {0};
-    uint64_t began_ms = clock_ms();
+    uint64_t began_ms = monotonic_now_ms();
     struct answer answer = call(mailers, &scope, node, &request, timeout_ms);
     enum mailers_found found = answer_is(answer, "role", "idle") ? MAILERS_IDLE
                                : answer_has(answer, "role")      ? MAILERS_STANDBY
                                                                  : MAILERS_ACTIVE;
     if (answer.json == NULL) { /* an own mailer that does not refuse the connection is only busy */
-        found = node == 0 && clock_ms() >= began_ms + timeout_ms / 2 ? MAILERS_STANDBY
-                                                                     : MAILERS_NONE;
+        found = node == 0 && monotonic_now_ms() >= began_ms + timeout_ms / 2 ? MAILERS_STANDBY
+                                                                             : MAILERS_NONE;
     }
     mailers->last = found == MAILERS_ACTIVE ? node : mailers->last;
     scope_clear(&scope);
@@ -168,7 +163,7 @@ struct answer mailers_ask(struct mailers *mailers, struct scope *scope,
                           const struct mailers_request *request, enum mailers_found awaited,
                           uint64_t end_ms)
 {
-    while (clock_ms() < end_ms) {
+    while (monotonic_now_ms() < end_ms) {
         enum mailers_found found = mailers->intercom == NULL ? MAILERS_ACTIVE
                                                              : mailers_search(mailers, PROBE_MS);
         if (found < awaited) {

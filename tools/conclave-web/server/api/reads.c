@@ -56,11 +56,6 @@ struct read {
     char target[];
 };
 
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 /* --- On a thread --- */
 
 /* Returns whether the stored document is current: no log entry has followed the last one that it
@@ -133,7 +128,7 @@ static enum conclave_code make_answer(struct read *read, const char *link, const
     }
     answer->shows_nodes = read->source.document != NULL && read->source.document->shows_nodes;
     answer->index = job->index > read->known ? job->index : read->known;
-    answer->since_ms = answer->shows_nodes ? now_ms() : read->since_ms;
+    answer->since_ms = answer->shows_nodes ? monotonic_now_ms() : read->since_ms;
     answer->rule = read->source.rule;
     answer->type = job->type;
     (void)snprintf(answer->etag, sizeof answer->etag, "W/\"%02x%02x%02x%02x%02x%02x%02x%02x\"",
@@ -230,7 +225,7 @@ static void start(struct read *read)
     struct api *api = read->job.gateway->api;
     read->job.job = (struct upstream_job){.run = run, .done = done};
     read->known = cache_known(api->cache);
-    read->since_ms = now_ms();
+    read->since_ms = monotonic_now_ms();
     read->next = api->reads;
     api->reads = read;
     const struct document *document = read->source.document;
@@ -415,7 +410,7 @@ void reads_answer(struct gateway *gateway, struct http_request *request, const c
         return;
     }
     const struct cache_answer *answer =
-        cache_find(api->cache, http_target(request), needed, now_ms());
+        cache_find(api->cache, http_target(request), needed, monotonic_now_ms());
     if (answer == NULL && !find_source(request, path, &source)) {
         problem_answer(request, CONCLAVE_NOT_FOUND, "the HTTP API has no such path");
         return;

@@ -15,8 +15,7 @@ static void dispatch(struct gateway *gateway, struct http_request *request,
     enum conclave_code code = rpc_call_decode(body, &call, &error);
     const struct rpc_caller caller = {.request = request,
                                       .message_id = call.message_id,
-                                      .deadline_ms = clock_monotonic_ms(&clock_system) +
-                                                     call.timeout_ms};
+                                      .deadline_ms = monotonic_now_ms() + call.timeout_ms};
     if (!call.has_message_id) {
         problem_answer(request, code, error.text);
     } else if (code != CONCLAVE_OK) {

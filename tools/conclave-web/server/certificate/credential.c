@@ -138,7 +138,7 @@ bool credential_ends_soon(const struct credential *credential, uint64_t now_ms, 
                           unsigned days)
 {
     uint64_t left_ms = credential->ends_ms > now_ms ? credential->ends_ms - now_ms : 0;
-    return left_ms < days * CREDENTIAL_DAY_MS &&
+    return left_ms < days * DAY_MS &&
            left_ms <= (credential->ends_ms - credential->begins_ms) / 100 * percent;
 }
 

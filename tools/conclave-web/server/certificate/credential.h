@@ -4,11 +4,11 @@
 
 #include <openssl/ssl.h>
 
+#include "common/base/numbers.h"
 #include "common/tls/chain.h"
 
 #define CREDENTIAL_BYTES        (16u * 1024u) /* as PEM */
 #define CREDENTIAL_SOURCE_BYTES 16u
-#define CREDENTIAL_DAY_MS       (24ull * 3600u * 1000u)
 
 /* The sources that are no ACME server. certbot_source names the others. */
 #define CREDENTIAL_SELF_SIGNED "self-signed"

@@ -9,7 +9,7 @@
 #define ITEMS_MAX         (KEYRING_SELF_SIGNED_MAX + WEB_HOSTS_MAX)
 #define SELF_SIGNED_BYTES 4096u /* so that a full keyring fits into a reply of the intercom */
 /* How long after its end a self-signed certificate still endorses its successors. */
-#define RETIRED_MS (SELF_SIGNED_DAYS * CREDENTIAL_DAY_MS)
+#define RETIRED_MS (SELF_SIGNED_DAYS * DAY_MS)
 
 void keyring_close(struct keyring *ring)
 {
@@ -86,7 +86,7 @@ const struct credential *keyring_self_signed(const struct keyring *ring, const c
     for (size_t i = 0; i < ring->self_signed_count; i++) {
         const struct credential *each = ring->self_signed[i];
         bool fits = each->begins_ms <= now_ms &&
-                    each->ends_ms > now_ms + SELF_SIGNED_RENEW_DAYS * CREDENTIAL_DAY_MS &&
+                    each->ends_ms > now_ms + SELF_SIGNED_RENEW_DAYS * DAY_MS &&
                     (oldest == NULL || credential_is_newer(oldest, each));
         for (const char *const *host = hosts; fits && *host != NULL; host++) {
             fits = chain_covers(each->chain, *host);

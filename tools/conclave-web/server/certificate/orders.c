@@ -4,8 +4,8 @@
 #include <stdio.h>
 
 #include "common/base/clock.h"
+#include "common/base/numbers.h"
 
-#define HOUR_MS        (3600ull * 1000u)
 #define CHECK_EVERY_MS (12u * HOUR_MS)
 #define RETRY_FIRST_MS 120000u
 #define RETRY_MAX_MS   (2u * HOUR_MS)
@@ -40,10 +40,10 @@ void orders_close(struct orders *orders)
 static void retry_later(struct orders *orders, const char *reason)
 {
     struct order *order = &orders->of[orders->running];
-    uint64_t longest_ms = orders->running == 0 ? RETRY_MAX_MS : CREDENTIAL_DAY_MS;
+    uint64_t longest_ms = orders->running == 0 ? RETRY_MAX_MS : DAY_MS;
     order->retry_ms = order->retry_ms == 0 ? RETRY_FIRST_MS : 2 * order->retry_ms;
     order->retry_ms = order->retry_ms < longest_ms ? order->retry_ms : longest_ms;
-    order->next_ms = clock_monotonic_ms(&clock_system) + order->retry_ms;
+    order->next_ms = monotonic_now_ms() + order->retry_ms;
     (void)snprintf(order->reason, sizeof order->reason, "%s", reason);
     LOG_ERROR("cannot get a certificate by ACME",
               FIELD_TEXT("name", orders->ring->names[orders->running]),
@@ -67,7 +67,7 @@ static bool is_ours(const struct orders *orders, size_t name)
 
 bool orders_poll(struct scope *scope, struct orders *orders)
 {
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     const char *reason;
     if (orders->certbot.child != 0 && certbot_has_ended(scope, &orders->certbot, now_ms, &reason)) {
         struct order *order = &orders->of[orders->running];
@@ -88,7 +88,7 @@ bool orders_poll(struct scope *scope, struct orders *orders)
 
 bool orders_is_due(const struct orders *orders, size_t name)
 {
-    return clock_monotonic_ms(&clock_system) >= orders->of[name].next_ms &&
+    return monotonic_now_ms() >= orders->of[name].next_ms &&
            (is_ours(orders, name) || !is_served(orders, name)) &&
            !credential_is_address(orders->ring->names[name]);
 }
@@ -96,8 +96,8 @@ bool orders_is_due(const struct orders *orders, size_t name)
 void orders_start(struct scope *scope, struct orders *orders, size_t name)
 {
     orders->running = name;
-    const char *reason = certbot_start(scope, &orders->certbot, orders->ring->names[name],
-                                       clock_monotonic_ms(&clock_system));
+    const char *reason =
+        certbot_start(scope, &orders->certbot, orders->ring->names[name], monotonic_now_ms());
     if (reason != NULL) {
         retry_later(orders, reason);
     }

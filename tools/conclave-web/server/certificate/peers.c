@@ -62,7 +62,7 @@ void peers_publish(struct peers *peers, const char *claim)
 bool peers_is_due(const struct peers *peers)
 {
     return peers->has_news || peers->told_changes != peers->ring->changes ||
-           clock_monotonic_ms(&clock_system) >= peers->next_ms;
+           monotonic_now_ms() >= peers->next_ms;
 }
 
 /* Asks another host, and sets `is_claimed` if it has this gateway's claim. Returns true if its node
@@ -106,7 +106,7 @@ enum peers_outcome peers_exchange(struct peers *peers, const char *claim)
     }
     buffer_close(&reply);
     peers->was_unheard = !is_reachable || !has_heard;
-    peers->next_ms = clock_monotonic_ms(&clock_system) + (peers->was_unheard ? AGAIN_MS : EVERY_MS);
+    peers->next_ms = monotonic_now_ms() + (peers->was_unheard ? AGAIN_MS : EVERY_MS);
     return is_claimed ? PEERS_CLAIMED : peers->was_unheard ? PEERS_UNHEARD : PEERS_HEARD;
 }
 

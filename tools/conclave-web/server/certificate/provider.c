@@ -139,14 +139,13 @@ static enum conclave_code make_lacking(struct provider *provider, struct tls_err
 /* Returns true if no other gateway will order a certificate for the name now. */
 static bool claim(struct provider *provider, size_t name)
 {
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     if (now_ms < provider->claim_ms) {
         return false;
     }
     enum peers_outcome outcome = peers_exchange(provider->peers, provider->sources.names[name]);
     provider->blocked_ms = provider->blocked_ms == 0 ? now_ms : provider->blocked_ms;
-    provider->claim_ms = clock_monotonic_ms(&clock_system) +
-                         random_next(&random_system) % CONTEND_MS;
+    provider->claim_ms = monotonic_now_ms() + random_next(&random_system) % CONTEND_MS;
     return outcome == PEERS_HEARD ||
            now_ms - provider->blocked_ms > (outcome == PEERS_CLAIMED ? CLAIMED_MS : UNHEARD_MS);
 }
@@ -282,10 +281,9 @@ static void configure(struct provider *provider, const char *acme_directory)
  * has served another name does not wait, because members would have no pages meanwhile. */
 static void fetch_first(struct provider *provider)
 {
-    uint64_t end_ms = clock_monotonic_ms(&clock_system) + FIRST_WAIT_MS;
+    uint64_t end_ms = monotonic_now_ms() + FIRST_WAIT_MS;
     while (provider->sources.ring.self_signed_count == 0 &&
-           peers_exchange(provider->peers, NULL) != PEERS_HEARD &&
-           clock_monotonic_ms(&clock_system) < end_ms) {
+           peers_exchange(provider->peers, NULL) != PEERS_HEARD && monotonic_now_ms() < end_ms) {
         (void)poll(NULL, 0, FIRST_STEP_MS);
     }
 }

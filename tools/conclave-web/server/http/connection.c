@@ -18,11 +18,6 @@
 #define SWEEP_MS    1000u
 #define SOCKETS_MIN 256u
 
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 static bool is_busy(const struct connection *connection)
 {
     return connection->state == CONNECTION_HANDLED || connection->state == CONNECTION_ANSWERING;
@@ -41,7 +36,7 @@ static void enter(struct connection *connection, enum connection_state state, ui
     connection->connections->busy_count -= is_busy(connection);
     connection->state = state;
     connection->connections->busy_count += is_busy(connection);
-    connection->since_ms = now_ms();
+    connection->since_ms = monotonic_now_ms();
     connection->until_ms = allowed_ms == 0 ? 0 : connection->since_ms + allowed_ms;
 }
 
@@ -140,7 +135,7 @@ static void bytes_arrived(struct evbuffer *input, const struct evbuffer_cb_info 
         examine_start(connection, input);
     }
     if (connection->state == CONNECTION_REFUSED) {
-        connection->since_ms = now_ms();
+        connection->since_ms = monotonic_now_ms();
         (void)evbuffer_drain(input, evbuffer_get_length(input));
     } else if (connection->state == CONNECTION_IDLE) {
         enter(connection, CONNECTION_ARRIVING, LIMIT_WEB_REQUEST_MS);
@@ -353,7 +348,7 @@ static bool lingers(const struct connection *connection, uint64_t now)
 static void sweep(evutil_socket_t none, short what, void *context)
 {
     struct connections *connections = context;
-    uint64_t now = now_ms();
+    uint64_t now = monotonic_now_ms();
     bool full = connections->count - connections->stream_count >= connections->count_max;
     struct connection *next;
     (void)none;

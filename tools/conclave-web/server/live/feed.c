@@ -219,10 +219,10 @@ static void wait_for_event(struct feed *feed, uint64_t read_ms)
     struct conclave_bytes event;
     enum conclave_code code = conclave_next_event(feed->client, feed->wait_ms, &event);
     feed->announced = code != CONCLAVE_UNKNOWN_OUTCOME;
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     while (code == CONCLAVE_OK && now_ms < read_ms + PACE_MS) {
         code = conclave_next_event(feed->client, read_ms + PACE_MS - now_ms, &event);
-        now_ms = clock_monotonic_ms(&clock_system);
+        now_ms = monotonic_now_ms();
     }
     feed->watching = code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_OUTCOME;
 }
@@ -269,7 +269,7 @@ static void *run(void *context)
     known_nodes_give(feed->nodes, feed->client);
     while (!feed->stopping) {
         bool found = false;
-        uint64_t read_ms = clock_monotonic_ms(&clock_system);
+        uint64_t read_ms = monotonic_now_ms();
         feed->watching = feed->watching || watch(feed);
         enum conclave_code code = feed->messages.index == 0 ? begin(feed) : read_new(feed, &found);
         report(feed, code);

@@ -8,14 +8,10 @@
 #include <string.h>
 
 #include "client/view/client_source.h"
+#include "common/base/buffer.h"
 
 /* Later than any log time: the last ms of the year 9999. */
 #define END_OF_TIME_MS 253402300799999u
-
-static void append_text(struct buffer *buffer, const char *text)
-{
-    buffer_append(buffer, text, strlen(text));
-}
 
 __attribute__((format(printf, 2, 3))) static void append_format(struct buffer *buffer,
                                                                 const char *format, ...)
@@ -23,7 +19,7 @@ __attribute__((format(printf, 2, 3))) static void append_format(struct buffer *b
     struct scope scope = {0};
     va_list arguments;
     va_start(arguments, format);
-    append_text(buffer, scope_vformat(&scope, format, arguments));
+    buffer_append_text(buffer, scope_vformat(&scope, format, arguments));
     va_end(arguments);
     buffer->status = scope.failed ? CONCLAVE_NO_MEMORY : buffer->status;
     scope_clear(&scope);
@@ -43,7 +39,7 @@ void messages_close(struct messages *messages)
 static void finish(struct messages *messages, void *context, messages_sink *each)
 {
     if (messages->begun != 0) {
-        append_text(&messages->text, "]}\n\n");
+        buffer_append_text(&messages->text, "]}\n\n");
         ASSERT(messages->text.status == CONCLAVE_OK);
         each(context, messages->begun, buffer_slice(&messages->text));
         messages->begun = 0;
@@ -61,9 +57,9 @@ static void add_event(struct messages *messages, uint64_t index, struct answer e
                       index);
         messages->begun = index;
     } else {
-        append_text(&messages->text, ",");
+        buffer_append_text(&messages->text, ",");
     }
-    append_text(&messages->text, text);
+    buffer_append_text(&messages->text, text);
 }
 
 void messages_add_page(struct messages *messages, struct answer page, void *context,

@@ -230,7 +230,7 @@ static void send_heartbeat(evutil_socket_t none, short what, void *context)
 {
     const struct gateway *gateway = context;
     struct scope scope = {0};
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     (void)none;
     (void)what;
     const char *text = scope_format(&scope, ":\nid: %" PRIu64 "\n\n", feed_index(gateway->feed));
@@ -454,7 +454,7 @@ void stream_open(struct gateway *gateway, struct http_request *request)
                               .index = index,
                               .is_old = !feed_has(gateway->feed, index)};
     if (access_reader(request, reader->member)) {
-        reader->end_ms = clock_monotonic_ms(&clock_system) + LIMIT_WEB_STREAM_MS;
+        reader->end_ms = monotonic_now_ms() + LIMIT_WEB_STREAM_MS;
     }
     old_readers += reader->is_old;
     if (reader_count == 0) {

@@ -317,4 +317,4 @@ static const struct command backup_commands[] = {
 };
 
 const struct command_group cli_group_backup = {"backup", "Save, inspect and verify backups",
-                                               backup_commands, COMMANDS_COUNT(backup_commands)};
+                                               backup_commands, COUNT_OF(backup_commands)};

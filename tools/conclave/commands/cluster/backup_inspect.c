@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "common/json/convert.h"
 #include "proof/backup/backup_source.h"
 #include "common/base/plural.h"
 #include "common/base/temporary_file.h"
@@ -17,11 +18,6 @@ struct inspect {
     bool intact;
 };
 
-static json_t *number(uint64_t value)
-{
-    return json_sprintf("%" PRIu64, value);
-}
-
 static void print_json(const struct inspect *inspect)
 {
     const struct backup_counts *counts = &inspect->counts;
@@ -29,29 +25,31 @@ static void print_json(const struct inspect *inspect)
     for (size_t i = 0; i < counts->kind_count; i++) {
         const struct backup_kind *kind = &counts->kinds[i];
         (void)json_object_set_new(kinds, kind->name,
-                                  json_pack("{s:o, s:o}", "accepted", number(kind->accepted),
-                                            "refused", number(kind->refused)));
+                                  json_pack("{s:o, s:o}", "accepted",
+                                            convert_number(kind->accepted), "refused",
+                                            convert_number(kind->refused)));
     }
     json_t *object = json_pack(
         "{s:s, s:o, s:b, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, "
         "s:o, s:o, s:o}",
-        "file", inspect->path, "size", number(inspect->source.size_bytes), "intact",
+        "file", inspect->path, "size", convert_number(inspect->source.size_bytes), "intact",
         inspect->intact, "head", counts->head == NULL ? json_null() : json_incref(counts->head),
-        "entries", number(counts->entries), "decided", number(counts->commands), "refused",
-        number(counts->refused), "copies", number(counts->copies), "leaves", number(counts->leaves),
-        "covered", number(counts->signed_leaves), "ballots", number(counts->ballots), "revotes",
-        number(counts->revotes), "vetoes", number(counts->vetoes), "imported",
-        number(counts->imported), "members", number(counts->members), "revoked",
-        number(counts->revoked), "polls",
-        json_pack("{s:o, s:o}", "open", number(counts->polls - counts->closed), "closed",
-                  number(counts->closed)),
+        "entries", convert_number(counts->entries), "decided", convert_number(counts->commands),
+        "refused", convert_number(counts->refused), "copies", convert_number(counts->copies),
+        "leaves", convert_number(counts->leaves), "covered", convert_number(counts->signed_leaves),
+        "ballots", convert_number(counts->ballots), "revotes", convert_number(counts->revotes),
+        "vetoes", convert_number(counts->vetoes), "imported", convert_number(counts->imported),
+        "members", convert_number(counts->members), "revoked", convert_number(counts->revoked),
+        "polls",
+        json_pack("{s:o, s:o}", "open", convert_number(counts->polls - counts->closed), "closed",
+                  convert_number(counts->closed)),
         "commands", kinds);
-    (void)json_object_set_new(object, "decisions", number(counts->decisions));
+    (void)json_object_set_new(object, "decisions", convert_number(counts->decisions));
     if (counts->hidden > 0) {
-        (void)json_object_set_new(object, "hidden", number(counts->hidden));
+        (void)json_object_set_new(object, "hidden", convert_number(counts->hidden));
     }
     if (inspect->source.parts > 0) {
-        (void)json_object_set_new(object, "parts", number(inspect->source.parts));
+        (void)json_object_set_new(object, "parts", convert_number(inspect->source.parts));
     }
     output_json(&inspect->cli->output, "inspected", object);
 }

@@ -202,7 +202,7 @@ static int cover(struct save *save)
     struct tlog_checkpoint checkpoint;
     struct tlog_proof proof;
     struct codec_error error = {.text = ""};
-    uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + save->cli->timeout_ms;
+    uint64_t give_up_ms = monotonic_now_ms() + save->cli->timeout_ms;
     TRY(tlog_nodes(save->cli, save->cluster_id, &signers, NULL));
     TRY(export_hurry_checkpoint(save->cli, save->leaves));
     tlog_checkpoint_init(&checkpoint);
@@ -211,7 +211,7 @@ static int cover(struct save *save)
         code = tlog_newest(save->cli, &signers, &checkpoint, &error);
         bool covers = code == CONCLAVE_OK && checkpoint.verdict.checkpoint.size >= save->leaves;
         if (covers || (code != CONCLAVE_OK && code != CONCLAVE_NOT_FINAL) ||
-            clock_monotonic_ms(&clock_system) >= give_up_ms) {
+            monotonic_now_ms() >= give_up_ms) {
             code = code == CONCLAVE_OK && !covers ? CONCLAVE_NOT_FINAL : code;
             break;
         }
@@ -331,7 +331,7 @@ static int print_saved(const struct save *save)
 {
     const struct output *output = &save->cli->output;
     const struct export *export = &save->export;
-    uint64_t took_ms = clock_monotonic_ms(&clock_system) - save->started_ms;
+    uint64_t took_ms = monotonic_now_ms() - save->started_ms;
     if (output->json) {
         output_json(output, "saved",
                     json_pack("{s:s, s:o*, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:o, s:o, s:b}",
@@ -382,7 +382,7 @@ int backup_run_save(struct cli *cli)
     save->incremental = args_given(&cli->args, "incremental");
     save->wants_private = save->incremental && records_may_fetch(cli);
     save->next.lock = -1;
-    save->started_ms = clock_monotonic_ms(&clock_system);
+    save->started_ms = monotonic_now_ms();
     int status = choose_file(save);
     if (status == 0) {
         status = write_file(save);

@@ -443,4 +443,4 @@ static const struct command certs_commands[] = {
 };
 
 const struct command_group cli_group_certs = {"certs", "Make, renew and show TLS certificates",
-                                              certs_commands, COMMANDS_COUNT(certs_commands)};
+                                              certs_commands, COUNT_OF(certs_commands)};

@@ -8,9 +8,9 @@
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
 #include "commands/cluster/certs_make.h"
+#include "common/base/numbers.h"
 #include "shell/files/kept_file.h"
 
-#define DAY_MS    (24ull * 3600u * 1000u)
 #define SOON_DAYS 30u
 #define DAYS_MAX  36500u
 

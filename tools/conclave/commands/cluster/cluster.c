@@ -403,4 +403,4 @@ static const struct command cluster_commands[] = {
 
 const struct command_group cli_group_cluster = {"cluster",
                                                 "Show and change the cluster and its nodes",
-                                                cluster_commands, COMMANDS_COUNT(cluster_commands)};
+                                                cluster_commands, COUNT_OF(cluster_commands)};

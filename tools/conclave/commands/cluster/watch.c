@@ -106,11 +106,6 @@ static void print_event(struct cli *cli, struct answer event)
     (void)fflush(output->file);
 }
 
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 /* Returns whether to print an event. */
 static bool is_wanted(const struct watching *watching, struct answer event)
 {
@@ -139,7 +134,7 @@ static int begin(struct cli *cli, const struct conclave_place *from, uint64_t gi
         }
         bool is_temporary = conclave_code_exit_status(code) ==
                             conclave_code_exit_status(CONCLAVE_UNREACHABLE);
-        if (!is_temporary || now_ms() >= give_up_ms) {
+        if (!is_temporary || monotonic_now_ms() >= give_up_ms) {
             return cli_failure(cli, NULL);
         }
         (void)poll(NULL, 0, (int)wait_ms);
@@ -176,7 +171,7 @@ static int skip_gap(struct cli *cli, const struct watching *watching)
 /* Waits for the next event and prints it. Returns 0 or the exit status. */
 static int follow_next(struct cli *cli, struct watching *watching)
 {
-    uint64_t left_ms = watching->until_ms - now_ms();
+    uint64_t left_ms = watching->until_ms - monotonic_now_ms();
     struct conclave_event event;
     enum conclave_code code = conclave_follow_next(
         cli->client, left_ms < EVENT_WAIT_MS ? left_ms : EVENT_WAIT_MS, &event);
@@ -209,14 +204,15 @@ static int follow_next(struct cli *cli, struct watching *watching)
 
 static int follow(struct cli *cli, struct watching *watching)
 {
-    TRY(begin(cli, watching->from.index == 0 ? NULL : &watching->from, now_ms() + cli->timeout_ms));
+    TRY(begin(cli, watching->from.index == 0 ? NULL : &watching->from,
+              monotonic_now_ms() + cli->timeout_ms));
     if (!cli->output.json && cli->output.terminal && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_DIM,
                      "watching from entry %" PRIu64 "; press Ctrl-C to stop\n",
                      conclave_follow_place(cli->client).index);
     }
     /* The caller reports closed output, and a lack of memory. */
-    while (watching->events_left > 0 && now_ms() < watching->until_ms &&
+    while (watching->events_left > 0 && monotonic_now_ms() < watching->until_ms &&
            !ferror(cli->output.file) && !cli->scope.failed) {
         TRY(follow_next(cli, watching));
     }
@@ -249,7 +245,7 @@ static int run_watch(struct cli *cli)
         if (!format_parse_duration(duration, &ms)) {
             return cli_usage(cli, "--for %s: not a duration such as 90s or 1h", duration);
         }
-        watching.until_ms = now_ms() + ms;
+        watching.until_ms = monotonic_now_ms() + ms;
     }
     uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
     if (target_variable(cli, "CONCLAVE_CLUSTER") != NULL) {

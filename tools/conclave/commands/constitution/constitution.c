@@ -142,4 +142,4 @@ static const struct command constitution_commands[] = {
 
 const struct command_group cli_group_constitution = {
     "constitution", "Write, check and adopt the rules that bind everybody", constitution_commands,
-    COMMANDS_COUNT(constitution_commands)};
+    COUNT_OF(constitution_commands)};

@@ -226,4 +226,4 @@ static const struct command commands[] = {
 };
 
 const struct command_group cli_group_context = {"context", "Switch between assemblies and keys",
-                                                commands, COMMANDS_COUNT(commands)};
+                                                commands, COUNT_OF(commands)};

@@ -149,11 +149,11 @@ int login_choose_way(struct cli *cli, struct login *login)
 static int wait_for_key(struct cli *cli, const struct auth_key *key, uint64_t wait_ms,
                         struct answer *whose)
 {
-    uint64_t start_ms = clock_monotonic_ms(&clock_system);
+    uint64_t start_ms = monotonic_now_ms();
     uint64_t pause_ms = PAUSE_FIRST_MS;
     bool is_over = !output_flush(&cli->output);
     while (!is_over) {
-        uint64_t passed_ms = clock_monotonic_ms(&clock_system) - start_ms;
+        uint64_t passed_ms = monotonic_now_ms() - start_ms;
         uint64_t left_ms = wait_ms > passed_ms ? wait_ms - passed_ms : 0;
         (void)poll(NULL, 0, (int)(pause_ms < left_ms ? pause_ms : left_ms));
         pause_ms = pause_ms * 2 < PAUSE_MAX_MS ? pause_ms * 2 : PAUSE_MAX_MS;

@@ -288,4 +288,4 @@ static const struct command comment_commands[] = {
 
 const struct command_group cli_group_comment = {"comment",
                                                 "Discuss proposals, polls, decisions and meetings",
-                                                comment_commands, COMMANDS_COUNT(comment_commands)};
+                                                comment_commands, COUNT_OF(comment_commands)};

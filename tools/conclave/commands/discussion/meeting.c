@@ -682,4 +682,4 @@ static const struct command meeting_commands[] = {
 
 const struct command_group cli_group_meeting = {"meeting",
                                                 "Call and attend meetings, and write their minutes",
-                                                meeting_commands, COMMANDS_COUNT(meeting_commands)};
+                                                meeting_commands, COUNT_OF(meeting_commands)};

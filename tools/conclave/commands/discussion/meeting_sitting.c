@@ -101,7 +101,7 @@ static int find_occurrence(struct cli *cli, const char *text, bool held, uint64_
     if (!until_parse(text, own_clock_cluster_ms(cli), &until) || !until.whole_day) {
         return cli_usage(cli, "%s: not a day such as 2027-01-14 or 14.1.2027", text);
     }
-    uint64_t day = timezone_day(zone, until.ms - TIMEZONE_DAY_MS / 2);
+    uint64_t day = timezone_day(zone, until.ms - DAY_MS / 2);
     struct pager sittings = pager_open(cli_source(cli), "id", "meeting.sittings",
                                        PARAMS(param_text("id", id), param_flag("held", held)));
     sittings.after = scope_number(&cli->scope, timezone_day_start(zone, day + 1));

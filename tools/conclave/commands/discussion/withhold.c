@@ -250,4 +250,4 @@ static const struct command text_commands[] = {
 };
 
 const struct command_group cli_group_text = {"text", "Take texts down, and show them again",
-                                             text_commands, COMMANDS_COUNT(text_commands)};
+                                             text_commands, COUNT_OF(text_commands)};

@@ -290,4 +290,4 @@ static const struct command host_commands[] = {
 };
 
 const struct command_group cli_group_host = {"host", "Run an assembly's services on this machine",
-                                             host_commands, COMMANDS_COUNT(host_commands)};
+                                             host_commands, COUNT_OF(host_commands)};

@@ -29,12 +29,12 @@ uint64_t host_deadline(struct cli *cli)
     if (!args_given(&cli->args, "timeout")) {
         cli->timeout_ms = TIMEOUT_MS;
     }
-    return clock_monotonic_ms(&clock_system) + cli->timeout_ms;
+    return monotonic_now_ms() + cli->timeout_ms;
 }
 
 bool host_wait(struct cli *cli, uint64_t deadline_ms, const char *reason, bool *said)
 {
-    if (clock_monotonic_ms(&clock_system) >= deadline_ms) {
+    if (monotonic_now_ms() >= deadline_ms) {
         return false;
     }
     if (reason != NULL && !*said && !cli->output.json && !cli->output.quiet) {
@@ -164,7 +164,7 @@ static enum conclave_code probe_node(const struct cli *cli, size_t i, struct con
 enum conclave_code host_probe(struct cli *cli, const char *path, const char *author)
 {
     struct conclave_key key;
-    uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + PROBES_MS;
+    uint64_t deadline_ms = monotonic_now_ms() + PROBES_MS;
     TRY(conclave_read_key(path, NULL, &key, NULL));
     if (author != NULL) {
         (void)snprintf(key.member, sizeof key.member, "%s", author);
@@ -173,7 +173,7 @@ enum conclave_code host_probe(struct cli *cli, const char *path, const char *aut
     for (size_t i = 0; i < cli->endpoint_count; i++) {
         code = probe_node(cli, i, &key);
         if (code == CONCLAVE_OK || code == CONCLAVE_KEY_REVOKED || code == CONCLAVE_BAD_SIGNATURE ||
-            clock_monotonic_ms(&clock_system) >= deadline_ms) {
+            monotonic_now_ms() >= deadline_ms) {
             break;
         }
     }

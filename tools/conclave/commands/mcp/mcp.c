@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "commands/mcp/office.h"
+#include "common/base/numbers.h"
 #include "services/mcp/agent_effects.h"
 #include "services/mcp/arguments.h"
 #include "services/mcp/contributing.h"
@@ -24,7 +25,6 @@
 #include "shared/session/restored.h"
 
 #define TOOLS_MAX 64u
-#define DAY_MS    UINT64_C(86400000)
 
 /* Instructions for the model, which the client gets when it connects. */
 static const char instructions[] =

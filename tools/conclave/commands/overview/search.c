@@ -42,4 +42,4 @@ static const struct command commands[] = {
 };
 
 const struct command_group cli_group_search = {"search", "Find words in titles and texts", commands,
-                                               COMMANDS_COUNT(commands)};
+                                               COUNT_OF(commands)};

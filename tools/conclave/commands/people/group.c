@@ -267,4 +267,4 @@ static const struct command group_commands[] = {
 };
 
 const struct command_group cli_group_group = {"group", "Show groups, and change their holders",
-                                              group_commands, COMMANDS_COUNT(group_commands)};
+                                              group_commands, COUNT_OF(group_commands)};

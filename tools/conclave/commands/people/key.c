@@ -300,4 +300,4 @@ static const struct command key_commands[] = {
 };
 
 const struct command_group cli_group_key = {"key", "Make and show keys, one for each device",
-                                            key_commands, COMMANDS_COUNT(key_commands)};
+                                            key_commands, COUNT_OF(key_commands)};

@@ -671,7 +671,7 @@ static const struct command member_commands[] = {
 };
 
 const struct command_group cli_group_member = {"member", "Admit, change and list members",
-                                               member_commands, COMMANDS_COUNT(member_commands)};
+                                               member_commands, COUNT_OF(member_commands)};
 
 /* All its commands are generated (commands/plain.h). */
 const struct command_group cli_group_departure = {

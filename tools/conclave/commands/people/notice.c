@@ -106,4 +106,4 @@ static const struct command notice_commands[] = {
 
 const struct command_group cli_group_notice = {
     "notice", "Read what was done to the rules, members and groups", notice_commands,
-    COMMANDS_COUNT(notice_commands)};
+    COUNT_OF(notice_commands)};

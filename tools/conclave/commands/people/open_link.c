@@ -180,4 +180,4 @@ static const struct command commands[] = {
 };
 
 const struct command_group cli_group_link = {"link", "Let strangers ask to join", commands,
-                                             COMMANDS_COUNT(commands)};
+                                             COUNT_OF(commands)};

@@ -249,4 +249,4 @@ static const struct command commands[] = {
 };
 
 const struct command_group cli_group_recovery = {"recovery", "Get back a seat whose keys are lost",
-                                                 commands, COMMANDS_COUNT(commands)};
+                                                 commands, COUNT_OF(commands)};

@@ -174,9 +174,8 @@ static bool give_up(struct auditing *auditing, enum conclave_code code)
 static bool check_size(struct auditing *auditing, const struct audit_receipt *proven)
 {
     uint64_t size = proven->verdict.checkpoint.size;
-    uint64_t until_ms = clock_monotonic_ms(&clock_system) + BEHIND_MAX_MS;
-    while (auditing->now.verdict.checkpoint.size < size &&
-           clock_monotonic_ms(&clock_system) < until_ms) {
+    uint64_t until_ms = monotonic_now_ms() + BEHIND_MAX_MS;
+    while (auditing->now.verdict.checkpoint.size < size && monotonic_now_ms() < until_ms) {
         struct codec_error error = {.text = "out of memory"};
         (void)poll(NULL, 0, BEHIND_AGAIN_MS);
         enum conclave_code code =

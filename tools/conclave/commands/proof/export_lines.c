@@ -124,7 +124,7 @@ static bool has_masked(const struct source_packed *entries)
 static void pause_after(struct export *export, struct answer page,
                         const struct source_packed *entries)
 {
-    unsigned pause_ms = export_pace_page(&export->pace, clock_monotonic_ms(&clock_system),
+    unsigned pause_ms = export_pace_page(&export->pace, monotonic_now_ms(),
                                          answer_u64(page, "last"), entries->count,
                                          entries->page_bytes);
     (void)poll(NULL, 0, (int)pause_ms);
@@ -260,11 +260,11 @@ int export_hurry_checkpoint(struct cli *cli, uint64_t size)
 static int await_checkpoint(struct cli *cli, struct answer *checkpoint, bool *covered)
 {
     uint64_t wait_ms = cli->timeout_ms < COVER_WAIT_MS ? cli->timeout_ms : COVER_WAIT_MS;
-    uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + (cli->stale ? 0 : wait_ms);
+    uint64_t give_up_ms = monotonic_now_ms() + (cli->stale ? 0 : wait_ms);
     uint64_t wanted = answer_u64(*checkpoint, "size");
     *covered = answer_u64(*checkpoint, "final") >= wanted;
     int status = *covered ? 0 : export_hurry_checkpoint(cli, wanted);
-    while (status == 0 && !*covered && clock_monotonic_ms(&clock_system) < give_up_ms) {
+    while (status == 0 && !*covered && monotonic_now_ms() < give_up_ms) {
         scope_clear(checkpoint->scope);
         *checkpoint = cli_ask(cli, "record.checkpoint", .scope = checkpoint->scope);
         status = checkpoint->json == NULL ? cli->status : 0;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "common/auth/set_aside.h"
+#include "common/base/numbers.h"
 #include "common/schema/texts.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
@@ -199,11 +200,6 @@ static void show_entry(struct log_view *view, struct answer entry)
     (void)json_object_clear(entry.json);
 }
 
-static uint64_t smaller(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* Reads one page of at most `limit` entries. Returns false after a failure, which sets
  * cli->status. */
 static bool read_page_at(struct log_view *view, uint64_t from, uint64_t limit)
@@ -225,7 +221,7 @@ static int show_forward(struct log_view *view, uint64_t from)
     while (from < range->end && view->shown < view->limit) {
         /* The node cannot filter, so it does not know how many entries will be shown. */
         uint64_t wanted = is_filtered(view) ? PAGER_ALL : view->limit - view->shown;
-        view->log.page_items = smaller(smaller(wanted, LIMIT_PAGE_ITEMS), range->end - from);
+        view->log.page_items = min_u64(min_u64(wanted, LIMIT_PAGE_ITEMS), range->end - from);
         if (!pager_next_item(&view->log, &entry)) {
             break;
         }
@@ -244,8 +240,8 @@ static int show_backward(struct log_view *view, uint64_t end)
 {
     uint64_t wanted = 1;
     while (end > 1 && view->shown < view->limit) {
-        wanted = smaller(smaller(wanted, LIMIT_PAGE_ITEMS), end - 1);
-        wanted = is_filtered(view) ? wanted : smaller(wanted, view->limit - view->shown);
+        wanted = min_u64(min_u64(wanted, LIMIT_PAGE_ITEMS), end - 1);
+        wanted = is_filtered(view) ? wanted : min_u64(wanted, view->limit - view->shown);
         if (!read_page_at(view, end - wanted, wanted)) {
             return view->cli->status;
         }

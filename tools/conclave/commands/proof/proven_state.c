@@ -8,6 +8,7 @@
 
 #include "client/history/history.h"
 #include "common/base/clock.h"
+#include "common/base/numbers.h"
 #include "common/codec/writer.h"
 #include "proof/audit/value.h"
 #include "shared/receipts/receipts.h"
@@ -149,15 +150,10 @@ void proven_state_close(struct proven_state *state)
 
 /* --- The checkpoint --- */
 
-static uint64_t most(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
-}
-
 /* Pauses before the next request for a checkpoint. Returns false if the time is up. */
 static bool pause_until(uint64_t deadline_ms)
 {
-    if (clock_monotonic_ms(&clock_system) >= deadline_ms) {
+    if (monotonic_now_ms() >= deadline_ms) {
         return false;
     }
     (void)poll(NULL, 0, LOOK_MS);
@@ -188,10 +184,10 @@ static enum conclave_code ask_size(struct cli *cli, struct scope *scope, uint64_
 static enum conclave_code await_checkpoint(struct proven_state *state, struct scope *scope,
                                            uint64_t leaves)
 {
-    uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + state->cli->timeout_ms;
+    uint64_t deadline_ms = monotonic_now_ms() + state->cli->timeout_ms;
     uint64_t size = 0;
     enum conclave_code code = ask_size(state->cli, scope, deadline_ms, &size);
-    leaves = most(leaves, size);
+    leaves = max_u64(leaves, size);
     while (code == CONCLAVE_OK) {
         code = tlog_newest(state->cli, &state->anchor, &state->checkpoint, &state->error);
         if (code == CONCLAVE_OK && state->checkpoint.verdict.checkpoint.size >= leaves) {
@@ -344,9 +340,9 @@ enum conclave_code proven_state_advance(struct proven_state *state)
     state->error.text[0] = '\0';
     state->hint = NULL;
     bool has_replayed = state->replay.index > state->replay.resumed_index;
-    uint64_t least = most(state->proven.leaves, has_replayed ? state->replay.leaves : 0);
+    uint64_t least = max_u64(state->proven.leaves, has_replayed ? state->replay.leaves : 0);
     for (size_t i = 0; i < PROVEN_STATE_KNOWN; i++) {
-        least = most(least, state->known[i].size);
+        least = max_u64(least, state->known[i].size);
     }
     enum conclave_code code = await_checkpoint(state, &scope, least);
     const struct checkpoint *newest = &state->checkpoint.verdict.checkpoint;

@@ -166,9 +166,8 @@ static int get_one(struct cli *cli, const struct body *params)
     TRY(tlog_named_cluster(cli, named_id, &named));
     TRY(tlog_cluster(cli, cluster_id));
     buffer_init(&text, RECEIPT_BYTES_MAX);
-    enum conclave_code code = receipts_ask(cli, params, cluster_id,
-                                           clock_monotonic_ms(&clock_system) + cli->timeout_ms,
-                                           &text, &error);
+    enum conclave_code code =
+        receipts_ask(cli, params, cluster_id, monotonic_now_ms() + cli->timeout_ms, &text, &error);
     int status;
     if (code == CONCLAVE_OK) {
         status = deliver(cli, &text, cluster_id, named);

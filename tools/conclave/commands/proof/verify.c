@@ -85,4 +85,4 @@ static const struct command verify_commands[] = {
 
 const struct command_group cli_group_verify = {
     "verify", "Verify receipts or an exported log without a server", verify_commands,
-    COMMANDS_COUNT(verify_commands)};
+    COUNT_OF(verify_commands)};

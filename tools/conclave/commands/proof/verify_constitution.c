@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "common/base/plural.h"
+#include "common/json/convert.h"
 #include "proof/audit/constitution/file.h"
 #include "proof/audit/rights.h"
 #include "commands/proof/verify_lines.h"
@@ -138,19 +139,14 @@ void verify_print_constitution(const struct verify *verify, const struct audit_s
 
 /* --- JSON --- */
 
-static json_t *number_json(uint64_t number)
-{
-    return json_sprintf("%" PRIu64, number);
-}
-
 static json_t *version_json(const struct verify *verify, struct scope *scope,
                             const struct audit_file *file, const struct audit_poll **poll)
 {
     const struct decisions decisions = collect(scope, verify->scratch.heap, poll, file->version);
     return json_pack("{s:o, s:s, s:s, s:o, s:s?, s:s?, s:O, s:O, s:O}", "version",
-                     number_json(file->version), "title", title_of(scope, file), "sha256",
+                     convert_number(file->version), "title", title_of(scope, file), "sha256",
                      scope_hex(scope, slice_of(file->sha256, sizeof file->sha256)), "index",
-                     number_json(file->index), "by", file->by[0] == '\0' ? NULL : file->by,
+                     convert_number(file->index), "by", file->by[0] == '\0' ? NULL : file->by,
                      "proposal", file->proposal[0] == '\0' ? NULL : file->proposal, "decisions",
                      decisions.binding, "straw", decisions.straw, "unvoted",
                      collect_unvoted(verify, scope, file));
@@ -175,7 +171,7 @@ json_t *verify_constitution_json(const struct verify *verify, const struct audit
         (void)json_array_append_new(versions, version_json(verify, scope, file, &poll));
     }
     return json_pack("{s:o, s:o, s:o, s:o, s:O, s:o}", "proven", proven, "enacted",
-                     number_json(summary->enacted), "effects", number_json(summary->effects),
-                     "notices", number_json(summary->notices), "decisions_before", before.binding,
-                     "versions", versions);
+                     convert_number(summary->enacted), "effects", convert_number(summary->effects),
+                     "notices", convert_number(summary->notices), "decisions_before",
+                     before.binding, "versions", versions);
 }

@@ -30,11 +30,6 @@ struct witnessing {
     bool lost;         /* no node answered, which was reported */
 };
 
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 /* Returns whether the error is temporary. */
 static bool is_temporary(enum conclave_code code)
 {
@@ -193,7 +188,7 @@ static int follow(struct witnessing *witnessing)
             return cli_error(witnessing->cli, code, NULL, "%s", error.text);
         }
         report_connection(witnessing, code, error.text);
-        uint64_t at_ms = now_ms();
+        uint64_t at_ms = monotonic_now_ms();
         if (witnessing->once || witnessing->left == 0 || at_ms >= witnessing->until_ms ||
             ferror(witnessing->cli->output.file)) {
             return 0;
@@ -226,7 +221,7 @@ static int parse_options(struct witnessing *witnessing)
     if (status == 0) {
         status = cli_number(cli, "count", 1, UINT64_MAX, UINT64_MAX, &witnessing->left);
     }
-    witnessing->until_ms = for_ms == UINT64_MAX ? UINT64_MAX : now_ms() + for_ms;
+    witnessing->until_ms = for_ms == UINT64_MAX ? UINT64_MAX : monotonic_now_ms() + for_ms;
     return status;
 }
 

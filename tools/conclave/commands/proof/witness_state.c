@@ -10,6 +10,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "common/base/buffer.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
 #include "shell/files/kept_file.h"
@@ -430,11 +431,6 @@ enum witness_verdict witness_compare(struct scope *scope, const struct checkpoin
 
 /* --- Evidence --- */
 
-static void add_text(struct buffer *text, const char *words)
-{
-    buffer_append(text, words, strlen(words));
-}
-
 /* Includes the links to the signers, for readers who know only the cluster's id. */
 static void add_checkpoint(struct buffer *text, const struct tlog_checkpoint *checkpoint)
 {
@@ -442,10 +438,10 @@ static void add_checkpoint(struct buffer *text, const struct tlog_checkpoint *ch
     for (size_t i = 0; i < json_array_size(checkpoint->links); i++) {
         const char *link = convert_item_text(checkpoint->links, i);
         if (i == 0) {
-            add_text(text, "\nlinks to its signers:\n\n");
+            buffer_append_text(text, "\nlinks to its signers:\n\n");
         }
-        add_text(text, link);
-        add_text(text, "\n");
+        buffer_append_text(text, link);
+        buffer_append_text(text, "\n");
     }
 }
 
@@ -453,21 +449,22 @@ static void write_evidence(struct scope *scope, struct buffer *text,
                            const struct witness_state *state, const struct tlog_checkpoint *now,
                            const struct tlog_proof *proof, const char *sentence)
 {
-    add_text(text, scope_format(scope,
-                                "conclave-fork-evidence-v1\nfound %s by %s\n%s\n\nseen before:\n\n",
-                                scope_time_exact(scope, clock_wall_ms(&clock_system)),
-                                state->name.name, sentence));
+    buffer_append_text(
+        text,
+        scope_format(scope, "conclave-fork-evidence-v1\nfound %s by %s\n%s\n\nseen before:\n\n",
+                     scope_time_exact(scope, clock_wall_ms(&clock_system)), state->name.name,
+                     sentence));
     add_checkpoint(text, &state->last);
-    add_text(text, "\nseen now:\n\n");
+    buffer_append_text(text, "\nseen now:\n\n");
     add_checkpoint(text, now);
-    add_text(text, "\nthe cluster's proof of consistency:\n\n");
+    buffer_append_text(text, "\nthe cluster's proof of consistency:\n\n");
     if (proof == NULL) {
-        add_text(text, "none was given\n");
+        buffer_append_text(text, "none was given\n");
         return;
     }
     for (unsigned i = 0; i < proof->proof.count; i++) {
         note_write_base64(text, slice_of(proof->proof.hashes[i].bytes, MERKLE_HASH_BYTES));
-        add_text(text, "\n");
+        buffer_append_text(text, "\n");
     }
 }
 

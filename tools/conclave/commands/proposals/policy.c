@@ -148,4 +148,4 @@ static const struct command policy_commands[] = {
 
 const struct command_group cli_group_policy = {"policy",
                                                "Create and show policies: the rules for decisions",
-                                               policy_commands, COMMANDS_COUNT(policy_commands)};
+                                               policy_commands, COUNT_OF(policy_commands)};

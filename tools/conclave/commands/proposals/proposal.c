@@ -354,5 +354,4 @@ static const struct command proposal_commands[] = {
 };
 
 const struct command_group cli_group_proposal = {"proposal", "Submit, revise and show proposals",
-                                                 proposal_commands,
-                                                 COMMANDS_COUNT(proposal_commands)};
+                                                 proposal_commands, COUNT_OF(proposal_commands)};

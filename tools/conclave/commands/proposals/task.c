@@ -328,4 +328,4 @@ static const struct command task_commands[] = {
 
 const struct command_group cli_group_task = {"task",
                                              "Add and update tasks, which carry out decisions",
-                                             task_commands, COMMANDS_COUNT(task_commands)};
+                                             task_commands, COUNT_OF(task_commands)};

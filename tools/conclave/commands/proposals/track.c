@@ -235,4 +235,4 @@ static const struct command track_commands[] = {
 
 const struct command_group cli_group_track = {"track",
                                               "Create and show tracks: the steps of proposals",
-                                              track_commands, COMMANDS_COUNT(track_commands)};
+                                              track_commands, COUNT_OF(track_commands)};

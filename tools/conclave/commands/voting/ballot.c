@@ -198,4 +198,4 @@ static const struct command ballot_commands[] = {
 };
 
 const struct command_group cli_group_ballot = {"ballot", "Show ballots and their rationales",
-                                               ballot_commands, COMMANDS_COUNT(ballot_commands)};
+                                               ballot_commands, COUNT_OF(ballot_commands)};

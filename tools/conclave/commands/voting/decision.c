@@ -379,5 +379,4 @@ static const struct command decision_commands[] = {
 };
 
 const struct command_group cli_group_decision = {"decision", "Show decisions and their reasons",
-                                                 decision_commands,
-                                                 COMMANDS_COUNT(decision_commands)};
+                                                 decision_commands, COUNT_OF(decision_commands)};

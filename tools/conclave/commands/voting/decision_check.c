@@ -44,7 +44,7 @@ struct check {
 
 static uint64_t time_left_ms(const struct check *check)
 {
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     return check->until_ms > now_ms ? check->until_ms - now_ms : 0;
 }
 
@@ -79,7 +79,7 @@ static int read_arguments(struct check *check)
     }
     check->wish.sha256 = hash == NULL ? NULL
                                       : scope_hex(&cli->scope, slice_of(digest, sizeof digest));
-    check->until_ms = wait_ms == 0 ? 0 : clock_monotonic_ms(&clock_system) + wait_ms;
+    check->until_ms = wait_ms == 0 ? 0 : monotonic_now_ms() + wait_ms;
     if (cli->scope.failed) {
         return cli_no_memory(cli);
     }
@@ -219,11 +219,6 @@ static int find_verdict(struct check *check)
 
 /* --- Output --- */
 
-static json_t *text_or_null(const char *text)
-{
-    return text[0] == '\0' ? json_null() : json_string(text);
-}
-
 static json_t *describe(struct check *check)
 {
     const struct force *force = &check->force;
@@ -237,8 +232,9 @@ static json_t *describe(struct check *check)
         "id", check->wish.id, "in_force", force->state == FORCE_IN_FORCE, "state",
         states[force->state].name, "message",
         scope_format(scope, "%s %s", check->wish.id, force->reason), "decision",
-        text_or_null(force->decision), "outcome", text_or_null(force->outcome), "proposal",
-        text_or_null(force->proposal), "track", text_or_null(force->track), "winners",
+        convert_text_or_null(force->decision), "outcome", convert_text_or_null(force->outcome),
+        "proposal", convert_text_or_null(force->proposal), "track",
+        convert_text_or_null(force->track), "winners",
         force->winners.json == NULL ? json_array() : json_incref(force->winners.json), "cluster",
         scope_hex(scope, slice_of(state->cluster_id, sizeof state->cluster_id)), "pinned",
         state->is_pinned, "fresh", state->has_challenge, "checkpoint", "size",

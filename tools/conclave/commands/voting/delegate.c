@@ -269,4 +269,4 @@ static const struct command commands[] = {
 
 const struct command_group cli_group_delegate = {
     "delegate", "Let another member vote for you when you do not vote", commands,
-    COMMANDS_COUNT(commands)};
+    COUNT_OF(commands)};

@@ -469,4 +469,4 @@ static const struct command poll_commands[] = {
 };
 
 const struct command_group cli_group_poll = {"poll", "Open, close and show polls", poll_commands,
-                                             COMMANDS_COUNT(poll_commands)};
+                                             COUNT_OF(poll_commands)};

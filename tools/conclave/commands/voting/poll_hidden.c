@@ -150,7 +150,7 @@ void poll_hidden_print_progress(const struct output *output, struct answer poll)
 
 struct answer poll_hidden_await(struct cli *cli, const char *id)
 {
-    uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + cli->timeout_ms;
+    uint64_t deadline_ms = monotonic_now_ms() + cli->timeout_ms;
     for (uint64_t pause_ms = PAUSE_FIRST_MS;; pause_ms += pause_ms / 2) {
         struct scope round = {.parent = &cli->scope};
         struct answer found = cli_ask(cli, "poll.get", PARAMS(param_text("id", id)),
@@ -158,7 +158,7 @@ struct answer poll_hidden_await(struct cli *cli, const char *id)
         pause_ms = pause_ms < PAUSE_MAX_MS ? pause_ms : PAUSE_MAX_MS;
         bool is_busy = answer_is(found, "hidden.phase", "opening") ||
                        answer_is(found, "hidden.phase", "preparing");
-        bool is_over = !is_busy || clock_monotonic_ms(&clock_system) + pause_ms > deadline_ms;
+        bool is_over = !is_busy || monotonic_now_ms() + pause_ms > deadline_ms;
         found = is_over ? answer_keep(&cli->scope, found) : found;
         scope_clear(&round);
         if (is_over) {

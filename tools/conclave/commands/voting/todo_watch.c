@@ -47,14 +47,9 @@ struct following {
     struct scope round; /* owns the answers and texts of one round of the loop */
 };
 
-static uint64_t clock_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 static bool is_over(const struct cli *cli, const struct following *following)
 {
-    return following->changes_left == 0 || clock_ms() >= following->until_ms ||
+    return following->changes_left == 0 || monotonic_now_ms() >= following->until_ms ||
            ferror(cli->output.file) != 0;
 }
 
@@ -133,10 +128,10 @@ static void remind(struct cli *cli, struct following *following)
     uint64_t now_ms = own_clock_cluster_ms(cli);
     const char *key;
     json_t *json;
-    if (clock_ms() - following->reminded_ms < REMIND_GAP_MS) {
+    if (monotonic_now_ms() - following->reminded_ms < REMIND_GAP_MS) {
         return;
     }
-    following->reminded_ms = clock_ms();
+    following->reminded_ms = monotonic_now_ms();
     json_object_foreach(following->items, key, json)
     {
         struct answer item = answer_borrow(&following->round, json);
@@ -263,7 +258,7 @@ static void tell_lost(struct cli *cli, struct following *following)
  * over. Returns 0 or the exit status. */
 static int read_list(struct cli *cli, struct following *following, bool connect)
 {
-    uint64_t give_up_ms = following->items == NULL ? clock_ms() + cli->timeout_ms
+    uint64_t give_up_ms = following->items == NULL ? monotonic_now_ms() + cli->timeout_ms
                                                    : following->until_ms;
     for (;;) {
         uint64_t index;
@@ -274,7 +269,7 @@ static int read_list(struct cli *cli, struct following *following, bool connect)
             answer = todo_ask(cli, &following->round, following->member, &code);
         }
         if (answer.json != NULL) {
-            following->read_ms = clock_ms();
+            following->read_ms = monotonic_now_ms();
             following->dirty = false;
             following->lost = false;
             if (following->items == NULL) {
@@ -288,7 +283,7 @@ static int read_list(struct cli *cli, struct following *following, bool connect)
                                                            : restored_follow(cli, &following->news);
         if (step == RESTORED_MOVED) {
             connect = true;
-        } else if ((step == RESTORED_NO && !may_pass(code)) || clock_ms() >= give_up_ms) {
+        } else if ((step == RESTORED_NO && !may_pass(code)) || monotonic_now_ms() >= give_up_ms) {
             return cli_failure(cli, NULL);
         }
         tell_lost(cli, following);
@@ -300,7 +295,7 @@ static int read_list(struct cli *cli, struct following *following, bool connect)
  * lost. */
 static bool wait_for_event(struct cli *cli, struct following *following)
 {
-    uint64_t now_ms = clock_ms();
+    uint64_t now_ms = monotonic_now_ms();
     uint64_t wait_ms = following->until_ms > now_ms ? following->until_ms - now_ms : 0;
     uint64_t read_ms = following->read_ms + READ_GAP_MS;
     uint64_t most_ms = following->dirty ? (read_ms > now_ms ? read_ms - now_ms : 0) : READ_GAP_MS;
@@ -334,7 +329,7 @@ int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
     while (status == 0 && !is_over(cli, &following)) {
         scope_clear(&following.round);
         bool connected = wait_for_event(cli, &following);
-        uint64_t age_ms = clock_ms() - following.read_ms;
+        uint64_t age_ms = monotonic_now_ms() - following.read_ms;
         if (!connected) {
             tell_lost(cli, &following);
         }

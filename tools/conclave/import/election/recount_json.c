@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "client/words/count.h"
+#include "common/json/convert.h"
 #include "import/election/recount.h"
 
 _Static_assert(CONTEST_PLACES <= RESULT_IDS_MAX, "the report shows every candidate");
@@ -13,14 +14,9 @@ struct writing {
     contest_set all; /* the set of all options */
 };
 
-static json_t *number(uint64_t value)
-{
-    return json_sprintf("%" PRIu64, value);
-}
-
 static json_t *two(uint64_t first, uint64_t second)
 {
-    return json_pack("[o, o]", number(first), number(second));
+    return json_pack("[o, o]", convert_number(first), convert_number(second));
 }
 
 static const char *id_of(const struct writing *writing, uint32_t place)
@@ -55,7 +51,7 @@ static json_t *figures_of(const struct writing *writing, const contest_set *opti
 {
     json_t *map = json_object();
     CONTEST_SET_EACH (i, options) {
-        (void)json_object_set_new(map, id_of(writing, i), number(figures[i]));
+        (void)json_object_set_new(map, id_of(writing, i), convert_number(figures[i]));
     }
     return map;
 }
@@ -83,7 +79,7 @@ static json_t *tie_of(const struct writing *writing, const struct contest_tie *t
                   "options", set_of(writing, &tie->options), "by", by[tie->by],
                   tie->out ? "out" : "to", set_of(writing, &tie->chosen));
     if (tie->stage == 0) {
-        (void)json_object_set_new(map, "seats", number(tie->seats));
+        (void)json_object_set_new(map, "seats", convert_number(tie->seats));
     }
     return map;
 }
@@ -97,7 +93,7 @@ static json_t *ties_of(const struct writing *writing)
         if (contest_set_count(&options) > 1) {
             (void)json_array_append_new(list, json_pack("{s:s, s:o, s:o}", "where", "order",
                                                         "options", set_of(writing, &options),
-                                                        "place", number(place)));
+                                                        "place", convert_number(place)));
         }
     }
     for (uint32_t i = 0; i < result->tie_count; i++) {
@@ -134,11 +130,12 @@ static void add_ranked(const struct writing *writing, json_t *map)
         for (uint32_t y = 0; y < places; y++) {
             if (x != y) {
                 (void)json_object_set_new(pair, id_of(writing, y),
-                                          number(writing->counted->sums.pairs[x][y]));
+                                          convert_number(writing->counted->sums.pairs[x][y]));
             }
             if (x != y && x < contest->options && y < contest->options &&
                 contest_set_has(&result->passes, y)) {
-                (void)json_object_set_new(path, id_of(writing, y), number(result->paths[x][y]));
+                (void)json_object_set_new(path, id_of(writing, y),
+                                          convert_number(result->paths[x][y]));
             }
         }
         (void)json_object_set_new(pairs, id_of(writing, x), pair);
@@ -163,7 +160,7 @@ static json_t *stage_of(const struct writing *writing, const struct contest_stag
     return json_pack("{s:o, s:o, s:o, s:o, s:o}", "what",
                      json_sprintf("%s%s", kinds[stage->kind], id), "votes",
                      figures_of(writing, &writing->counted->result.passes, stage->votes), "spent",
-                     number(stage->spent), "lost", number(stage->lost), "elected",
+                     convert_number(stage->spent), "lost", convert_number(stage->lost), "elected",
                      leaders_of(writing, &stage->elected));
 }
 
@@ -176,8 +173,8 @@ static void add_stv(const struct writing *writing, json_t *map)
     }
     (void)json_object_set_new(map, "first",
                               figures_of(writing, &writing->all, writing->counted->sums.votes));
-    (void)json_object_set_new(map, "valid", number(result->of));
-    (void)json_object_set_new(map, "quota", number(result->quota));
+    (void)json_object_set_new(map, "valid", convert_number(result->of));
+    (void)json_object_set_new(map, "quota", convert_number(result->quota));
     (void)json_object_set_new(map, "stages", stages);
 }
 
@@ -202,7 +199,7 @@ static json_t *result_of(const struct writing *writing)
     default:
         (void)json_object_set_new(map, "approvals",
                                   figures_of(writing, all, writing->counted->sums.votes));
-        (void)json_object_set_new(map, "of", number(result->of));
+        (void)json_object_set_new(map, "of", convert_number(result->of));
     }
     return map;
 }
@@ -225,17 +222,18 @@ static json_t *verdict_of(const struct writing *writing)
                      two(verdict->support, verdict->support_of), "passes", verdict->support_passes,
                      "quorum", two(verdict->quorum_have, verdict->quorum_of), "quorum_met",
                      verdict->quorum_met, "veto", two(0, 0), "veto_rejects", false, "veto_revises",
-                     false, "approvals", number(0), "objections", number(0), "experts_met",
-                     verdict->experts_met);
+                     false, "approvals", convert_number(0), "objections", convert_number(0),
+                     "experts_met", verdict->experts_met);
 }
 
 static json_t *options_of(const struct recount *recount)
 {
     json_t *list = json_array();
     for (uint32_t i = 0; i < recount->contest.options; i++) {
-        (void)json_array_append_new(
-            list, json_pack("{s:s, s:s, s:n, s:o}", "id", recount->options[i].id, "title",
-                            recount->options[i].title, "proposal", "proposal_revision", number(0)));
+        (void)json_array_append_new(list,
+                                    json_pack("{s:s, s:s, s:n, s:o}", "id", recount->options[i].id,
+                                              "title", recount->options[i].title, "proposal",
+                                              "proposal_revision", convert_number(0)));
     }
     return list;
 }
@@ -275,8 +273,8 @@ static json_t *answered_policy(const struct recount *recount)
     json_t *pass = json_object_get(policy, "pass");
     (void)json_object_del(policy, "revote"); /* nobody votes in a recount */
     if (pass != NULL) {
-        (void)json_array_set_new(pass, 0, number(rule->pass.numerator));
-        (void)json_array_set_new(pass, 1, number(rule->pass.denominator));
+        (void)json_array_set_new(pass, 0, convert_number(rule->pass.numerator));
+        (void)json_array_set_new(pass, 1, convert_number(rule->pass.denominator));
     }
     return policy;
 }
@@ -287,20 +285,21 @@ json_t *recount_json(const struct recount *recount, const struct recount_result 
         .recount = recount, .counted = counted, .all = contest_set_all(recount->contest.options)};
     const struct tally *tally = &counted->tally;
     uint64_t heads = bag_count(&recount->papers);
-    json_t *question = json_pack("{s:s, s:s, s:n, s:o, s:s, s:o, s:s, s:o}", "question", "election",
-                                 "title", recount->title, "proposal", "proposal_revision",
-                                 number(0), "policy", "", "policy_version", number(0), "method",
-                                 method_of(recount), "rule", answered_policy(recount));
+    json_t *question = json_pack(
+        "{s:s, s:s, s:n, s:o, s:s, s:o, s:s, s:o}", "question", "election", "title", recount->title,
+        "proposal", "proposal_revision", convert_number(0), "policy", "", "policy_version",
+        convert_number(0), "method", method_of(recount), "rule", answered_policy(recount));
     json_t *figures = json_pack(
         "{s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:{s:o, s:o, s:o, s:o}, s:n, s:n}", "ballots",
-        number(heads), "answers", number(heads), "yes", two(0, 0), "no", two(0, 0), "abstain",
-        two(tally->abstain_heads, tally->abstain_weight), "scored",
-        two(tally->scored_heads, tally->scored_weight), "score_sum", number(0), "left_out",
-        number(0), "roll", "heads", number(heads), "weight", number(recount->weight), "veto_class",
-        number(0), "experts", number(0), "carried", "supersedes");
+        convert_number(heads), "answers", convert_number(heads), "yes", two(0, 0), "no", two(0, 0),
+        "abstain", two(tally->abstain_heads, tally->abstain_weight), "scored",
+        two(tally->scored_heads, tally->scored_weight), "score_sum", convert_number(0), "left_out",
+        convert_number(0), "roll", "heads", convert_number(heads), "weight",
+        convert_number(recount->weight), "veto_class", convert_number(0), "experts",
+        convert_number(0), "carried", "supersedes");
     json_t *contest = json_pack(
         "{s:o, s:o, s:o, s:s?, s:s, s:o, s:o}", "verdict", verdict_of(&writing), "options",
-        options_of(recount), "seats", number(recount->contest.seats), "none",
+        options_of(recount), "seats", convert_number(recount->contest.seats), "none",
         recount->contest.rule->has_none ? recount->options[recount->contest.options].title : NULL,
         "order", "fixed", "result", result_of(&writing), "tiebreaks", tiebreaks_of(&writing));
     bool failed = question == NULL || json_object_update(question, figures) != 0 ||

@@ -396,4 +396,4 @@ static const struct command import_commands[] = {
 };
 
 const struct command_group cli_group_import = {"import", "Import minutes and elections",
-                                               import_commands, COMMANDS_COUNT(import_commands)};
+                                               import_commands, COUNT_OF(import_commands)};

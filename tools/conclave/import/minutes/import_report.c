@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "common/json/convert.h"
 #include "import/minutes/import.h"
 
 /* Returns the outcome in the words of results.json: "approved", "rejected" or "vetoed". */
@@ -124,11 +125,6 @@ static json_t *question_report(const struct import *import, struct answer tally,
     return entry;
 }
 
-static json_t *number_text(uint64_t number)
-{
-    return json_sprintf("%" PRIu64, number);
-}
-
 /* --- The minutes as read --- */
 
 static json_t *voters(const struct import *import)
@@ -136,9 +132,9 @@ static json_t *voters(const struct import *import)
     json_t *list = json_array();
     for (size_t i = 0; i < import->minutes.ballot_count; i++) {
         const struct minutes_ballot *ballot = &import->minutes.ballots[i];
-        (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:o}", "id", ballot->voter,
-                                                    "name", ballot->name, "file", ballot->file,
-                                                    "answers", number_text(ballot->answer_count)));
+        (void)json_array_append_new(
+            list, json_pack("{s:s, s:s, s:s, s:o}", "id", ballot->voter, "name", ballot->name,
+                            "file", ballot->file, "answers", convert_number(ballot->answer_count)));
     }
     return list;
 }
@@ -171,9 +167,10 @@ static json_t *build(struct import *import, struct answer tallies)
         (void)json_array_append_new(questions, question_report(import, tally, unit));
     }
     json_t *created = json_pack(
-        "{s:o, s:o, s:o, s:o, s:o}", "members", number_text(import->members_made), "policies",
-        number_text(import->policies_made), "proposals", number_text(import->proposals_made),
-        "polls", number_text(import->polls_made), "ballots", number_text(import->ballots_made));
+        "{s:o, s:o, s:o, s:o, s:o}", "members", convert_number(import->members_made), "policies",
+        convert_number(import->policies_made), "proposals", convert_number(import->proposals_made),
+        "polls", convert_number(import->polls_made), "ballots",
+        convert_number(import->ballots_made));
     json_t *report = json_pack(
         "{s:s, s:s, s:b, s:o, s:o, s:o, s:O, s:o, s:O, s:o, s:O}", "minute", minutes->id, "poll",
         import->poll, "recorded", import->recorded, "created", created, "voters", voters(import),

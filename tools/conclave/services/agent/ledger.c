@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/numbers.h"
 #include "services/mcp/arguments.h"
 #include "services/notify/plan.h"
 #include "shared/todo/todo_item.h"
@@ -43,11 +44,6 @@ static void append(struct answer array, json_t *value)
     }
 }
 
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* --- The budget --- */
 
 /* Drops the runs before the present period. If the clock was set back, a run in the future counts
@@ -56,7 +52,7 @@ static bool forget_runs(struct answer ledger, const struct ledger_rules *rules, 
 {
     struct answer kept = answer_own(ledger.scope, json_array());
     answer_foreach (run, ledger, "runs") {
-        uint64_t start_ms = least(answer_u64(run, "0"), now_ms);
+        uint64_t start_ms = min_u64(answer_u64(run, "0"), now_ms);
         if (now_ms - start_ms < rules->period_ms) {
             append(kept,
                    json_pack("[I, I]", (json_int_t)start_ms, (json_int_t)answer_u64(run, "1")));
@@ -95,7 +91,7 @@ static void check_budget(struct answer ledger, const struct ledger_rules *rules,
     plan->is_allowed = free_ms == 0;
     plan->is_reserved = answer_count(ledger, "runs") < rules->runs;
     plan->resumes_ms = free_ms;
-    plan->wake_ms = plan->is_allowed ? plan->wake_ms : least(plan->wake_ms, free_ms);
+    plan->wake_ms = plan->is_allowed ? plan->wake_ms : min_u64(plan->wake_ms, free_ms);
 }
 
 /* --- Items --- */
@@ -125,14 +121,15 @@ static bool forget_items(struct answer ledger, struct answer list)
 static uint64_t latest_ms(const struct ledger_rules *rules, struct answer item, uint64_t from_ms)
 {
     uint64_t due_ms = answer_u64(item, "due");
-    return due_ms > from_ms + least(rules->retry_ms, LAST_TRY_MS) ? due_ms - (due_ms - from_ms) / 4
-                                                                  : UINT64_MAX;
+    return due_ms > from_ms + min_u64(rules->retry_ms, LAST_TRY_MS)
+               ? due_ms - (due_ms - from_ms) / 4
+               : UINT64_MAX;
 }
 
 /* Returns whether `time_ms` has come. Otherwise the plan wakes then. */
 static bool has_come(struct ledger_plan *plan, uint64_t time_ms, uint64_t now_ms)
 {
-    plan->wake_ms = time_ms > now_ms ? least(plan->wake_ms, time_ms) : plan->wake_ms;
+    plan->wake_ms = time_ms > now_ms ? min_u64(plan->wake_ms, time_ms) : plan->wake_ms;
     return time_ms <= now_ms;
 }
 
@@ -177,7 +174,7 @@ static bool plan_item(struct answer ledger, const struct ledger_rules *rules, st
         uint64_t due_ms = answer_u64(item, "due");
         uint64_t halfway_ms = due_ms == 0 ? UINT64_MAX : (since_ms + due_ms) / 2;
         return !rules->is_lean &&
-               has_come(plan, least(since_ms + NEWS_WAIT_MS, halfway_ms), now_ms);
+               has_come(plan, min_u64(since_ms + NEWS_WAIT_MS, halfway_ms), now_ms);
     }
     enum ledger_rank rank = ledger_rank_of(item);
     if (is_retry && !is_urgent) {
@@ -232,7 +229,7 @@ static void set_record(struct answer ledger, struct answer item, uint64_t attemp
 /* Returns the pause after so many failures. */
 static uint64_t pause_after(const struct ledger_rules *rules, uint64_t failures)
 {
-    return failures == 0 ? 0 : rules->retry_ms << least(failures - 1, DOUBLINGS_MAX);
+    return failures == 0 ? 0 : rules->retry_ms << min_u64(failures - 1, DOUBLINGS_MAX);
 }
 
 void ledger_begin(struct answer ledger, const struct ledger_plan *plan, uint64_t now_ms)

@@ -47,9 +47,9 @@ static const char start_script[] = "echo $$ >&4 && echo $$ >&3 && exec \"$@\" 3>
 static bool signal_group(struct program *leader, int number)
 {
     ASSERT(leader->id > 1);
-    uint64_t end_ms = clock_monotonic_ms(&clock_system) + GRACE_MS;
+    uint64_t end_ms = monotonic_now_ms() + GRACE_MS;
     (void)kill(-leader->id, number);
-    for (unsigned round = 0; clock_monotonic_ms(&clock_system) < end_ms; round++) {
+    for (unsigned round = 0; monotonic_now_ms() < end_ms; round++) {
         (void)program_has_ended(leader); /* a zombie would count as a member of the group */
         if (kill(-leader->id, 0) != 0) {
             return true;
@@ -157,7 +157,7 @@ static struct run_result await(struct scope *scope, struct program *program, run
     struct run_result result = {.problem = NULL};
     for (unsigned round = 0; !program_has_ended(program); round++) {
         result.was_stopped = service_is_stopping();
-        result.was_late = clock_monotonic_ms(&clock_system) >= program->end_ms;
+        result.was_late = monotonic_now_ms() >= program->end_ms;
         if (result.was_stopped || result.was_late) {
             break;
         }

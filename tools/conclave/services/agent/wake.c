@@ -180,7 +180,7 @@ static void probe(void *context)
     struct wake *wake = context;
     struct cli *cli = wake->cli;
     (void)send_alerts(wake, "its run has not ended yet", 0, &(uint64_t){0}); /* end_run saves */
-    if (wake->has_outage || clock_monotonic_ms(&clock_system) < wake->probe_next_ms) {
+    if (wake->has_outage || monotonic_now_ms() < wake->probe_next_ms) {
         return;
     }
     struct scope scope = {.parent = &cli->scope};
@@ -190,7 +190,7 @@ static void probe(void *context)
                                    .scope = &scope, .is_fresh = true, .is_quiet = true);
     conclave_set_timeout(cli->client, cli->timeout_ms);
     wake->has_outage = member.json == NULL && service_is_outage(cli_source(cli)->code);
-    wake->probe_next_ms = clock_monotonic_ms(&clock_system) + probe_ms(cli);
+    wake->probe_next_ms = monotonic_now_ms() + probe_ms(cli);
     scope_clear(&scope);
 }
 
@@ -330,12 +330,12 @@ static int run_for(struct wake *wake, struct answer todo, const struct ledger_pl
     wake->resumes_ms = 0;
     ledger_begin(answer_borrow(scope, wake->ledger), plan, now_ms);
     TRY(save(wake));
-    uint64_t start_ms = clock_monotonic_ms(&clock_system);
+    uint64_t start_ms = monotonic_now_ms();
     wake->has_outage = false;
     wake->probe_next_ms = start_ms + probe_ms(cli);
     struct run_result result =
         run_command(scope, &command, path_of(wake, scope, "RUN"), probe, wake);
-    return end_run(wake, scope, result, now_ms, clock_monotonic_ms(&clock_system) - start_ms);
+    return end_run(wake, scope, result, now_ms, monotonic_now_ms() - start_ms);
 }
 
 /* --- The hooks of the service --- */

@@ -8,6 +8,7 @@
 #include "client/trouble/trouble.h"
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
+#include "common/base/numbers.h"
 #include "services/mailer/allowance.h"
 #include "services/mailer/letters.h"
 
@@ -16,7 +17,6 @@
  */
 #define BEGINS_PER_DAY 3u
 #define MAILS_PER_DAY  20u /* further alarms are gathered for an hour */
-#define HOUR_MS        UINT64_C(3600000)
 
 struct alarms {
     uint64_t patience_ms;
@@ -92,13 +92,13 @@ void alarms_settle(const struct mailer *mailer, struct answer fields, struct ans
     answer_foreach (trouble, letter, "news.begun") {
         const char *name = answer_format(trouble, FIELD "{key}");
         mailer_set(fields, name, json_incref(trouble.json));
-        allowance_count(counts, name, MAILER_DAY_MS, mailer_now_ms(mailer));
+        allowance_count(counts, name, DAY_MS, mailer_now_ms(mailer));
     }
     answer_foreach (trouble, letter, "news.ended") {
         (void)json_object_del(fields.json, answer_format(trouble, FIELD "{key}"));
     }
     if (answer_has(letter, "news")) {
-        allowance_count(counts, "alarms", MAILER_DAY_MS, mailer_now_ms(mailer));
+        allowance_count(counts, "alarms", DAY_MS, mailer_now_ms(mailer));
     }
 }
 
@@ -178,7 +178,7 @@ int alarms_open(struct mailer *mailer)
     uint64_t seconds = TROUBLE_PATIENCE_MS / 1000;
     given = given != NULL ? given : getenv("CONCLAVE_ALARM_AFTER");
     if (given != NULL && given[0] != '\0' &&
-        (!decimal_parse_u64(given, &seconds) || seconds == 0 || seconds > MAILER_DAY_MS / 1000)) {
+        (!decimal_parse_u64(given, &seconds) || seconds == 0 || seconds > DAY_MS / 1000)) {
         return cli_usage(mailer->cli, "--alarm-after and CONCLAVE_ALARM_AFTER take a number of "
                                       "seconds from 1 to 86400");
     }

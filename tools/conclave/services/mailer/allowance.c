@@ -11,7 +11,7 @@
 
 #define ADDRESS_PER_DAY 3u
 #define HOUSEHOLD_MAX   10u
-#define BLOCK_MS        (90u * MAILER_DAY_MS)
+#define BLOCK_MS        (90u * DAY_MS)
 #define HASH_BYTES      16u
 
 uint64_t allowance_used(struct answer counts, const char *key, uint64_t now_ms)
@@ -32,7 +32,7 @@ bool allowance_take(struct answer counts, const char *key, uint64_t most, uint64
     if (allowance_used(counts, key, now_ms) >= most) {
         return false;
     }
-    allowance_count(counts, key, MAILER_DAY_MS, now_ms);
+    allowance_count(counts, key, DAY_MS, now_ms);
     return true;
 }
 
@@ -95,7 +95,7 @@ const char *allowance_take_stranger(struct mailer *mailer, struct scope *scope, 
         !allowance_take(limits, purpose, most, now_ms)) {
         return "too_many";
     }
-    allowance_count(limits, sent, MAILER_DAY_MS, now_ms);
+    allowance_count(limits, sent, DAY_MS, now_ms);
     return NULL;
 }
 

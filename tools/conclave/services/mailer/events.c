@@ -9,7 +9,7 @@
 #include "services/mailer/letters.h"
 #include "services/mailer/room.h"
 
-#define THREAD_MS   (90u * MAILER_DAY_MS)
+#define THREAD_MS   (90u * DAY_MS)
 #define THREADS_MAX 500u
 
 /* --- Letters about the member's own account --- */

@@ -7,6 +7,7 @@
 
 #include "client/answer/fields.h"
 #include "client/library/identity.h"
+#include "common/base/numbers.h"
 #include "services/mailer/allowance.h"
 #include "services/mailer/room.h"
 #include "services/mailer/stamps.h"
@@ -21,10 +22,9 @@
 #define WARNING_PER_DAY 20u
 #define DIGEST_MINUTE   (8u * 60u)
 #define ID_BYTES        16u
-#define OLD_MS          (30u * MAILER_DAY_MS)
+#define OLD_MS          (30u * DAY_MS)
 #define OLD_ALIKE_MAX   20u
 #define OLD_NEWS_KEY    "old news"
-#define HOUR_MS         UINT64_C(3600000)
 #define MEETINGS_GAP_MS                                                      \
     (4u * HOUR_MS) /* beyond the limit, meetings are collected for this long \
                     */
@@ -46,7 +46,7 @@ static const char *new_id(const struct mailer *mailer, struct answer fields, con
     }
     for (uint64_t count = 0;; count++) { /* ends because a mailbox knows only so many letters */
         auth_sha256(slice_of_text(scope_join(scope, " ", answer_text(fields, "token"), key,
-                                             scope_number(scope, at_ms / MAILER_DAY_MS),
+                                             scope_number(scope, at_ms / DAY_MS),
                                              scope_number(scope, count))),
                     bytes);
         const char *id = scope_format(scope, "msg_%s", scope_hex(scope, slice_of(bytes, ID_BYTES)));
@@ -189,11 +189,10 @@ void letters_follow_wait(struct mailer *mailer, struct mailbox *box, struct answ
     letters_remove(mailer, box, "what", what);
     uint64_t since_ms = answer_u64(event, "time");
     uint64_t until_ms = answer_u64(event, "until");
-    if (!answer_is(event, "change", "waiting") || until_ms < since_ms + MAILER_DAY_MS) {
+    if (!answer_is(event, "change", "waiting") || until_ms < since_ms + DAY_MS) {
         return;
     }
-    const uint64_t times_ms[] = {since_ms, since_ms + (until_ms - since_ms) / 2,
-                                 until_ms - MAILER_DAY_MS};
+    const uint64_t times_ms[] = {since_ms, since_ms + (until_ms - since_ms) / 2, until_ms - DAY_MS};
     for (size_t i = 0; i < sizeof times_ms / sizeof times_ms[0]; i++) {
         const char *about =
             scope_join(event.scope, " ", what, scope_number(event.scope, times_ms[i]));
@@ -533,7 +532,7 @@ bool letters_merge_old(struct mailer *mailer, struct mailbox *box, struct answer
     }
     if (answer_has(letter, "items")) {
         struct answer summary =
-            letter_add(mailer, letter.scope, box, "news", OLD_NEWS_KEY, now_ms + MAILER_DAY_MS);
+            letter_add(mailer, letter.scope, box, "news", OLD_NEWS_KEY, now_ms + DAY_MS);
         answer_foreach (item, letter, "items") {
             add_item(summary, item);
         }

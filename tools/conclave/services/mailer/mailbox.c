@@ -15,7 +15,7 @@
 #include "services/mailer/index.h"
 #include "services/mailer/letters.h"
 
-#define FORMER_MS      (30u * MAILER_DAY_MS)
+#define FORMER_MS      (30u * DAY_MS)
 #define SAVED_AT_ONCE  8u
 #define LANGUAGE_BYTES 16u
 

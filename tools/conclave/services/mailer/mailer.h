@@ -17,14 +17,13 @@
 #define MAILER_MAILER_H
 
 #include "common/base/deadlines.h"
+#include "common/base/numbers.h"
 #include "services/mailer/role.h"
 #include "services/mailer/turns.h"
 #include "shared/session/session.h"
 #include "services/notify/queue.h"
 #include "services/notify/service.h"
 #include "shell/frame/program.h"
-
-#define MAILER_DAY_MS UINT64_C(86400000)
 
 struct alarms;
 struct event_base;

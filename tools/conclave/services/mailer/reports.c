@@ -22,9 +22,9 @@
 /* Returns the period of this choice that contains a day, as period_parse reads it. */
 static const char *period_of(struct scope *scope, const char *choice, uint64_t day)
 {
-    struct tm date = timezone_clock(NULL, day * TIMEZONE_DAY_MS);
+    struct tm date = timezone_clock(NULL, day * DAY_MS);
     if (strcmp(choice, "weekly") == 0) { /* a week belongs to the year of its Thursday */
-        date = timezone_clock(NULL, (day + 3) / 7 * 7 * TIMEZONE_DAY_MS);
+        date = timezone_clock(NULL, (day + 3) / 7 * 7 * DAY_MS);
         return scope_format(scope, "%d-W%02d", date.tm_year + 1900, date.tm_yday / 7 + 1);
     }
     if (strcmp(choice, "quarterly") == 0) {
@@ -97,7 +97,7 @@ static void end_attempt(struct mailer *mailer, struct scope *scope, const char *
         mailer_set(answer_borrow(scope, reports->texts), reports->key, json_string_nocheck(text));
     }
     reports->program.id = 0;
-    reports->ended_ms = clock_monotonic_ms(&clock_system);
+    reports->ended_ms = monotonic_now_ms();
 }
 
 void reports_make(struct mailer *mailer, struct answer fields, struct answer letter)
@@ -150,7 +150,7 @@ void reports_make(struct mailer *mailer, struct answer fields, struct answer let
 void reports_work(struct mailer *mailer)
 {
     struct mailer_reports *reports = &mailer->reports;
-    uint64_t idle_ms = clock_monotonic_ms(&clock_system) - reports->ended_ms;
+    uint64_t idle_ms = monotonic_now_ms() - reports->ended_ms;
     if (reports->program.id != 0) {
         struct scope scope = {.parent = &mailer->cli->scope};
         if (program_enforce_timeout(&reports->program)) {

@@ -9,7 +9,7 @@
 
 #define PEOPLE_MAX  100u
 #define MISSES_MAX  5000u /* unknown addresses a day, against guessing by holders of `register` */
-#define REMINDER_MS (3u * MAILER_DAY_MS)
+#define REMINDER_MS (3u * DAY_MS)
 
 static bool check_officer(struct request *request)
 {
@@ -160,7 +160,7 @@ void request_owners(struct request *request)
         struct answer ids =
             index_find_address(request->mailer, request->scope, answer_text(address, ""));
         if (answer_count(ids, "") == 0 && !request_has_power(request, "membership")) {
-            allowance_count(counts, "owners", MAILER_DAY_MS, request->now_ms);
+            allowance_count(counts, "owners", DAY_MS, request->now_ms);
         }
         if (json_array_append(items.json, ids.json) != 0) {
             scope_fail(request->scope);

@@ -9,7 +9,7 @@
 #include "services/mailer/letters.h"
 #include "services/mailer/request.h"
 
-#define TICKET_MS        (7u * MAILER_DAY_MS)
+#define TICKET_MS        (7u * DAY_MS)
 #define REQUESTS_PER_DAY 3u  /* of one member */
 #define RECEIVED_PER_DAY 20u /* of one officer */
 #define OFFICERS_MAX     20u

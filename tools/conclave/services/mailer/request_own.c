@@ -2,19 +2,15 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
+#include "common/json/convert.h"
 #include "services/mailer/allowance.h"
 #include "services/mailer/index.h"
 #include "services/mailer/letters.h"
 #include "services/mailer/reports.h"
 #include "services/mailer/request.h"
 
-#define CONFIRM_MS            (7u * MAILER_DAY_MS)
+#define CONFIRM_MS            (7u * DAY_MS)
 #define CONFIRMATIONS_PER_DAY 3u
-
-static json_t *text_or_null(const char *text)
-{
-    return text[0] == '\0' ? json_null() : json_string(text);
-}
 
 void request_settings(struct request *request)
 {
@@ -24,11 +20,12 @@ void request_settings(struct request *request)
     struct answer choices = answer_own(scope, json_object());
     bool is_pending = answer_u64(fields, "pending.until") > request->now_ms;
     const char *language = answer_text(fields, "language");
-    mailer_set(reply, "address", text_or_null(answer_text(fields, "address")));
+    mailer_set(reply, "address", convert_text_or_null(answer_text(fields, "address")));
     mailer_set(reply, "pending",
-               text_or_null(is_pending ? answer_text(fields, "pending.address") : ""));
-    mailer_set(reply, "refused",
-               text_or_null(answer_text(fields, is_pending ? "pending.refused" : "refused")));
+               convert_text_or_null(is_pending ? answer_text(fields, "pending.address") : ""));
+    mailer_set(
+        reply, "refused",
+        convert_text_or_null(answer_text(fields, is_pending ? "pending.refused" : "refused")));
     mailer_set(reply, "language", json_string(language[0] == '\0' ? "en" : language));
     mailer_set(reply, "zone", json_string(mailbox_zone(request->mailer, fields)));
     for (size_t i = 0; i < MAILBOX_CHOICES; i++) {

@@ -47,11 +47,6 @@ struct siblings {
     struct sibling all[LIMIT_NODES];
 };
 
-static uint64_t clock_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 static struct sibling *find_sibling(struct siblings *siblings, uint64_t node)
 {
     for (size_t i = 0; i < LIMIT_NODES; i++) {
@@ -116,9 +111,10 @@ static bool must_wait(const struct siblings *siblings)
 void siblings_await(struct mailer *mailer)
 {
     if (mailer->siblings != NULL) {
-        uint64_t end_ms = clock_ms() + AWAIT_MS;
+        uint64_t end_ms = monotonic_now_ms() + AWAIT_MS;
         mailer->siblings->is_urgent = false;
-        while (must_wait(mailer->siblings) && clock_ms() < end_ms && turn_wait(&mailer->turns)) {
+        while (must_wait(mailer->siblings) && monotonic_now_ms() < end_ms &&
+               turn_wait(&mailer->turns)) {
         }
     }
 }
@@ -183,7 +179,7 @@ static struct answer read_head(struct sibling *sibling, struct scope *scope, str
     }
     sibling->count = answer_u64(head, "count");
     struct role_peer *known = sibling->known;
-    known->heard_ms = clock_ms();
+    known->heard_ms = monotonic_now_ms();
     known->ready_ms = answer_has(head, "ready") ? known->heard_ms : known->ready_ms;
     known->is_active = answer_has(head, "active");
     known->has_more = answer_has(head, "more") ||
@@ -230,7 +226,7 @@ static void answer_call(void *context, uint64_t caller, struct slice request, st
                                          : read_head(sibling, &scope, &request);
     if (sibling != NULL && head.json != NULL && receive(sibling, head, request) &&
         mailer->status == 0) {
-        sibling->known->called_ms = clock_ms();
+        sibling->known->called_ms = monotonic_now_ms();
         write_head(sibling, &scope, 0, reply);
     }
     scope_clear(&scope);
@@ -263,7 +259,7 @@ static void read_reply(struct sibling *sibling, size_t piece_bytes, uint64_t beg
     sibling->known->tried_ms = began_ms;
     sibling->answers = read_head(sibling, &scope, &reply).json != NULL;
     sibling->sent_bytes = sibling->answers ? sibling->sent_bytes + piece_bytes : 0;
-    if (!has_queued(sibling) || clock_ms() > began_ms + FAST_MS) {
+    if (!has_queued(sibling) || monotonic_now_ms() > began_ms + FAST_MS) {
         sibling->batch_records = RECORDS_MIN;
     } else if (piece_bytes > 0 && sibling->batch_records < RECORDS_MAX) {
         sibling->batch_records *= 2;
@@ -293,7 +289,7 @@ static void call(void *context)
     buffer_init(&reply, INTERCOM_BODY_BYTES);
     uint64_t node = sibling->known->node;
     bool answers = sibling->answers && sibling->known->tried_ms != 0;
-    uint64_t began_ms = clock_ms();
+    uint64_t began_ms = monotonic_now_ms();
     size_t piece_bytes = write_request(sibling, &request);
     turn_give(turns);
     if (node != 0) {
@@ -368,7 +364,8 @@ enum mailer_role siblings_decide(struct mailer *mailer)
         siblings->role.is_ready = false;
         siblings->role.role = mailer->has_settings ? MAILER_BEHIND : MAILER_IDLE;
     } else {
-        role_decide(&siblings->role, siblings->known, LIMIT_NODES, mailer->has_quorum, clock_ms());
+        role_decide(&siblings->role, siblings->known, LIMIT_NODES, mailer->has_quorum,
+                    monotonic_now_ms());
     }
     return siblings->role.role;
 }

@@ -8,7 +8,7 @@
 
 #define LETTERS      "letters"
 #define LETTER       LETTERS "/"
-#define TOMBSTONE_MS (3u * MAILER_DAY_MS)
+#define TOMBSTONE_MS (3u * DAY_MS)
 
 static bool is_letter(const char *name)
 {

@@ -25,11 +25,6 @@ struct watch {
     uint64_t index; /* the log index of the newest answer */
 };
 
-static uint64_t clock_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 /* Adds `nodes` and `own`, if the cluster answers. */
 static void add_nodes(const struct watch *watch, struct source *source, struct answer assembly)
 {
@@ -58,7 +53,7 @@ static struct answer read_assembly(struct watch *watch, struct scope *scope, boo
     struct source source = client_source(watch->client, scope);
     struct answer cluster = source_ask(&source, "cluster.get");
     if (cluster.json != NULL) {
-        watch->quorum_until_ms = clock_ms() + QUORUM_MS;
+        watch->quorum_until_ms = monotonic_now_ms() + QUORUM_MS;
     } else if (source.code == CONCLAVE_WRONG_CLUSTER && !watch->has_told_of_stranger) {
         watch->has_told_of_stranger = true;
         fprintf(watch->mailer->cli->output.error,
@@ -124,9 +119,9 @@ static void look(void *context)
     struct watch *watch = context;
     struct mailer *mailer = watch->mailer;
     struct scope scope = {0};
-    bool surveys = clock_ms() >= watch->survey_ms;
+    bool surveys = monotonic_now_ms() >= watch->survey_ms;
     struct answer assembly = read_assembly(watch, &scope, surveys);
-    bool has_quorum = clock_ms() < watch->quorum_until_ms;
+    bool has_quorum = monotonic_now_ms() < watch->quorum_until_ms;
     if (turn_take(&mailer->turns)) {
         update_mailer(watch, assembly, has_quorum);
         const char *problem = setup_problem(mailer, &scope);
@@ -136,7 +131,7 @@ static void look(void *context)
         if (surveys) {
             survey(watch, &scope, problem, has_mail);
             /* A host that is being founded or is joining should not wait to find its node. */
-            watch->survey_ms = mailer->is_host && !is_known ? 0 : clock_ms() + SURVEY_MS;
+            watch->survey_ms = mailer->is_host && !is_known ? 0 : monotonic_now_ms() + SURVEY_MS;
         }
     }
     scope_clear(&scope);

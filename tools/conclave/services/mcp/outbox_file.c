@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "common/base/memory.h"
+#include "common/base/numbers.h"
 #include "common/codec/envelope.h"
 #include "shell/files/kept_file.h"
 #include "common/json/convert.h"
@@ -19,7 +20,6 @@
 #define FILE_BYTES_MAX (1024u * 1024u)
 #define LOCK_NAME      "LOCK"
 #define LOCK_AGAIN_MS  20
-#define DAY_S          (24 * 3600)
 #define KEEP_S         (7 * DAY_S)
 
 /* --- The directory --- */
@@ -110,9 +110,9 @@ bool outbox_place_open(struct outbox_place *place,
                                          : strerror(errno));
         return false;
     }
-    uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + timeout_ms;
+    uint64_t deadline_ms = monotonic_now_ms() + timeout_ms;
     while (flock(place->lock, LOCK_EX | LOCK_NB) != 0) {
-        if (clock_monotonic_ms(&clock_system) >= deadline_ms) {
+        if (monotonic_now_ms() >= deadline_ms) {
             agent_fail(result, "this call has sent nothing, because another program with your key "
                                "is sending a command: call the tool again");
             outbox_place_close(place);

@@ -29,14 +29,6 @@ static struct answer ask_request(struct agent *agent, struct slice nonce, struct
         PARAMS(param_text("author", agent->cli->author), param_bytes("nonce", nonce)));
 }
 
-/* Returns whether a refusal with this code is permanent, so that another attempt cannot succeed. */
-static bool is_permanent(enum conclave_code code)
-{
-    return code == CONCLAVE_EXPIRED || code == CONCLAVE_BAD_SIGNATURE ||
-           code == CONCLAVE_KEY_REVOKED || code == CONCLAVE_UNKNOWN_AUTHOR ||
-           code == CONCLAVE_WRONG_CLUSTER;
-}
-
 /* Determines the outcome of a command whose last attempt was refused with `code`. An earlier
  * attempt may have succeeded, so queries its reply. */
 static enum outbox_settled ask_reply(struct agent *agent, struct outbox_entry *entry,
@@ -58,7 +50,7 @@ static enum outbox_settled ask_reply(struct agent *agent, struct outbox_entry *e
             entry->reply = answer_at(answer, "reply").json;
             settled = OUTBOX_ACCEPTED;
         }
-    } else if (!is_permanent(code)) {
+    } else if (!reply_is_permanent(code)) {
         agent_fail(result, "%s", conclave_code_text(code));
         settled = OUTBOX_UNKNOWN;
     }
@@ -138,7 +130,7 @@ bool outbox_withdraw(struct agent *agent, const struct outbox_entry *entry,
     buffer_close(&command);
     /* If the cluster refuses the key, the nonce stays unused, and the original command could still
      * take effect. */
-    if (reply.size > 0 && (code == CONCLAVE_EXPIRED || !is_permanent(code))) {
+    if (reply.size > 0 && (code == CONCLAVE_EXPIRED || !reply_is_permanent(code))) {
         return true;
     }
     agent_fail(result, "%s", conclave_code_text(code));

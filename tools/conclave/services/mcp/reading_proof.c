@@ -76,9 +76,8 @@ static bool get_receipt(struct agent *agent, const char *poll,
     body_init(&params);
     body_text(&params, "poll", poll);
     body_text(&params, "member", member);
-    enum conclave_code code =
-        receipts_ask(agent->cli, &params, cluster_id,
-                     clock_monotonic_ms(&clock_system) + agent->cli->timeout_ms, text, &error);
+    enum conclave_code code = receipts_ask(
+        agent->cli, &params, cluster_id, monotonic_now_ms() + agent->cli->timeout_ms, text, &error);
     body_close(&params);
     if (code == CONCLAVE_NOT_PROVEN) {
         agent_fail(result,

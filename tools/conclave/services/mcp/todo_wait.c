@@ -1,6 +1,7 @@
 /* See todo_wait.h. */
 #include "services/mcp/todo_wait.h"
 
+#include "common/base/clock.h"
 #include "services/mcp/reading.h"
 #include "common/json/convert.h"
 #include "shared/session/session.h"
@@ -11,11 +12,6 @@
 #define RETRY_GAP_MS 2000u /* least time between two attempts to start a watch */
 #define QUERY_MS     4000u /* the timeout of queries during a wait: they delay other calls */
 #define EVENTS_MAX   1000u /* for one tick, so that a flood of events cannot starve other calls */
-
-static uint64_t clock_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
 
 static uint64_t query_timeout_ms(const struct cli *cli)
 {
@@ -38,7 +34,7 @@ static void connect_watch(struct agent *agent)
     if (cli->client != NULL) {
         client_doubt(cli->client);
     }
-    watch->retry_ms = clock_ms() + RETRY_GAP_MS;
+    watch->retry_ms = monotonic_now_ms() + RETRY_GAP_MS;
     watch->is_dirty = true;
 }
 
@@ -66,7 +62,7 @@ bool todo_wait_has_news(void *context)
     struct agent_watch *watch = &agent->watch;
     if (watch->is_connected) {
         read_events(agent);
-    } else if (clock_ms() >= watch->retry_ms) {
+    } else if (monotonic_now_ms() >= watch->retry_ms) {
         connect_watch(agent);
         if (!watch->is_connected && watch->client != NULL &&
             (client_stranger(watch->client) != NULL || client_has_distrust(watch->client))) {
@@ -74,7 +70,8 @@ bool todo_wait_has_news(void *context)
         }
     }
     /* Without a watch the cluster is probably down, and each query would delay other calls. */
-    return watch->is_connected && watch->is_dirty && clock_ms() - watch->read_ms >= READ_GAP_MS;
+    return watch->is_connected && watch->is_dirty &&
+           monotonic_now_ms() - watch->read_ms >= READ_GAP_MS;
 }
 
 void todo_wait_end(void *context)
@@ -100,7 +97,7 @@ void todo_wait_run(struct agent *agent, const struct agent_tool *tool, const str
         conclave_set_timeout(cli->client, cli->timeout_ms);
     }
     bool has_failed = result->outcome != MCP_DONE;
-    agent->watch.read_ms = clock_ms();
+    agent->watch.read_ms = monotonic_now_ms();
     agent->watch.is_dirty = has_failed;
     uint64_t seconds = json_object_get(call->arguments, "seconds") == NULL
                            ? TODO_WAIT_SECONDS

@@ -103,7 +103,7 @@ static void remember(struct concern_memory *memory, const char *key, struct answ
 static struct answer query(struct cli *cli, struct concern_memory *memory, struct scope *scope,
                            const char *method, struct param param)
 {
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t now_ms = monotonic_now_ms();
     if (now_ms < memory->next_ms) {
         return answer_borrow(scope, NULL);
     }

@@ -371,7 +371,7 @@ static bool is_ready(const struct delivery *delivery, const struct served *membe
 /* Records that the member is being served, and learns the cluster's time. */
 static void note_read(struct delivery *delivery, struct served *member)
 {
-    member->read_at_ms = clock_monotonic_ms(&clock_system);
+    member->read_at_ms = monotonic_now_ms();
     delivery->clock_ahead_ms =
         (int64_t)(own_clock_cluster_ms(delivery->cli) - clock_wall_ms(&clock_system));
     member->concerned_at_ms = 0;

@@ -6,10 +6,10 @@
 #include <time.h>
 
 #include "client/report/timezone.h"
+#include "common/base/numbers.h"
 #include "shell/arguments/until.h"
 
 #define DAY_MINUTES 1440
-#define MINUTE_MS   60000u
 
 /* Reads "H:MM" or "HH:MM" at the beginning of `text`. Returns the rest, or NULL. */
 static const char *read_minute(const char *text, unsigned *minute)

@@ -1,10 +1,8 @@
 /* See plan.h. */
 #include "services/notify/plan.h"
 
+#include "common/base/numbers.h"
 #include "shared/todo/todo_item.h"
-
-#define HOUR_MS UINT64_C(3600000)
-#define DAY_MS  (24 * HOUR_MS)
 
 /* A meeting and its first change are told at once. Each further change waits twice as long. */
 #define CHANGES_AT_ONCE  2u
@@ -22,14 +20,9 @@ struct planning {
     struct plan *plan;
 };
 
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 static void wake_at(struct planning *planning, uint64_t time_ms)
 {
-    planning->plan->wake_ms = least(planning->plan->wake_ms, time_ms);
+    planning->plan->wake_ms = min_u64(planning->plan->wake_ms, time_ms);
 }
 
 /* Returns the time of the latest reminder that is due now and came after `told_ms`, or 0. Sets
@@ -93,9 +86,10 @@ static uint64_t change_time(struct answer item, struct answer former)
     if (count < CHANGES_AT_ONCE) {
         return 0;
     }
-    uint64_t begins_ms = least(answer_u64(item, "due"), answer_u64(former, "0"));
-    return least(told_ms + (CHANGE_PAUSE_MS << least(count - CHANGES_AT_ONCE, CHANGE_DOUBLINGS)),
-                 (told_ms + begins_ms) / 2);
+    uint64_t begins_ms = min_u64(answer_u64(item, "due"), answer_u64(former, "0"));
+    return min_u64(told_ms +
+                       (CHANGE_PAUSE_MS << min_u64(count - CHANGES_AT_ONCE, CHANGE_DOUBLINGS)),
+                   (told_ms + begins_ms) / 2);
 }
 
 /* Adds an item to the message if the member should be told of it now. Also records what the member

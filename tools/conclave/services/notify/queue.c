@@ -16,11 +16,6 @@
 /* Mails that wait fail more often than this, so after it none is left. */
 #define STUCK_GAP_MS 7200000u
 
-static uint64_t clock_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 bool queue_open(struct queue *queue, FILE *log)
 {
     *queue = (struct queue){.log = log};
@@ -80,12 +75,12 @@ void *queue_first(const struct queue *queue, uint64_t now_ms)
 
 bool queue_is_ready(const struct queue *queue)
 {
-    return queue->relay != NULL && !queue->is_sending && clock_ms() >= queue->pause_ms;
+    return queue->relay != NULL && !queue->is_sending && monotonic_now_ms() >= queue->pause_ms;
 }
 
 void queue_pause(struct queue *queue, uint64_t wait_ms)
 {
-    queue->pause_ms = clock_ms() + wait_ms;
+    queue->pause_ms = monotonic_now_ms() + wait_ms;
 }
 
 bool queue_is_paused(const struct queue *queue, struct send_result *result)
@@ -94,7 +89,7 @@ bool queue_is_paused(const struct queue *queue, struct send_result *result)
         return false;
     }
     *result = queue->result;
-    return clock_ms() < queue->pause_ms;
+    return monotonic_now_ms() < queue->pause_ms;
 }
 
 /* --- The mail under way --- */

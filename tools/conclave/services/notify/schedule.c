@@ -9,11 +9,6 @@
 #define REFRESH_GAP_MS 500u /* least time between two refreshes */
 #define DRIFT_MS       100u /* a larger change of the cluster's clock moves all deadlines */
 
-static uint64_t clock_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 bool schedule_reserve(struct schedule *schedule, size_t count)
 {
     return deadlines_reserve(&schedule->due, NULL, count) == CONCLAVE_OK &&
@@ -53,13 +48,13 @@ void schedule_update(struct schedule *schedule, struct served *member)
     if (member->read_at_ms != 0) { /* of members who are due together, the last served goes last */
         member->due.order = (uint32_t)(schedule->delivery->count + member->read_at_ms / 1000);
     }
-    deadlines_set(&schedule->due, &member->due, due_ms(schedule, member, clock_ms()));
+    deadlines_set(&schedule->due, &member->due, due_ms(schedule, member, monotonic_now_ms()));
     deadlines_set(&schedule->read, &member->refresh, member->read_at_ms);
 }
 
 static int64_t cluster_ahead_ms(const struct schedule *schedule)
 {
-    return (int64_t)(delivery_now_ms(schedule->delivery) - clock_ms());
+    return (int64_t)(delivery_now_ms(schedule->delivery) - monotonic_now_ms());
 }
 
 void schedule_update_all(struct schedule *schedule)
@@ -104,7 +99,7 @@ struct served *schedule_next(struct schedule *schedule)
     if (drift_ms > DRIFT_MS) {
         schedule_update_all(schedule);
     }
-    uint64_t now_ms = clock_ms();
+    uint64_t now_ms = monotonic_now_ms();
     if (drift_ms > refresh_ms(schedule)) {
         schedule->jumped_ms = now_ms; /* the monotonic clock stands still while a laptop sleeps */
     }

@@ -69,11 +69,6 @@ static bool goes_on(const struct service *service)
            (hooks->goes_on == NULL || hooks->goes_on(hooks->context));
 }
 
-static uint64_t clock_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 bool service_is_outage(enum conclave_code code)
 {
     return code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_WRONG_CLUSTER ||
@@ -92,7 +87,7 @@ static bool is_temporary(struct service *service, enum conclave_code code)
         service->delivery.cluster == NULL ? RESTORED_NO : restored_follow(cli, &service->news);
     if (step != RESTORED_NO) {
         service->has_moved = step == RESTORED_MOVED;
-        service->events_next_ms = clock_ms() + RETRY_MS;
+        service->events_next_ms = monotonic_now_ms() + RETRY_MS;
         return true;
     }
     bool is_outage = service_is_outage(code) && code != CONCLAVE_WRONG_CLUSTER;
@@ -118,7 +113,7 @@ static void report_reachable(struct service *service)
 static void mark(struct service *service, struct served *member)
 {
     if (member->concerned_at_ms == 0) {
-        member->concerned_at_ms = clock_ms();
+        member->concerned_at_ms = monotonic_now_ms();
         schedule_update(&service->schedule, member);
     }
 }
@@ -205,7 +200,7 @@ static enum conclave_code follow_from(struct service *service, const struct conc
  * arriving, up to hooks->events_gap_ms, and is reset after a quiet period. */
 static void pause_events(struct service *service)
 {
-    uint64_t now_ms = clock_ms();
+    uint64_t now_ms = monotonic_now_ms();
     uint64_t most_ms = service->hooks->events_gap_ms;
     uint64_t gap_ms = now_ms < service->events_next_ms + most_ms ? 2 * service->events_gap_ms
                                                                  : SCHEDULE_JOIN_MS;
@@ -218,14 +213,14 @@ static void pause_events(struct service *service)
 static int handle_events(struct service *service, uint64_t wait_ms)
 {
     struct conclave_client *client = service->delivery.cli->client;
-    uint64_t end_ms = clock_ms() + wait_ms + EVENTS_MS;
+    uint64_t end_ms = monotonic_now_ms() + wait_ms + EVENTS_MS;
     enum conclave_code code = CONCLAVE_OK;
     bool has_events = false;
-    if (service->has_moved || clock_ms() < service->events_next_ms) {
+    if (service->has_moved || monotonic_now_ms() < service->events_next_ms) {
         (void)poll(NULL, 0, (int)wait_ms);
         return 0;
     }
-    while (code == CONCLAVE_OK && !stopping && clock_ms() < end_ms) {
+    while (code == CONCLAVE_OK && !stopping && monotonic_now_ms() < end_ms) {
         struct conclave_event event;
         code = conclave_follow_next(client, wait_ms, &event);
         wait_ms = 0;
@@ -256,7 +251,8 @@ static int store_place(struct service *service)
          place.position == service->stored_place.position)) {
         return 0;
     }
-    service->place_next_ms = clock_ms() + SCHEDULE_JOIN_MS; /* because the loop below is slow */
+    service->place_next_ms = monotonic_now_ms() +
+                             SCHEDULE_JOIN_MS; /* because the loop below is slow */
     if (service->hooks->is_stored != NULL && !service->hooks->is_stored(service->hooks->context)) {
         return 0;
     }
@@ -266,7 +262,7 @@ static int store_place(struct service *service)
         }
     }
     service->stored_place = place;
-    service->place_next_ms = clock_ms() + PLACE_GAP_MS;
+    service->place_next_ms = monotonic_now_ms() + PLACE_GAP_MS;
     return state_write_place(delivery->cli, delivery->state, delivery->cluster, &place);
 }
 
@@ -289,7 +285,7 @@ static int serve(struct service *service, struct served *member)
     struct cli *cli = service->delivery.cli;
     enum conclave_code code = CONCLAVE_OK;
     int status = deliver_to(&service->delivery, member, &code);
-    service->read_next_ms = clock_ms() + READ_GAP_MS;
+    service->read_next_ms = monotonic_now_ms() + READ_GAP_MS;
     if (code == CONCLAVE_OK) {
         report_reachable(service);
         return status;
@@ -299,10 +295,10 @@ static int serve(struct service *service, struct served *member)
         /* No timer is needed, because the member's admission will arrive as an event. */
         member->stored.wake_ms = UINT64_MAX;
         member->concerned_at_ms = 0;
-        member->read_at_ms = clock_ms();
+        member->read_at_ms = monotonic_now_ms();
         return 0;
     }
-    service->read_next_ms = clock_ms() + RETRY_MS;
+    service->read_next_ms = monotonic_now_ms() + RETRY_MS;
     return is_temporary(service, code) ? 0 : cli_query_failure(cli, code);
 }
 
@@ -320,14 +316,14 @@ static int await_commands(struct delivery *delivery)
 /* Serves the next member, if one is due, and then waits for events. */
 static int follow_step(struct service *service)
 {
-    uint64_t now_ms = clock_ms();
+    uint64_t now_ms = monotonic_now_ms();
     struct served *member = now_ms >= service->read_next_ms ? schedule_next(&service->schedule)
                                                             : NULL;
     if (member != NULL) {
         int status = serve(service, member);
         schedule_update(&service->schedule, member);
         TRY(status);
-        now_ms = clock_ms();
+        now_ms = monotonic_now_ms();
     }
     uint64_t wait_ms = service->read_next_ms > now_ms ? service->read_next_ms - now_ms
                                                       : SCHEDULE_JOIN_MS;
@@ -340,7 +336,7 @@ static int follow_step(struct service *service)
     }
     TRY(handle_events(service, wait_ms < WAIT_MAX_MS ? wait_ms : WAIT_MAX_MS));
     TRY(deliver_collect(&service->delivery));
-    return clock_ms() >= service->place_next_ms ? store_place(service) : 0;
+    return monotonic_now_ms() >= service->place_next_ms ? store_place(service) : 0;
 }
 
 static int follow(struct service *service)

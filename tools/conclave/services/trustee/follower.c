@@ -5,8 +5,10 @@
 #include <poll.h>
 
 #include "client/library/identity.h"
+#include "common/base/buffer.h"
 #include "common/base/clock.h"
 #include "common/base/logger.h"
+#include "common/base/numbers.h"
 #include "proof/audit/value.h"
 
 #define URGENT_MS    20u   /* between looks while a hidden poll waits */
@@ -26,16 +28,6 @@
 #define SAVE_MS        10000u /* between syncs of the cache, unless SAVE_LEAVES are new */
 #define SAVE_LEAVES    2000u
 #define EVENTS_MAX     4096u /* events that are read after the time is up */
-
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
 
 void follower_open(struct follower *follower, const struct home *home)
 {
@@ -68,7 +60,7 @@ static void save_replay(struct follower *follower)
     if (follower->replay.leaves != follower->trust.verified.leaves || follower->fork.size > 0) {
         return;
     }
-    follower->save_ms = now_ms() + SAVE_MS;
+    follower->save_ms = monotonic_now_ms() + SAVE_MS;
     enum conclave_code code = replay_save(&follower->replay);
     if (code != CONCLAVE_OK) {
         LOG_WARN("the replay cannot be saved", FIELD_TEXT("code", conclave_code_name(code)));
@@ -99,12 +91,12 @@ void follower_stop(struct follower *follower)
 void follower_fail(struct follower *follower, enum conclave_code code, const char *why)
 {
     if (follower->failures == 0) {
-        follower->alarm_ms = now_ms() + ALARM_MS;
-    } else if (now_ms() >= follower->alarm_ms) {
+        follower->alarm_ms = monotonic_now_ms() + ALARM_MS;
+    } else if (monotonic_now_ms() >= follower->alarm_ms) {
         /* A restored cluster may have other addresses or another CA, and then cannot say so. */
         LOG_ERROR("no node can be followed; if the cluster was restored, stop this trustee and run "
                   "`conclave trustee point`");
-        follower->alarm_ms = now_ms() + ALARM_AGAIN_MS;
+        follower->alarm_ms = monotonic_now_ms() + ALARM_AGAIN_MS;
     }
     bool ends_round = ++follower->failures % follower->trust.endpoint_count == 0;
     if (code != follower->reported[follower->endpoint] && !follower->stopped) {
@@ -113,8 +105,9 @@ void follower_fail(struct follower *follower, enum conclave_code code, const cha
                  FIELD_TEXT("code", conclave_code_name(code)), FIELD_TEXT("why", why));
         follower->reported[follower->endpoint] = code;
     }
-    uint64_t rounds = least(follower->failures / follower->trust.endpoint_count, 16);
-    follower->look_ms = now_ms() + (ends_round ? least(RETRY_MIN_MS << rounds, RETRY_MAX_MS) : 0);
+    uint64_t rounds = min_u64(follower->failures / follower->trust.endpoint_count, 16);
+    follower->look_ms = monotonic_now_ms() +
+                        (ends_round ? min_u64(RETRY_MIN_MS << rounds, RETRY_MAX_MS) : 0);
     follower->endpoint = (follower->endpoint + 1) % follower->trust.endpoint_count;
     follower->awaited_index = follower->awaited_leaves = follower->awaited_ms = 0;
     disconnect(follower);
@@ -134,7 +127,8 @@ static bool restart(struct follower *follower, enum conclave_code code, const ch
     follower_fail(follower, code, why);
     drop_replay(follower);
     follower->look_ms =
-        now_ms() + least((uint64_t)RETRY_MIN_MS << least(++follower->restarts, 16), RESTART_MAX_MS);
+        monotonic_now_ms() +
+        min_u64((uint64_t)RETRY_MIN_MS << min_u64(++follower->restarts, 16), RESTART_MAX_MS);
     return false;
 }
 
@@ -148,11 +142,6 @@ void follower_forget(struct follower *follower)
     follower->endpoint = follower->doubts % follower->trust.endpoint_count;
     follower->trust.verified.leaves = 0;
     follower->is_misled = follower->trust.is_backed = false;
-}
-
-static void append_text(struct buffer *buffer, const char *text)
-{
-    buffer_append(buffer, text, strlen(text));
 }
 
 enum replay_match follower_compare(struct follower *follower, const struct replay_head *head,
@@ -169,14 +158,16 @@ enum replay_match follower_compare(struct follower *follower, const struct repla
         return match;
     }
     struct scope scope = {0};
-    append_text(&follower->fork, "The nodes have signed two logs that contradict each other.\n");
-    append_text(&follower->fork,
-                scope_format(&scope, "One has the root %s at %" PRIu64 " leaves.\n\n",
-                             scope_hex(&scope, slice_of(head->root.bytes, MERKLE_HASH_BYTES)),
-                             head->leaves));
+    buffer_append_text(&follower->fork,
+                       "The nodes have signed two logs that contradict each other.\n");
+    buffer_append_text(
+        &follower->fork,
+        scope_format(&scope, "One has the root %s at %" PRIu64 " leaves.\n\n",
+                     scope_hex(&scope, slice_of(head->root.bytes, MERKLE_HASH_BYTES)),
+                     head->leaves));
     buffer_append(&follower->fork, note.data, note.size);
-    append_text(&follower->fork,
-                "\nThe other one has another root there, and this checkpoint:\n\n");
+    buffer_append_text(&follower->fork,
+                       "\nThe other one has another root there, and this checkpoint:\n\n");
     buffer_append(&follower->fork, follower->trust.note.data, follower->trust.note.size);
     scope_clear(&scope);
     return match;
@@ -214,7 +205,7 @@ void follower_await(struct follower *follower, uint64_t index, uint64_t leaves)
     follower->awaited_index = index > follower->awaited_index ? index : follower->awaited_index;
     follower->awaited_leaves = leaves > follower->awaited_leaves ? leaves
                                                                  : follower->awaited_leaves;
-    follower->awaited_ms = follower->awaited_ms == 0 ? now_ms() : follower->awaited_ms;
+    follower->awaited_ms = follower->awaited_ms == 0 ? monotonic_now_ms() : follower->awaited_ms;
     if (!follower->urgent && follower->client != NULL) {
         follower->look_ms = 0;
     }
@@ -322,9 +313,9 @@ static bool read_log(struct follower *follower, uint64_t leaves)
 {
     struct replay *replay = &follower->replay;
     bool original = false;
-    uint64_t end_ms = now_ms() + ((uint64_t)TURN_MS << least(follower->turns, 16));
+    uint64_t end_ms = monotonic_now_ms() + ((uint64_t)TURN_MS << min_u64(follower->turns, 16));
     while (replay->leaves < leaves) {
-        if (now_ms() > end_ms) {
+        if (monotonic_now_ms() > end_ms) {
             return end_turn(follower);
         }
         struct codec_tree page;
@@ -391,9 +382,9 @@ static bool may_catch_up(struct follower *follower)
         return follower->failures < 2 * follower->trust.endpoint_count;
     }
     /* After a power cut the nodes too are starting, so their failures so far mean nothing. */
-    follower->patience_ms = follower->patience_ms == 0 ? now_ms() + LAG_MAX_MS
+    follower->patience_ms = follower->patience_ms == 0 ? monotonic_now_ms() + LAG_MAX_MS
                                                        : follower->patience_ms;
-    return now_ms() < follower->patience_ms;
+    return monotonic_now_ms() < follower->patience_ms;
 }
 
 /* Advances the replay to the checkpoint in an answer to record.checkpoint. */
@@ -450,14 +441,16 @@ static void plan(struct follower *follower, uint64_t index, uint64_t leaves, boo
     bool behind = follower->urgent || !replay->covered || replay->leaves < leaves ||
                   replay->leaves < follower->trust.verified.leaves;
     if (!behind || advanced || follower->awaited_ms == 0) {
-        follower->awaited_ms = behind ? now_ms() : 0;
+        follower->awaited_ms = behind ? monotonic_now_ms() : 0;
     }
-    if (behind && now_ms() - follower->awaited_ms > LAG_MAX_MS) {
+    if (behind && monotonic_now_ms() - follower->awaited_ms > LAG_MAX_MS) {
         follower_fail(follower, CONCLAVE_NOT_FINAL,
                       "the node has no checkpoint of the newest entry");
         return;
     }
-    follower->look_ms = now_ms() + (follower->urgent ? URGENT_MS : behind ? LAZY_MS : IDLE_MS);
+    follower->look_ms = monotonic_now_ms() + (follower->urgent ? URGENT_MS
+                                              : behind         ? LAZY_MS
+                                                               : IDLE_MS);
     if (advanced || !behind) {
         if (follower->failures > 0) {
             LOG_INFO("following the log",
@@ -528,11 +521,11 @@ static void look(struct follower *follower)
 bool follower_look(struct follower *follower)
 {
     ASSERT(follower != NULL);
-    if (now_ms() >= follower->look_ms) {
+    if (monotonic_now_ms() >= follower->look_ms) {
         look(follower);
     }
     uint64_t unsaved = follower->replay.leaves - follower->replay.saved_leaves;
-    if (unsaved >= SAVE_LEAVES || (unsaved > 0 && now_ms() >= follower->save_ms)) {
+    if (unsaved >= SAVE_LEAVES || (unsaved > 0 && monotonic_now_ms() >= follower->save_ms)) {
         save_replay(follower);
     }
     return follower->client != NULL && follower->replay.covered && follower->fork.size == 0 &&
@@ -552,7 +545,7 @@ static void note_event(struct follower *follower, struct conclave_bytes packed)
         value_is(type, "poll.revealed")) {
         follower_await(follower, value_u64(value_get(&event.root, "index"), 0), 0);
     } else {
-        follower->look_ms = least(follower->look_ms, now_ms() + LAZY_MS);
+        follower->look_ms = min_u64(follower->look_ms, monotonic_now_ms() + LAZY_MS);
     }
     codec_tree_close(&event);
 }
@@ -561,12 +554,12 @@ void follower_wait(struct follower *follower, uint64_t until_ms)
 {
     ASSERT(follower != NULL);
     for (unsigned late = 0; late < EVENTS_MAX;) {
-        uint64_t at_ms = now_ms();
-        uint64_t end_ms = least(until_ms, follower->look_ms);
+        uint64_t at_ms = monotonic_now_ms();
+        uint64_t end_ms = min_u64(until_ms, follower->look_ms);
         uint64_t wait_ms = end_ms > at_ms ? end_ms - at_ms : 0;
         struct conclave_bytes event;
         if (follower->client == NULL) {
-            (void)poll(NULL, 0, (int)least(wait_ms, RETRY_MAX_MS));
+            (void)poll(NULL, 0, (int)min_u64(wait_ms, RETRY_MAX_MS));
             return;
         }
         enum conclave_code code = conclave_next_event(follower->client, wait_ms, &event);

@@ -65,11 +65,6 @@ static void on_signal(int number)
     errno = error;
 }
 
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_ms(&clock_system);
-}
-
 static enum conclave_code query_replay(void *context, const char *method, struct slice params,
                                        struct buffer *answer)
 {
@@ -105,7 +100,7 @@ static void remove_job(struct job **link)
 static void wake_jobs(const struct service *service)
 {
     for (struct job *job = service->jobs; job != NULL; job = job->next) {
-        job->turn_ms = job->turn_ms == NEVER ? now_ms() : job->turn_ms;
+        job->turn_ms = job->turn_ms == NEVER ? monotonic_now_ms() : job->turn_ms;
     }
 }
 
@@ -189,7 +184,7 @@ static void pause_job(struct job *job, const char *what, const char *why)
     job->pause_ms = job->pause_ms == 0                 ? PAUSE_MIN_MS
                     : 2 * job->pause_ms < PAUSE_MAX_MS ? 2 * job->pause_ms
                                                        : PAUSE_MAX_MS;
-    job->turn_ms = now_ms() + job->pause_ms;
+    job->turn_ms = monotonic_now_ms() + job->pause_ms;
     LOG_WARN(what, FIELD_TEXT("poll", job->task.poll), FIELD_TEXT("why", why));
 }
 
@@ -239,11 +234,11 @@ static void send_command(struct service *service, struct job *job, const struct 
     } else if ((code == CONCLAVE_WRONG_STAGE || code == CONCLAVE_POLL_CLOSED) &&
                job->pause_ms == 0) {
         job->pause_ms = PAUSE_MIN_MS / 2; /* usually the others have finished without this one */
-        job->turn_ms = now_ms() + job->pause_ms;
+        job->turn_ms = monotonic_now_ms() + job->pause_ms;
     } else if (code == CONCLAVE_UNKNOWN_OUTCOME ||
                conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE)) {
         follower_fail(follower, code, why);
-        job->turn_ms = now_ms() + PAUSE_MIN_MS;
+        job->turn_ms = monotonic_now_ms() + PAUSE_MIN_MS;
     } else {
         /* Another node may accept it, if this one lies. */
         pause_job(job, "a command was refused", why);
@@ -292,7 +287,7 @@ static void settle_turn(struct service *service, struct job *job, const struct t
         }
     } else if (turn->outcome == TRUSTEE_TOO_EARLY) {
         uint64_t early_ms = job->task.closes_at_ms - turn->now_ms;
-        job->turn_ms = now_ms() + (early_ms < CLOCK_LOOK_MS ? early_ms : CLOCK_LOOK_MS);
+        job->turn_ms = monotonic_now_ms() + (early_ms < CLOCK_LOOK_MS ? early_ms : CLOCK_LOOK_MS);
         if (is_new && early_ms > CLOCK_LOOK_MS) {
             LOG_WARN("the poll has closed too early by this machine's clock; waiting", poll,
                      FIELD_U64("early_ms", early_ms));
@@ -357,11 +352,11 @@ static void check_ballots(struct service *service, struct job *job)
                                 .counting = &job->counting,
                                 .body = &body};
     size_t known = job->counting.verdicts.count;
-    uint64_t begun_ms = now_ms();
+    uint64_t begun_ms = monotonic_now_ms();
     enum conclave_code code = trustee_take_turn(&turn);
     job->outcome = turn.outcome;
     if (job->counting.verdicts.count == known) {
-        job->reread_ms += now_ms() - begun_ms;
+        job->reread_ms += monotonic_now_ms() - begun_ms;
     }
     if (code != CONCLAVE_OK) {
         job->pass_leaves = 0;
@@ -373,7 +368,7 @@ static void check_ballots(struct service *service, struct job *job)
                  FIELD_U64("ballots", job->counting.verdicts.count));
     }
     uint64_t rest_ms = turn.outcome == TRUSTEE_BUSY ? 0 : REST_FACTOR * job->reread_ms;
-    job->turn_ms = now_ms() + (rest_ms < REST_MAX_MS ? rest_ms : REST_MAX_MS);
+    job->turn_ms = monotonic_now_ms() + (rest_ms < REST_MAX_MS ? rest_ms : REST_MAX_MS);
     job->pause_ms = 0;
 }
 
@@ -442,7 +437,7 @@ static uint64_t run_jobs(struct service *service)
         if (job->listed && job->task.due == TRUSTEE_DUE_CHECK) {
             open = open == NULL || job->turn_ms < open->turn_ms ? job : open;
             link = &job->next;
-        } else if (job->turn_ms <= now_ms() && !run_job(service, job)) {
+        } else if (job->turn_ms <= monotonic_now_ms() && !run_job(service, job)) {
             remove_job(link);
         } else {
             next_ms = job->turn_ms < next_ms ? job->turn_ms : next_ms;
@@ -451,13 +446,13 @@ static uint64_t run_jobs(struct service *service)
     }
     if (open != NULL && may_act(service)) {
         uint64_t open_ms = open->turn_ms;
-        if (open_ms <= now_ms() && next_ms > now_ms()) {
+        if (open_ms <= monotonic_now_ms() && next_ms > monotonic_now_ms()) {
             check_ballots(service, open);
         }
         /* If this poll was due, the caller returns here at once, because others may be due too. */
         next_ms = open_ms < next_ms ? open_ms : next_ms;
     }
-    uint64_t survey_ms = service->survey.count > 0 ? now_ms() + SURVEY_LOOK_MS : NEVER;
+    uint64_t survey_ms = service->survey.count > 0 ? monotonic_now_ms() + SURVEY_LOOK_MS : NEVER;
     return survey_ms < next_ms ? survey_ms : next_ms;
 }
 

@@ -43,7 +43,7 @@ static void ask_proof(struct survey_question *question)
 static void *ask_node(void *context)
 {
     struct survey_question *question = context;
-    uint64_t at_ms = clock_monotonic_ms(&clock_system);
+    uint64_t at_ms = monotonic_now_ms();
     uint64_t end_ms = at_ms + SILENCE_MS;
     while (at_ms < end_ms && !atomic_load(&question->cancelled)) {
         struct conclave_bytes answer = {.size = 0};
@@ -54,12 +54,11 @@ static void *ask_node(void *context)
             ask_proof(question);
             break;
         }
-        if (code == CONCLAVE_UNREACHABLE &&
-            clock_monotonic_ms(&clock_system) - at_ms < REFUSAL_MS) {
+        if (code == CONCLAVE_UNREACHABLE && monotonic_now_ms() - at_ms < REFUSAL_MS) {
             break;
         }
         (void)poll(NULL, 0, ASK_AGAIN_MS);
-        at_ms = clock_monotonic_ms(&clock_system);
+        at_ms = monotonic_now_ms();
     }
     atomic_store(&question->ended, true);
     return NULL;
@@ -103,7 +102,7 @@ enum conclave_code survey_begin(struct survey *survey, struct follower *follower
     survey->is_routine = false;
     survey->begun_leaves = follower->replay.leaves;
     survey->begun_set = trust->signers.number;
-    survey->routine_ms = clock_monotonic_ms(&clock_system) + ROUTINE_MS;
+    survey->routine_ms = monotonic_now_ms() + ROUTINE_MS;
     enum conclave_code code = trust_learn_nodes(trust, &follower->replay);
     for (size_t i = 0; code == CONCLAVE_OK && i < trust->endpoint_count; i++) {
         code = add_question(survey, follower->home, trust->endpoints[i],
@@ -273,8 +272,7 @@ void survey_settle(struct survey *survey, struct follower *follower)
         settle_answers(survey, follower);
     }
     bool has_new_signers = survey->begun_set != follower->trust.signers.number;
-    if (survey->count == 0 &&
-        (has_new_signers || clock_monotonic_ms(&clock_system) >= survey->routine_ms)) {
+    if (survey->count == 0 && (has_new_signers || monotonic_now_ms() >= survey->routine_ms)) {
         enum conclave_code code = survey_begin(survey, follower);
         survey->is_routine = true;
         if (code != CONCLAVE_OK) {
@@ -287,7 +285,7 @@ bool survey_is_overdue(const struct survey *survey, const struct follower *follo
 {
     return survey->count > 0 && trust_rests_on_lone_founder(&follower->trust) &&
            !(follower->trust.is_backed && follower->replay.covered) &&
-           clock_monotonic_ms(&clock_system) >= survey->routine_ms;
+           monotonic_now_ms() >= survey->routine_ms;
 }
 
 void survey_close(struct survey *survey)

@@ -339,4 +339,4 @@ static const struct command trustee_commands[] = {
 
 const struct command_group cli_group_trustee = {
     "trustee", "Run and name the trustees of sealed and secret polls", trustee_commands,
-    COMMANDS_COUNT(trustee_commands)};
+    COUNT_OF(trustee_commands)};

@@ -1,5 +1,6 @@
 /* Shows the measures of reasons: hints before a ballot is sent, and vote --check. */
 
+#include "common/json/convert.h"
 #include "shared/session/listing.h"
 #include "shared/session/session.h"
 #include "shell/frame/warnings.h"
@@ -107,11 +108,6 @@ static const char *find_problem(struct answer poll, const struct draft_answer *a
     return rationale_problem(&rationale, answer->why == NULL ? "" : answer->why);
 }
 
-static json_t *text_or_null(const char *text)
-{
-    return text[0] == '\0' ? json_null() : json_string(text);
-}
-
 /* Returns the measures of one answer as JSON, or NULL if it neither has nor needs a reason. */
 static json_t *check_answer(struct reasons *reasons, const struct draft *draft,
                             const struct draft_answer *answer)
@@ -134,8 +130,8 @@ static json_t *check_answer(struct reasons *reasons, const struct draft *draft,
                      (int)quality->own_terms, "sections_missing", (int)quality->sections_missing,
                      "sections_empty", (int)quality->sections_empty, "short", quality->is_short,
                      "padded", quality->is_padded, "vague", quality->is_vague, "comparable",
-                     quality->is_comparable, "similar", similar, "problem", text_or_null(problem),
-                     "hint", text_or_null(hint));
+                     quality->is_comparable, "similar", similar, "problem",
+                     convert_text_or_null(problem), "hint", convert_text_or_null(hint));
 }
 
 static const char *advice_of(struct answer item, void *context)

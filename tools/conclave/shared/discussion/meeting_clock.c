@@ -9,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "common/codec/writer.h"
 #include "shared/session/own_clock.h"
@@ -16,7 +17,6 @@
 #include "shell/frame/warnings.h"
 #include "client/report/timezone.h"
 
-#define DAY_S INT64_C(86400)
 /* Years of UTC offsets to store: two changes a year fill LIMIT_ZONE_CHANGES. */
 #define YEARS        64
 #define YEARS_BEFORE 10 /* at most this many of the YEARS lie in the past */

@@ -132,8 +132,7 @@ int trustees_known_prove(const struct trustees_known *known, const struct hidden
                         param_number("position", peek_number(confirm, "position"))),
                  params);
     enum conclave_code code = receipts_ask(cli, params, known->cluster,
-                                           clock_monotonic_ms(&clock_system) + cli->timeout_ms,
-                                           text, &error);
+                                           monotonic_now_ms() + cli->timeout_ms, text, &error);
     if (code == CONCLAVE_OK) {
         code = check_receipt(known, peek_bytes(confirm, "command"), buffer_slice(text), &error);
     }

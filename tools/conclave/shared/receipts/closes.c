@@ -83,9 +83,9 @@ const char *closes_outcome(struct scope *scope, const struct audit_receipt *prov
 static bool find_receipt(struct cli *cli, const char *poll, uint64_t index, struct buffer *text)
 {
     const uint8_t *id = client_identity(cli->client)->id;
-    uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + RECEIPTS_WAIT_MS;
+    uint64_t deadline_ms = monotonic_now_ms() + RECEIPTS_WAIT_MS;
     bool found = false;
-    for (uint64_t i = 0; !found && clock_monotonic_ms(&clock_system) < deadline_ms; i++) {
+    for (uint64_t i = 0; !found && monotonic_now_ms() < deadline_ms; i++) {
         struct body params;
         struct audit_receipt proven;
         struct codec_error error;

@@ -107,7 +107,7 @@ enum conclave_code receipts_ask(struct cli *cli, const struct body *params,
     enum conclave_code code;
     for (;;) {
         struct scope scope = {.parent = &cli->scope};
-        uint64_t now_ms = clock_monotonic_ms(&clock_system);
+        uint64_t now_ms = monotonic_now_ms();
         conclave_set_timeout(cli->client, deadline_ms > now_ms ? deadline_ms - now_ms : 1);
         struct answer answer = cli_ask(cli, "record.receipt", PARAMS(param_body(params)),
                                        .scope = &scope, .is_quiet = true);
@@ -118,7 +118,7 @@ enum conclave_code receipts_ask(struct cli *cli, const struct body *params,
             break;
         }
         (void)poll(NULL, 0, AGAIN_MS);
-        if (clock_monotonic_ms(&clock_system) + AGAIN_MS >= deadline_ms) {
+        if (monotonic_now_ms() + AGAIN_MS >= deadline_ms) {
             break; /* a last attempt could time out, which would hide NOT_FINAL */
         }
     }
@@ -368,8 +368,7 @@ void receipts_keep_command(struct cli *cli, const char *poll, struct slice comma
     const char *name =
         directory == NULL ? NULL : write_pending(scope, directory, poll, &envelope, command, reply);
     if (name != NULL && reply.json != NULL) {
-        complete(cli, directory, name, clock_monotonic_ms(&clock_system) + RECEIPTS_WAIT_MS,
-                 result);
+        complete(cli, directory, name, monotonic_now_ms() + RECEIPTS_WAIT_MS, result);
     } else if (name != NULL) {
         result->state = RECEIPTS_PENDING;
         result->path = scope_format(scope, "%s/%s", directory, name);
@@ -397,7 +396,7 @@ static bool catch_one_up(const char *name, void *context)
     complete(up->cli, up->directory, name, up->deadline_ms, &result);
     up->each(up->cli, &result, up->context);
     up->count++;
-    return up->count < PENDING_AT_ONCE && clock_monotonic_ms(&clock_system) < up->deadline_ms;
+    return up->count < PENDING_AT_ONCE && monotonic_now_ms() < up->deadline_ms;
 }
 
 size_t receipts_catch_up(struct cli *cli, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
@@ -408,7 +407,7 @@ size_t receipts_catch_up(struct cli *cli, const uint8_t cluster_id[AUTH_CLUSTER_
     const char *directory = receipts_directory(&cli->scope, cluster_id, &why);
     struct catching_up up = {.cli = cli,
                              .directory = directory,
-                             .deadline_ms = clock_monotonic_ms(&clock_system) + wait_ms,
+                             .deadline_ms = monotonic_now_ms() + wait_ms,
                              .each = each,
                              .context = context};
     /* Without the directory nothing is pending. Ignore read errors, because the next write to the

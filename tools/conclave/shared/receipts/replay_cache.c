@@ -43,7 +43,7 @@ static uint64_t make_stamp(const struct replay_cache *cache)
     if (stat(cache->path, &file) != 0) {
         return 0;
     }
-    uint64_t up_ms = clock_monotonic_ms(&clock_system);
+    uint64_t up_ms = monotonic_now_ms();
     const uint64_t facts[] = {cache->month,
                               (clock_wall_ms(&clock_system) - up_ms) / BOOT_STEP_MS,
                               file.st_ino,

@@ -280,7 +280,7 @@ enum conclave_code tlog_prove(struct cli *cli, uint64_t leaf, uint64_t from, uin
 {
     ASSERT(cli != NULL && proof != NULL);
     bool inclusion = leaf != UINT64_MAX;
-    uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + BEHIND_MAX_MS;
+    uint64_t give_up_ms = monotonic_now_ms() + BEHIND_MAX_MS;
     for (;;) {
         struct scope scope = {.parent = &cli->scope};
         struct answer answer =
@@ -295,7 +295,7 @@ enum conclave_code tlog_prove(struct cli *cli, uint64_t leaf, uint64_t from, uin
         scope_clear(&scope);
         /* Retry after NOT_FOUND: the tree size may be from a node with a longer log than this
          * one. */
-        if (code != CONCLAVE_NOT_FOUND || clock_monotonic_ms(&clock_system) >= give_up_ms) {
+        if (code != CONCLAVE_NOT_FOUND || monotonic_now_ms() >= give_up_ms) {
             return code;
         }
         (void)poll(NULL, 0, BEHIND_WAIT_MS);

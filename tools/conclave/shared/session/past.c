@@ -8,11 +8,10 @@
 #include <time.h>
 
 #include "common/base/clock.h"
+#include "common/base/numbers.h"
 #include "shared/session/own_clock.h"
 #include "shell/arguments/until.h"
 
-#define HOUR_MS   3600000ull
-#define DAY_MS    (24u * HOUR_MS)
 #define YESTERDAY "yesterday"
 
 /* Returns the last millisecond of the day of `time_ms`, in the user's time zone. */

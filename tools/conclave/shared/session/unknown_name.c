@@ -53,7 +53,7 @@ static enum conclave_code send_query(void *context, const char *method, struct s
 {
     const struct search *search = context;
     struct conclave_bytes bytes = {.size = 0};
-    if (clock_monotonic_ms(&clock_system) > search->until_ms) {
+    if (monotonic_now_ms() > search->until_ms) {
         return CONCLAVE_UNREACHABLE;
     }
     enum conclave_code code =
@@ -162,7 +162,7 @@ const char *unknown_name_hint(struct cli *cli, struct scope *scope, enum conclav
             continue;
         }
         name += strlen(kinds[i].phrase);
-        struct search search = {.until_ms = clock_monotonic_ms(&clock_system) + SEARCH_MS,
+        struct search search = {.until_ms = monotonic_now_ms() + SEARCH_MS,
                                 .typed = scope_copy(scope, slice_of(name, strcspn(name, "\" "))),
                                 .all = builder_begin(scope),
                                 .near_distance = SIZE_MAX,

@@ -5,12 +5,10 @@
 
 #include "client/words/account.h"
 #include "client/words/todo.h"
+#include "common/base/numbers.h"
 #include "shared/todo/todo_way.h"
 #include "shell/terminal/text.h"
 #include "shell/terminal/shell_word.h"
-
-#define MINUTE_MS 60000u
-#define DAY_MS    86400000u
 
 /* --- The deadline --- */
 

@@ -9,8 +9,8 @@
 #include <time.h>
 
 #include "client/answer/format.h"
+#include "common/base/numbers.h"
 
-#define DAY_MS     86400000ull
 #define MONTHS_MAX 1200u
 
 /* Converts a local time to ms. Takes the later time if clocks are set back and show the same time

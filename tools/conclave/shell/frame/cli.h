@@ -14,6 +14,7 @@
 #include "client/answer/pager.h"
 #include "common/auth/auth.h"
 #include "common/auth/key_file.h"
+#include "common/base/numbers.h"
 #include "shell/arguments/args.h"
 #include "shell/terminal/output.h"
 
@@ -41,8 +42,7 @@ struct command_group {
     size_t command_count;
 };
 
-#define CLI_WORDS_ANY         100000u
-#define COMMANDS_COUNT(table) (sizeof(table) / sizeof((table)[0]))
+#define CLI_WORDS_ANY 100000u
 
 #define CLI_REQUEST_BYTES (LIMIT_ID_BYTES + 1u + CONCLAVE_NONCE_BYTES * 2u + 1u)
 #define CLI_PATH_BYTES    4096u

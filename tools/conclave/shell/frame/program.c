@@ -145,7 +145,7 @@ const char *program_start(struct scope *scope, const struct program_options *opt
     }
     *program = (struct program){.id = cause == 0 ? child : 0,
                                 .timeout_ms = options->timeout_ms,
-                                .end_ms = clock_monotonic_ms(&clock_system) + options->timeout_ms};
+                                .end_ms = monotonic_now_ms() + options->timeout_ms};
     return explain(scope, options->words[0], cause, 0);
 }
 
@@ -169,7 +169,7 @@ void program_kill(struct program *program)
 
 bool program_enforce_timeout(struct program *program)
 {
-    if (!program_has_ended(program) && clock_monotonic_ms(&clock_system) >= program->end_ms) {
+    if (!program_has_ended(program) && monotonic_now_ms() >= program->end_ms) {
         program->was_late = true;
         program_kill(program);
     }

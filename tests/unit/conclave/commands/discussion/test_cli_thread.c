@@ -8,10 +8,9 @@
 #include <cmocka.h>
 
 #include "client/words/time.h"
+#include "common/base/numbers.h"
 #include "tools/conclave/commands/discussion/thread.h"
 #include "unit/support/machine_json.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 /* Expects the thread of these comments, on a terminal of 44 columns. */
 static void expect_thread(const char *comments, const char *expected)

@@ -9,13 +9,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/numbers.h"
 #include "common/json/convert.h"
 #include "tools/conclave/shell/files/tree.h"
 #include "tools/conclave/commands/people/member_list.h"
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-#define KEY_1        "1111111111111111111111111111111111111111111111111111111111111111"
-#define KEY_2        "0x2222222222222222222222222222222222222222222222222222222222222222"
+#define KEY_1 "1111111111111111111111111111111111111111111111111111111111111111"
+#define KEY_2 "0x2222222222222222222222222222222222222222222222222222222222222222"
 #define BYTES(text)                               \
     {                                             \
         (const uint8_t *)(text), sizeof(text) - 1 \
@@ -133,7 +133,7 @@ static void one_list_is_read_from_every_format(void **state)
                "\"weight\": \"3\"}, \"max\": {\"publicKey\": \"" KEY_2
                "\", \"name\": \"Max, Jr.\"}}}")},
     };
-    for (size_t i = 0; i < COUNT(files); i++) {
+    for (size_t i = 0; i < COUNT_OF(files); i++) {
         print_message("form %zu, %s\n", i, files[i].name);
         expect_lea_and_max(files[i].name, files[i].bytes);
     }
@@ -226,9 +226,9 @@ static void every_problem_is_reported(void **state)
         {"a.json", BYTES("[{\"id\": \"lea\"},\n]"), {{1, "remove the comma before ']'"}}},
         {"a.json", BYTES("[{\"id\":\n \"lea\",\n \"weight\": -1}]"), {{3, "weight \"-1\""}}},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         read_file(cases[i].name, cases[i].bytes);
-        for (size_t j = 0; j < COUNT(cases[i].told) && cases[i].told[j].says != NULL; j++) {
+        for (size_t j = 0; j < COUNT_OF(cases[i].told) && cases[i].told[j].says != NULL; j++) {
             const json_t *item = json_array_get(problems.items, j);
             print_message("%zu: %s\n", i, convert_text(item, "text"));
             assert_int_equal(convert_u64(item, "line"), cases[i].told[j].line);
@@ -280,7 +280,7 @@ static void active_members_are_admitted(void **state)
          BYTES("[{\"id\": \"lea\", \"left\": null, \"removed\": false, \"retired\": \"\"}]")},
         {"a.yaml", BYTES("- id: lea\n  left: none\n  removed: no\n  status: current\n")},
     };
-    for (size_t i = 0; i < COUNT(lists); i++) {
+    for (size_t i = 0; i < COUNT_OF(lists); i++) {
         read_file(lists[i].name, lists[i].bytes);
         print_message("%zu: %s\n", i, convert_text(json_array_get(problems.items, 0), "text"));
         assert_int_equal(problems_count(&problems), 0);

@@ -8,10 +8,9 @@
 
 #include <string.h>
 
+#include "common/base/numbers.h"
 #include "common/json/convert.h"
 #include "tools/conclave/commands/proposals/proposal_list.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static const struct {
     const char *text, *id, *title, *category;
@@ -40,7 +39,7 @@ static const struct {
 static void every_form_is_read(void **state)
 {
     (void)state;
-    for (size_t i = 0; i < COUNT(files); i++) {
+    for (size_t i = 0; i < COUNT_OF(files); i++) {
         struct proposal_about about = {.id = ""};
         struct problems problems = {.file = "a.md"};
         print_message("%s\n", files[i].text);
@@ -80,7 +79,7 @@ static void mistakes_have_their_line(void **state)
         {"---\nid: P-1\ntitle: A\n\n# T\n", 0, "the front matter has no end"},
         {"---\ncategry: Core\n---\n# T\n", 2, "did you mean category?"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct proposal_about about = {.id = ""};
         struct problems problems = {.file = "a.md"};
         proposal_markdown_about(slice_of_text(cases[i].text), &about, &problems);
@@ -109,7 +108,7 @@ static void replaced_proposals_are_read(void **state)
         {"---\nreplaces: a/b\n---\n# T\n", true, true, {NULL}},
         {"---\nreplaces: 1 2 3 4 5 6 7 8 9\n---\n# T\n", true, true, {"1", "2", "3"}},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct proposal_about about = {.id = ""};
         struct problems problems = {.file = "a.md"};
         proposal_markdown_about(slice_of_text(cases[i].text), &about, &problems);

@@ -12,14 +12,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/numbers.h"
 #include "tools/conclave/commands/voting/ballot_json.h"
 #include "tools/conclave/shared/ballots/ballot_draft.h"
 #include "tools/conclave/commands/voting/reason_file.h"
 #include "tools/conclave/commands/voting/vote_ask.h"
 
 static struct scope scope; /* owns the drafts and texts of a test */
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* Reads one answer from JSON and checks the reported problem; "" expects none. */
 static void take(struct draft *draft, const char *answer, const char *problem)
@@ -58,7 +57,7 @@ static void json_answers_are_read_as_meant(void **state)
         {"{\"q\":\"a\",\"a\":\"no\"}],\"why\":\"\",\"veto\":false,\"review\":null,\"more\":[", "no",
          false, NULL},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct draft draft;
         take(&draft, cases[i].answer, "");
         assert_int_equal(draft.answer_count, 1);
@@ -97,7 +96,7 @@ static void invalid_ballots_are_refused(void **state)
         {"{\"q\":\"a\",\"a\":\"no\"}],\"why\":\"It breaks.\",\"more\":[",
          "\"why\" is outside the answers"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct draft draft;
         take(&draft, cases[i].answer, cases[i].problem);
         scope_clear(&scope);
@@ -135,7 +134,7 @@ static void a_missing_file_is_not_taken_for_a_rationale(void **state)
     FILE *file = fopen("reasons.txt", "we");
     assert_non_null(file);
     (void)fclose(file);
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const char *near;
         assert_int_equal(reason_kind_of(&scope, cases[i].text, &near), cases[i].kind);
         assert_string_equal(near, cases[i].near);
@@ -168,7 +167,7 @@ static void a_low_score_needs_a_justification(void **state)
         const char *lines;
         const char *why;
     } cases[] = {{"2\nno\nIt breaks.\n", "It breaks."}, {"3\n", NULL}};
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         json_t *poll = json_loads(
             "{\"title\":\"P\",\"questions\":[{\"question\":\"a\",\"title\":\"A\",\"method\":"
             "\"score\",\"proposal\":null,\"rule\":{\"method\":\"score\",\"min\":\"1\",\"max\":"

@@ -13,14 +13,13 @@
 
 #include "client/words/time.h"
 #include "client/words/todo.h"
+#include "common/base/numbers.h"
 #include "tools/conclave/commands/commands.h"
 #include "common/schema/schema.h"
 #include "tools/conclave/commands/voting/todo.h"
 #include "tools/conclave/shared/todo/todo_item.h"
 
-#define NOW_MS  UINT64_C(1797861600000) /* Monday, 21 December 2026, 14:00 UTC, 15:00 in Berlin */
-#define HOUR_MS UINT64_C(3600000)
-#define DAY_MS  (24 * HOUR_MS)
+#define NOW_MS UINT64_C(1797861600000) /* Monday, 21 December 2026, 14:00 UTC, 15:00 in Berlin */
 
 static struct scope scope;
 

@@ -18,6 +18,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/numbers.h"
 #include "tools/conclave/commands/voting/ballot_json.h"
 #include "common/base/clock.h"
 #include "support/scratch.h"
@@ -28,8 +29,6 @@
 #include "tools/conclave/commands/voting/vote_ask.h"
 
 static struct scope scope; /* owns the drafts and texts of a test */
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static const char *const poll_text =
     "{\"title\":\"Poll\",\"questions\":["
@@ -150,7 +149,7 @@ static void a_pasted_text_is_one_text(void **state)
         {"Send this ballot? [y/N]: ", "y\n"},
     };
     struct draft draft;
-    assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
+    assert_int_equal(vote_at_terminal(steps, COUNT_OF(steps), &draft), VOTE_ASK_SEND);
     assert_int_equal(draft.answer_count, 1);
     assert_string_equal(draft.answers[0].why, "It is fast.\n\nyes\ny\nIs it safe? It is.");
     scope_clear(&scope);
@@ -169,7 +168,7 @@ static void pending_input_answers_nothing(void **state)
         {"Send this ballot? [y/N]: ", "n\n"},
     };
     struct draft draft;
-    assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_STOP);
+    assert_int_equal(vote_at_terminal(steps, COUNT_OF(steps), &draft), VOTE_ASK_STOP);
     assert_int_equal(draft.answer_count, 1);
     assert_string_equal(draft.answers[0].question, "b");
     assert_string_equal(draft.answers[0].choice, "no");
@@ -188,7 +187,7 @@ static void a_long_line_is_whole(void **state)
                                  {"leave it out]: ", "\n"},
                                  {"Send this ballot? [y/N]: ", "y\n"}};
     struct draft draft;
-    assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
+    assert_int_equal(vote_at_terminal(steps, COUNT_OF(steps), &draft), VOTE_ASK_SEND);
     assert_int_equal(strlen(draft.answers[0].why), 8000);
     scope_clear(&scope);
 }
@@ -204,7 +203,7 @@ static void a_line_can_be_edited(void **state)
         {"leave it out]: ", "\n"},
         {"Send this ballot? [y/N]: ", "y\n"}};
     struct draft draft;
-    assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
+    assert_int_equal(vote_at_terminal(steps, COUNT_OF(steps), &draft), VOTE_ASK_SEND);
     assert_string_equal(draft.answers[0].why, "It is fast too.");
     scope_clear(&scope);
 }
@@ -222,7 +221,7 @@ static void a_question_is_shown_again(void **state)
         {"Send this ballot? [y/N]: ", "y\n"},
     };
     struct draft draft;
-    assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
+    assert_int_equal(vote_at_terminal(steps, COUNT_OF(steps), &draft), VOTE_ASK_SEND);
     assert_string_equal(draft.answers[0].why, "It is fast.");
     scope_clear(&scope);
 }
@@ -239,7 +238,7 @@ static void a_refused_text_is_saved(void **state)
         {"editor]: ", "\004"},
     };
     struct draft draft;
-    assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_STOP);
+    assert_int_equal(vote_at_terminal(steps, COUNT_OF(steps), &draft), VOTE_ASK_STOP);
     assert_string_equal(draft.answers[0].why, "Half an hour of work.");
     scope_clear(&scope);
 }
@@ -257,7 +256,7 @@ static void edit_rationale(const char *editor, const char *expected)
     struct draft draft;
     assert_int_equal(unsetenv("VISUAL"), 0);
     assert_int_equal(setenv("EDITOR", editor, 1), 0);
-    assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
+    assert_int_equal(vote_at_terminal(steps, COUNT_OF(steps), &draft), VOTE_ASK_SEND);
     assert_string_equal(draft.answers[0].why, expected);
     scope_clear(&scope);
 }
@@ -294,7 +293,7 @@ static void an_editor_that_saves_nothing_answers_nothing(void **state)
         const char *said;
     } cases[] = {{"true", "the text is empty"}, {"false", "failed (exit status 1)"}};
     assert_int_equal(unsetenv("VISUAL"), 0);
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const struct step steps[] = {
             {"leave it out]: ", "\n"},
             {"leave it out]: ", "yes\n"},
@@ -305,7 +304,7 @@ static void an_editor_that_saves_nothing_answers_nothing(void **state)
         };
         struct draft draft;
         assert_int_equal(setenv("EDITOR", cases[i].editor, 1), 0);
-        assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
+        assert_int_equal(vote_at_terminal(steps, COUNT_OF(steps), &draft), VOTE_ASK_SEND);
         assert_string_equal(draft.answers[0].why, "Risk: none that we know of");
         scope_clear(&scope);
     }
@@ -331,7 +330,7 @@ static void a_hint_leads_back_to_the_text(void **state)
     struct draft draft;
     assert_int_equal(unsetenv("VISUAL"), 0);
     assert_int_equal(setenv("EDITOR", "sed -i 's/^Fast/It is as fast as light/'", 1), 0);
-    assert_int_equal(vote_with_hints(steps, COUNT(steps), &reasons, &draft), VOTE_ASK_SEND);
+    assert_int_equal(vote_with_hints(steps, COUNT_OF(steps), &reasons, &draft), VOTE_ASK_SEND);
     assert_string_equal(draft.answers[0].why, "It is as fast as light.");
     assert_string_equal(draft.answers[1].why, "Risk: nobody needs it.");
     scope_clear(&scope);
@@ -355,7 +354,7 @@ static void the_policy_is_checked_first(void **state)
     json_t *poll = json_loads(poll_text, 0, NULL);
     const json_t *question = json_array_get(json_object_get(poll, "questions"), 1);
     const struct rationale rationale = rationale_of(answer_borrow(&scope, question), true, false);
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         assert_string_equal(rationale_problem(&rationale, cases[i].why), cases[i].problem);
     }
     assert_string_equal(rationale_describe(&rationale),
@@ -409,7 +408,7 @@ static void a_ballot_that_is_not_cast_is_kept(void **state)
     free(said);
     assert_int_equal(unlink(path), 0);
     static const char *const directories[] = {"/conclave/ballots", "/conclave", ""};
-    for (size_t i = 0; i < COUNT(directories); i++) {
+    for (size_t i = 0; i < COUNT_OF(directories); i++) {
         snprintf(path, sizeof path, "%s%s", home, directories[i]);
         assert_int_equal(rmdir(path), 0);
     }
@@ -529,7 +528,7 @@ static void a_ballot_that_is_being_sent_is_kept(void **state)
     (void)close(ends[1]);
     assert_int_equal(unlink(path), 0);
     static const char *const directories[] = {"/conclave/ballots", "/conclave", ""};
-    for (size_t i = 0; i < COUNT(directories); i++) {
+    for (size_t i = 0; i < COUNT_OF(directories); i++) {
         snprintf(path, sizeof path, "%s%s", home, directories[i]);
         assert_int_equal(rmdir(path), 0);
     }

@@ -12,10 +12,9 @@
 #include <unistd.h>
 
 #include "client/answer/fields.h"
+#include "common/base/numbers.h"
 #include "tools/conclave/services/mailer/records.h"
 #include "tools/conclave/services/mailer/stamps.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 static struct scope scope;
 

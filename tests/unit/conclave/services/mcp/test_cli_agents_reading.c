@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
@@ -344,16 +345,14 @@ static const struct call bound_calls[] = {
     {"poll_get", "{'id': 'p-rules-vote'}"},
 };
 
-#define COUNT(array_) (sizeof(array_) / sizeof(array_)[0])
-
 static const struct call *calls = plain_calls; /* those for the state of the running tests */
-static size_t call_count = COUNT(plain_calls);
+static size_t call_count = COUNT_OF(plain_calls);
 
 static int open_bound_state(void **state)
 {
     (void)state;
     calls = bound_calls;
-    call_count = COUNT(bound_calls);
+    call_count = COUNT_OF(bound_calls);
     machine_open_rules(&fixture, NULL, STATE_VERSION_5);
     admit("ann");
     admit("eve");
@@ -398,7 +397,7 @@ static void every_tool_is_called(void **state)
     (void)state;
     for (size_t i = 0; i < agent_reading_count; i++) {
         bool called = arguments_has(TESTED_ELSEWHERE, agent_reading[i].name);
-        for (size_t j = 0; j < call_count + COUNT(bound_calls); j++) {
+        for (size_t j = 0; j < call_count + COUNT_OF(bound_calls); j++) {
             const struct call *call = j < call_count ? &calls[j] : &bound_calls[j - call_count];
             called = called || strcmp(call->tool, agent_reading[i].name) == 0;
         }

@@ -12,12 +12,12 @@
 #include <sys/stat.h>
 
 #include "common/base/clock.h"
+#include "common/base/numbers.h"
 #include "support/scratch.h"
 #include "tools/conclave/services/notify/queue.h"
 
 #define ADA      "ada@example.org"
 #define START_MS UINT64_C(1797861600000)
-#define HOUR_MS  UINT64_C(3600000)
 
 static struct scope texts;
 
@@ -208,7 +208,7 @@ static uint64_t pause_after(struct queue *queue, const char *to, unsigned attemp
 {
     const struct mime_mail mail = {.to = to, .subject = "Tea", .id = "1", .body = "Now.\n"};
     queue->pause_ms = 0;
-    uint64_t began_ms = clock_monotonic_ms(&clock_system);
+    uint64_t began_ms = monotonic_now_ms();
     assert_true(queue_send(queue, &mail, attempts, is_unconfirmed));
     (void)queue_finish(queue, START_MS);
     return queue->pause_ms == 0 ? 0 : queue->pause_ms - began_ms;

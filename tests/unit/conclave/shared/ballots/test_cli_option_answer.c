@@ -9,11 +9,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/numbers.h"
 #include "tools/conclave/shared/ballots/option_answer.h"
 
 static struct scope scope; /* owns the drafts and texts of a test */
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 #define OPTIONS                                                             \
     "'options':[{'id':'fox','title':'Red fox'},{'id':'owl','title':'Owl'}," \
@@ -100,7 +99,7 @@ static void typed_answers_become_json(void **state)
         {{score, "owl = 3, Fox: 10", "{'fox':10,'owl':3}"}, "owl:3,fox:10"},
         {{score, "abstain", "'abstain'"}, "abstain"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         expect_answer(&cases[i].typed, NULL, cases[i].again);
     }
 }
@@ -118,7 +117,7 @@ static void numbers_name_what_is_shown(void **state)
         {ranked, "none of these owl", "['none','owl']"},
         {approval, "4", "[]"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         expect_answer(&cases[i], shown, NULL);
     }
     json_t *years = json_of("{'method':'stv','none':null,'options':[{'id':'2','title':'a'},"
@@ -148,7 +147,7 @@ static void whole_titles_come_before_their_beginnings(void **state)
         {dates, "2 a later day 3", "['late','a','early']"},
         {dates, "a 2 3", "['a','late','early']"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         expect_answer(&cases[i], order, NULL);
     }
 }
@@ -209,7 +208,7 @@ static void wrong_answers_are_explained(void **state)
         {score, "fix:1,owl:2", "there is no option \"fix\": did you mean fox?"},
         {score, "fox:1,", "an option is missing at the end"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const char *problem;
         json_t *question = json_of(cases[i].question);
         assert_null(
@@ -256,7 +255,7 @@ static void answers_of_the_cluster_are_shown(void **state)
     static const char *const cases[][2] = {
         {"{'fox':'7','owl':'3'}", "fox:7,owl:3"}, {"'yes'", "yes"}, {"'7'", "7"}, {"null", ""}};
     const char *text;
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         json_t *value = json_of(cases[i][0]);
         text = option_answer_text(answer_borrow(&scope, value));
         assert_string_equal(text, cases[i][1]);

@@ -9,9 +9,8 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "common/base/numbers.h"
 #include "tools/conclave/shared/session/past.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 #define BERLIN "CET-1CEST,M3.5.0,M10.5.0/3"
 
@@ -56,7 +55,7 @@ static void the_past_is_read_backwards(void **state)
         {BERLIN, "3:30 pm", true, 1797517800000},
         {BERLIN, "2026-08-01T12:00", false, 1785585600000},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         uint64_t time_ms;
         use_zone(cases[i].zone);
         assert_true(past_parse(cases[i].text, NOW_MS, cases[i].starts, &time_ms));
@@ -83,7 +82,7 @@ static void days_have_23_to_25_hours(void **state)
         {1792947600000, "18:30", 1792859400000},        /* Sunday 2026-10-25 18:00 */
     };
     use_zone(BERLIN);
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         uint64_t time_ms;
         assert_true(past_parse(cases[i].text, cases[i].now_ms, true, &time_ms));
         assert_int_equal(time_ms, cases[i].ms);

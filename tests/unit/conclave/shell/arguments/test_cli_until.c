@@ -10,10 +10,9 @@
 #include <string.h>
 #include <time.h>
 
+#include "common/base/numbers.h"
 #include "tools/conclave/shell/arguments/until.h"
 #include "tools/conclave/commands/voting/question.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 #define BERLIN "CET-1CEST,M3.5.0,M10.5.0/3"
 #define HAVANA "CST5CDT,M3.2.0/0,M11.1.0/0" /* clocks are set back from 00:00 to 23:00 */
@@ -61,7 +60,7 @@ static void days_last_until_their_end(void **state)
         {BERLIN, "5pm", 1797523200000},
         {BERLIN, "12 am", 1797548400000},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct until until;
         use_zone(cases[i].zone);
         assert_true(until_parse(cases[i].text, NOW_MS, &until));
@@ -77,7 +76,7 @@ static void full_times_are_utc(void **state)
     static const char *const texts[] = {"2026-08-01T12:00:00Z", "2026-08-01T12:00",
                                         "2026-08-01 12:00", "2026-08-01T14:00:00+02:00"};
     use_zone(BERLIN);
-    for (size_t i = 0; i < COUNT(texts); i++) {
+    for (size_t i = 0; i < COUNT_OF(texts); i++) {
         struct until until;
         assert_true(until_parse(texts[i], NOW_MS, &until));
         assert_int_equal(until.kind, UNTIL_TIME);
@@ -93,7 +92,7 @@ static void durations_are_read_in_words(void **state)
         uint64_t ms;
     } cases[] = {{"2 days", 172800000},          {"2d", 172800000},   {"1 week", 604800000},
                  {"1 hour 30 minutes", 5400000}, {"90 min", 5400000}, {"1h30m", 5400000}};
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct until until;
         assert_true(until_parse(cases[i].text, NOW_MS, &until));
         assert_int_equal(until.kind, UNTIL_DURATION);
@@ -146,7 +145,7 @@ static void other_words_are_refused(void **state)
                                       "31.12.2026x",
                                       "12.31.2026"};
     use_zone(BERLIN);
-    for (size_t i = 0; i < COUNT(bad); i++) {
+    for (size_t i = 0; i < COUNT_OF(bad); i++) {
         struct until until;
         assert_false(until_parse(bad[i], NOW_MS, &until));
     }
@@ -168,7 +167,7 @@ static void an_unknown_time_zone_is_reported(void **state)
 {
     (void)state;
     static const char *const known[] = {BERLIN, HAVANA, "UTC0", "UTC", "GMT", ""};
-    for (size_t i = 0; i < COUNT(known); i++) {
+    for (size_t i = 0; i < COUNT_OF(known); i++) {
         use_zone(known[i]);
         assert_null(until_unknown_zone());
     }
@@ -195,7 +194,7 @@ static void a_title_has_no_other_part(void **state)
         {"a,title=Pizza?,Policy = p", NULL},
         {"a, Policy=p, Title=Pizza?", "Pizza?"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const char *problem = NULL;
         json_t *question = question_parse(cases[i].text, "simple-majority", &problem);
         assert_int_equal(question == NULL, cases[i].title == NULL);

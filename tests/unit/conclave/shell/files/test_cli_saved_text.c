@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "client/list/saved_text.h"
+#include "common/base/numbers.h"
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define BYTES(text)                               \
     {                                             \
         (const uint8_t *)(text), sizeof(text) - 1 \
@@ -36,7 +36,7 @@ static void every_encoding_is_the_same_text(void **state)
         BYTES("{\0\"\0a\0\"\0:\0\"\0\xe9\0\x3d\xd8\xf3\xdd\"\0}\0"),
         BYTES("{\"a\":\r\n\"\xc3\xa9\xf0\x9f\x97\xb3\"}\r\n"),
     };
-    for (size_t i = 0; i < COUNT(files); i++) {
+    for (size_t i = 0; i < COUNT_OF(files); i++) {
         struct buffer contents;
         fill(&contents, files[i]);
         struct saved_text_problem problem;
@@ -72,7 +72,7 @@ static void a_mistake_is_named_with_its_line(void **state)
         {BYTES(" \r\n"), 0, "the file is empty"},
         {BYTES(""), 0, "the file is empty"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct buffer contents;
         fill(&contents, cases[i].file);
         struct saved_text_problem problem;

@@ -9,20 +9,15 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/buffer.h"
+#include "common/base/numbers.h"
 #include "common/json/convert.h"
 #include "tools/conclave/shell/files/list.h"
 #include "tools/conclave/shell/files/tree.h"
 #include "tools/conclave/shell/files/yaml_lines.h"
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-
 static const struct tree_limits limits = {
     .bounds = {.value_bytes = 100, .items = 20, .values = 200}, .alias_bytes = 1024};
-
-static void add(struct buffer *out, const char *text)
-{
-    buffer_append(out, text, strlen(text));
-}
 
 /* Writes a node in flow style. A scalar that is no string has its type before it: "int:31". */
 static void write_node(const struct tree *tree, const struct tree_node *node, struct buffer *out)
@@ -32,19 +27,19 @@ static void write_node(const struct tree *tree, const struct tree_node *node, st
     if (node->kind == TREE_EMPTY || node->kind == TREE_TEXT) {
         struct slice text = node->kind == TREE_EMPTY ? slice_of_text("NIL")
                                                      : tree_decimal(tree, node, digits);
-        add(out, types[node->type]);
+        buffer_append_text(out, types[node->type]);
         buffer_append(out, text.data, text.size);
         return;
     }
-    add(out, node->kind == TREE_MAP ? "{" : "[");
+    buffer_append_text(out, node->kind == TREE_MAP ? "{" : "[");
     for (uint32_t i = node->first; i != TREE_NONE; i = tree_node(tree, i)->next) {
         struct slice key = tree_key(tree, tree_node(tree, i));
-        add(out, i == node->first ? "" : " ");
+        buffer_append_text(out, i == node->first ? "" : " ");
         buffer_append(out, key.data, key.size);
-        add(out, node->kind == TREE_MAP ? "=" : "");
+        buffer_append_text(out, node->kind == TREE_MAP ? "=" : "");
         write_node(tree, tree_node(tree, i), out);
     }
-    add(out, node->kind == TREE_MAP ? "}" : "]");
+    buffer_append_text(out, node->kind == TREE_MAP ? "}" : "]");
 }
 
 /* Checks the tree of a text, or the start of its problem as "LINE: TEXT". */
@@ -58,9 +53,9 @@ static void expect(const char *yaml, const char *expected)
     if (tree_read_yaml(&tree, slice_of_text(yaml), &limits, &problems)) {
         write_node(&tree, tree_node(&tree, 0), &out);
     } else {
-        add(&out, convert_text(json_array_get(problems.items, 0), "line"));
-        add(&out, ": ");
-        add(&out, convert_text(json_array_get(problems.items, 0), "text"));
+        buffer_append_text(&out, convert_text(json_array_get(problems.items, 0), "line"));
+        buffer_append_text(&out, ": ");
+        buffer_append_text(&out, convert_text(json_array_get(problems.items, 0), "text"));
         out.size = out.size < strlen(expected) ? out.size : strlen(expected);
     }
     buffer_append(&out, "", 1);
@@ -159,7 +154,7 @@ static void line_ends_may_be_split_between_pieces(void **state)
     for (size_t i = 0; i < strlen(text); i++) {
         yaml_lines_add(&lines, slice_of(text + i, 1));
     }
-    for (size_t i = 0; i < COUNT(editor_lines); i++) {
+    for (size_t i = 0; i < COUNT_OF(editor_lines); i++) {
         assert_int_equal(yaml_lines_of(&lines, (yaml_mark_t){.line = i}), editor_lines[i]);
     }
     yaml_lines_close(&lines);
@@ -235,7 +230,7 @@ static void the_format_follows_name_and_start(void **state)
         {"-", "members: [{id: a}]", LIST_YAML},
         {"-", "Members: 2027\nid\n", LIST_CSV},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         assert_int_equal(list_format_of(cases[i].file, slice_of_text(cases[i].start)),
                          cases[i].format);
     }

@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+#include "common/base/numbers.h"
 #include "tools/conclave/commands/voting/ballot_json.h"
 #include "common/base/memory.h"
 #include "common/json/convert.h"
@@ -17,8 +18,6 @@
 #include "tools/conclave/commands/voting/question.h"
 
 static struct scope scope; /* owns the drafts and texts of a test */
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static void assert_json(json_t *value, const char *expected)
 {
@@ -56,7 +55,7 @@ static void answers_become_json(void **state)
          "b\x80",
          9, "{\"a\":[\"1\",false],\"b\":{}}"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         assert_json(convert_packed_to_json(slice_of(cases[i].bytes, cases[i].size)), cases[i].json);
     }
     assert_null(convert_packed_to_json(slice_of("\xc1", 1)));
@@ -203,7 +202,7 @@ static void wrong_ballots_are_explained(void **state)
         {draft_add_why, "P-1", "\"P-1\" is not QUESTION=TEXT"},
         {draft_add_veto, "P 1", "\"P 1\" is not a valid question id"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct draft draft;
         draft_init(&draft, &scope, "m4");
         assert_true(draft_add_answer(&draft, "taken=yes"));
@@ -240,7 +239,7 @@ static void ballots_are_read_from_files(void **state)
         {"{\"answers\":[{\"q\":\"a\",\"a\":1.5}]}",
          "a: \"a\" is 1.5; an answer is \"yes\", \"no\", \"abstain\" or a whole number", false},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct draft draft;
         json_t *file = json_loads(cases[i].file, 0, NULL);
         draft_init(&draft, &scope, "m4");
@@ -269,7 +268,7 @@ static void questions_are_read(void **state)
                 "{\"id\":\"P-1\",\"proposal\":\"P-1\",\"policy\":\"x\"}");
     static const char *const bad[] = {"",          ",policy=x", "q1,",          "q1,policy",
                                       "q1,rule=x", "q 1",       "q1,title=\xff"};
-    for (size_t i = 0; i < COUNT(bad); i++) {
+    for (size_t i = 0; i < COUNT_OF(bad); i++) {
         problem = "";
         assert_null(question_parse(bad[i], "x", &problem));
         assert_string_not_equal(problem, "");

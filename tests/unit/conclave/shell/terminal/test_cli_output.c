@@ -14,6 +14,7 @@
 
 #include "client/words/formula.h"
 #include "client/words/outcome.h"
+#include "common/base/numbers.h"
 #include "tools/conclave/commands/commands.h"
 #include "tools/conclave/shell/frame/cli.h"
 #include "tools/conclave/shell/terminal/output.h"
@@ -22,8 +23,6 @@
 #include "tools/conclave/commands/voting/vote_ask.h"
 
 static struct scope scope; /* owns the drafts and texts of a test */
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* Output that is captured in memory. */
 struct captured {
@@ -102,7 +101,7 @@ static void spare_columns_are_left_out(void **state)
         {36, "ID  TITLE                      STATE\n"
              "a   A title of words that go…  c\n"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct captured captured;
         struct output_table table;
         capture(&captured, cases[i].width);
@@ -148,7 +147,7 @@ static void long_lists_continue_on_the_next_line(void **state)
              "    six\n"
              "b   six   B              6\n"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct captured captured;
         struct output_table table;
         capture(&captured, cases[i].width);
@@ -186,7 +185,7 @@ static void long_fields_continue_on_the_next_line(void **state)
              "              shed, or not?\n"},
         {20, "title         Shall we paint the shed, or not?\n"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct captured captured;
         capture(&captured, cases[i].width);
         output_field(&captured.output, "title", "Shall we paint the shed, or not?");
@@ -218,7 +217,7 @@ static void bars_show_shares(void **state)
                  {5, 10, "█████░░░░░ "}, {1, 1000, "█░░░░░░░░░ "},
                  {0, 0, "░░░░░░░░░░ "},  {UINT64_MAX, UINT64_MAX, "██████████ "},
                  {20, 10, "██████████ "}};
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct captured captured;
         capture(&captured, 80);
         output_bar(&captured.output, cases[i].have, cases[i].of, 10, OUTPUT_GOOD);
@@ -249,7 +248,7 @@ static void colour_can_be_forced(void **state)
     FILE *file = tmpfile();
     assert_non_null(file);
     assert_int_equal(setenv("TERM", "xterm", 1), 0);
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct output output;
         assert_int_equal(setenv("CLICOLOR_FORCE", cases[i].force, 1), 0);
         assert_int_equal(setenv("NO_COLOR", cases[i].no_color, 1), 0);
@@ -345,7 +344,7 @@ static void a_policy_is_described_in_one_line(void **state)
         {"{\"method\":\"stv\",\"tie\":\"listed\",\"quorum\":[\"1\",\"2\",\"heads\"]}",
          "single transferable vote (Scottish rule), ties by the listed order, quorum 1/2 of heads"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct scope texts = {0};
         assert_string_equal(words_formula(answer_own(&texts, json_loads(cases[i].policy, 0, NULL))),
                             cases[i].text);
@@ -426,7 +425,7 @@ static void vetoes_are_asked_of_the_class(void **state)
         {"{\"elector\":true,\"classes\":[\"other\"],\"domains\":[]}", "\n\nno\nwhy\n"},
         {"{\"elector\":true,\"classes\":[\"general\"],\"domains\":[]}", "\n\nyes\nwhy\n"},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct draft draft;
         assert_int_equal(ask_voter(cases[i].voter, cases[i].lines, true, &draft), VOTE_ASK_SEND);
         assert_int_equal(draft.answer_count, 1);
@@ -481,7 +480,7 @@ static void nothing_is_sent_without_a_yes(void **state)
         "y\ngood\n\n\n\nno\n", /* no */
         "y\ngood\n\n\n\n",     /* the input ends at the confirmation */
     };
-    for (size_t i = 0; i < COUNT(stops); i++) {
+    for (size_t i = 0; i < COUNT_OF(stops); i++) {
         struct draft draft;
         assert_int_equal(ask(stops[i], false, &draft), VOTE_ASK_STOP);
         scope_clear(&scope);
@@ -502,7 +501,7 @@ static void an_early_end_of_a_poll_is_shown(void **state)
         {"{\"state\":\"closed\",\"closed_early\":null}", ""},
         {"{\"state\":\"closed\"}", ""}, /* from a release without this field */
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct scope texts = {0};
         assert_string_equal(
             words_closed_early(answer_own(&texts, json_loads(cases[i].object, 0, NULL))),

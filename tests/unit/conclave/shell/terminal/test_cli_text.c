@@ -10,14 +10,14 @@
 
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
+#include "common/base/numbers.h"
 #include "tools/conclave/shell/arguments/args.h"
 #include "client/answer/format.h"
 #include "tools/conclave/shell/frame/message_times.h"
 #include "tools/conclave/shell/arguments/nearest.h"
 #include "tools/conclave/shell/terminal/text.h"
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-#define WALES        "🏴\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f"
+#define WALES "🏴\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f"
 
 static void control_characters_are_escaped(void **state)
 {
@@ -71,7 +71,7 @@ static void control_characters_are_escaped(void **state)
         {"a\u3164\u00ad", "a\\u3164\\u00ad", "a\\u3164\\u00ad"},
         {"", "", ""},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         char *one = text_safe_copy(slice_of_text(cases[i].from), TEXT_ONE_LINE);
         char *all = text_safe_copy(slice_of_text(cases[i].from), TEXT_LINES);
         assert_string_equal(one, cases[i].one_line);
@@ -127,12 +127,12 @@ static void durations_are_read(void **state)
                                       "5 s",
                                       "99999999999999999999s",
                                       "18446744073709551615w"};
-    for (size_t i = 0; i < COUNT(good); i++) {
+    for (size_t i = 0; i < COUNT_OF(good); i++) {
         uint64_t ms;
         assert_true(format_parse_duration(good[i].text, &ms));
         assert_int_equal(ms, good[i].ms);
     }
-    for (size_t i = 0; i < COUNT(bad); i++) {
+    for (size_t i = 0; i < COUNT_OF(bad); i++) {
         uint64_t ms;
         assert_false(format_parse_duration(bad[i], &ms));
     }
@@ -162,7 +162,7 @@ static void times_are_read(void **state)
                                       "2026-08-01T12:00:00+2",
                                       "2026-08-01T12:00:00+99:00"};
     uint64_t exact_ms;
-    for (size_t i = 0; i < COUNT(good); i++) {
+    for (size_t i = 0; i < COUNT_OF(good); i++) {
         uint64_t ms = 1;
         assert_true(format_parse_time(good[i].text, &ms));
         assert_int_equal(ms, good[i].seconds * 1000);
@@ -171,7 +171,7 @@ static void times_are_read(void **state)
     assert_int_equal(exact_ms, 1785585600250);
     assert_true(format_parse_time("2026-08-01T14:00:00.25+02:00", &exact_ms));
     assert_int_equal(exact_ms, 1785585600250);
-    for (size_t i = 0; i < COUNT(bad); i++) {
+    for (size_t i = 0; i < COUNT_OF(bad); i++) {
         uint64_t ms;
         assert_false(format_parse_time(bad[i], &ms));
     }
@@ -194,7 +194,7 @@ static void times_are_written(void **state)
         const char *text;
     } durations[] = {{0, "0s"},        {250, "250ms"},     {59999, "59s"},
                      {61000, "1m 1s"}, {3600000, "1h 0m"}, {93784000, "1d 2h"}};
-    for (size_t i = 0; i < COUNT(durations); i++) {
+    for (size_t i = 0; i < COUNT_OF(durations); i++) {
         format_duration(durations[i].ms, text);
         assert_string_equal(text, durations[i].text);
     }
@@ -225,11 +225,11 @@ static void nearest_words_are_found(void **state)
     assert_int_equal(nearest_distance("voet", "vote"), 1);
     assert_int_equal(nearest_distance("", "abc"), 3);
     assert_int_equal(nearest_distance("same", "same"), 0);
-    assert_string_equal(nearest_word("voet", words, COUNT(words)), "vote");
-    assert_string_equal(nearest_word("stauts", words, COUNT(words)), "status");
-    assert_string_equal(nearest_word("prop", words, COUNT(words)), "proposal");
-    assert_string_equal(nearest_word("polls", words, COUNT(words)), "poll");
-    assert_null(nearest_word("elephant", words, COUNT(words)));
+    assert_string_equal(nearest_word("voet", words, COUNT_OF(words)), "vote");
+    assert_string_equal(nearest_word("stauts", words, COUNT_OF(words)), "status");
+    assert_string_equal(nearest_word("prop", words, COUNT_OF(words)), "proposal");
+    assert_string_equal(nearest_word("polls", words, COUNT_OF(words)), "poll");
+    assert_null(nearest_word("elephant", words, COUNT_OF(words)));
     assert_null(nearest_word("x", words, 0));
 }
 
@@ -248,10 +248,10 @@ static void options_stand_anywhere(void **state)
     char *words[] = {"--json",       "a", "-kfile", "--title=x=y", "-e", "1", "b",
                      "--endpoint=2", "-", "--",     "--json",      "-x"};
     struct args args;
-    assert_true(args_parse(&args, words, COUNT(words), tables, 2));
+    assert_true(args_parse(&args, words, COUNT_OF(words), tables, 2));
     assert_int_equal(args.word_count, 5);
     static const char *const rest[] = {"a", "b", "-", "--json", "-x"};
-    for (size_t i = 0; i < COUNT(rest); i++) {
+    for (size_t i = 0; i < COUNT_OF(rest); i++) {
         assert_string_equal(args_word(&args, i), rest[i]);
     }
     assert_null(args_word(&args, 5));
@@ -281,7 +281,7 @@ static void wrong_options_are_explained(void **state)
         {{"--json=yes"}, "the option --json takes no argument", ""},
         {{"--title=a", "--title=b"}, "the option --title is given twice", ""},
     };
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         char *words[3];
         size_t count = 0;
         while (count < 3 && cases[i].words[count] != NULL) {
@@ -300,9 +300,9 @@ static void words_are_found_before_the_command_is_known(void **state)
 {
     (void)state;
     char *words[] = {"-k", "poll", "--json", "--unknown", "vote", "--title", "x", "--", "-y"};
-    assert_int_equal(args_find_word(words, COUNT(words), 0, tables, 2), 4);
-    assert_int_equal(args_find_word(words, COUNT(words), 1, tables, 2), 8);
-    assert_true(args_find_word(words, COUNT(words), 2, tables, 2) == SIZE_MAX);
+    assert_int_equal(args_find_word(words, COUNT_OF(words), 0, tables, 2), 4);
+    assert_int_equal(args_find_word(words, COUNT_OF(words), 1, tables, 2), 8);
+    assert_true(args_find_word(words, COUNT_OF(words), 2, tables, 2) == SIZE_MAX);
 }
 
 static void options_survive_a_lack_of_memory(void **state)
@@ -312,7 +312,7 @@ static void options_survive_a_lack_of_memory(void **state)
     for (uint64_t n = 1;; n++) {
         struct args args;
         memory_fault_arm(n);
-        bool parsed = args_parse(&args, words, COUNT(words), tables, 2);
+        bool parsed = args_parse(&args, words, COUNT_OF(words), tables, 2);
         bool hit = memory_fault_hit() != 0;
         memory_fault_arm(0);
         assert_int_equal(parsed, !hit);
@@ -353,7 +353,7 @@ static void messages_have_readable_times(void **state)
         {"no numbers", "no numbers"},
     };
     struct scope scope = {0};
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
         assert_string_equal(message_times(&scope, cases[i].message), cases[i].text);
     }
     const char *long_message = scope_format(&scope, "%05000d open for 60000 ms", 1);
