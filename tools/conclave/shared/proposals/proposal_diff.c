@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -14,14 +13,18 @@
 #include "client/constitution/planner.h"
 #include "client/words/effect.h"
 #include "common/base/decimal.h"
+#include "common/base/numbers.h"
 #include "common/base/portable.h"
 #include "client/list/saved_text.h"
 #include "shared/session/session.h"
+#include "shell/frame/program.h"
 #include "shell/terminal/text.h"
 
 /* Size limit of the diff. It may hold every line of both texts, each with a + or - and colour
  * codes. */
 #define DIFF_BYTES (64u * 1024u * 1024u)
+
+#define DIFF_TIMEOUT_MS MINUTE_MS
 
 /* The text of a revision, as `diff` gets it. */
 struct revision {
@@ -70,10 +73,9 @@ static bool read_file(int file, struct buffer *contents)
     return contents->status == CONCLAVE_OK;
 }
 
-/* Runs `diff`, with its output in the file `result`. Returns its exit status, or -1 with errno set.
- */
-static int run_diff(struct cli *cli, const struct revision *from, const struct revision *to,
-                    int result)
+/* Runs `diff`, with its output in the file `result`. Returns NULL, or why it has failed. */
+static const char *run_diff(struct cli *cli, const struct revision *from, const struct revision *to,
+                            int result)
 {
     const char *color = cli->output.color && !cli->output.json ? "--color=always" : "--color=never";
     const char *from_path = scope_format(&cli->scope, "/dev/fd/%d", from->text);
@@ -81,24 +83,21 @@ static int run_diff(struct cli *cli, const struct revision *from, const struct r
     const char *const words[] = {"diff",      "--unified", color,     "--label",
                                  from->label, "--label",   to->label, "--",
                                  from_path,   to_path,     NULL};
-    posix_spawn_file_actions_t actions;
-    int cause = posix_spawn_file_actions_init(&actions);
-    if (cause != 0) {
-        errno = cause;
-        return -1;
+    const struct program_options options = {.words = words,
+                                            .variables = (const char *const[]){NULL},
+                                            .files = {[STDOUT_FILENO] = result},
+                                            .timeout_ms = DIFF_TIMEOUT_MS,
+                                            .is_foreground = true};
+    struct program diff;
+    const char *problem = program_start(&cli->scope, &options, &diff);
+    if (problem != NULL) {
+        return problem;
     }
-    pid_t child;
-    int status = -1;
-    cause = posix_spawn_file_actions_adddup2(&actions, result, STDOUT_FILENO);
-    if (cause == 0) {
-        cause = posix_spawnp(&child, words[0], &actions, NULL, (char **)(uintptr_t)words, environ);
+    program_wait(&diff);
+    if (WIFEXITED(diff.status) && WEXITSTATUS(diff.status) == 1) {
+        return NULL; /* the texts differ */
     }
-    while (cause == 0 && waitpid(child, &status, 0) < 0) {
-        cause = errno == EINTR ? 0 : errno;
-    }
-    (void)posix_spawn_file_actions_destroy(&actions);
-    errno = cause != 0 ? cause : EINTR;
-    return cause == 0 && WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+    return program_problem(&cli->scope, &diff);
 }
 
 /* --- Revisions --- */
@@ -195,17 +194,20 @@ static int compare_texts(struct cli *cli, const struct revision *from, const str
         return cli_error(cli, CONCLAVE_NO_MEMORY, "", "cannot compare the texts");
     }
     int result = file_of(slice_of("", 0));
-    int status = result < 0 ? -1 : run_diff(cli, from, to, result);
-    int cause = errno;
-    bool compared = (status == 0 || status == 1) && read_file(result, output);
-    if (result >= 0) {
-        (void)close(result);
+    if (result < 0) {
+        return cli_error(cli, CONCLAVE_IO, "", "cannot compare the texts: %s", strerror(errno));
+    }
+    const char *problem = run_diff(cli, from, to, result);
+    if (problem == NULL && !read_file(result, output)) {
+        problem = "its output cannot be read";
+    }
+    (void)close(result);
+    if (problem != NULL) {
+        return cli_error(cli, CONCLAVE_IO, "install the package diffutils",
+                         "the program `diff` did not compare the texts: %s", problem);
     }
     *text = output->size == 0 ? slice_of("", 0) : buffer_slice(output);
-    return compared ? 0
-                    : cli_error(cli, CONCLAVE_IO, "install the package diffutils",
-                                "the program `diff` did not compare the texts: %s",
-                                status < 0 ? strerror(cause) : "it failed");
+    return 0;
 }
 
 static void close_revision(const struct revision *revision)
