@@ -1,4 +1,10 @@
-/* Applies committed entries to the state machine. See the header. */
+/* Applies committed entries to the state machine. Read it from the end: apply_run decides how far
+ * to go, apply_some runs one transaction and reports its results, and apply_batch gives one entry
+ * to the state machine, which calls the functions sink_* back.
+ *
+ * A bug in the state machine would stop every node at the same entry. The cluster can then agree to
+ * skip the faulty part, which is "set aside". A "warrant" is the later entry that says so
+ * (halt/halt.h). */
 #include "node/consensus/apply.h"
 
 #include "common/base/memory.h"
@@ -78,7 +84,9 @@ static void sink_begin(void *context, uint64_t time_ms, const struct batch *batc
 {
     struct applying *applying = context;
     applying->batch = batch;
-    applying->has_internal |= batch->internal_count > 0;
+    if (batch->internal_count > 0) {
+        applying->has_internal = true;
+    }
     if (!KEEPS_TLOG) {
         return;
     }
@@ -98,11 +106,14 @@ static enum conclave_code add_leaf(struct applying *applying, const struct machi
 {
     uint8_t digest[LEAF_DIGEST_BYTES];
     struct leaf leaf = {
-        .kind = decided->repeated && !MUTANT(copy_has_command_leaf) ? LEAF_COPY : LEAF_COMMAND,
+        .kind = LEAF_COMMAND,
         .code = slice_of_text(conclave_code_name(decided->code)),
         .envelope = decided->envelope_hash,
         .signature = decided->signature,
     };
+    if (decided->repeated && !MUTANT(copy_has_command_leaf)) {
+        leaf.kind = LEAF_COPY; /* so that the tree shows that it had no effect */
+    }
     if (decided->envelope_hash.size == 0) { /* the command could not be decoded */
         TRY(leaf_bind(command, digest, &leaf.signature));
         leaf.envelope = slice_of(digest, sizeof digest);
@@ -138,20 +149,23 @@ static enum conclave_code note_decision(struct applying *applying, struct slice 
     return CONCLAVE_OK;
 }
 
+static enum conclave_code record_reply(struct applying *applying,
+                                       const struct machine_decided *decided)
+{
+    struct slice command;
+    TRY(codec_get_bytes(&applying->batch->commands[decided->position], &command));
+    if (KEEPS_TLOG) {
+        TRY(add_leaf(applying, decided, command));
+    }
+    return note_decision(applying, command, decided->reply);
+}
+
 static void sink_reply(void *context, const struct machine_decided *decided)
 {
     struct applying *applying = context;
     ASSERT(decided->position < applying->batch->command_count);
-    struct slice command = slice_of(NULL, 0);
     if (applying->failure == CONCLAVE_OK) {
-        applying->failure =
-            codec_get_bytes(&applying->batch->commands[decided->position], &command);
-    }
-    if (applying->failure == CONCLAVE_OK && KEEPS_TLOG) {
-        applying->failure = add_leaf(applying, decided, command);
-    }
-    if (applying->failure == CONCLAVE_OK) {
-        applying->failure = note_decision(applying, command, decided->reply);
+        applying->failure = record_reply(applying, decided);
     }
     if (decided->forged) {
         signatures_forged(applying->replica, applying->state.applied_index + 1, applying->term,
@@ -170,7 +184,7 @@ static void sink_event(void *context, struct slice event)
     struct applying *applying = context;
     uint64_t size = event.size;
     if (applying->state.applied_index + 1 < applying->replica->halt.quiet_index) {
-        return;
+        return; /* watchers got these events before the state was rebuilt */
     }
     buffer_append(&applying->events, &size, sizeof size);
     buffer_append(&applying->events, event.data, event.size);
@@ -194,7 +208,8 @@ static enum conclave_code amend(struct applying *applying, uint64_t index)
     return amended_save(transaction, index, applying->warrant_index, applying->data);
 }
 
-/* Runs the state machine on the next entry, within a guard. */
+/* Runs the state machine on the next entry. It writes through two layers: `digest` hashes every
+ * write, so that nodes can compare their states, and `watch` notes whether the store has failed. */
 static enum conclave_code run_batch(void *context)
 {
     struct applying *applying = context;
@@ -218,6 +233,8 @@ static enum conclave_code run_batch(void *context)
     return CONCLAVE_OK;
 }
 
+/* Applies an entry with commands. If the state machine fails although the store has not, the cause
+ * is a bug, which trying again cannot cure. */
 static enum conclave_code apply_batch(struct applying *applying, uint64_t index, struct slice data)
 {
     struct store_watch *watch = &applying->watch;
@@ -232,8 +249,10 @@ static enum conclave_code apply_batch(struct applying *applying, uint64_t index,
     running = NULL;
     if (rv == CONCLAVE_OK) {
         kv_digest_value(&applying->digest, applying->state.digest);
-        applying->emptied |= applying->parts.aside_count > 0 &&
-                             parts_is_aside(&applying->parts, (struct part){.kind = PART_ENTRY});
+        if (applying->parts.aside_count > 0 &&
+            parts_is_aside(&applying->parts, (struct part){.kind = PART_ENTRY})) {
+            applying->emptied = true;
+        }
     } else if (watch->failure != CONCLAVE_OK) {
         rv = watch->failure;
     }
@@ -267,28 +286,24 @@ static enum conclave_code apply_entry(void *context, uint64_t index, const struc
     struct applying *applying = context;
     struct state *state = &applying->state;
     ASSERT(index == state->applied_index + 1);
-    enum conclave_code rv = CONCLAVE_OK;
     applying->term = entry->term;
     switch (entry->type) {
     case LOG_ENTRY_COMMAND:
-        rv = apply_batch(applying, index, entry->data);
+        TRY(apply_batch(applying, index, entry->data));
         break;
     case LOG_ENTRY_CONFIGURATION:
-        rv = state_configure(state, index, entry->data);
+        TRY(state_configure(state, index, entry->data));
         applying->configured = true;
         break;
     case LOG_ENTRY_BARRIER:
         break;
     default:
-        rv = CONCLAVE_CORRUPT;
-        break;
+        return CONCLAVE_CORRUPT;
     }
-    if (rv == CONCLAVE_OK) {
-        state->applied_index = index;
-        state->applied_term = entry->term;
-        applying->bytes += entry->data.size;
-    }
-    return rv;
+    state->applied_index = index;
+    state->applied_term = entry->term;
+    applying->bytes += entry->data.size;
+    return CONCLAVE_OK;
 }
 
 /* Applies the next entry, from the cache or the log. */
@@ -337,25 +352,33 @@ static enum conclave_code filter_events(struct applying *applying)
     }
     buffer_close(&filtered);
     buffer_close(&events);
-    return rv == CONCLAVE_OK ? applying->events.status : rv;
+    TRY(rv);
+    return applying->events.status;
 }
 
-/* Applies entries up to `last_index` in the open transaction, within the limits. A configuration is
- * always the last entry of a transaction. */
+/* Applies at least one entry, and at most those up to `last_index`, in the open transaction. The
+ * applied index is saved in the same transaction, so no crash can make an entry count twice. */
 static enum conclave_code apply_entries(struct applying *applying, uint64_t last_index,
                                         unsigned entries_max, uint64_t begun_us)
 {
     struct replica *replica = applying->replica;
-    for (unsigned i = 0;
-         i < entries_max && applying->bytes < TRANSACTION_BYTES && !applying->configured &&
-         applying->state.applied_index < last_index && (i == 0 || !is_late(replica, begun_us));
-         i++) {
+    for (unsigned i = 0; i < entries_max && applying->state.applied_index < last_index; i++) {
+        if (i > 0 && is_late(replica, begun_us)) {
+            break;
+        }
         TRY(apply_next(applying));
+        /* The core must learn each committed configuration, and only after the transaction. */
+        if (applying->configured || applying->bytes >= TRANSACTION_BYTES) {
+            break;
+        }
     }
     TRY(state_save(applying->transaction, &applying->state));
     TRY(apply_refresh(replica, applying->transaction));
     TRY(applying->events.status);
-    return replica->times.withholds ? filter_events(applying) : CONCLAVE_OK;
+    if (replica->times.withholds) {
+        TRY(filter_events(applying));
+    }
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code apply_transaction(struct applying *applying, uint64_t last_index,
@@ -379,7 +402,9 @@ enum conclave_code apply_refresh(struct replica *replica, struct kv_transaction 
     }
     uint64_t signers;
     TRY(signers_number(transaction, &signers));
-    replica->signing.changed |= signers != replica->signing.number;
+    if (signers != replica->signing.number) {
+        replica->signing.changed = true;
+    }
     enum conclave_code rv = machine_next_due(transaction, &replica->next_due_ms);
     if (rv == CONCLAVE_NOT_FOUND) {
         replica->next_due_ms = UINT64_MAX;
@@ -431,9 +456,11 @@ static void step_configuration(struct replica *replica)
 /* Handles a failure to apply the entry `index` that is not caused by a bug. */
 static void fail_at(struct replica *replica, enum conclave_code code, uint64_t index)
 {
-    if (code == CONCLAVE_DISK_FULL ||
-        (code == CONCLAVE_CORRUPT && repair_request(replica, index))) {
-        return;
+    if (code == CONCLAVE_DISK_FULL) {
+        return; /* disk_space.c tries again */
+    }
+    if (code == CONCLAVE_CORRUPT && repair_request(replica, index)) {
+        return; /* the entry is fetched from another node */
     }
     if (code == CONCLAVE_ARCHIVED) {
         archived_log(replica, index);
@@ -441,6 +468,22 @@ static void fail_at(struct replica *replica, enum conclave_code code, uint64_t i
     replica_fail(replica, code, replica_reason(code));
 }
 
+/* Makes the state of a committed transaction the replica's own, and tells the watchers. */
+static void adopt_state(struct replica *replica, const struct applying *applying)
+{
+    ASSERT(applying->state.applied_index > replica->state.applied_index);
+    replica->state = applying->state;
+    replica->tree = applying->tree;
+    if (applying->has_internal) {
+        replica->signing.changed = true;
+    }
+    log_note_committed(replica->config.log, replica->state.applied_index);
+    batch_applied(replica);
+    send_events(replica, &applying->events);
+}
+
+/* Applies entries in one transaction. It works on copies of the replica's state and tree, so a
+ * failure leaves the replica as it was. */
 static void apply_some(struct replica *replica, uint64_t last_index, unsigned entries_max,
                        uint64_t begun_us)
 {
@@ -454,16 +497,10 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
     buffer_init(&applying.amended, WARRANTS_AMENDED_BYTES);
     enum conclave_code rv = apply_transaction(&applying, last_index, entries_max, begun_us);
     if (rv == CONCLAVE_OK) {
-        ASSERT(applying.state.applied_index > replica->state.applied_index);
         ASSERT(applying.state.applied_index <= last_index);
         metric_observe(&replica->metrics.apply_us,
                        clock_monotonic_us(replica->config.clock) - started_us);
-        replica->state = applying.state;
-        replica->tree = applying.tree;
-        replica->signing.changed |= applying.has_internal;
-        log_note_committed(replica->config.log, replica->state.applied_index);
-        batch_applied(replica);
-        send_events(replica, &applying.events);
+        adopt_state(replica, &applying);
     } else if (applying.buggy) {
         const struct replica_place place = place_of(&applying);
         halt_failed(replica, &place, rv, &applying.assertion);
@@ -519,11 +556,15 @@ static bool may_collect(struct replica *replica, uint64_t last_index)
 
 uint64_t apply_deadline_ms(const struct replica *replica)
 {
-    return replica->collect_ms == 0 ? UINT64_MAX : replica->collect_ms;
+    if (replica->collect_ms == 0) {
+        return UINT64_MAX;
+    }
+    return replica->collect_ms;
 }
 
-/* Returns the last entry that may be applied, at most `last_index`. No entry is applied until all
- * committed entries up to `last_index` have been searched for warrants. */
+/* Returns the last entry that may be applied, at most `last_index`. A warrant comes after the entry
+ * that it changes. So no entry is applied until all entries up to `last_index` have been searched
+ * for warrants. */
 static uint64_t look_ahead(struct replica *replica, uint64_t last_index)
 {
     const struct halt *halt = &replica->halt;
@@ -531,34 +572,41 @@ static uint64_t look_ahead(struct replica *replica, uint64_t last_index)
         enum conclave_code rv = lookahead_run(replica, last_index);
         if (rv != CONCLAVE_OK) {
             fail_at(replica, rv, halt->scanned_index + 1);
+        } else if (halt->scanned_index < last_index) {
+            replica->work_pending = true;
         }
-        replica->work_pending |= rv == CONCLAVE_OK && halt->scanned_index < last_index;
     }
-    return halt->scanned_index < last_index || !phase_allows(replica, PHASE_STEPS)
-               ? replica->state.applied_index
-               : halt_limit(replica, last_index);
+    if (halt->scanned_index < last_index || !phase_allows(replica, PHASE_STEPS)) {
+        return replica->state.applied_index;
+    }
+    return halt_limit(replica, last_index);
+}
+
+/* Returns the last entry that can be applied now. */
+static uint64_t last_applicable(struct replica *replica)
+{
+    /* A majority may have an entry before this node's own disk does. The state must not get ahead
+     * of the log, because it could then not be rebuilt after a crash. */
+    uint64_t last_index = min_u64(replica->commit_index, replica->raft.last_stored);
+    if (MUTANT(apply_before_commit)) {
+        last_index = replica->raft.last_stored;
+    }
+    last_index = look_ahead(replica, last_index);
+    /* Wait for the threads that check signatures, or the event loop would check them itself. */
+    return min_u64(last_index, ahead_ready_index(replica));
 }
 
 void apply_run(struct replica *replica)
 {
     uint64_t begun_us = clock_monotonic_us(replica->config.clock);
     for (unsigned i = 0; phase_allows(replica, PHASE_STEPS); i++) {
-        /* The commit index may be ahead of the entries stored here. */
-        uint64_t last_index = MUTANT(apply_before_commit) ? replica->raft.last_stored
-                                                          : replica->commit_index;
-        if (last_index > replica->raft.last_stored) {
-            last_index = replica->raft.last_stored;
-        }
-        last_index = look_ahead(replica, last_index);
-        if (last_index > ahead_ready_index(replica)) {
-            last_index = ahead_ready_index(replica);
-        }
-        bool all = replica->state.applied_index >= last_index;
-        if (!all && i == 0 && may_collect(replica, last_index)) {
+        const uint64_t last_index = last_applicable(replica);
+        const bool has_entries = replica->state.applied_index < last_index;
+        if (has_entries && i == 0 && may_collect(replica, last_index)) {
             break;
         }
         replica->collect_ms = 0;
-        if (all) {
+        if (!has_entries) {
             break;
         }
         unsigned entries_max = disk_space_may_apply(replica, TRANSACTION_ENTRIES);
@@ -566,7 +614,7 @@ void apply_run(struct replica *replica)
             break;
         }
         if (i >= ITERATION_TRANSACTIONS || (i > 0 && is_late(replica, begun_us))) {
-            replica->work_pending = true;
+            replica->work_pending = true; /* let heartbeats and other events go first */
             break;
         }
         apply_some(replica, last_index, entries_max, begun_us);

@@ -3,12 +3,16 @@
  * Every public function of replica.h that handles an event ends in settle (replica.c), which does
  * the work that the event has caused, and asserts the invariants (invariants.h). No part calls
  * another one back from within a raft_step.
+ *
+ * "The core" is libraft without its I/O: raft_step takes an event, and returns what to write and
+ * send.
  */
 #ifndef CONSENSUS_CORE_H
 #define CONSENSUS_CORE_H
 
 #include <raft.h>
 
+#include "common/base/numbers.h"
 #include "node/consensus/catchup/catchup.h"
 #include "node/consensus/catchup/repair.h"
 #include "node/consensus/checkpoint/checkpoint.h"
@@ -180,20 +184,27 @@ static inline bool phase_allows(const struct replica *replica, enum phase_activi
     return (phase_activities[replica->phase] & activity) != 0;
 }
 
-static inline bool replica_leads(struct replica *replica)
+static inline bool replica_leads(const struct replica *replica)
 {
-    return raft_state(&replica->raft) == RAFT_LEADER;
+    return replica->raft.state == RAFT_LEADER;
+}
+
+/* Returns the index of the last entry, also if it is not durable yet. */
+static inline uint64_t replica_last_index(const struct replica *replica)
+{
+    /* libraft only reads through this pointer, but does not declare it const. */
+    return raft_last_index((struct raft *)(uintptr_t)&replica->raft);
 }
 
 /* Returns true if this node leads and is not transferring leadership. */
-static inline bool replica_can_propose(struct replica *replica)
+static inline bool replica_can_propose(const struct replica *replica)
 {
     return replica_leads(replica) && raft_transferee(&replica->raft) == 0;
 }
 
 /* Returns true if this node leads and has committed an entry of its term, or had nothing to
  * commit. */
-static inline bool replica_leads_ready(struct replica *replica)
+static inline bool replica_leads_ready(const struct replica *replica)
 {
     return replica_leads(replica) && replica->commit_index >= replica->ready_index;
 }

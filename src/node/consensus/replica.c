@@ -1,4 +1,8 @@
-/* The public functions of the replica, and the order in which it does its work. */
+/* The public functions of the replica, and the order in which it does its work.
+ *
+ * Every event takes the same three steps: read the clock (replica_advance), handle the event, and
+ * do the work that has become possible (settle). The table `work` lists that work, so it is also a
+ * map of this folder. */
 #include "node/consensus/replica.h"
 
 #include "common/base/logger.h"
@@ -51,11 +55,14 @@ void replica_fail(struct replica *replica, enum conclave_code code, const char *
 
 const char *replica_reason(enum conclave_code code)
 {
-    return code == CONCLAVE_BAD_VERSION ? TOO_OLD
-           : code == CONCLAVE_ARCHIVED
-               ? "committed entries could not be applied: put the file with them back into "
-                 "archive of the data directory, where this user may read it"
-               : "committed entries could not be applied";
+    if (code == CONCLAVE_BAD_VERSION) {
+        return TOO_OLD;
+    }
+    if (code == CONCLAVE_ARCHIVED) {
+        return "committed entries could not be applied: put the file with them back into "
+               "archive of the data directory, where this user may read it";
+    }
+    return "committed entries could not be applied";
 }
 
 void replica_quarantine(struct replica *replica)
@@ -68,10 +75,7 @@ void replica_quarantine(struct replica *replica)
 
 void replica_advance(struct replica *replica)
 {
-    uint64_t now_ms = clock_monotonic_ms(replica->config.clock);
-    if (now_ms > replica->now_ms) {
-        replica->now_ms = now_ms;
-    }
+    replica->now_ms = max_u64(replica->now_ms, clock_monotonic_ms(replica->config.clock));
 }
 
 void replica_send(struct replica *replica, uint64_t node_id)
@@ -90,6 +94,7 @@ void replica_send(struct replica *replica, uint64_t node_id)
 
 static void announce_leader(struct replica *replica)
 {
+    ASSERT(replica->leader_id != 0);
     struct buffer event;
     buffer_init(&event, 256);
     struct codec_map map = codec_map_begin(&event);
@@ -111,8 +116,9 @@ static void announce_leader(struct replica *replica)
     buffer_close(&event);
 }
 
-/* Detects a change of leader or term. Commands that were sent to another leader, or were in a batch
- * of an earlier term, are submitted again. */
+/* Detects a change of leader or term. The new leader's log may lack the commands that went to the
+ * former one, so all undecided commands are submitted again. If it has them after all, the table of
+ * replies keeps them from taking effect twice. */
 static void update_leader(struct replica *replica)
 {
     raft_id leader_id = 0;
@@ -122,13 +128,16 @@ static void update_leader(struct replica *replica)
     if (leader_id == replica->leader_id && term == replica->leader_term) {
         return;
     }
-    metric_add(&replica->metrics.leader_changes, leader_id != 0);
-    metric_add(&replica->metrics.leader_losses, leader_id == 0 && replica->leader_id != 0);
+    if (leader_id != 0) {
+        metric_add(&replica->metrics.leader_changes, 1);
+    } else if (replica->leader_id != 0) {
+        metric_add(&replica->metrics.leader_losses, 1);
+    }
     replica->leader_id = leader_id;
     replica->leader_term = term;
     blame_note_leader(replica, term, leader_id);
     pending_requeue(&replica->pending);
-    pending_drop_remote(&replica->pending);
+    pending_drop_remote(&replica->pending); /* their own nodes send them to the new leader */
     read_reset(replica);
     if (leader_id != 0 && replica->leader_announced_term != term) {
         replica->leader_announced_term = term;
@@ -157,35 +166,44 @@ static void refuse_if_full(struct replica *replica)
     }
 }
 
-/* The work that an event can cause, in order. Log writes start before entries are applied, so that
- * the disk works meanwhile. */
+/* The work that an event can cause, in order. Each function returns at once if it has nothing to
+ * do. */
 /* clang-format off */
 static void (*const work[])(struct replica *replica) = {
+    /* Decide what may enter the log, and propose it. */
     update_leader,
     refuse_if_full,
-    disk_space_transfer,
-    clocks_run,
-    forwarded_run,
-    upgrade_run,
-    pulses_run,
+    disk_space_transfer, /* a leader with a full disk lets another node lead */
+    clocks_run,          /* exchanges wall clocks, whose median stamps the entries */
+    forwarded_run,       /* checks the signatures of commands from followers */
+    upgrade_run,         /* holds an upgrade back until all nodes support it */
+    pulses_run,          /* notices outages, which move deadlines */
     batch_propose,
+
+    /* Start the write before applying entries, so that the disk works meanwhile. */
     writer_start,
-    ahead_run,
+    ahead_run,           /* lets other threads check the signatures of new entries */
     apply_run,
     signatures_applied,
-    update_leader, /* an applied configuration may remove this leader */
-    halt_run,
+    update_leader,       /* an applied configuration may remove this leader */
+
+    /* React to the new state. */
+    halt_run,            /* if a bug keeps an entry from being applied */
     endorse_run,
     signing_run,
-    checkpoint_run,
-    repair_run,
+    checkpoint_run,      /* signs the Merkle tree, for receipts */
+    repair_run,          /* fetches a corrupt entry again */
     catchup_run,
-    forward_run,
+
+    /* Serve the clients. */
+    forward_run,         /* a follower sends waiting commands to the leader */
     read_run,
     read_serve,
     forward_expire,
     checkpoint_expire,
-    reconciler_run,
+
+    /* Keep the configuration and the peers up to date. */
+    reconciler_run,      /* adds, promotes and removes nodes, as the state demands */
     members_report,
     progress_run,
 };
@@ -196,15 +214,14 @@ static void settle(struct replica *replica)
 {
     replica->work_pending = false;
     if (phase_allows(replica, PHASE_STEPS)) {
-        disk_space_run(replica);
+        disk_space_run(replica); /* first, because it can end a suspension */
     }
     if (!phase_allows(replica, PHASE_MESSAGES)) {
         expire_requests(replica);
         invariants_check(replica);
         return;
     }
-    for (size_t i = 0; i < sizeof work / sizeof work[0] && phase_allows(replica, PHASE_STEPS);
-         i++) {
+    for (size_t i = 0; i < COUNT_OF(work) && phase_allows(replica, PHASE_STEPS); i++) {
         work[i](replica);
     }
     invariants_check(replica);
@@ -270,14 +287,15 @@ static enum conclave_code make_parts(const struct replica_config *config,
 static enum conclave_code make_raft(struct replica *replica)
 {
     struct raft *raft = &replica->raft;
-    /* The core requires an address, which is never used. */
+    /* Without an I/O backend or a state machine, libraft is only its core: raft_step. It requires
+     * an address, which is never used. */
     if (raft_init(raft, NULL, NULL, replica->config.node_id, "-") != 0) {
         return CONCLAVE_NO_MEMORY;
     }
     raft->tracer = NULL;
     raft_set_heartbeat_timeout(raft, replica->config.heartbeat_ms);
     raft_set_election_timeout(raft, replica->config.election_ms);
-    raft_set_pre_vote(raft, true);
+    raft_set_pre_vote(raft, true); /* so that a node that was cut off cannot depose the leader */
     raft_set_max_inflight_entries(raft, INFLIGHT_ENTRIES);
     raft_seed(raft, (unsigned)(random_next(replica->config.random) & UINT32_MAX));
     return CONCLAVE_OK;
@@ -342,7 +360,8 @@ void replica_give_up(struct replica *replica)
     }
 }
 
-/* Returns true if this node may lead, and may stand for election. */
+/* Returns true if this node may lead, and may stand for election. A node whose log has lost entries
+ * or has a corrupt one could not give a follower all that is committed. */
 static bool may_lead(const struct replica *replica)
 {
     return phase_allows(replica, PHASE_MESSAGES) && !lost_log_withholds_vote(replica) &&
@@ -372,11 +391,6 @@ void replica_end_iteration(struct replica *replica)
     }
 }
 
-static uint64_t earlier(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 uint64_t replica_deadline_ms(const struct replica *replica)
 {
     ASSERT(replica != NULL);
@@ -387,27 +401,27 @@ uint64_t replica_deadline_ms(const struct replica *replica)
         return replica->now_ms;
     }
     uint64_t deadline_ms = forward_deadline_ms(replica);
-    deadline_ms = earlier(deadline_ms, read_deadline_ms(replica));
-    deadline_ms = earlier(deadline_ms, checkpoint_deadline_ms(replica));
+    deadline_ms = min_u64(deadline_ms, read_deadline_ms(replica));
+    deadline_ms = min_u64(deadline_ms, checkpoint_deadline_ms(replica));
     if (phase_allows(replica, PHASE_STEPS)) {
-        deadline_ms = earlier(deadline_ms, disk_space_deadline_ms(replica));
+        deadline_ms = min_u64(deadline_ms, disk_space_deadline_ms(replica));
     }
     if (phase_allows(replica, PHASE_MESSAGES)) {
-        deadline_ms = earlier(deadline_ms, apply_deadline_ms(replica));
-        deadline_ms = earlier(deadline_ms, repair_deadline_ms(replica));
-        deadline_ms = earlier(deadline_ms, catchup_deadline_ms(replica));
-        deadline_ms = earlier(deadline_ms, clocks_deadline_ms(replica));
+        deadline_ms = min_u64(deadline_ms, apply_deadline_ms(replica));
+        deadline_ms = min_u64(deadline_ms, repair_deadline_ms(replica));
+        deadline_ms = min_u64(deadline_ms, catchup_deadline_ms(replica));
+        deadline_ms = min_u64(deadline_ms, clocks_deadline_ms(replica));
     }
     if (may_lead(replica)) {
-        deadline_ms = earlier(deadline_ms, replica->timer_ms);
-        deadline_ms = earlier(deadline_ms, election_deadline_ms(replica));
-        deadline_ms = earlier(deadline_ms, batch_deadline_ms((struct replica *)(uintptr_t)replica));
+        deadline_ms = min_u64(deadline_ms, replica->timer_ms);
+        deadline_ms = min_u64(deadline_ms, election_deadline_ms(replica));
+        deadline_ms = min_u64(deadline_ms, batch_deadline_ms(replica));
     }
-    /* An action that is still due after an event could not be done. Wait a moment before the next
-     * try. */
-    return deadline_ms <= replica->now_ms && !MUTANT(timer_without_floor)
-               ? replica->now_ms + BACKOFF_MS
-               : deadline_ms;
+    if (deadline_ms <= replica->now_ms && !MUTANT(timer_without_floor)) {
+        /* The last event could not do what was due. Trying again at once would be a busy loop. */
+        return replica->now_ms + BACKOFF_MS;
+    }
+    return deadline_ms;
 }
 
 void replica_receive(struct replica *replica, uint64_t node_id, struct slice message)
@@ -461,20 +475,24 @@ void replica_persisted(struct replica *replica, enum conclave_code code)
     if (!phase_allows(replica, PHASE_STEPS)) {
         return;
     }
-    disk_space_written(replica, code != CONCLAVE_DISK_FULL || MUTANT(failed_write_counts));
-    if (code == CONCLAVE_DISK_FULL && !MUTANT(failed_write_counts)) {
+    if (MUTANT(failed_write_counts)) {
+        code = CONCLAVE_OK;
+    }
+    disk_space_written(replica, code != CONCLAVE_DISK_FULL);
+    if (code == CONCLAVE_DISK_FULL) {
+        /* Nothing was written, so the same write is repeated later. To Raft, the disk is slow. */
         settle(replica);
         return;
     }
-    if (code != CONCLAVE_OK && !MUTANT(failed_write_counts)) {
+    if (code != CONCLAVE_OK) {
         /* Do not retry and do not acknowledge, because the state of the disk is unknown. */
         replica_fail(replica, code, "cannot write the log");
         return;
     }
-    if (!phase_allows(replica, PHASE_MESSAGES)) {
-        replica->disk_space.written = true; /* reported to the core once its term is durable */
-    } else {
+    if (phase_allows(replica, PHASE_MESSAGES)) {
         writer_done(replica);
+    } else {
+        replica->disk_space.written = true; /* reported to the core once its term is durable */
     }
     settle(replica);
 }
@@ -500,23 +518,26 @@ void replica_log_read_done(struct replica *replica)
 /* Returns the error for a request that the phase does not allow, or OK. */
 static enum conclave_code check_phase(const struct replica *replica)
 {
-    return !phase_allows(replica, PHASE_STEPS)      ? CONCLAVE_SHUTTING_DOWN
-           : !phase_allows(replica, PHASE_MESSAGES) ? CONCLAVE_DISK_FULL
-                                                    : CONCLAVE_OK;
+    if (!phase_allows(replica, PHASE_STEPS)) {
+        return CONCLAVE_SHUTTING_DOWN;
+    }
+    if (!phase_allows(replica, PHASE_MESSAGES)) {
+        return CONCLAVE_DISK_FULL; /* the only cause of a suspension */
+    }
+    return CONCLAVE_OK;
 }
 
-enum conclave_code replica_submit(struct replica *replica, struct slice command, uint64_t token,
-                                  uint64_t timeout_ms)
+/* Returns why this node cannot take the command now, or OK. A command that is refused here has not
+ * left the node, so its client can safely try another one. */
+static enum conclave_code check_command(struct replica *replica, struct slice command)
 {
-    ASSERT(replica != NULL);
-    replica_advance(replica);
     TRY(check_phase(replica));
     if (command.size == 0 || command.size > COMMAND_BYTES_MAX) {
         return CONCLAVE_TOO_LARGE;
     }
-    enum conclave_code rv = halt_refusal(replica);
-    if (rv != CONCLAVE_OK && !endorse_is_wanted(command)) {
-        return rv;
+    enum conclave_code halted = halt_refusal(replica);
+    if (halted != CONCLAVE_OK && !endorse_is_wanted(command)) {
+        return halted; /* a halted node takes only the command that can end the halt */
     }
     update_leader(replica);
     if (replica->leader_id == 0) {
@@ -532,6 +553,16 @@ enum conclave_code replica_submit(struct replica *replica, struct slice command,
     if (!forward_fits(replica, command.size)) {
         return CONCLAVE_BUSY;
     }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code replica_submit(struct replica *replica, struct slice command, uint64_t token,
+                                  uint64_t timeout_ms)
+{
+    ASSERT(replica != NULL);
+    replica_advance(replica);
+    TRY(check_command(replica, command));
+    /* Clients that send the same bytes share one record, and each of them is a waiter. */
     struct pending_record *record = pending_enter(&replica->pending, command);
     if (record == NULL) {
         return CONCLAVE_NO_MEMORY;
@@ -544,8 +575,8 @@ enum conclave_code replica_submit(struct replica *replica, struct slice command,
         }
         return CONCLAVE_NO_MEMORY;
     }
-    /* Commands of the same event-loop iteration go into one batch, or into one message to the
-     * leader. */
+    /* Do not settle yet, so that all commands of this iteration of the event loop go into one
+     * batch, or into one message to the leader. */
     replica->work_pending = true;
     return CONCLAVE_OK;
 }

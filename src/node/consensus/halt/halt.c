@@ -128,7 +128,7 @@ bool halt_is_shared(const struct replica *replica)
     return count_at(&sides, replica->halt.at.place.entry) >= sides.majority;
 }
 
-enum conclave_code halt_refusal(struct replica *replica)
+enum conclave_code halt_refusal(const struct replica *replica)
 {
     bool halted = replica->halt.at.place.entry != 0;
     if (!halted && replica->now_ms >= replica->halt.reported_ms) {

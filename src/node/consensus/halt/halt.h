@@ -107,7 +107,7 @@ bool halt_is_shared(const struct replica *replica);
 /* Returns the error for commands and linearizable reads: HALTED if a majority of the voters is
  * halted, and otherwise OK. Returns NO_LEADER, so that clients try again elsewhere, if this node is
  * halted but a majority is not, or if a warrant is about to be committed. */
-enum conclave_code halt_refusal(struct replica *replica);
+enum conclave_code halt_refusal(const struct replica *replica);
 
 /* Sends halt reports, transfers leadership to the majority's side, and reacts to a final checkpoint
  * that covers the entry at which this node is halted. */

@@ -26,7 +26,7 @@ static enum conclave_code scan_entry(void *context, uint64_t index, const struct
     return scanning->bytes < SCAN_BYTES ? CONCLAVE_OK : CONCLAVE_TOO_LARGE;
 }
 
-static enum conclave_code scan(struct replica *replica, struct scanning *scanning,
+static enum conclave_code scan(const struct replica *replica, struct scanning *scanning,
                                uint64_t last_index)
 {
     enum conclave_code rv = CONCLAVE_OK;
@@ -110,7 +110,7 @@ bool lookahead_has_valid(struct replica *replica, uint64_t entry, struct part pa
     return rv == CONCLAVE_OK;
 }
 
-bool lookahead_expects(struct replica *replica)
+bool lookahead_expects(const struct replica *replica)
 {
     if (lost_log_withholds_vote(replica)) {
         return true; /* the entries that this node has lost may contain a warrant */

@@ -21,7 +21,7 @@ bool lookahead_has_valid(struct replica *replica, uint64_t entry, struct part pa
 /* Returns true if an entry that is not scanned yet has a warrant, or if this node has lost its log
  * and has not fetched all of it again. The state may be about to be rebuilt then, so the node must
  * not sign its tree, nor compare other nodes' roots with it. */
-bool lookahead_expects(struct replica *replica);
+bool lookahead_expects(const struct replica *replica);
 
 /* Returns true if this node leads, and knows that the other node lacks the newest warrant. That
  * node gets no checkpoints yet, because their roots would differ from its own. */

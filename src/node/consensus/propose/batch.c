@@ -1,4 +1,7 @@
-/* Proposes log entries with commands, poll closings and internal commands. See the header. */
+/* Proposes log entries with commands, poll closings and internal commands. Begin at batch_propose.
+ *
+ * An entry has a timestamp (`stamp_ms`) from the cluster's clocks. Deadlines are in log time, which
+ * is the timestamp less an offset (struct machine_times). */
 #include "node/consensus/propose/batch.h"
 
 #include "common/base/mutant.h"
@@ -21,25 +24,29 @@
  * cost every node a write and a transaction. */
 #define WORTH_COMMANDS 16u
 
-bool batch_capped(struct replica *replica)
+bool batch_capped(const struct replica *replica)
 {
-    uint64_t last_index = raft_last_index(&replica->raft);
     return !MUTANT(uncommitted_unbounded) &&
-           last_index >= replica->commit_index + LIMIT_UNCOMMITTED_ENTRIES;
+           replica_last_index(replica) >= replica->commit_index + LIMIT_UNCOMMITTED_ENTRIES;
 }
 
 uint64_t batch_stamp_ms(const struct replica *replica)
 {
-    uint64_t stamp_ms = clocks_now(replica) + replica->times.offset_ms;
-    if (stamp_ms < replica->times.stamp_ms) {
-        stamp_ms = replica->times.stamp_ms;
-    }
-    return stamp_ms < replica->stamp_ms ? replica->stamp_ms : stamp_ms;
+    /* A clock can be set back, but an entry must not be older than one that is applied or
+     * proposed. */
+    uint64_t latest_ms = max_u64(replica->times.stamp_ms, replica->stamp_ms);
+    return max_u64(clocks_now(replica) + replica->times.offset_ms, latest_ms);
 }
 
-/* Returns true if this node may close polls and run timers: it is the leader, and has applied all
- * entries from before its leadership and its last batch that closes polls or runs timers. */
-static bool may_propose_due(struct replica *replica)
+static uint64_t log_time_ms(const struct replica *replica, uint64_t stamp_ms)
+{
+    return stamp_ms - replica->times.offset_ms;
+}
+
+/* Returns true if this node may close polls and run timers. It finds them in its state, so it must
+ * have applied all entries of earlier leaders, and its own last batch that ends or moves deadlines.
+ * Otherwise it would propose the same closings again. */
+static bool may_propose_due(const struct replica *replica)
 {
     return replica_can_propose(replica) && replica_leads_ready(replica) &&
            replica->state.applied_index >= replica->ready_index &&
@@ -47,9 +54,9 @@ static bool may_propose_due(struct replica *replica)
            halt_refusal(replica) == CONCLAVE_OK;
 }
 
-static bool anything_due(struct replica *replica, uint64_t stamp_ms)
+static bool anything_due(const struct replica *replica, uint64_t stamp_ms)
 {
-    return replica->next_due_ms <= stamp_ms - replica->times.offset_ms &&
+    return replica->next_due_ms <= log_time_ms(replica, stamp_ms) &&
            replica->now_ms >= replica->due_retry_ms && may_propose_due(replica);
 }
 
@@ -63,9 +70,9 @@ static bool long_capped(const struct replica *replica)
            replica->state.applied_index < replica->long_indexes[count % WORK_LONG_ENTRIES];
 }
 
-static void note_work(struct replica *replica, uint64_t index, uint32_t us)
+static void note_work(struct replica *replica, uint64_t index, uint32_t entry_us)
 {
-    if (us > LIMIT_ENTRY_WORK_US / 2) {
+    if (entry_us > LIMIT_ENTRY_WORK_US / 2) {
         replica->long_indexes[replica->long_count % WORK_LONG_ENTRIES] = index;
         replica->long_count++;
     }
@@ -110,6 +117,7 @@ void batch_committed(struct replica *replica, uint64_t first_index, uint64_t las
 static bool submit(struct replica *replica)
 {
     struct slice data = buffer_slice(&replica->batch);
+    ASSERT(replica->batch.status == CONCLAVE_OK && data.size > 0);
     void *copy = raft_malloc(data.size);
     if (copy == NULL) {
         replica_fail(replica, CONCLAVE_NO_MEMORY, "no memory for a batch");
@@ -121,12 +129,12 @@ static bool submit(struct replica *replica)
                                .buf = {.base = copy, .len = data.size},
                                .batch = copy};
     struct raft_event event = {.type = RAFT_SUBMIT, .submit = {.entries = &entry, .n = 1}};
-    uint64_t index = raft_last_index(&replica->raft) + 1;
+    uint64_t index = replica_last_index(replica) + 1;
     *proposed_entry(replica, index) = (struct proposed_entry){
         .index = index, .proposed_us = clock_monotonic_us(replica->config.clock)};
     int rv = driver_step(replica, &event);
     if (rv == 0) {
-        ASSERT(raft_last_index(&replica->raft) == index);
+        ASSERT(replica_last_index(replica) == index);
         return phase_allows(replica, PHASE_STEPS);
     }
     raft_free(copy);
@@ -140,18 +148,19 @@ static bool submit(struct replica *replica)
 struct collected {
     uint32_t count;
     uint32_t work_us;
-    bool switches; /* one of them is a cluster.upgrade */
+    bool upgrades; /* one of them is a cluster.upgrade */
 };
 
 /* Returns true if so many commands, with these totals, fit one entry. A single command always
  * fits. */
-static bool fits(uint32_t count, size_t bytes, uint32_t us)
+static bool fits(uint32_t count, size_t bytes, uint32_t entry_us)
 {
     return count == 1 || (bytes <= LIMIT_BATCH_BYTES &&
-                          (us <= LIMIT_ENTRY_WORK_US || MUTANT(entry_work_unbounded)));
+                          (entry_us <= LIMIT_ENTRY_WORK_US || MUTANT(entry_work_unbounded)));
 }
 
-/* Collects waiting commands in order, as many as fit one entry. */
+/* Collects waiting commands, as many as fit one entry. It stops at a command that must wait, so
+ * that no later command overtakes it. */
 static struct collected collect(struct replica *replica)
 {
     struct collected collected = {0};
@@ -160,16 +169,23 @@ static struct collected collect(struct replica *replica)
     const struct pending_record *record = replica->pending.queued.first;
     while (record != NULL && collected.count < LIMIT_BATCH_COMMANDS) {
         bytes += record->size + COMMAND_HEAD_BYTES;
-        uint32_t us = collected.work_us + work_us(record->work, record->size, &replica->times);
-        bool asks = record->approval != UPGRADE_APPROVAL_NONE && upgrade_writes(replica);
-        if (!fits(collected.count + 1, bytes, us) || (asks && !record->approved) ||
-            (capped && record->work != WORK_SMALL)) {
-            break; /* upgrade_run or batch_applied continues when the command can be proposed */
+        uint32_t entry_us = collected.work_us +
+                            work_us(record->work, record->size, &replica->times);
+        if (!fits(collected.count + 1, bytes, entry_us)) {
+            break;
+        }
+        bool needs_approval = record->approval != UPGRADE_APPROVAL_NONE && upgrade_writes(replica);
+        if (needs_approval && !record->approved) {
+            break; /* until upgrade_run has asked the other nodes */
+        }
+        if (capped && record->work != WORK_SMALL) {
+            break; /* until batch_applied reports that a long entry is done */
         }
         replica->batch_items[collected.count++] = slice_of(record->bytes, record->size);
-        collected.work_us = us;
-        collected.switches = collected.switches ||
-                             (asks && record->approval == UPGRADE_APPROVAL_VERSION);
+        collected.work_us = entry_us;
+        if (needs_approval && record->approval == UPGRADE_APPROVAL_VERSION) {
+            collected.upgrades = true;
+        }
         record = record->next;
     }
     return collected;
@@ -183,7 +199,7 @@ static void mark_proposed(struct replica *replica, uint32_t count)
         record->proposed = true;
         record->sent_ms = 0;
         if (record->setting) {
-            replica->signatures.forwarded.setting_index = raft_last_index(&replica->raft);
+            replica->signatures.forwarded.setting_index = replica_last_index(replica);
         }
         pending_mark_sent(&replica->pending, record);
     }
@@ -196,7 +212,10 @@ static void mark_proposed(struct replica *replica, uint32_t count)
 static uint32_t due_most(bool after_halt, uint32_t usual)
 {
     const uint32_t few = PARTS_ASIDE_MAX / 2; /* leaves room for faulty commands */
-    return after_halt && usual > few ? few : usual;
+    if (after_halt && usual > few) {
+        return few;
+    }
+    return usual;
 }
 
 /* Finds the polls to close, or the timers to run, at the batch's log time. If there are polls to
@@ -206,7 +225,7 @@ static enum conclave_code find_due(struct replica *replica, struct kv_transactio
                                    struct batch_parts *parts, struct slice *closes,
                                    uint32_t *timers)
 {
-    uint64_t time_ms = parts->time_ms - replica->times.offset_ms;
+    uint64_t time_ms = log_time_ms(replica, parts->time_ms);
     bool after_halt = false;
     TRY(set_aside_any(transaction, &after_halt));
     uint32_t closes_max = due_most(after_halt, work_closes_most(&replica->times));
@@ -218,131 +237,154 @@ static enum conclave_code find_due(struct replica *replica, struct kv_transactio
     return machine_timers_due(transaction, time_ms, timers_max, timers);
 }
 
-/* Writes the batch, with a pulse if it needs one, and with the waiting internal command. If
- * `with_due`, it also closes polls or runs timers that are due. The ids of the polls point into the
- * state, so the batch is written before the read transaction ends. Sets `timers` to the number of
- * timers that the batch runs. */
-static enum conclave_code write_batch(struct replica *replica, struct batch_parts *parts,
-                                      enum pulse_need pulse, bool with_due, uint32_t *timers)
+/* Packs `parts` into replica->batch, with its internal commands in the order in which they must
+ * run: the pulse, the waiting internal command, and the command that runs `timers` timers. */
+static enum conclave_code pack_batch(struct replica *replica, struct batch_parts *parts,
+                                     enum pulse_need pulse, uint32_t timers)
 {
-    struct kv_transaction *transaction = NULL;
-    struct slice closes[WORK_CLOSES_MAX];
-    *timers = 0;
-    if (with_due) {
-        TRY(kv_begin(replica->config.kv, false, &transaction));
-        enum conclave_code rv = find_due(replica, transaction, parts, closes, timers);
-        if (rv != CONCLAVE_OK) {
-            kv_abort(transaction);
-            return rv;
-        }
-    }
-    /* An entry with a pulse runs no timers, so the two share a buffer. */
+    ASSERT(pulse == PULSE_NONE || timers == 0); /* so the two can share a buffer */
     struct buffer own;
     struct slice internal_commands[2];
     buffer_init(&own, LIMIT_NOTICE_BYTES);
     if (pulse != PULSE_NONE) {
-        ASSERT(!with_due);
         pulse_write_internal_command(&own, pulse == PULSE_RESUMED, replica->times.offset_ms);
         internal_commands[parts->internal_count++] = buffer_slice(&own);
     }
     if (replica->internal_command.size > 0) {
         internal_commands[parts->internal_count++] = buffer_slice(&replica->internal_command);
     }
-    if (*timers > 0) {
-        timer_write_internal_command(&own, *timers);
+    if (timers > 0) {
+        timer_write_internal_command(&own, timers);
         internal_commands[parts->internal_count++] = buffer_slice(&own);
     }
     buffer_clear(&replica->batch);
-    parts->closes = closes;
     parts->internal_commands = internal_commands;
     batch_write_parts(&replica->batch, parts);
-    parts->closes = NULL;
     parts->internal_commands = NULL;
-    enum conclave_code rv = own.status == CONCLAVE_OK ? replica->batch.status : own.status;
+    enum conclave_code rv = own.status;
     buffer_close(&own);
-    if (transaction != NULL) {
-        kv_abort(transaction);
+    TRY(rv);
+    return replica->batch.status;
+}
+
+/* Packs a batch that also closes the polls, or runs the timers, that are due. Sets `timers` to the
+ * number of those timers. */
+static enum conclave_code pack_batch_with_due(struct replica *replica, struct batch_parts *parts,
+                                              uint32_t *timers)
+{
+    struct kv_transaction *transaction;
+    struct slice closes[WORK_CLOSES_MAX];
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = find_due(replica, transaction, parts, closes, timers);
+    if (rv == CONCLAVE_OK) {
+        /* The polls' ids point into the state, so pack them before the transaction ends. */
+        parts->closes = closes;
+        rv = pack_batch(replica, parts, PULSE_NONE, *timers);
+        parts->closes = NULL;
     }
+    kv_abort(transaction);
     return rv;
+}
+
+/* Returns the format of the next batch. Releases that know only state machine version 2 cannot read
+ * the newer format. An upgrade uses it on purpose, so that such a node stops at that entry. */
+static uint32_t batch_format(const struct replica *replica, const struct collected *collected)
+{
+    if (replica->state_version >= STATE_VERSION_3 ||
+        (collected->upgrades && !MUTANT(upgrade_in_old_format))) {
+        return BATCH_WITH_INTERNAL_COMMANDS;
+    }
+    return BATCH_FIRST;
 }
 
 /* Proposes one entry. Returns false if there was nothing to propose. */
 static bool propose_one(struct replica *replica)
 {
-    uint64_t stamp_ms = batch_stamp_ms(replica);
+    const uint64_t stamp_ms = batch_stamp_ms(replica);
     ASSERT(replica_leads(replica) && stamp_ms >= replica->stamp_ms);
-    enum pulse_need pulse = pulses_need(replica, stamp_ms - replica->times.offset_ms);
+    enum pulse_need pulse = pulses_need(replica, log_time_ms(replica, stamp_ms));
     if (pulse == PULSE_LATER) {
         return false;
     }
-    /* Such a pulse moves deadlines, so only its result shows what is due. */
+    /* Such a pulse can move deadlines after an outage, so no poll may close before it is applied.
+     */
     const bool moves_deadlines = pulse == PULSE_PLAIN || pulse == PULSE_RESUMED;
-    bool with_due = !moves_deadlines && anything_due(replica, stamp_ms);
-    struct collected collected = collect(replica);
-    struct batch_parts parts = {.version = BATCH_FIRST,
-                                .time_ms = stamp_ms,
-                                .commands = replica->batch_items,
-                                .command_count = collected.count};
-    bool with_internal = replica->internal_command.size > 0;
-    const bool is_idle = parts.command_count == 0 && !with_internal && !with_due;
+    const bool with_due = !moves_deadlines && anything_due(replica, stamp_ms);
+    const bool with_internal = replica->internal_command.size > 0;
+    const struct collected collected = collect(replica);
+    const bool is_idle = collected.count == 0 && !with_internal && !with_due;
     if (pulse == PULSE_IF_IDLE && !is_idle) {
-        pulse = PULSE_NONE;
+        pulse = PULSE_NONE; /* any entry shows that the cluster was working */
     }
     if (is_idle && pulse == PULSE_NONE) {
         return false;
     }
-    if (replica->state_version >= STATE_VERSION_3 ||
-        (collected.switches && !MUTANT(upgrade_in_old_format))) {
-        parts.version = BATCH_WITH_INTERNAL_COMMANDS;
+
+    struct batch_parts parts = {.version = batch_format(replica, &collected),
+                                .time_ms = stamp_ms,
+                                .commands = replica->batch_items,
+                                .command_count = collected.count};
+    uint32_t timers = 0;
+    enum conclave_code rv;
+    if (with_due) {
+        ASSERT(pulse == PULSE_NONE);
+        rv = pack_batch_with_due(replica, &parts, &timers);
+    } else {
+        rv = pack_batch(replica, &parts, pulse, 0);
     }
-    uint32_t timers;
-    enum conclave_code rv = write_batch(replica, &parts, pulse, with_due, &timers);
     if (rv != CONCLAVE_OK) {
         replica_fail(replica, rv, "cannot create a batch");
         return false;
     }
-    bool has_due = parts.close_count > 0 || timers > 0;
+    const bool has_due = parts.close_count > 0 || timers > 0;
     if (with_due && !has_due) {
-        /* Nothing was due after all: wait before the next attempt. */
+        /* Nothing was due after all. Wait, so that the search does not become a busy loop. */
         replica->due_retry_ms = replica->now_ms + replica->config.heartbeat_ms;
     }
-    if ((parts.command_count == 0 && parts.internal_count == 0 && !has_due) || !submit(replica)) {
+    const bool is_empty = parts.command_count == 0 && parts.internal_count == 0 && !has_due;
+    if (is_empty || !submit(replica)) {
         return false;
     }
+
+    const uint64_t index = replica_last_index(replica);
     metric_observe(&replica->metrics.batch_commands, parts.command_count);
     replica->stamp_ms = stamp_ms;
     if (has_due || moves_deadlines) {
-        replica->due_index = raft_last_index(&replica->raft);
+        replica->due_index = index;
     }
     if (moves_deadlines) {
         pulses_proposed(replica);
     }
-    note_work(replica, raft_last_index(&replica->raft),
+    note_work(replica, index,
               collected.work_us + timers * work_timer_us(&replica->times) +
                   parts.close_count * work_close_us(&replica->times));
     if (with_internal) {
-        replica->internal_index = raft_last_index(&replica->raft);
+        replica->internal_index = index;
         buffer_clear(&replica->internal_command);
     }
     mark_proposed(replica, parts.command_count);
     return true;
 }
 
-/* Writes a batch with one command and one internal command, which a pulse may precede. */
-static void write_alone(struct replica *replica, uint64_t stamp_ms, struct slice command,
-                        struct slice internal_command, bool with_pulse)
+/* Packs a batch with one command and one internal command, which a pulse may precede. */
+static void pack_alone(struct replica *replica, uint64_t stamp_ms, struct slice command,
+                       struct slice internal_command, bool with_pulse)
 {
     struct buffer pulse;
+    struct slice internal_commands[2];
+    uint32_t internal_count = 0;
     buffer_init(&pulse, LIMIT_NOTICE_BYTES);
     pulse_write_internal_command(&pulse, true, replica->times.offset_ms);
-    const struct slice internal_commands[] = {buffer_slice(&pulse), internal_command};
-    with_pulse = with_pulse && pulse.status == CONCLAVE_OK;
+    if (with_pulse && pulse.status == CONCLAVE_OK) {
+        internal_commands[internal_count++] = buffer_slice(&pulse);
+    }
+    internal_commands[internal_count++] = internal_command;
     const struct batch_parts parts = {.version = BATCH_WITH_INTERNAL_COMMANDS,
                                       .time_ms = stamp_ms,
                                       .commands = &command,
                                       .command_count = 1,
-                                      .internal_commands = &internal_commands[with_pulse ? 0 : 1],
-                                      .internal_count = with_pulse ? 2 : 1};
+                                      .internal_commands = internal_commands,
+                                      .internal_count = internal_count};
     buffer_clear(&replica->batch);
     batch_write_parts(&replica->batch, &parts);
     buffer_close(&pulse);
@@ -355,8 +397,8 @@ bool batch_propose_alone(struct replica *replica, struct pending_record *record,
     if (replica->disk_space.full || clocks_awaited(replica)) {
         return false;
     }
-    write_alone(replica, stamp_ms, slice_of(record->bytes, record->size), internal_command,
-                ends_outage && replica->state_version >= STATE_VERSION_7);
+    pack_alone(replica, stamp_ms, slice_of(record->bytes, record->size), internal_command,
+               ends_outage && replica->state_version >= STATE_VERSION_7);
     if (replica->batch.status != CONCLAVE_OK || !submit(replica)) {
         return false;
     }
@@ -395,11 +437,19 @@ enum conclave_code batch_internal_command(struct replica *replica, struct slice 
  * a transaction and messages, however small it is. So while one is being replicated, the next one
  * waits until that is committed, or until it has enough commands. This is Nagle's algorithm (RFC
  * 896), applied to entries. */
-static bool should_wait(struct replica *replica)
+static bool should_wait(const struct replica *replica)
 {
-    return raft_last_index(&replica->raft) > replica->commit_index &&
+    return replica_last_index(replica) > replica->commit_index &&
            replica->pending.queued.count < WORTH_COMMANDS &&
            !anything_due(replica, batch_stamp_ms(replica));
+}
+
+/* Returns true if this node leads, and its disk can take another entry now. Waiting for the write
+ * in progress is what makes batches: commands collect meanwhile. */
+static bool may_append(const struct replica *replica)
+{
+    return phase_allows(replica, PHASE_STEPS) && replica_can_propose(replica) &&
+           !replica->disk_space.full && writer_idle(replica);
 }
 
 void batch_propose(struct replica *replica)
@@ -407,31 +457,27 @@ void batch_propose(struct replica *replica)
     if (!replica_leads(replica)) {
         buffer_clear(&replica->internal_command); /* the next leader proposes its own */
     }
-    if (!phase_allows(replica, PHASE_STEPS) || replica->disk_space.full ||
-        !replica_can_propose(replica) || !writer_idle(replica) || clocks_awaited(replica) ||
-        should_wait(replica) || halt_refusal(replica) != CONCLAVE_OK) {
+    if (!may_append(replica) || clocks_awaited(replica) || should_wait(replica) ||
+        halt_refusal(replica) != CONCLAVE_OK) {
         return;
     }
     while (!batch_capped(replica) && propose_one(replica)) {
+        /* More commands may wait than fit one entry. */
     }
 }
 
-uint64_t batch_deadline_ms(struct replica *replica)
+uint64_t batch_deadline_ms(const struct replica *replica)
 {
-    if (replica->next_due_ms == UINT64_MAX || !phase_allows(replica, PHASE_STEPS) ||
-        replica->disk_space.full || !may_propose_due(replica) || !writer_idle(replica) ||
+    if (replica->next_due_ms == UINT64_MAX || !may_append(replica) || !may_propose_due(replica) ||
         batch_capped(replica)) {
         return UINT64_MAX;
     }
-    uint64_t due_ms = pulses_due_ms(replica);
-    if (replica->next_due_ms < due_ms) {
-        due_ms = replica->next_due_ms;
-    }
+    uint64_t due_ms = min_u64(pulses_due_ms(replica), replica->next_due_ms);
     uint64_t deadline_ms = replica->now_ms;
-    if (due_ms > batch_stamp_ms(replica) - replica->times.offset_ms) {
+    if (due_ms > log_time_ms(replica, batch_stamp_ms(replica))) {
         /* Count from this node's clock, not from log time. If the clock is behind, log time stands
          * still until the clock has caught up. */
         deadline_ms += due_ms - clocks_now(replica);
     }
-    return deadline_ms < replica->due_retry_ms ? replica->due_retry_ms : deadline_ms;
+    return max_u64(deadline_ms, replica->due_retry_ms);
 }

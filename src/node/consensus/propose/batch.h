@@ -13,7 +13,7 @@
 
 /* Returns true if so many entries are uncommitted that no more may be proposed (M8,
  * mitigation.h). */
-bool batch_capped(struct replica *replica);
+bool batch_capped(const struct replica *replica);
 
 /* Returns the timestamp that a batch would get now. */
 uint64_t batch_stamp_ms(const struct replica *replica);
@@ -40,7 +40,7 @@ void batch_applied(struct replica *replica);
 
 /* Returns when the next poll, timer or pulse is due (monotonic), or UINT64_MAX if there is none or
  * this node must not close polls now. */
-uint64_t batch_deadline_ms(struct replica *replica);
+uint64_t batch_deadline_ms(const struct replica *replica);
 
 /* Proposes an entry with only this waiting command and this internal command, also while the node
  * is halted. With `ends_outage`, the entry reports the time of the halt as an outage (pulses.h).

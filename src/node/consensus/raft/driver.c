@@ -1,4 +1,7 @@
-/* Performs raft_step and its effects. */
+/* Performs raft_step and its effects. Begin at driver_step.
+ *
+ * Some functions here write fields of struct raft, to avoid faults of libraft 0.22.1. Each names
+ * its fault by the letter under which docs/internals/CONSENSUS.md explains it. */
 #include "node/consensus/raft/driver.h"
 
 #include "common/base/logger.h"
@@ -7,8 +10,8 @@
 #include "node/consensus/propose/batch.h"
 #include "node/consensus/raft/outbound.h"
 
-/* M6: shortest interval between two timeouts. The core can repeatedly ask for a time that has
- * passed. */
+/* The shortest interval between two timeouts. The core can repeatedly ask for a time that has
+ * passed, which would be a busy loop (mitigation M6). */
 #define TIMER_FLOOR_MS 5u
 /* A timeout that is late by more than the election timeout / LATE_PART shows that this node was
  * delayed. */
@@ -40,15 +43,24 @@ enum conclave_code driver_code(int error)
 void driver_save_vote(struct replica *replica)
 {
     struct log_vote vote = {.term = raft_current_term(&replica->raft),
-                            .voted_for = MUTANT(vote_not_saved) ? 0
-                                                                : raft_voted_for(&replica->raft)};
-    enum conclave_code rv = MUTANT(term_not_saved) ? CONCLAVE_OK
-                                                   : log_save_vote(replica->config.log, vote);
-    if (rv != CONCLAVE_OK && rv != CONCLAVE_DISK_FULL && !MUTANT(vote_despite_failed_save)) {
+                            .voted_for = raft_voted_for(&replica->raft)};
+    if (MUTANT(vote_not_saved)) {
+        vote.voted_for = 0;
+    }
+    enum conclave_code rv = CONCLAVE_OK;
+    if (!MUTANT(term_not_saved)) {
+        rv = log_save_vote(replica->config.log, vote);
+    }
+    if (MUTANT(vote_despite_failed_save)) {
+        rv = CONCLAVE_OK;
+    }
+    if (rv != CONCLAVE_OK && rv != CONCLAVE_DISK_FULL) {
         replica_fail(replica, rv, "cannot save term and vote");
         return;
     }
-    disk_space_vote_saved(replica, rv == CONCLAVE_OK || MUTANT(vote_despite_failed_save));
+    /* A node that forgot its vote in a crash could vote twice in one term. So with a full disk it
+     * sends nothing until the vote is saved. */
+    disk_space_vote_saved(replica, rv == CONCLAVE_OK);
 }
 
 /* Adds new entries to the cache, in place of any previous ones from the same index on. The caller
@@ -61,6 +73,8 @@ static void cache_new_entries(struct replica *replica, const struct raft_update 
     /* A leader never replaces its own entries. */
     ASSERT(!replica_leads(replica) || first_index == cache_next_index(&replica->cache));
     if (first_index <= replica->state.applied_index) {
+        /* Raft never replaces a committed entry, unless a disk has lost what it had acknowledged. A
+         * peer can cause this, so it is no assertion. */
         replica_fail(replica, CONCLAVE_INTERNAL, replica_contradicted);
         return;
     }
@@ -81,17 +95,23 @@ static void cache_new_entries(struct replica *replica, const struct raft_update 
  * entries. */
 static void note_state(struct replica *replica, bool appended)
 {
-    metric_add(&replica->metrics.candidacies, raft_state(&replica->raft) == RAFT_CANDIDATE);
+    if (raft_state(&replica->raft) == RAFT_CANDIDATE) {
+        metric_add(&replica->metrics.candidacies, 1);
+    }
     /* Forget the last timestamp, because its entry may be lost and the timestamp may be ahead of
      * all clocks by now. */
     replica->stamp_ms = 0;
-    if (raft_state(&replica->raft) != RAFT_LEADER) {
+    if (!replica_leads(replica)) {
         return;
     }
     /* The core appends a barrier if entries of earlier terms may be uncommitted. Once everything up
      * to here is committed, this leader knows all entries that were acknowledged before. */
-    replica->ready_index = raft_last_index(&replica->raft);
-    replica->term_index = replica->ready_index + !appended;
+    replica->ready_index = replica_last_index(replica);
+    if (appended) {
+        replica->term_index = replica->ready_index; /* the barrier */
+    } else {
+        replica->term_index = replica->ready_index + 1;
+    }
     /* Poll closings and internal commands that this node proposed in an earlier term are either
      * applied by then or lost. */
     replica->due_index = 0;
@@ -104,13 +124,17 @@ static void note_state(struct replica *replica, bool appended)
              FIELD_U64("last_index", replica->ready_index));
 }
 
+/* Follows the core's commit index, but only upwards. The core can lower it, although a committed
+ * entry stays committed (mitigation M7). */
 static void note_commit(struct replica *replica)
 {
     uint64_t commit_index = raft_commit_index(&replica->raft);
-    replica->mitigations[MITIGATION_COMMIT_KEPT] += commit_index < replica->core_commit_index;
+    if (commit_index < replica->core_commit_index) {
+        replica->mitigations[MITIGATION_COMMIT_KEPT]++;
+    }
     replica->core_commit_index = commit_index;
     if (commit_index > replica->commit_index || MUTANT(commit_index_goes_back)) {
-        if (raft_state(&replica->raft) == RAFT_LEADER) {
+        if (replica_leads(replica)) {
             batch_committed(replica, replica->commit_index + 1, commit_index);
         }
         replica->commit_index = commit_index;
@@ -123,9 +147,9 @@ void driver_learn_commit(struct replica *replica, uint64_t index, uint64_t term)
     if (raft->state != RAFT_FOLLOWER || raft_current_term(raft) != term) {
         return;
     }
-    /* How far this log is known to match that of the leader of this term. */
-    uint64_t match_index = raft->follower_state.match;
-    uint64_t commit_index = index < match_index ? index : match_index;
+    /* Beyond `match`, this log may still have entries of a former leader, which will be
+     * replaced. */
+    uint64_t commit_index = min_u64(index, raft->follower_state.match);
     if (commit_index > replica->commit_index || MUTANT(commit_index_goes_back)) {
         replica->commit_index = commit_index;
     }
@@ -134,13 +158,16 @@ void driver_learn_commit(struct replica *replica, uint64_t index, uint64_t term)
 static void arm_timer(struct replica *replica)
 {
     uint64_t wanted_ms = raft_timeout(&replica->raft);
-    uint64_t floor_ms = MUTANT(timer_without_floor) ? 0 : replica->timed_out_ms + TIMER_FLOOR_MS;
-    /* M6. The minimum counts from the last timeout and not from now, so that steps in between
-     * cannot postpone the timer for ever. */
+    /* The floor counts from the last timeout and not from now, so that steps in between cannot
+     * postpone the timer for ever. */
+    uint64_t floor_ms = replica->timed_out_ms + TIMER_FLOOR_MS;
+    if (MUTANT(timer_without_floor)) {
+        floor_ms = 0;
+    }
     if (replica->timed_out_ms == replica->now_ms && wanted_ms <= replica->now_ms) {
         replica->mitigations[MITIGATION_TIMER_FLOOR]++;
     }
-    replica->timer_ms = wanted_ms > floor_ms ? wanted_ms : floor_ms;
+    replica->timer_ms = max_u64(wanted_ms, floor_ms);
 }
 
 /* Returns true if this node must stand for election although its latest configuration gives it no
@@ -163,8 +190,9 @@ static bool is_append(const struct raft_event *event)
     return event->type == RAFT_RECEIVE && event->receive.message->type == RAFT_APPEND_ENTRIES;
 }
 
-/* Performs the step. If Raft requires this node to act in another role than the core gives it, the
- * configuration is replaced for this step (faults R and S). */
+/* Performs the step. While a node loses its vote, Raft requires it to act in another role than the
+ * core gives it. The core then sees a changed configuration, for this step only (faults R and
+ * S). */
 static int step_core(struct replica *replica, struct raft_event *event, struct raft_update *update)
 {
     struct raft *raft = &replica->raft;
@@ -215,14 +243,16 @@ int driver_step(struct replica *replica, struct raft_event *event)
     if (event->type != RAFT_START) {
         check_vote(&replica->raft, before, saves);
     }
-    /* Fault V of the core (docs/internals/CONSENSUS.md): a follower that learns a later term from a
-     * candidate continues to follow the leader of the earlier term. */
+    /* Fault V: a follower that learns a later term from a candidate would continue to follow the
+     * leader of the earlier term. */
     if (raft_current_term(&replica->raft) != before.term && !is_append(event)) {
         driver_forget_leader(replica);
     }
-    ASSERT((update.flags & RAFT_UPDATE_SNAPSHOT) == 0); /* M5: snapshots are never received */
+    ASSERT((update.flags & RAFT_UPDATE_SNAPSHOT) == 0); /* inbound.c drops them (M5) */
+    /* Term and vote must be durable before any message tells of them. If saving fails, replica_send
+     * sends nothing. */
     if (saves) {
-        driver_save_vote(replica); /* if this fails, replica_send sends no more messages */
+        driver_save_vote(replica);
     }
     if ((update.flags & RAFT_UPDATE_ENTRIES) != 0) {
         if (phase_allows(replica, PHASE_STEPS)) {
@@ -249,15 +279,16 @@ int driver_step(struct replica *replica, struct raft_event *event)
 void driver_must_step(struct replica *replica, struct raft_event *event, const char *what)
 {
     int rv = driver_step(replica, event);
-    if (rv != 0) {
-        replica_fail(replica, driver_code(rv), rv == RAFT_SHUTDOWN ? replica_contradicted : what);
+    if (rv == RAFT_SHUTDOWN) {
+        replica_fail(replica, driver_code(rv), replica_contradicted);
+    } else if (rv != 0) {
+        replica_fail(replica, driver_code(rv), what);
     }
 }
 
-/* Makes a candidate that was not elected begin with a pre-vote again. Fault U of the core
- * (docs/internals/CONSENSUS.md): such a candidate starts the next term without a pre-vote, and
- * keeps the permission to disrupt a leader that it may have had. So the terms of an isolated node
- * grow, and it deposes the leader when it returns. */
+/* Makes a candidate that was not elected begin with a pre-vote again. Fault U: it would start the
+ * next term without a pre-vote, and keep any permission to disrupt a leader. So the term of an
+ * isolated node would grow, and it would depose the leader when it returns. */
 static void force_pre_vote(struct raft *raft, uint64_t now_ms)
 {
     if (raft->state == RAFT_CANDIDATE && now_ms >= raft_timeout(raft)) {
@@ -306,9 +337,9 @@ static void restart_late_timer(struct replica *replica)
 {
     struct raft *raft = &replica->raft;
     uint64_t late_ms = replica->now_ms - replica->timer_ms;
-    bool judges = replica->now_ms - raft->election_timer_start >= replica->config.election_ms;
-    replica->restarted_late = judges && !replica->restarted_late &&
-                              late_ms > replica->config.election_ms / LATE_PART;
+    bool is_late = late_ms > replica->config.election_ms / LATE_PART;
+    bool may_expire = replica->now_ms - raft->election_timer_start >= replica->config.election_ms;
+    replica->restarted_late = is_late && may_expire && !replica->restarted_late;
     if (replica->restarted_late) {
         raft->election_timer_start = replica->now_ms;
     }
@@ -332,8 +363,8 @@ void driver_tick(struct replica *replica)
     restart_late_timer(replica);
     bool leader_is_silent = replica->now_ms >= raft_timeout(&replica->raft);
     step_timeout(replica);
-    /* Fault T of the core (docs/internals/CONSENSUS.md): a server without a vote has no election
-     * timeout, so it would follow a dead leader for ever, and its clients would wait. */
+    /* Fault T: a node without a vote has no election timeout, so it would follow a dead leader for
+     * ever, and its clients would wait. */
     if (leader_is_silent && phase_allows(replica, PHASE_STEPS)) {
         driver_forget_leader(replica);
     }
