@@ -163,8 +163,10 @@ static inline MUST_USE enum conclave_code log_archive(struct log *log,
 static inline MUST_USE enum conclave_code log_archive_of(struct log *log, uint64_t index,
                                                          struct log_archive *archive)
 {
-    return log->operations->archive_of == NULL ? CONCLAVE_NOT_FOUND
-                                               : log->operations->archive_of(log, index, archive);
+    if (log->operations->archive_of == NULL) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    return log->operations->archive_of(log, index, archive);
 }
 
 /* Records that everything up to `index` is committed: stored on a majority, and never replaced. The
@@ -229,8 +231,10 @@ static inline MUST_USE enum conclave_code log_check_trees(struct log *log, struc
                                                           uint64_t *bytes)
 {
     *bytes = 0;
-    return log->operations->check_trees == NULL ? CONCLAVE_NOT_FOUND
-                                                : log->operations->check_trees(log, place, bytes);
+    if (log->operations->check_trees == NULL) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    return log->operations->check_trees(log, place, bytes);
 }
 
 static inline void log_close(struct log *log)

@@ -9,6 +9,11 @@
  * - A failed write or sync. Every later write then fails with IO, because after a failed sync the
  *   contents of the disk are unknown.
  * - Damage. The records' checksums detect it. LMDB's own checks detect some of it too.
+ *
+ * In a node, appends reach a journal first (log_journal.h), which moves them here in large groups
+ * (log_lmdb_drain). Votes are written here at once.
+ *
+ * Functions that return `int` return 0, or an error of LMDB or of errno.
  */
 #include <conclave/limits.h>
 #include <errno.h>
@@ -55,6 +60,23 @@ static uint64_t lmdb_committed(struct log *log)
     return atomic_load(&lmdb_of(log)->committed);
 }
 
+/* LMDB allocates memory by itself, so tests let these two calls fail in its place. */
+static int begin_transaction(struct log_lmdb *lmdb, unsigned flags, MDB_txn **txn)
+{
+    if (memory_fault_next()) {
+        return ENOMEM;
+    }
+    return mdb_txn_begin(lmdb->environment.env, NULL, flags, txn);
+}
+
+static int put(MDB_txn *txn, MDB_dbi database, MDB_val key, MDB_val *value, unsigned flags)
+{
+    if (memory_fault_next()) {
+        return ENOMEM;
+    }
+    return mdb_put(txn, database, &key, value, flags);
+}
+
 /* --- Writing --- */
 
 /* The disk space to reserve before a write. If `bytes` is 0, nothing is reserved, and the write may
@@ -67,16 +89,17 @@ struct write_room {
 
 static uint64_t disk_space_of_record(uint64_t record_bytes)
 {
-    return record_bytes <= RECORD_SMALL_BYTES
-               ? 2 * (record_bytes + RECORD_EXTRA_BYTES)
-               : record_bytes + PAGE_BYTES_MAX + 2ull * RECORD_EXTRA_BYTES;
+    if (record_bytes <= RECORD_SMALL_BYTES) {
+        return 2 * (record_bytes + RECORD_EXTRA_BYTES);
+    }
+    return record_bytes + PAGE_BYTES_MAX + 2ull * RECORD_EXTRA_BYTES;
 }
 
 /* Reserves disk space. Called within the transaction, so that there is no other writer. */
 static int reserve_space(struct log_lmdb *lmdb, const struct write_room *room)
 {
     if (room->bytes == 0) {
-        return 0;
+        return 0; /* a vote must be saved even on a full disk, or no leader could be elected */
     }
     struct log_environment *environment = &lmdb->environment;
     enum conclave_code code =
@@ -84,18 +107,21 @@ static int reserve_space(struct log_lmdb *lmdb, const struct write_room *room)
     if (code == CONCLAVE_DISK_FULL && room->opening) {
         code = log_environment_reserve_space(environment, room->bytes);
     }
-    return code == CONCLAVE_OK ? 0 : code == CONCLAVE_DISK_FULL ? ENOSPC : EIO;
+    if (code == CONCLAVE_DISK_FULL) {
+        return ENOSPC;
+    }
+    if (code != CONCLAVE_OK) {
+        return EIO;
+    }
+    return 0;
 }
 
 int log_lmdb_put_record(MDB_txn *txn, MDB_dbi database, MDB_val key, uint64_t index,
                         const struct log_record *record, unsigned flags)
 {
+    /* MDB_RESERVE returns the place in the page, which saves a copy of the record. */
     MDB_val place = {.mv_size = LOG_RECORD_HEAD_BYTES + record->data.size};
-    int rv = memory_fault_next() ? ENOMEM
-                                 : mdb_put(txn, database, &key, &place, flags | MDB_RESERVE);
-    if (rv != 0) {
-        return rv;
-    }
+    TRY(put(txn, database, key, &place, flags | MDB_RESERVE));
     uint8_t *bytes = place.mv_data;
     log_record_write_head(bytes, index, record);
     if (record->data.size > 0) {
@@ -115,68 +141,71 @@ int log_lmdb_put_commit(struct log_lmdb *lmdb, MDB_txn *txn)
                                &record, 0);
 }
 
-/* Tries a write once. Sets `*broken` if the disk has failed, or may have.
+/* Returns true if the disk has failed, or may have.
  *
  * If a commit fails because the disk is full after all, the previous tree is unchanged, and the
  * next commit writes all its pages again. So it may be repeated. If the meta page was written only
  * in part, LMDB rejects every further transaction, and the next one then marks the log as
  * failed. */
+static bool is_disk_failure(int rv)
+{
+    return rv != 0 && rv != ENOMEM && log_environment_code(rv) != CONCLAVE_DISK_FULL &&
+           log_environment_code(rv) != CONCLAVE_CORRUPT;
+}
+
+static int fill_transaction(struct log_lmdb *lmdb, MDB_txn *txn, log_lmdb_work work,
+                            const void *context, const struct write_room *room)
+{
+    TRY(reserve_space(lmdb, room));
+    TRY(work(lmdb, txn, context));
+    return log_lmdb_put_commit(lmdb, txn);
+}
+
+/* Tries a write once. A failure of the disk poisons the log: a later sync could report success
+ * although the kernel has dropped the pages of this one. */
 static int try_write(struct log_lmdb *lmdb, log_lmdb_work work, const void *context,
-                     const struct write_room *room, bool *broken)
+                     const struct write_room *room)
 {
     MDB_txn *txn;
-    int rv = memory_fault_next() ? ENOMEM : mdb_txn_begin(lmdb->environment.env, NULL, 0, &txn);
-    if (rv != 0) {
-        return rv;
-    }
-    /* Check again now that there is no other writer, because nothing may be written after a failed
-     * write. */
+    TRY(begin_transaction(lmdb, 0, &txn));
+    /* Check again, because the writer that this one has waited for may have failed. */
     if (atomic_load(&lmdb->poisoned)) {
         mdb_txn_abort(txn);
         return EIO;
     }
-    rv = reserve_space(lmdb, room);
+    int rv = fill_transaction(lmdb, txn, work, context, room);
     if (rv == 0) {
-        rv = work(lmdb, txn, context);
-    }
-    if (rv == 0) {
-        rv = log_lmdb_put_commit(lmdb, txn);
-    }
-    if (rv != 0) {
-        mdb_txn_abort(txn);
-    } else {
         rv = log_environment_commit(&lmdb->environment, txn);
+    } else {
+        mdb_txn_abort(txn);
     }
-    *broken = rv != 0 && rv != ENOMEM && log_environment_code(rv) != CONCLAVE_DISK_FULL &&
-              log_environment_code(rv) != CONCLAVE_CORRUPT;
-    if (*broken) {
+    if (is_disk_failure(rv)) {
         atomic_store(&lmdb->poisoned, true);
     }
     return rv;
 }
 
+/* Runs `work` in one durable transaction. Repeats it with a larger map while the map is full. */
 static enum conclave_code run_write(struct log_lmdb *lmdb, log_lmdb_work work, const void *context,
                                     const struct write_room *room)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    bool full = false;
+    int rv = 0;
     for (unsigned i = 0; i < GROW_TRIES; i++) {
         if (atomic_load(&lmdb->poisoned)) {
             return CONCLAVE_IO;
         }
-        TRY(log_environment_grow(&lmdb->environment, full));
+        TRY(log_environment_grow(&lmdb->environment, rv == MDB_MAP_FULL));
         TRY(log_environment_enter(&lmdb->environment));
-        bool broken = false;
-        int rv = try_write(lmdb, work, context, room, &broken);
+        rv = try_write(lmdb, work, context, room);
         log_environment_leave(&lmdb->environment);
-        full = rv == MDB_MAP_FULL;
-        /* A missing key here means damage. */
-        code = rv == MDB_NOTFOUND ? CONCLAVE_CORRUPT : log_environment_code(rv);
-        if (!full) {
-            return code;
+        if (rv != MDB_MAP_FULL) {
+            break;
         }
     }
-    return code;
+    if (rv == MDB_NOTFOUND) {
+        return CONCLAVE_CORRUPT; /* a write looks up only keys that must exist */
+    }
+    return log_environment_code(rv);
 }
 
 /* Writes entries. Records whether there was disk space. */
@@ -213,9 +242,10 @@ static int drop_entries(struct log_lmdb *lmdb, MDB_txn *txn, uint64_t first_inde
     for (uint64_t index = last_index; index >= first_index; index--) {
         MDB_val key = log_lmdb_index_key(index, bytes);
         int rv = mdb_del(txn, lmdb->entries, &key, NULL);
-        if (rv != 0) {
-            return rv == MDB_NOTFOUND ? MDB_CORRUPTED : rv;
+        if (rv == MDB_NOTFOUND) {
+            return MDB_CORRUPTED;
         }
+        TRY(rv);
     }
     return 0;
 }
@@ -224,21 +254,15 @@ static int append_work(struct log_lmdb *lmdb, MDB_txn *txn, const void *context)
 {
     const struct append *append = context;
     uint8_t bytes[LOG_LMDB_INDEX_KEY_BYTES];
-    int rv = drop_entries(lmdb, txn, append->first_index, append->last_index);
-    if (rv != 0) {
-        return rv;
-    }
+    TRY(drop_entries(lmdb, txn, append->first_index, append->last_index));
     for (size_t i = 0; i < append->entry_count; i++) {
         const struct log_entry *entry = &append->entries[i];
         struct log_record record = {
             .type = (uint8_t)entry->type, .term = entry->term, .data = entry->data};
         ASSERT(log_record_is_entry_type(record.type));
         uint64_t index = append->first_index + i;
-        rv = log_lmdb_put_record(txn, lmdb->entries, log_lmdb_index_key(index, bytes), index,
-                                 &record, MDB_APPEND);
-        if (rv != 0) {
-            return rv;
-        }
+        TRY(log_lmdb_put_record(txn, lmdb->entries, log_lmdb_index_key(index, bytes), index,
+                                &record, MDB_APPEND));
     }
     return 0;
 }
@@ -260,6 +284,7 @@ static enum conclave_code lmdb_append(struct log *log, uint64_t first_index,
         room.bytes += disk_space_of_record(LOG_RECORD_HEAD_BYTES + entries[i].data.size);
     }
     TRY(run_entries(lmdb, append_work, &append, &room));
+    /* Only now, because other threads take every entry up to this index for durable. */
     atomic_store(&lmdb->last_index, first_index + entry_count - 1);
     return CONCLAVE_OK;
 }
@@ -276,13 +301,11 @@ static int repair_work(struct log_lmdb *lmdb, MDB_txn *txn, const void *context)
     uint8_t bytes[LOG_LMDB_INDEX_KEY_BYTES];
     MDB_val key = log_lmdb_index_key(repair->index, bytes);
     MDB_val found;
-    int rv = mdb_get(txn, lmdb->entries, &key, &found);
-    if (rv == 0 && log_record_check_origin(slice_of(found.mv_data, found.mv_size), repair->index,
-                                           entry) != CONCLAVE_OK) {
-        rv = MDB_CORRUPTED;
-    }
-    if (rv != 0) {
-        return rv;
+    TRY(mdb_get(txn, lmdb->entries, &key, &found));
+    /* The copy comes from another node, so the stored header must confirm it. */
+    struct slice stored = slice_of(found.mv_data, found.mv_size);
+    if (log_record_check_origin(stored, repair->index, entry) != CONCLAVE_OK) {
+        return MDB_CORRUPTED;
     }
     struct log_record record = {
         .type = (uint8_t)entry->type, .term = entry->term, .data = entry->data};
@@ -302,7 +325,7 @@ static enum conclave_code lmdb_repair(struct log *log, uint64_t index,
     return run_write(lmdb, repair_work, &repair, &room);
 }
 
-static const struct write_room reserved = {0};
+static const struct write_room from_reserve = {.bytes = 0};
 
 struct save {
     struct slice key;
@@ -323,7 +346,7 @@ static enum conclave_code lmdb_save_vote(struct log *log, struct log_vote vote)
         .key = vote_key,
         .record = {.type = LOG_RECORD_VOTE, .data = slice_of(data, sizeof data)},
     };
-    return run_write(lmdb_of(log), save_work, &save, &reserved);
+    return run_write(lmdb_of(log), save_work, &save, &from_reserve);
 }
 
 static enum conclave_code lmdb_save_identity(struct log *log, struct slice identity)
@@ -332,7 +355,7 @@ static enum conclave_code lmdb_save_identity(struct log *log, struct slice ident
         .key = identity_key,
         .record = {.type = LOG_RECORD_IDENTITY, .data = identity},
     };
-    return run_write(lmdb_of(log), save_work, &save, &reserved);
+    return run_write(lmdb_of(log), save_work, &save, &from_reserve);
 }
 
 /* --- Moving entries from the journal --- */
@@ -345,26 +368,19 @@ struct drain {
     const struct log_mark *mark;
 };
 
-static int put_stored(MDB_txn *txn, MDB_dbi database, MDB_val key, struct slice stored)
-{
-    MDB_val value = log_lmdb_val(stored);
-    return memory_fault_next() ? ENOMEM : mdb_put(txn, database, &key, &value, MDB_APPEND);
-}
-
+/* Stores the journal's records as they are, with their checksums. The mark says how far the journal
+ * has been moved. It is in the same transaction, so no crash can separate the two. */
 static int drain_work(struct log_lmdb *lmdb, MDB_txn *txn, const void *context)
 {
     const struct drain *drain = context;
     uint8_t bytes[LOG_LMDB_INDEX_KEY_BYTES];
-    int rv = 0;
     if (drain->record_count > 0) {
-        rv = drop_entries(lmdb, txn, drain->first_index, drain->last_index);
+        TRY(drop_entries(lmdb, txn, drain->first_index, drain->last_index));
     }
-    for (size_t i = 0; i < drain->record_count && rv == 0; i++) {
+    for (size_t i = 0; i < drain->record_count; i++) {
         MDB_val key = log_lmdb_index_key(drain->first_index + i, bytes);
-        rv = put_stored(txn, lmdb->entries, key, drain->records[i]);
-    }
-    if (rv != 0) {
-        return rv;
+        MDB_val value = log_lmdb_val(drain->records[i]);
+        TRY(put(txn, lmdb->entries, key, &value, MDB_APPEND));
     }
     uint8_t data[LOG_RECORD_MARK_BYTES];
     log_record_pack_mark(data, drain->mark);
@@ -387,7 +403,10 @@ enum conclave_code log_lmdb_drain(struct log *log, uint64_t first_index,
     /* A round without entries may overlap a direct append that shortens the log. */
     ASSERT(first_index >= 1 && (record_count == 0 || first_index <= drain.last_index + 1));
     ASSERT(mark != NULL && (records != NULL || record_count == 0));
-    struct write_room room = {.bytes = record_count > 0 ? TREE_EXTRA_BYTES : 0, .opening = opening};
+    struct write_room room = {.opening = opening};
+    if (record_count > 0) {
+        room.bytes = TREE_EXTRA_BYTES;
+    }
     for (size_t i = 0; i < record_count; i++) {
         room.bytes += disk_space_of_record(records[i].size);
     }
@@ -413,15 +432,15 @@ bool log_lmdb_poisoned(struct log *log)
 enum conclave_code log_lmdb_begin_read(struct log_lmdb *lmdb, MDB_txn **txn)
 {
     TRY(log_environment_enter(&lmdb->environment));
+    /* Renewing a finished transaction saves its allocation. Taking it out of `spare` keeps other
+     * threads from using it too. */
     MDB_txn *begun = atomic_exchange(&lmdb->spare, NULL);
     if (begun != NULL && mdb_txn_renew(begun) != 0) {
         mdb_txn_abort(begun);
         begun = NULL;
     }
     if (begun == NULL) {
-        int rv = memory_fault_next()
-                     ? ENOMEM
-                     : mdb_txn_begin(lmdb->environment.env, NULL, MDB_RDONLY, &begun);
+        int rv = begin_transaction(lmdb, MDB_RDONLY, &begun);
         if (rv != 0) {
             log_environment_leave(&lmdb->environment);
             return log_environment_code(rv);
@@ -474,7 +493,25 @@ static enum conclave_code find_entry(struct log_lmdb *lmdb, MDB_txn *txn, uint64
     if (rv != 0) {
         return log_environment_code(rv);
     }
-    return index >= 1 && index <= entries.ms_entries ? CONCLAVE_CORRUPT : CONCLAVE_NOT_FOUND;
+    if (index >= 1 && index <= entries.ms_entries) {
+        return CONCLAVE_CORRUPT;
+    }
+    return CONCLAVE_NOT_FOUND;
+}
+
+/* Verifies one entry, and passes it to `callback`. */
+static enum conclave_code read_entry(struct log_lmdb *lmdb, MDB_txn *txn, uint64_t index,
+                                     log_read_entry callback, void *context)
+{
+    struct slice stored;
+    struct log_entry entry;
+    TRY(find_entry(lmdb, txn, index, &stored));
+    enum conclave_code code = log_record_read_entry(stored, index, &entry);
+    if (code == CONCLAVE_ARCHIVED) {
+        return log_lmdb_read_archived(lmdb, txn, index, stored, callback, context);
+    }
+    TRY(code);
+    return callback(context, index, &entry);
 }
 
 static enum conclave_code lmdb_read(struct log *log, uint64_t first_index, uint64_t last_index,
@@ -486,20 +523,25 @@ static enum conclave_code lmdb_read(struct log *log, uint64_t first_index, uint6
     TRY(log_lmdb_begin_read(lmdb, &txn));
     enum conclave_code code = CONCLAVE_OK;
     for (uint64_t index = first_index; code == CONCLAVE_OK && index <= last_index; index++) {
-        struct slice stored;
-        struct log_entry entry;
-        code = find_entry(lmdb, txn, index, &stored);
-        if (code == CONCLAVE_OK) {
-            code = log_record_read_entry(stored, index, &entry);
-        }
-        if (code == CONCLAVE_OK) {
-            code = callback(context, index, &entry);
-        } else if (code == CONCLAVE_ARCHIVED) {
-            code = log_lmdb_read_archived(lmdb, txn, index, stored, callback, context);
-        }
+        code = read_entry(lmdb, txn, index, callback, context);
     }
     log_lmdb_end_read(lmdb, txn, code);
     return code;
+}
+
+static enum conclave_code read_header(struct log_lmdb *lmdb, MDB_txn *txn, uint64_t index,
+                                      uint64_t *term, enum log_entry_type *type)
+{
+    struct slice stored;
+    struct log_record record;
+    TRY(find_entry(lmdb, txn, index, &stored));
+    TRY(log_record_read_head(stored, index, &record));
+    if (!log_record_is_entry_type(record.type)) {
+        return CONCLAVE_CORRUPT;
+    }
+    *term = record.term;
+    *type = (enum log_entry_type)record.type;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code lmdb_read_header(struct log *log, uint64_t index, uint64_t *term,
@@ -508,20 +550,8 @@ static enum conclave_code lmdb_read_header(struct log *log, uint64_t index, uint
     ASSERT(term != NULL && type != NULL);
     struct log_lmdb *lmdb = lmdb_of(log);
     MDB_txn *txn;
-    struct slice stored;
-    struct log_record record;
     TRY(log_lmdb_begin_read(lmdb, &txn));
-    enum conclave_code code = find_entry(lmdb, txn, index, &stored);
-    if (code == CONCLAVE_OK) {
-        code = log_record_read_head(stored, index, &record);
-    }
-    if (code == CONCLAVE_OK && !log_record_is_entry_type(record.type)) {
-        code = CONCLAVE_CORRUPT;
-    }
-    if (code == CONCLAVE_OK) {
-        *term = record.term;
-        *type = (enum log_entry_type)record.type;
-    }
+    enum conclave_code code = read_header(lmdb, txn, index, term, type);
     log_lmdb_end_read(lmdb, txn, code);
     return code;
 }
@@ -535,16 +565,20 @@ static enum conclave_code load(struct log_lmdb *lmdb, struct slice key, uint8_t 
     struct log_record record;
     TRY(log_lmdb_begin_read(lmdb, &txn));
     enum conclave_code code = find(txn, lmdb->meta, log_lmdb_val(key), &stored);
-    if (code == CONCLAVE_OK) {
-        code = log_record_read(stored, 0, &record);
+    if (code != CONCLAVE_OK) {
+        goto end_read;
     }
-    if (code == CONCLAVE_OK && (record.type != type || record.data.size > size_max)) {
+    code = log_record_read(stored, 0, &record);
+    if (code != CONCLAVE_OK) {
+        goto end_read;
+    }
+    if (record.type != type || record.data.size > size_max) {
         code = CONCLAVE_CORRUPT;
+        goto end_read;
     }
-    if (code == CONCLAVE_OK) {
-        memcpy(data, record.data.data, record.data.size);
-        *size = record.data.size;
-    }
+    memcpy(data, record.data.data, record.data.size);
+    *size = record.data.size;
+end_read:
     log_lmdb_end_read(lmdb, txn, code);
     return code;
 }
