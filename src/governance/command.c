@@ -35,6 +35,9 @@
  * Check 4 comes before check 5, because otherwise the result would depend on when the table of
  * replies is cleaned.
  *
+ * A check returns a refusal or a failure of the store, and store_failed tells them apart. A refusal
+ * becomes the command's reply, and the batch goes on. A failure ends the batch.
+ *
  * Two kinds of commands skip this list: `genesis` founds the cluster, and `cluster.restore`
  * continues the log of a restored backup under a new cluster id. A client cannot submit
  * `cluster.restore`.
@@ -42,6 +45,7 @@
 #include "governance/command.h"
 
 #include "common/base/mutant.h"
+#include "common/base/numbers.h"
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
 #include "common/schema/schema.h"
@@ -95,25 +99,26 @@ static const struct need {
         NEEDS_FILE     /* only the constitution can make this change */
     } what;
     enum power power;
+    const char *file_key; /* for NEEDS_FILE: the key of the constitution */
 } needs[] = {
-    {"cluster.archive", NEEDS_POWER, POWER_NODES},
-    {"cluster.describe", NEEDS_POWER, POWER_NODES},
-    {"cluster.set", NEEDS_POWER, POWER_NODES},
-    {"cluster.set-aside", NEEDS_POWER, POWER_NODES},
-    {"cluster.signers", NEEDS_POWER, POWER_NODES},
-    {"cluster.time", NEEDS_POWER, POWER_NODES},
-    {"cluster.upgrade", NEEDS_POWER, POWER_NODES},
-    {"comment.hide", NEEDS_POWER, POWER_MODERATE},
-    {"comment.unhide", NEEDS_POWER, POWER_MODERATE},
-    {"constitution.apply", NEEDS_POWER, POWER_RULES},
-    {"member.recover", NEEDS_POWER, POWER_RECOVER},
-    {"node.add", NEEDS_POWER, POWER_NODES},
-    {"node.invite", NEEDS_POWER, POWER_NODES},
-    {"node.lead", NEEDS_POWER, POWER_NODES},
-    {"node.remove", NEEDS_POWER, POWER_NODES},
-    {"node.uninvite", NEEDS_POWER, POWER_NODES},
-    {"node.update", NEEDS_POWER, POWER_NODES},
-    {"recovery.withdraw", NEEDS_POWER, POWER_RECOVER},
+    {.kind = "cluster.archive", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "cluster.describe", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "cluster.set", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "cluster.set-aside", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "cluster.signers", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "cluster.time", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "cluster.upgrade", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "comment.hide", .what = NEEDS_POWER, .power = POWER_MODERATE},
+    {.kind = "comment.unhide", .what = NEEDS_POWER, .power = POWER_MODERATE},
+    {.kind = "constitution.apply", .what = NEEDS_POWER, .power = POWER_RULES},
+    {.kind = "member.recover", .what = NEEDS_POWER, .power = POWER_RECOVER},
+    {.kind = "node.add", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "node.invite", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "node.lead", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "node.remove", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "node.uninvite", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "node.update", .what = NEEDS_POWER, .power = POWER_NODES},
+    {.kind = "recovery.withdraw", .what = NEEDS_POWER, .power = POWER_RECOVER},
     {.kind = "decision.state", .what = NEEDS_HANDLER},
     {.kind = "group.add", .what = NEEDS_HANDLER},
     {.kind = "link.close", .what = NEEDS_HANDLER},
@@ -130,15 +135,15 @@ static const struct need {
     {.kind = "member.replace-keys", .what = NEEDS_HANDLER},
     {.kind = "member.revoke", .what = NEEDS_HANDLER},
     {.kind = "member.update", .what = NEEDS_HANDLER},
-    {"poll.cancel", NEEDS_HANDLER, POWER_NODES},
-    {"poll.close", NEEDS_HANDLER, POWER_NODES},
+    {.kind = "poll.cancel", .what = NEEDS_HANDLER, .power = POWER_NODES},
+    {.kind = "poll.close", .what = NEEDS_HANDLER, .power = POWER_NODES},
     {.kind = "poll.extend", .what = NEEDS_HANDLER},
     {.kind = "poll.open", .what = NEEDS_HANDLER},
     {.kind = "proposal.move", .what = NEEDS_HANDLER},
     {.kind = "text.restore", .what = NEEDS_HANDLER},
     {.kind = "text.withhold", .what = NEEDS_HANDLER},
-    {.kind = "policy.put", .what = NEEDS_FILE},
-    {.kind = "track.put", .what = NEEDS_FILE},
+    {.kind = "policy.put", .what = NEEDS_FILE, .file_key = "policies"},
+    {.kind = "track.put", .what = NEEDS_FILE, .file_key = "tracks"},
 };
 
 static const char GENESIS[] = GENESIS_KIND;
@@ -148,7 +153,10 @@ static const char GENESIS[] = GENESIS_KIND;
 static void send_reply(struct machine_context *context, const struct envelope *envelope,
                        enum conclave_code decided, bool repeated, struct slice reply)
 {
-    bool decodable = envelope->bytes.size > 0;
+    struct slice hash = slice_of(context->envelope_hash, REPLY_HASH_BYTES);
+    if (envelope->bytes.size == 0) {
+        hash.size = 0; /* the command could not be decoded */
+    }
     const struct machine_decided sent = {
         .position = context->position,
         .code = decided,
@@ -156,7 +164,7 @@ static void send_reply(struct machine_context *context, const struct envelope *e
         .forged = context->error.refusal.reason == REFUSAL_COMMAND_FORGED,
         .author = envelope->author,
         .nonce = envelope->nonce,
-        .envelope_hash = slice_of(context->envelope_hash, decodable ? REPLY_HASH_BYTES : 0),
+        .envelope_hash = hash,
         .signature = envelope->signature,
         .reply = reply,
     };
@@ -164,14 +172,19 @@ static void send_reply(struct machine_context *context, const struct envelope *e
 }
 
 /* Packs the reply to a command that was just decided, counts the command, and passes the reply to
- * the sink. */
+ * the sink. A failure of the store is returned instead. It happens on one node only, so it must
+ * never become a reply. */
 static enum conclave_code conclude(struct machine_context *context, const struct envelope *envelope,
                                    enum conclave_code decided)
 {
-    ASSERT(!store_failed(decided));
+    if (store_failed(decided)) {
+        return decided;
+    }
     TRY(reply_pack(context, decided));
     context->head.commands++;
-    context->head.refused += decided == CONCLAVE_OK ? 0 : 1;
+    if (decided != CONCLAVE_OK) {
+        context->head.refused++;
+    }
     batch_note_code(context, decided);
     send_reply(context, envelope, decided, false, buffer_slice(&context->reply));
     return CONCLAVE_OK;
@@ -195,7 +208,7 @@ static bool ignores_roles(const struct command *command)
 
 static const struct need *find_need(struct slice kind)
 {
-    for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(needs); i++) {
         if (slice_is_text(kind, needs[i].kind)) {
             return &needs[i];
         }
@@ -209,14 +222,16 @@ static enum conclave_code check_need(struct machine_context *context, const stru
                                      const struct need *need)
 {
     if (need->what == NEEDS_FILE) {
-        bool policy = slice_is_text(command->envelope->kind, "policy.put");
-        return refuse(context, REFUSAL_POWER_ONLY_IN_FILE,
-                      .field = slice_of_text(policy ? "policies" : "tracks"));
+        return refuse(context, REFUSAL_POWER_ONLY_IN_FILE, .field = slice_of_text(need->file_key));
     }
-    return need->what == NEEDS_POWER ? power_require(context, command, need->power, slice_of("", 0))
-                                     : CONCLAVE_OK;
+    if (need->what == NEEDS_POWER) {
+        return power_require(context, command, need->power, slice_of("", 0));
+    }
+    return CONCLAVE_OK;
 }
 
+/* Refuses a command that its author may not send. If the right depends on the body, it returns OK,
+ * and the handler decides. */
 static enum conclave_code check_author(struct machine_context *context,
                                        const struct command *command)
 {
@@ -249,9 +264,12 @@ static enum conclave_code check_author(struct machine_context *context,
         return refuse(context, REFUSAL_AUTHOR_APPLICANT, .kind = slice_of_text(rule->name),
                       .member = command->envelope->author);
     }
-    return refuse(context,
-                  has_constitution(context) ? REFUSAL_POWER_NONE : REFUSAL_AUTHOR_NOT_CHAIR,
-                  .kind = slice_of_text(rule->name), .member = command->envelope->author);
+    if (has_constitution(context)) {
+        return refuse(context, REFUSAL_POWER_NONE, .kind = slice_of_text(rule->name),
+                      .member = command->envelope->author);
+    }
+    return refuse(context, REFUSAL_AUTHOR_NOT_CHAIR, .kind = slice_of_text(rule->name),
+                  .member = command->envelope->author);
 }
 
 /* Sets the roles of the author, and refuses a command that the status rules out. */
@@ -267,18 +285,29 @@ static enum conclave_code load_author(struct machine_context *context, struct co
         return CONCLAVE_OK;
     }
     command->author_roles = member_roles(&author, has_constitution(context));
-    return author.status == MEMBER_ACTIVE || context->head.state_version < STATE_VERSION_5 ||
-                   MUTANT(suspended_may_act)
-               ? CONCLAVE_OK
-               : author_status_check(context, command->envelope, command->schema, &author);
+    if (author.status == MEMBER_ACTIVE || context->head.state_version < STATE_VERSION_5 ||
+        MUTANT(suspended_may_act)) {
+        return CONCLAVE_OK;
+    }
+    return author_status_check(context, command->envelope, command->schema, &author);
+}
+
+static const struct handler *find_handler(struct slice kind)
+{
+    for (size_t i = 0; i < COUNT_OF(handlers); i++) {
+        if (slice_is_text(kind, handlers[i].kind)) {
+            return &handlers[i];
+        }
+    }
+    return NULL;
 }
 
 enum conclave_code command_decide(struct machine_context *context, struct command *command)
 {
     const struct envelope *envelope = command->envelope;
-    /* Computes log time from the current offset, because head.time_ms does not yet reflect a
-     * cluster.time earlier in this batch. With head.time_ms, a command could stay valid after its
-     * reply is dropped. */
+    /* A command must expire before its reply is dropped, or it could take effect again. Compute log
+     * time from the current offset, because head.time_ms does not yet reflect a cluster.time
+     * earlier in this batch. */
     uint64_t now_ms = context->head.stamp_ms - context->head.offset_ms;
     if (envelope->not_after_ms > now_ms + LIMIT_NOT_AFTER_AHEAD_MS) {
         return refuse(context, REFUSAL_NOT_AFTER_TOO_FAR, .time = envelope->not_after_ms,
@@ -287,60 +316,64 @@ enum conclave_code command_decide(struct machine_context *context, struct comman
     if (slice_is_text(envelope->kind, GENESIS)) {
         return refuse(context, REFUSAL_GENESIS_AGAIN);
     }
-    for (size_t i = 0; i < sizeof handlers / sizeof handlers[0]; i++) {
-        if (!slice_is_text(envelope->kind, handlers[i].kind)) {
-            continue;
-        }
-        command->schema = schema_find_command(envelope->kind);
-        ASSERT(command->schema != NULL);
-        command->rule = &command->schema->rule;
-        bool known = is_known(context, command);
-        if (!known && slice_is_text(envelope->kind, SET_ASIDE_KIND)) {
-            /* Once a part of an entry has been set aside, only programs that know cluster.set-aside
-             * can follow the log. So from then on it is known under every version. */
-            TRY(set_aside_any(context->transaction, &known));
-        }
-        if (known) {
-            TRY(load_author(context, command));
-            TRY(check_author(context, command));
-            TRY(body_check_numbers(context, envelope->body));
-            return handlers[i].apply(context, command);
-        }
+    const struct handler *handler = find_handler(envelope->kind);
+    if (handler == NULL) {
+        return refuse(context, REFUSAL_KIND_UNKNOWN, .kind = envelope->kind);
     }
-    return refuse(context, REFUSAL_KIND_UNKNOWN, .kind = envelope->kind);
+    command->schema = schema_find_command(envelope->kind);
+    ASSERT(command->schema != NULL); /* every handler has a description */
+    command->rule = &command->schema->rule;
+    bool known = is_known(context, command);
+    if (!known && slice_is_text(envelope->kind, SET_ASIDE_KIND)) {
+        /* Once a part of an entry has been set aside, only programs that know cluster.set-aside can
+         * follow the log. So from then on it is known under every version. */
+        TRY(set_aside_any(context->transaction, &known));
+    }
+    if (!known) {
+        return refuse(context, REFUSAL_KIND_UNKNOWN, .kind = envelope->kind);
+    }
+    TRY(load_author(context, command));
+    TRY(check_author(context, command));
+    TRY(body_check_numbers(context, envelope->body));
+    return handler->apply(context, command);
 }
 
-/* Runs checks 8 and 9 on a new command, and stores its reply. */
+/* Runs checks 8 and 9. If the command is accepted, also records what follows from any act of a
+ * member. */
+static enum conclave_code decide_act(struct machine_context *context, struct command *command)
+{
+    context->power_used[0] = '\0';
+    context->has_resigned = false;
+    TRY(command_decide(context, command));
+    /* The members are told of every use of a power, so that no officer can act unseen. */
+    if (context->power_used[0] != '\0' ||
+        (context->has_resigned && context->head.state_version >= STATE_VERSION_6)) {
+        TRY(notice_add_act(context, command->envelope));
+    }
+    /* A member who acts is neither inactive nor gone. */
+    if (command->named_key == NULL) {
+        TRY(silence_end(context, command->author));
+    }
+    return departure_note_act(context, command);
+}
+
+/* Decides a new command, and stores its reply, also if that is a refusal. */
 static enum conclave_code decide_and_store(struct machine_context *context, struct command *command)
 {
     enum conclave_code decided =
         part_begin(context, PART_COMMAND, context->position, command->envelope->bytes);
     if (decided == CONCLAVE_OK) {
-        context->power_used[0] = '\0';
-        context->has_resigned = false;
-        decided = command_decide(context, command);
-        bool is_noticed = context->power_used[0] != '\0' ||
-                          (context->has_resigned && context->head.state_version >= STATE_VERSION_6);
-        if (decided == CONCLAVE_OK && is_noticed) {
-            decided = notice_add_act(context, command->envelope);
-        }
-        if (decided == CONCLAVE_OK && command->named_key == NULL) {
-            decided = silence_end(context, command->author);
-        }
-        if (decided == CONCLAVE_OK) {
-            decided = departure_note_act(context, command);
-        }
+        decided = decide_act(context, command);
     } else if (decided == CONCLAVE_SET_ASIDE) {
         decided = refuse(context, REFUSAL_COMMAND_SET_ASIDE, .entry = context->index);
-    }
-    if (store_failed(decided)) {
-        return decided;
     }
     TRY(conclude(context, command->envelope, decided));
     TRY(reply_save(context, command, context->envelope_hash, decided));
     enum conclave_code code = part_end(context, decided);
-    code = store_failed(code) ? code : CONCLAVE_OK;
-    return code;
+    if (store_failed(code)) {
+        return code;
+    }
+    return CONCLAVE_OK;
 }
 
 /* Answers a command whose author and nonce are in the table of replies: the same command gets the
@@ -358,6 +391,19 @@ static enum conclave_code repeat(struct machine_context *context, const struct e
     return CONCLAVE_OK;
 }
 
+/* Replies to a command that founds the cluster. Only an accepted one has an author who is a member,
+ * under whose number the reply can be stored. */
+static enum conclave_code conclude_founding(struct machine_context *context,
+                                            const struct command *command,
+                                            enum conclave_code decided)
+{
+    TRY(conclude(context, command->envelope, decided));
+    if (decided != CONCLAVE_OK) {
+        return CONCLAVE_OK;
+    }
+    return reply_save(context, command, context->envelope_hash, CONCLAVE_OK);
+}
+
 /* Applies cluster.restore, which follows the last entry of a backup (docs/reference/RECORD.md,
  * "Restoring"). */
 static enum conclave_code apply_restore(struct machine_context *context,
@@ -365,87 +411,81 @@ static enum conclave_code apply_restore(struct machine_context *context,
 {
     struct command command = {.envelope = envelope};
     enum conclave_code decided = restore_apply(context, &command, bytes);
-    if (store_failed(decided)) {
-        return decided;
-    }
-    TRY(conclude(context, envelope, decided));
-    if (decided != CONCLAVE_OK) {
-        return CONCLAVE_OK;
-    }
-    return reply_save(context, &command, context->envelope_hash, CONCLAVE_OK);
+    return conclude_founding(context, &command, decided);
 }
 
 static enum conclave_code apply_genesis(struct machine_context *context,
                                         const struct envelope *envelope)
 {
     static const uint8_t no_cluster[ENVELOPE_CLUSTER_BYTES];
-    struct command command = {.envelope = envelope};
-    enum conclave_code decided;
     if (!slice_is_text(envelope->kind, GENESIS) ||
         !slice_equal(envelope->cluster, slice_of(no_cluster, sizeof no_cluster))) {
-        decided = refuse(context, REFUSAL_GENESIS_MISSING);
-    } else {
-        decided = cluster_apply_genesis(context, &command);
+        return conclude(context, envelope, refuse(context, REFUSAL_GENESIS_MISSING));
     }
-    if (store_failed(decided)) {
-        return decided;
-    }
-    TRY(conclude(context, envelope, decided));
-    if (decided != CONCLAVE_OK) {
-        return CONCLAVE_OK;
-    }
-    return reply_save(context, &command, context->envelope_hash, CONCLAVE_OK);
+    struct command command = {.envelope = envelope};
+    enum conclave_code decided = cluster_apply_genesis(context, &command);
+    return conclude_founding(context, &command, decided);
 }
 
-/* Runs check 2 and all later checks on a decoded command. Applies genesis if there is no cluster
- * yet. */
+/* Runs checks 2 to 4, which come before the table of replies. */
+static enum conclave_code check_envelope(struct machine_context *context, struct command *command)
+{
+    const struct envelope *envelope = command->envelope;
+    if (!slice_equal(envelope->cluster, slice_of(context->cluster_id, ENVELOPE_CLUSTER_BYTES))) {
+        return refuse(context, REFUSAL_CLUSTER_OTHER);
+    }
+    enum conclave_code code = author_find(context->transaction, context->head.state_version,
+                                          envelope, &command->author, &command->author_key_ended);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return refuse(context, REFUSAL_AUTHOR_UNKNOWN, .member = envelope->author);
+    }
+    TRY(code);
+    TRY(member_signature_check(context, command));
+    if (!MUTANT(expired_accepted) && envelope->not_after_ms < context->head.time_ms) {
+        return refuse(context, REFUSAL_COMMAND_EXPIRED, .time = envelope->not_after_ms,
+                      .now = context->head.time_ms);
+    }
+    return CONCLAVE_OK;
+}
+
+/* Runs checks 6 and 7. They come after the table of replies, so that a member who repeats a command
+ * still learns its result after the key has been revoked. */
+static enum conclave_code check_still_valid(struct machine_context *context,
+                                            struct command *command)
+{
+    if (cluster_time_is_old(&context->head, command->envelope)) {
+        return refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET);
+    }
+    if (command->named_key != NULL) {
+        return member_signature_check_owner(context, command);
+    }
+    if (command->author_key_ended) {
+        return member_signature_check_in_force(context, command);
+    }
+    return CONCLAVE_OK;
+}
+
+/* Runs checks 2 to 9 on a decoded command. */
 static enum conclave_code apply_envelope(struct machine_context *context,
                                          const struct envelope *envelope)
 {
-    if (!context->has_cluster) {
-        return apply_genesis(context, envelope);
-    }
-    if (!slice_equal(envelope->cluster, slice_of(context->cluster_id, ENVELOPE_CLUSTER_BYTES))) {
-        return conclude(context, envelope, refuse(context, REFUSAL_CLUSTER_OTHER));
-    }
+    ASSERT(context->has_cluster);
     struct command command = {.envelope = envelope};
-    enum conclave_code code = author_find(context->transaction, context->head.state_version,
-                                          envelope, &command.author, &command.author_key_ended);
-    if (code == CONCLAVE_NOT_FOUND) {
-        return conclude(context, envelope,
-                        refuse(context, REFUSAL_AUTHOR_UNKNOWN, .member = envelope->author));
-    }
-    TRY(code);
-    code = member_signature_check(context, &command);
+    enum conclave_code code = check_envelope(context, &command);
     if (code != CONCLAVE_OK) {
-        return store_failed(code) ? code : conclude(context, envelope, code);
-    }
-    if (!MUTANT(expired_accepted) && envelope->not_after_ms < context->head.time_ms) {
-        return conclude(context, envelope,
-                        refuse(context, REFUSAL_COMMAND_EXPIRED, .time = envelope->not_after_ms,
-                               .now = context->head.time_ms));
+        return conclude(context, envelope, code);
     }
     struct stored_reply first;
-    code = MUTANT(no_reply_table)
-               ? CONCLAVE_NOT_FOUND
-               : reply_load(context->transaction, envelope->nonce, command.author, &first);
-    if (code == CONCLAVE_OK) {
+    code = reply_load(context->transaction, envelope->nonce, command.author, &first);
+    if (code == CONCLAVE_OK && !MUTANT(no_reply_table)) {
         return repeat(context, envelope, &first);
     }
-    if (code != CONCLAVE_NOT_FOUND) {
+    if (store_failed(code)) {
         return code;
     }
-    if (cluster_time_is_old(&context->head, envelope)) {
-        return conclude(context, envelope, refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET));
-    }
-    if (command.named_key != NULL) {
-        code = member_signature_check_owner(context, &command);
-    } else {
-        code = command.author_key_ended ? member_signature_check_in_force(context, &command)
-                                        : CONCLAVE_OK;
-    }
+    code = check_still_valid(context, &command);
     if (code != CONCLAVE_OK) {
-        return store_failed(code) ? code : conclude(context, envelope, code);
+        return conclude(context, envelope, code);
     }
     return decide_and_store(context, &command);
 }
@@ -456,17 +496,18 @@ enum conclave_code command_apply(struct machine_context *context, struct slice b
     buffer_clear(&context->result);
     context->error.refusal.reason = REFUSAL_NONE;
     enum conclave_code code = envelope_decode(&envelope, bytes, &context->error);
-    if (store_failed(code)) {
-        return code;
-    }
     if (code != CONCLAVE_OK) {
         envelope = (struct envelope){0};
         return conclude(context, &envelope, code);
     }
     sha256(envelope.bytes, context->envelope_hash);
-    bool restores = context->has_cluster && genesis_founds(&envelope) &&
-                    slice_is_text(envelope.kind, GENESIS_RESTORE_KIND);
-    code = restores ? apply_restore(context, &envelope, bytes) : apply_envelope(context, &envelope);
+    if (!context->has_cluster) {
+        code = apply_genesis(context, &envelope);
+    } else if (genesis_founds(&envelope) && slice_is_text(envelope.kind, GENESIS_RESTORE_KIND)) {
+        code = apply_restore(context, &envelope, bytes);
+    } else {
+        code = apply_envelope(context, &envelope);
+    }
     envelope_close(&envelope);
     return code;
 }

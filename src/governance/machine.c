@@ -4,6 +4,7 @@
 
 #include "common/auth/auth.h"
 #include "common/base/mutant.h"
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/pulse.h"
@@ -50,29 +51,27 @@ static enum conclave_code enact_closed(struct machine_context *context, uint32_t
     bool after_halt;
     uint32_t ran;
     TRY(set_aside_any(context->transaction, &after_halt));
-    uint32_t most = after_halt && closings < TIMERS_AFTER_CLOSINGS ? closings
-                                                                   : TIMERS_AFTER_CLOSINGS;
+    uint32_t most = TIMERS_AFTER_CLOSINGS;
+    if (after_halt && closings < most) {
+        most = closings;
+    }
     return timer_run_due(context, most, &ran);
 }
 
-static enum conclave_code apply_batch(struct machine_context *context, const struct batch *batch)
+/* Advances log time to the batch's timestamp. A new leader's clock may be behind, but log time must
+ * not go back: a poll that was over would take ballots again. */
+static void advance_time(struct machine_context *context, const struct batch *batch)
 {
-    if (batch->time_ms > TIME_MS_MAX) {
-        return CONCLAVE_CORRUPT;
-    }
     struct machine_head *head = &context->head;
     context->gap_from_ms = head->time_ms;
     if (MUTANT(log_time_goes_back) || batch->time_ms > head->stamp_ms) {
         head->stamp_ms = batch->time_ms;
     }
     head->time_ms = head->stamp_ms - head->offset_ms;
-    if (context->sink->begin != NULL) {
-        context->sink->begin(context->sink->context, context->head.time_ms, batch);
-    }
-    TRY(set_aside_begin(context, batch));
-    TRY(replies_drop_old(context));
-    TRY(resume_if_restored(context));
-    pulse_prepare(context, batch);
+}
+
+static enum conclave_code apply_closings(struct machine_context *context, const struct batch *batch)
+{
     for (uint32_t i = 0; i < batch->close_count; i++) {
         struct slice id;
         if (codec_get_string(&batch->closes[i], &id) != CONCLAVE_OK) {
@@ -83,6 +82,12 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
     if (context->enactment_due) {
         TRY(enact_closed(context, batch->close_count));
     }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code apply_internal_commands(struct machine_context *context,
+                                                  const struct batch *batch)
+{
     for (uint32_t i = 0; i < batch->internal_count; i++) {
         struct slice bytes;
         if (codec_get_bytes(&batch->internal_commands[i], &bytes) != CONCLAVE_OK) {
@@ -90,6 +95,11 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
         }
         TRY(internal_apply(context, i, bytes));
     }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code apply_commands(struct machine_context *context, const struct batch *batch)
+{
     for (uint32_t i = 0; i < batch->command_count; i++) {
         struct slice bytes;
         context->position = i;
@@ -99,10 +109,38 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
         TRY(part_outside(context, bytes));
         TRY(command_apply(context, bytes));
         if (context->head.state_version > context->state_version_max) {
-            return CONCLAVE_BAD_VERSION; /* a command switched to an unknown version */
+            /* The command was an upgrade. This program would decide the next one by old rules. */
+            return CONCLAVE_BAD_VERSION;
         }
     }
-    TRY(poll_flush(context));
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code apply_batch(struct machine_context *context, const struct batch *batch)
+{
+    if (batch->version >= BATCH_WITH_INTERNAL_COMMANDS &&
+        context->state_version_max < STATE_VERSION_3) {
+        return CONCLAVE_BAD_VERSION; /* programs that know only version 2 cannot read this batch */
+    }
+    if (batch->time_ms > TIME_MS_MAX) {
+        return CONCLAVE_CORRUPT;
+    }
+    struct machine_head *head = &context->head;
+    advance_time(context, batch);
+    if (context->sink->begin != NULL) {
+        context->sink->begin(context->sink->context, head->time_ms, batch);
+    }
+    TRY(set_aside_begin(context, batch));
+    TRY(replies_drop_old(context));
+    TRY(resume_if_restored(context));
+    pulse_prepare(context, batch);
+
+    /* Closings come first, so that the entry's commands see the decisions that are due. */
+    TRY(apply_closings(context, batch));
+    TRY(apply_internal_commands(context, batch));
+    TRY(apply_commands(context, batch));
+
+    TRY(poll_flush(context)); /* all ballots for one poll share one write of its count */
     TRY(batch_save(context, batch->command_count));
     head->time_ms = head->stamp_ms - head->offset_ms; /* a cluster.time takes effect only now */
     return head_save(context);
@@ -115,26 +153,31 @@ enum conclave_code machine_apply(struct kv_transaction *transaction, uint64_t in
     ASSERT(sink != NULL && sink->reply != NULL && sink->event != NULL);
     struct batch decoded;
     enum conclave_code code = batch_decode(&decoded, batch);
+    if (code == CONCLAVE_NO_MEMORY || code == CONCLAVE_BAD_VERSION) {
+        return code;
+    }
     if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NO_MEMORY || code == CONCLAVE_BAD_VERSION ? code : CONCLAVE_CORRUPT;
+        return CONCLAVE_CORRUPT; /* a leader has written the batch, so no client is to blame */
     }
     struct machine_context context;
+    struct parts own_parts = {0};
     code = context_open(&context, transaction, index, sink);
     context.batch_version = decoded.version;
-    struct parts own_parts = {0};
-    context.parts = sink->parts != NULL ? sink->parts : &own_parts;
-    if (code == CONCLAVE_OK && decoded.version >= BATCH_WITH_INTERNAL_COMMANDS &&
-        context.state_version_max < STATE_VERSION_3) {
-        code = CONCLAVE_BAD_VERSION; /* programs that know only version 2 cannot read this batch */
+    context.parts = sink->parts;
+    if (context.parts == NULL) {
+        context.parts = &own_parts;
     }
     if (code == CONCLAVE_OK) {
         code = apply_batch(&context, &decoded);
     }
     context_close(&context);
     batch_close(&decoded);
+    /* A refusal is a reply to one command. It must never end the batch. */
     ASSERT(code == CONCLAVE_OK || code == CONCLAVE_BAD_VERSION || store_failed(code));
     return code;
 }
+
+/* --- Reading the state --- */
 
 enum conclave_code machine_state_version(struct kv_transaction *transaction, uint32_t *version)
 {
@@ -188,7 +231,10 @@ enum conclave_code machine_founding(struct kv_transaction *transaction,
     enum conclave_code code = restore_load(transaction, &restored);
     *founding = (struct machine_founding){.restored = code == CONCLAVE_OK, .index = restored.index};
     memcpy(founding->cluster_id, cluster.id, sizeof founding->cluster_id);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    if (code == CONCLAVE_NOT_FOUND) {
+        return CONCLAVE_OK; /* it was never restored */
+    }
+    return code;
 }
 
 enum conclave_code machine_author(struct kv_transaction *transaction, struct slice author,
@@ -199,24 +245,29 @@ enum conclave_code machine_author(struct kv_transaction *transaction, struct sli
     bool key_ended;
     struct member member;
     enum conclave_code code = member_find(transaction, author, &number, &key_ended);
-    if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_UNKNOWN_AUTHOR : code;
+    if (code == CONCLAVE_NOT_FOUND) {
+        return CONCLAVE_UNKNOWN_AUTHOR;
     }
+    TRY(code);
     TRY(member_load(transaction, number, &member));
-    /* Most authors are no chairs, so their commands are spared this lookup. */
-    bool bound = false;
+    /* A constitution ends the role of chair. Other authors are spared the lookup. */
+    bool under_constitution = false;
     if (member_is_active_chair(&member)) {
-        TRY(groups_in_force(transaction, &bound));
+        TRY(groups_in_force(transaction, &under_constitution));
     }
     out->number = number;
-    out->roles = member_roles(&member, bound);
+    out->roles = member_roles(&member, under_constitution);
     if (member.status == MEMBER_APPLICANT && member.kind == MEMBER_SERVICE) {
         out->roles |= ROLE_SET(ROLE_SERVICE);
     }
     if (member.status == MEMBER_TRUSTEE) {
         struct trustee trustee;
         TRY(trustee_load(transaction, number, &trustee));
-        out->roles = trustee_in_service(&trustee) ? ROLES_TRUSTEES : ROLE_SET(ROLE_IDLE);
+        if (trustee_in_service(&trustee)) {
+            out->roles = ROLES_TRUSTEES;
+        } else {
+            out->roles = ROLE_SET(ROLE_IDLE);
+        }
     }
     return member_keys_author(transaction, &member, out);
 }
@@ -269,18 +320,22 @@ enum conclave_code machine_times(struct kv_transaction *transaction, struct mach
                                     .has_constitution = head.constitution > 0,
                                     .awaits_pulse = head.awaits_pulse};
     memcpy(times->epoch, head.epoch, sizeof times->epoch);
-    return code == CONCLAVE_OK && head.state_version >= STATE_VERSION_5
-               ? withheld_any(transaction, &times->withholds)
-               : code;
+    if (code == CONCLAVE_OK && head.state_version >= STATE_VERSION_5) {
+        return withheld_any(transaction, &times->withholds);
+    }
+    return code;
 }
 
-/* Finds the next poll that is due, in order of time. */
+/* --- Deadlines, for the leader --- */
+
+/* Finds the next poll that is due. The keys are its time and its number, both big-endian, so a scan
+ * finds the polls in order of time. */
 static enum conclave_code next_due(struct kv_transaction *transaction, struct scan *scan,
                                    uint64_t *due_ms, struct slice *poll)
 {
     struct slice rest;
     TRY(scan_next(transaction, scan, &rest, poll));
-    if (rest.size != 8 + 4) {
+    if (rest.size != sizeof(uint64_t) + sizeof(uint32_t)) {
         return CONCLAVE_CORRUPT;
     }
     *due_ms = load_be64(rest.data);
@@ -293,23 +348,26 @@ enum conclave_code machine_due(struct kv_transaction *transaction, uint64_t now_
     ASSERT(count != NULL && (closes != NULL || max == 0));
     uint64_t time_ms;
     TRY(machine_time(transaction, &time_ms));
-    now_ms = now_ms > time_ms ? now_ms : time_ms; /* the batch cannot have an earlier log time */
+    now_ms = max_u64(now_ms, time_ms); /* the batch cannot have an earlier log time */
     struct key prefix;
     key_begin(&prefix, KEY_DUE);
     struct scan scan;
     scan_begin(&scan, &prefix);
     *count = 0;
-    enum conclave_code code = CONCLAVE_OK;
     while (*count < max) {
         uint64_t due_ms;
         struct slice poll;
-        code = next_due(transaction, &scan, &due_ms, &poll);
-        if (code != CONCLAVE_OK || due_ms > now_ms) {
+        enum conclave_code code = next_due(transaction, &scan, &due_ms, &poll);
+        if (code == CONCLAVE_NOT_FOUND) {
+            break;
+        }
+        TRY(code);
+        if (due_ms > now_ms) {
             break;
         }
         closes[(*count)++] = poll;
     }
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code machine_timers_due(struct kv_transaction *transaction, uint64_t now_ms,
@@ -318,7 +376,7 @@ enum conclave_code machine_timers_due(struct kv_transaction *transaction, uint64
     ASSERT(count != NULL);
     uint64_t time_ms;
     TRY(machine_time(transaction, &time_ms));
-    return timer_count_due(transaction, now_ms > time_ms ? now_ms : time_ms, max, count);
+    return timer_count_due(transaction, max_u64(now_ms, time_ms), max, count);
 }
 
 enum conclave_code machine_next_due(struct kv_transaction *transaction, uint64_t *due_ms)
@@ -335,9 +393,10 @@ enum conclave_code machine_next_due(struct kv_transaction *transaction, uint64_t
         return polls;
     }
     enum conclave_code timers = timer_next(transaction, &timer_ms);
-    if (timers != CONCLAVE_OK) {
-        return timers == CONCLAVE_NOT_FOUND ? polls : timers;
+    if (timers == CONCLAVE_NOT_FOUND) {
+        return polls;
     }
+    TRY(timers);
     if (polls == CONCLAVE_NOT_FOUND || timer_ms < *due_ms) {
         *due_ms = timer_ms;
     }

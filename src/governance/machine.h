@@ -11,7 +11,7 @@
  * 4. The handler first checks everything, and only then writes records. So a refused command
  *    changes nothing but counters and the table of replies.
  * 5. The reply and the events go to struct machine_sink. The reply is also stored, so that a
- * repeated command gets the same reply.
+ *    repeated command gets the same reply.
  *
  * The state machine is deterministic: from the same log, every node makes the same writes, replies
  * and events in the same order. So it does no I/O beyond the transaction, and uses no clock, random

@@ -1,4 +1,7 @@
-/* Adds up answers, and decides by the rule. */
+/* Adds up answers, and decides by the rule. Begin at tally_decide_parts.
+ *
+ * A "head" is one voter, whatever the voter's weight. Callers have checked every answer against the
+ * rule, and refused wrong ones. So a mismatch here is a bug, and is asserted. */
 #include "governance/tally/tally.h"
 
 #include <conclave/limits.h>
@@ -52,7 +55,8 @@ static void assert_fits(const struct tally_rule *rule, const struct tally_voter 
     ASSERT(answer->review == TALLY_REVIEW_NONE || rule->has_experts);
 }
 
-/* Returns a tally that contains only this answer. */
+/* Returns a tally that contains only this answer. Adding and removing both use it, so a replaced
+ * ballot leaves nothing behind. */
 static struct tally figures_of(const struct tally_rule *rule, const struct tally_voter *voter,
                                const struct tally_answer *answer)
 {
@@ -87,10 +91,15 @@ static struct tally figures_of(const struct tally_rule *rule, const struct tally
     }
     if (answer->choice != TALLY_NONE && rule->has_veto && voter->in_veto_class) {
         figures.veto_class_heads = 1;
-        figures.veto_heads = answer->veto ? 1 : 0;
     }
-    figures.approvals = answer->review == TALLY_APPROVE ? 1 : 0;
-    figures.objections = answer->review == TALLY_OBJECT ? 1 : 0;
+    if (answer->veto) {
+        figures.veto_heads = 1;
+    }
+    if (answer->review == TALLY_APPROVE) {
+        figures.approvals = 1;
+    } else if (answer->review == TALLY_OBJECT) {
+        figures.objections = 1;
+    }
     return figures;
 }
 
@@ -169,8 +178,10 @@ uint64_t tally_counted_of(uint64_t total, uint64_t present, uint32_t absent_halv
         return total;
     }
     ASSERT(present <= total);
-    return present +
-           (absent_halvings < TALLY_ABSENT_IGNORED ? (total - present) >> absent_halvings : 0);
+    if (absent_halvings >= TALLY_ABSENT_IGNORED) {
+        return present;
+    }
+    return present + ((total - present) >> absent_halvings);
 }
 
 static void decide_support(const struct tally *tally, const struct tally_rule *rule,
@@ -189,7 +200,8 @@ static void decide_support(const struct tally *tally, const struct tally_rule *r
             verdict->support_of = tally_counted_of(
                 roll->weight, verdict->support_of + tally->abstain_weight, roll->absent_halvings);
         }
-        /* With a pass share below one half, a minority may win, so a tie passes too. */
+        /* A tie fails even under "at least half". But if the rule asks for less than half, a
+         * minority may win, and so may a tie. */
         tie_matters = (uint64_t)rule->pass.numerator * 2 >= rule->pass.denominator;
     }
     bool tie = !MUTANT(tie_passes) && tie_matters && tally->yes_weight == tally->no_weight;
@@ -201,15 +213,21 @@ static void decide_support(const struct tally *tally, const struct tally_rule *r
 static void decide_quorum(const struct tally *tally, const struct tally_rule *rule,
                           const struct tally_roll *roll, struct tally_verdict *verdict)
 {
-    uint64_t heads = tally->yes_heads + tally->no_heads + tally->scored_heads +
-                     (MUTANT(quorum_without_abstentions) ? 0 : tally->abstain_heads);
+    /* A member who abstains has taken part, and so counts for the quorum. */
+    uint64_t heads = tally->yes_heads + tally->no_heads + tally->scored_heads;
+    if (!MUTANT(quorum_without_abstentions)) {
+        heads += tally->abstain_heads;
+    }
     uint64_t weight = tally->yes_weight + tally->no_weight + tally->abstain_weight +
                       tally->scored_weight;
-    ASSERT(heads <= roll->heads && weight <= roll->weight);
-    bool by_weight = rule->quorum == TALLY_QUORUM_WEIGHT;
-    verdict->quorum_have = by_weight ? weight : heads;
-    verdict->quorum_of = tally_counted_of(by_weight ? roll->weight : roll->heads,
-                                          verdict->quorum_have, roll->absent_halvings);
+    ASSERT(heads <= roll->heads && weight <= roll->weight); /* nobody was counted twice */
+    if (rule->quorum == TALLY_QUORUM_WEIGHT) {
+        verdict->quorum_have = weight;
+        verdict->quorum_of = tally_counted_of(roll->weight, weight, roll->absent_halvings);
+    } else {
+        verdict->quorum_have = heads;
+        verdict->quorum_of = tally_counted_of(roll->heads, heads, roll->absent_halvings);
+    }
     verdict->quorum_met = rule->quorum == TALLY_QUORUM_NONE ||
                           tally_share_reaches(verdict->quorum_have, verdict->quorum_of,
                                               rule->quorum_share, TALLY_AT_LEAST);
@@ -235,9 +253,13 @@ static void decide_veto(const struct tally *tally, const struct tally_rule *rule
     ASSERT(tally->veto_heads <= tally->veto_class_heads);
     ASSERT(tally->veto_class_heads <= roll->veto_heads && roll->veto_heads <= roll->heads);
     verdict->veto_have = tally->veto_heads;
-    bool of_roll = MUTANT(veto_always_of_roll) || rule->veto_share_of == TALLY_OF_ROLL;
-    verdict->veto_of = of_roll ? roll->veto_heads : tally->veto_class_heads;
-    if (!tally_has_veto_shares(rule) || (roll->overruled & 1u) != 0) {
+    if (rule->veto_share_of == TALLY_OF_ROLL || MUTANT(veto_always_of_roll)) {
+        verdict->veto_of = roll->veto_heads;
+    } else {
+        verdict->veto_of = tally->veto_class_heads;
+    }
+    const bool is_overruled = (roll->overruled & 1u) != 0;
+    if (!tally_has_veto_shares(rule) || is_overruled) {
         return;
     }
     verdict->veto_rejects = tally_share_reaches(verdict->veto_have, verdict->veto_of,
@@ -265,10 +287,13 @@ void tally_decide_gates(const struct tally_parts *parts, const struct tally_rule
     ASSERT(tally_rule_valid(rule, &why));
     ASSERT(roll->heads <= LIMIT_MEMBERS && roll->weight <= ROLL_WEIGHT_MAX);
     *verdict = (struct tally_verdict){0};
-    struct tally whole = whole_of(parts);
-    decide_quorum(parts->carried_in_quorum || MUTANT(carried_always_in_quorum) ? &whole
-                                                                               : parts->cast,
-                  rule, roll, verdict);
+    if (parts->carried_in_quorum || MUTANT(carried_always_in_quorum)) {
+        struct tally whole = whole_of(parts);
+        decide_quorum(&whole, rule, roll, verdict);
+    } else {
+        decide_quorum(parts->cast, rule, roll, verdict);
+    }
+    /* A delegate carries votes, but neither vetoes nor reviews. */
     decide_veto(parts->cast, rule, roll, verdict);
     decide_experts(parts->cast, rule, roll, verdict);
 }
@@ -280,6 +305,8 @@ void tally_decide_parts(const struct tally_parts *parts, const struct tally_rule
     ASSERT(rule->method == TALLY_YESNO || rule->method == TALLY_SCORE);
     struct tally whole = whole_of(parts);
     decide_support(&whole, rule, roll, verdict);
+    /* All tests are computed, so that a decision can show them. The first that fails names the
+     * outcome. */
     if (!verdict->quorum_met) {
         verdict->outcome = TALLY_NO_QUORUM;
     } else if (verdict->veto_rejects) {

@@ -1,7 +1,12 @@
-/* The command ballot.cast. */
+/* Decides the command ballot.cast. Begin at cast_open, which has the rule for an ordinary ballot.
+ *
+ * The poll's count is updated with each ballot, so closing a poll need not read its ballots. A
+ * later ballot of the same member replaces the earlier one, in the store and in the count. Nothing
+ * is written until all checks have passed, because a refusal does not abort the transaction. */
 #include <sodium.h>
 
 #include "common/base/mutant.h"
+#include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "governance/hidden/hidden.h"
 #include "governance/poll/ballot_by.h"
@@ -27,6 +32,7 @@ struct imported_body {
     struct slice timestamp;
 };
 
+/* Checks the file from which a ballot of another system was imported. */
 static enum conclave_code check_imported(struct machine_context *context,
                                          const msgpack_object *imported)
 {
@@ -37,8 +43,7 @@ static enum conclave_code check_imported(struct machine_context *context,
         {"timestamp", CODEC_STRING, false, offsetof(struct imported_body, timestamp), 0, 0},
     };
     struct imported_body body = {0};
-    TRY(codec_decode_map(imported, fields, sizeof fields / sizeof fields[0], true, &body,
-                         &context->error));
+    TRY(codec_decode_map(imported, fields, COUNT_OF(fields), true, &body, &context->error));
     TRY(check_text(context, "imported.file", body.file, 1, LIMIT_TITLE_BYTES));
     TRY(check_text(context, "imported.timestamp", body.timestamp, 0, TIMESTAMP_BYTES));
     uint8_t sha256[crypto_hash_sha256_BYTES];
@@ -58,22 +63,28 @@ static enum conclave_code check_poll(struct machine_context *context, const stru
         return refuse(context, REFUSAL_POLL_NOT_OPEN, .poll = poll->id,
                       .state = slice_of_text(poll_state_name(poll->state)));
     }
-    uint64_t time_ms = MUTANT(deadline_by_client_clock)
-                           ? body->claimed_at_ms
-                           : context->head.time_ms + MUTANT(last_instant_refused);
+    /* The deadline decides, not the closing, which a leader may propose late. */
+    uint64_t time_ms = context->head.time_ms + MUTANT(last_instant_refused);
+    if (MUTANT(deadline_by_client_clock)) {
+        time_ms = body->claimed_at_ms;
+    }
     if (time_ms > poll->closes_at_ms) {
         return refuse(context, REFUSAL_POLL_PAST_CLOSING, .poll = poll->id,
                       .time = poll->closes_at_ms, .now = context->head.time_ms);
     }
-    if (poll->imported != (body->imported != NULL)) {
-        return refuse(context, poll->imported ? REFUSAL_POLL_IMPORTED : REFUSAL_POLL_NOT_IMPORTED,
-                      .poll = poll->id);
-    }
     if (body->imported == NULL) {
+        if (poll->imported) {
+            return refuse(context, REFUSAL_POLL_IMPORTED, .poll = poll->id);
+        }
         return CONCLAVE_OK;
     }
-    return has_constitution(context) ? refuse(context, REFUSAL_POLL_IMPORT_BOUND)
-                                     : check_imported(context, body->imported);
+    if (!poll->imported) {
+        return refuse(context, REFUSAL_POLL_NOT_IMPORTED, .poll = poll->id);
+    }
+    if (has_constitution(context)) {
+        return refuse(context, REFUSAL_POLL_IMPORT_BOUND); /* an import could fake a vote */
+    }
+    return check_imported(context, body->imported);
 }
 
 /* Refuses a second ballot if either ballot answers or reviews a question that does not allow
@@ -114,21 +125,28 @@ static enum conclave_code announce(struct machine_context *context, const struct
     return event_ballot_in(context, &event);
 }
 
+/* Counts and stores a ballot. `earlier` is the one that it replaces, or NULL. */
 static enum conclave_code accept_ballot(struct machine_context *context,
                                         const struct command *command, struct poll *poll,
                                         const struct roll_voter *voter,
                                         const struct ballot *earlier, const struct ballot *ballot)
 {
-    enum conclave_code code = earlier != NULL ? ballot_count_answers(context, poll, voter, earlier,
-                                                                     MUTANT(revote_counted_twice))
-                                              : ballot_count_voter(context, poll, voter, true);
+    ASSERT(poll->state == POLL_STATE_OPEN && !poll_is_hidden(poll));
+    ASSERT(voter->member == command->author);
     poll->dirty = true;
-    TRY(code);
+    if (earlier == NULL) {
+        TRY(ballot_count_voter(context, poll, voter, true));
+    } else {
+        const bool adds = MUTANT(revote_counted_twice); /* false: take the earlier answers out */
+        TRY(ballot_count_answers(context, poll, voter, earlier, adds));
+    }
     TRY(ballot_count_answers(context, poll, voter, ballot, true));
     TRY(ballot_save(context, poll->number, voter->member, ballot));
     uint32_t answered = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
-        answered += ballot_answers(&ballot->answers[i]) ? 1 : 0;
+        if (ballot_answers(&ballot->answers[i])) {
+            answered++;
+        }
     }
     return announce(context, command, poll, ballot->number, answered);
 }
@@ -143,8 +161,10 @@ static enum conclave_code parse_cast(struct machine_context *context, const stru
         {"imported", CODEC_MAP, false, offsetof(struct cast_body, imported), 0, 0},
         {"by", CODEC_MAP, false, offsetof(struct cast_body, by), 0, 0},
     };
-    size_t field_count = sizeof fields / sizeof fields[0] -
-                         (context->head.state_version < STATE_VERSION_4 ? 1 : 0);
+    size_t field_count = COUNT_OF(fields);
+    if (context->head.state_version < STATE_VERSION_4) {
+        field_count--; /* the releases of these versions refuse `by` as an unknown field */
+    }
     *body = (struct cast_body){.claimed_at_ms = UINT64_MAX};
     return codec_decode_map(command->envelope->body, fields, field_count, true, body,
                             &context->error);
@@ -152,8 +172,14 @@ static enum conclave_code parse_cast(struct machine_context *context, const stru
 
 static role_set roles_on_roll(const struct roll_voter *voter)
 {
-    return (role_set)((voter->elector ? ROLE_SET(ROLE_VOTER) : 0u) |
-                      (voter->expert_mask != 0 ? ROLE_SET(ROLE_EXPERT) : 0u));
+    role_set roles = 0;
+    if (voter->elector) {
+        roles |= ROLE_SET(ROLE_VOTER);
+    }
+    if (voter->expert_mask != 0) {
+        roles |= ROLE_SET(ROLE_EXPERT);
+    }
+    return roles;
 }
 
 /* The frozen roll decides who may vote, even if the member has changed since. */
@@ -170,7 +196,7 @@ static enum conclave_code find_voter(struct machine_context *context, const stru
     return code;
 }
 
-/* Decides a ballot with the field `hidden`. */
+/* Decides an encrypted ballot. Nobody can read its answers yet, so it is only stored. */
 static enum conclave_code cast_hidden(struct machine_context *context,
                                       const struct command *command)
 {
@@ -209,7 +235,10 @@ static enum conclave_code cast_open(struct machine_context *context, const struc
     ballot.time_ms = context->head.time_ms;
     ballot.number = 1;
     ballot.has_claimed = body->claimed_at_ms != UINT64_MAX;
-    ballot.claimed_at_ms = ballot.has_claimed ? body->claimed_at_ms : 0;
+    ballot.claimed_at_ms = 0;
+    if (ballot.has_claimed) {
+        ballot.claimed_at_ms = body->claimed_at_ms;
+    }
     TRY(ballot_check_answers(context, poll, &voter, body->answers, &ballot));
     TRY(ballot_check_by(context, poll, command->author, body->by, &ballot));
     struct ballot earlier;
@@ -238,5 +267,8 @@ enum conclave_code ballot_apply_cast(struct machine_context *context, const stru
     /* parse_cast does not know `hidden`, so other ballots pay nothing for it. */
     bool is_hidden = context->head.state_version >= STATE_VERSION_5 &&
                      query_map_value(command->envelope->body, "hidden") != NULL;
-    return is_hidden ? cast_hidden(context, command) : code;
+    if (is_hidden) {
+        return cast_hidden(context, command);
+    }
+    return code;
 }
