@@ -4,7 +4,7 @@
 
 # What `tests/run` has besides the unit tests. They must work without root, git's history, and any package beyond `tools/setup --core`.
 set(CORE_TESTS
-    "process/test_(backup_parts|disk_copies|hidden_lying_node|import|kill_leader|libraries|lint|local|lying_node|new_disk|parts|readme|receipts|recover)"
+    "process/test_(backup_parts|disk_copies|hidden_lying_node|import|kill_leader|libraries|lint|local|lying_node|manual|new_disk|parts|readme|receipts|recover)"
     "process/test_(restarts|second_client|sim_objects|stored|summaries|summary|trustees|verify_constitution|vote_options|web_events)"
     "releases/test_stored_.*" chaos/test_loopback)
 add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim conclaved-without-signatures conclave-wrong-auditor test-cut-off)

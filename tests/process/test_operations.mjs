@@ -1,18 +1,12 @@
-// Runs the marked commands of the pages in docs/operating, and of the guides to voting and constitutions, on live clusters.
-// Compares their output with the pages.
-//
-//   ```sh run         Bash runs the block, which must end with status 0; with `sh run=5`, with status 5. The variables that OPERATIONS.md
-//                     names are set. A variable that a block exports is also set in the later visible blocks under the same heading.
-//   ```sh run each    runs on each of INIT's three machines, with `n` set.
-//   ```text prints    the expected output of the block before. Each line must appear, in this order, and `...` stands for any text. The
-//                     command is repeated until the output matches, for three minutes at most.
-//   <!--test:NAME-->  inserts the blocks under the heading NAME in support/runbook_steps.md, which the reader does not need. In them,
-//                     `end-nodes PID_FILE...` stops nodes and waits until they have ended.
+// Runs the marked commands of the pages in docs/operating on a live cluster, and compares their output with the pages. support/manual.mjs
+// explains the marks. The variables that OPERATIONS.md names are set. In hidden steps, `end-nodes PID_FILE...` stops nodes and waits until
+// they have ended.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
-import { Cluster, binaryDirectory, run, sourceDirectory } from './support/cluster.mjs';
+import { Cluster, binaryDirectory, sourceDirectory } from './support/cluster.mjs';
+import { read, readSections, runTasks, stepsOf } from './support/manual.mjs';
 import { byTier } from './support/tier.mjs';
 
 // In this order, because each task leaves the cluster to the next one, and a restore ends it.
@@ -23,44 +17,7 @@ const runsBefore = { 'Add a node with a ticket': 'Standbys and the leader', 'Res
 const forChairs = ['A cluster on three machines', 'Who may read', 'A chair has lost the key', 'A member floods the others'];
 // These tasks use a chair's powers, or read what a chair has done, so they cannot run under a constitution.
 const needChairs = [...forChairs, 'Who did what', 'ConclavePollOverdue, ConclavePollSlow'];
-const votingGuides = ['docs/guides/START.md', 'docs/guides/VOTES.md']; // the second continues the first
-const constitutionPages = ['docs/guides/CONSTITUTION.md', 'docs/reference/CONSTITUTION.md'];
 const hiddenSteps = 'tests/process/support/runbook_steps.md';
-const read = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
-
-// Returns [{heading, blocks}] in the order of the file. A block is {mark, content, place} or {insert}.
-function readSections(file) {
-  const sections = [];
-  const lines = read(file).split('\n');
-  for (let i = 0; i < lines.length; i++) {
-    const heading = /^#+ (.*)$/.exec(lines[i]);
-    const insert = /^<!--test:(.*)-->$/.exec(lines[i]);
-    const fence = /^```(\S.*)$/.exec(lines[i]);
-    if (heading) sections.push({ heading: heading[1], blocks: [] });
-    if (insert) sections.at(-1).blocks.push({ insert: insert[1] });
-    if (!fence) continue;
-    const place = `${file}:${i + 1}`;
-    const content = [];
-    while (lines[++i] !== '```') {
-      assert.ok(i < lines.length, `${place}: the block has no end`);
-      content.push(lines[i]);
-    }
-    sections.at(-1).blocks.push({ mark: fence[1], content, place });
-  }
-  return sections;
-}
-
-// Returns [{command, status, each, prints, hidden, place}].
-function stepsOf(blocks) {
-  const steps = [];
-  for (const { mark, content, place, hidden } of blocks) {
-    const marked = /^sh run(?:=(\d+))?( each)?$/.exec(mark);
-    if (marked) steps.push({ command: content.join('\n'), status: Number(marked[1] ?? 0), each: Boolean(marked[2]), prints: [], hidden, place });
-    else if (mark === 'text prints') steps.at(-1).prints = content;
-    else assert.ok(!mark.includes('run'), `${place}: "${mark}" is no mark`);
-  }
-  return steps;
-}
 
 // Returns [{task, steps}] for all pages in the order in which they run, with the hidden steps in their places.
 function readTasks() {
@@ -81,43 +38,6 @@ function readTasks() {
     tasks.splice(indexOf(next), 0, moved);
   }
   return tasks;
-}
-
-// Returns whether the output has all expected lines, in order. `...` stands for any text within a line.
-function matches(printed, wanted) {
-  const rest = printed.split('\n').map((line) => line.trim());
-  return wanted.every((line) => {
-    const pattern = new RegExp(`^${line.trim().split('...').map((part) => part.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&').replace(/ +/g, ' +')).join('.*')}$`);
-    const at = rest.findIndex((one) => pattern.test(one));
-    if (at >= 0) rest.splice(0, at + 1);
-    return at >= 0;
-  });
-}
-
-// Runs each task as a subtest. `scriptsOf(command, step)` returns the scripts that run a step, all at once, with the `options` of `run`.
-async function runTasks(t, tasks, options, scriptsOf) {
-  for (const { task, steps } of tasks) {
-    await t.test(task, async () => {
-      let exported = ''; // variables exported by earlier blocks of this task
-      for (const step of steps) {
-        const command = step.hidden ? step.command : exported + step.command;
-        const deadline = Date.now() + 180_000;
-        for (;;) {
-          const results = await Promise.all(scriptsOf(command, step).map((one) => run('bash', ['-c', one], options)));
-          const wrong = results.find((result) => result.status !== step.status || !matches(result.out, step.prints));
-          if (!wrong) break;
-          const { status, out, error } = wrong;
-          // Repeat a command if its output is compared, because it may come too early. Run other commands once, because they may change
-          // something.
-          if (Date.now() > deadline || step.prints.length === 0) {
-            assert.fail(`${step.place}: ${step.command}\nended with ${status}, printed:\n${out}${error}\nwanted ${step.status} and:\n${step.prints.join('\n')}`);
-          }
-          await new Promise((resolve) => setTimeout(resolve, 200)); // between two attempts
-        }
-        if (!step.hidden) exported += (step.command.match(/^export .*$/gm) ?? []).map((line) => `${line}\n`).join('');
-      }
-    });
-  }
 }
 
 // Runs the tasks on a new cluster. `appoint(cluster)` gives the power `nodes` to the applicant `ops`.
@@ -208,76 +128,10 @@ test('the runbook under a constitution', { timeout: 1_500_000, skip: byTier('onl
   });
 });
 
-// Runs the pages in order on a new cluster, as its first chair. They must have at least `leastTasks` headings with commands.
-async function runGuides(t, pages, leastTasks, options = {}) {
-  const tasks = pages.flatMap(readSections).map(({ heading, blocks }) => ({ task: heading, steps: stepsOf(blocks) }))
-    .filter((task) => task.steps.length > 0);
-  assert.ok(tasks.length >= leastTasks);
-  const cluster = await Cluster.start(t, 3, options);
-  const environment = {
-    CONCLAVE_ENDPOINTS: cluster.endpoints(),
-    CONCLAVE_KEY: path.join(cluster.data, 'chair.key'),
-    PATH: `${binaryDirectory}:${process.env.PATH}`,
-  };
-  await runTasks(t, tasks, { directory: cluster.directory, environment }, (command) => [`set -eo pipefail\n${command}`]);
-}
-
-test('the first vote, and the guide to running votes', (t) => runGuides(t, votingGuides, 10));
-
-test('the guide to sealed and secret votes', (t) => runGuides(t, [votingGuides[0], 'docs/guides/HIDDEN_VOTES.md'], 6, { trustees: true }));
-
-test('the guide to constitutions', (t) => runGuides(t, constitutionPages, 7));
-
-// Reads the names of commands in sentences, without arguments: "`conclave cluster ticket 3`" ->
-// "conclave cluster ticket".
-test('the commands that sentences mention exist', async () => {
-  const pages = [...documents, ...constitutionPages, 'docs/guides/HIDDEN_VOTES.md'];
-  const text = pages.map(read).join('\n').replace(/^```[^]*?^```$/gm, '');
-  const named = [...text.matchAll(/`(conclaved?(?: [a-z]+)+)(?= [^`]*`|`)/g)].map((match) => match[1]);
-  const commands = [...new Set(named)];
-  assert.ok(commands.length >= 15, commands.join());
-  for (const command of commands) {
-    const [program, ...words] = command.split(' ');
-    const { status, error } = await run(path.join(binaryDirectory, program), [...words, '--help']);
-    assert.equal(status, 0, `${command}: ${error}`);
-  }
-});
-
 test('each alert has a task', () => {
   const rules = read('cluster/prometheus/rules.yml');
   const headings = documents.map(read).join('\n').match(/^##+ .*$/gm).join('\n');
   const alerts = new Set([...rules.matchAll(/alert: (\w+)/g)].map((match) => match[1]));
   assert.ok(alerts.size >= 8);
   for (const alert of alerts) assert.match(headings, new RegExp(`\\b${alert}\\b`));
-});
-
-// Returns the anchor of a heading, as GitHub and GitLab create it.
-const anchor = (heading) => heading.toLowerCase().replace(/[^\w\- ]/g, '').replace(/ /g, '-');
-
-// Returns the paths of the Markdown files in and below a folder.
-const pagesIn = (folder) => fs.readdirSync(path.join(sourceDirectory, folder), { withFileTypes: true }).flatMap((entry) => {
-  if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : pagesIn(`${folder}/${entry.name}`);
-  return entry.name.endsWith('.md') ? [`${folder}/${entry.name}`] : [];
-});
-
-test('links lead to existing files and headings', () => {
-  const prose = (page) => read(page).replace(/^```[^]*?^```$/gm, '');
-  const anchors = (page) => [...prose(page).matchAll(/^#+ (.*)$/gm)].map((match) => anchor(match[1]));
-  const links = ['README.md', ...pagesIn('docs'), ...pagesIn('cluster')].flatMap((page) => [...prose(page).matchAll(/\]\(([\w./-]*)(?:#([^)]+))?\)/g)]
-    .map(([text, file, to]) => ({ page, text, target: file ? path.join(path.dirname(page), file) : page, to })));
-  assert.ok(links.filter(({ to }) => to).length >= 100);
-  const broken = links.filter(({ target, to }) => !fs.existsSync(path.join(sourceDirectory, target)) || (to && !anchors(target).includes(to)));
-  assert.deepEqual(broken.map(({ page, text }) => `${page}: ${text}`), []);
-});
-
-test('the index lists every page', () => {
-  const index = read('docs/README.md');
-  const pages = pagesIn('docs').map((page) => path.relative('docs', page));
-  assert.deepEqual(pages.filter((page) => page !== 'README.md' && !index.includes(`](${page})`)), []);
-});
-
-test('a missing line is noticed', () => {
-  assert.ok(matches('a  b\nc d\n', ['a b', 'c ...']));
-  assert.ok(!matches('c d\na b\n', ['a b', 'c ...']), 'in order');
-  assert.ok(!matches('a b\n', ['a']), 'the whole line');
 });
