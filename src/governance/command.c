@@ -172,7 +172,7 @@ static void send_reply(struct machine_context *context, const struct envelope *e
 }
 
 /* Packs the reply to a command that was just decided, counts the command, and passes the reply to
- * the sink. A failure of the store is returned instead. It happens on one node only, so it must
+ * the sink. A failure of the store is returned instead. Other nodes may not have it, so it must
  * never become a reply. */
 static enum conclave_code conclude(struct machine_context *context, const struct envelope *envelope,
                                    enum conclave_code decided)
@@ -345,7 +345,8 @@ static enum conclave_code decide_act(struct machine_context *context, struct com
     context->power_used[0] = '\0';
     context->has_resigned = false;
     TRY(command_decide(context, command));
-    /* The members are told of every use of a power, so that no officer can act unseen. */
+    /* The members are told of a resignation, and of the use of a power over members, offices or
+     * nodes, for which power_require sets `power_used`. */
     if (context->power_used[0] != '\0' ||
         (context->has_resigned && context->head.state_version >= STATE_VERSION_6)) {
         TRY(notice_add_act(context, command->envelope));
@@ -357,7 +358,8 @@ static enum conclave_code decide_act(struct machine_context *context, struct com
     return departure_note_act(context, command);
 }
 
-/* Decides a new command, and stores its reply, also if that is a refusal. */
+/* Decides a new command, and stores its reply, also if that is a refusal. The command is one "part"
+ * of the entry: if a bug makes it fail, the cluster can set it aside and keep the rest. */
 static enum conclave_code decide_and_store(struct machine_context *context, struct command *command)
 {
     enum conclave_code decided =
@@ -373,7 +375,7 @@ static enum conclave_code decide_and_store(struct machine_context *context, stru
     if (store_failed(code)) {
         return code;
     }
-    return CONCLAVE_OK;
+    return CONCLAVE_OK; /* a refusal is in the reply, and does not end the batch */
 }
 
 /* Answers a command whose author and nonce are in the table of replies: the same command gets the
@@ -480,7 +482,7 @@ static enum conclave_code apply_envelope(struct machine_context *context,
     if (code == CONCLAVE_OK && !MUTANT(no_reply_table)) {
         return repeat(context, envelope, &first);
     }
-    if (store_failed(code)) {
+    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         return code;
     }
     code = check_still_valid(context, &command);

@@ -140,7 +140,7 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
     TRY(apply_internal_commands(context, batch));
     TRY(apply_commands(context, batch));
 
-    TRY(poll_flush(context)); /* all ballots for one poll share one write of its count */
+    TRY(poll_flush(context)); /* consecutive ballots for a poll share one write */
     TRY(batch_save(context, batch->command_count));
     head->time_ms = head->stamp_ms - head->offset_ms; /* a cluster.time takes effect only now */
     return head_save(context);

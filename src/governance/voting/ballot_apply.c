@@ -1,8 +1,9 @@
 /* Decides the command ballot.cast. Begin at cast_open, which has the rule for an ordinary ballot.
  *
- * The poll's count is updated with each ballot, so closing a poll need not read its ballots. A
- * later ballot of the same member replaces the earlier one, in the store and in the count. Nothing
- * is written until all checks have passed, because a refusal does not abort the transaction. */
+ * The poll's count is updated with each ballot, so most polls close without reading their ballots.
+ * A later ballot of the same member replaces the earlier one, in the store and in the count.
+ * Nothing is written until all checks have passed, because a refusal does not abort the
+ * transaction. */
 #include <sodium.h>
 
 #include "common/base/mutant.h"
@@ -196,7 +197,7 @@ static enum conclave_code find_voter(struct machine_context *context, const stru
     return code;
 }
 
-/* Decides an encrypted ballot. Nobody can read its answers yet, so it is only stored. */
+/* Decides an encrypted ballot. Nobody can read its answers yet, so only its voter is counted. */
 static enum conclave_code cast_hidden(struct machine_context *context,
                                       const struct command *command)
 {
@@ -264,7 +265,8 @@ enum conclave_code ballot_apply_cast(struct machine_context *context, const stru
     if (code == CONCLAVE_OK) {
         return cast_open(context, command, &body);
     }
-    /* parse_cast does not know `hidden`, so other ballots pay nothing for it. */
+    /* An encrypted ballot gets here too, because parse_cast refuses its field `hidden`. Looking for
+     * that field only now keeps ordinary ballots fast. */
     bool is_hidden = context->head.state_version >= STATE_VERSION_5 &&
                      query_map_value(command->envelope->body, "hidden") != NULL;
     if (is_hidden) {

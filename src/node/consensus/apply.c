@@ -69,7 +69,8 @@ struct applying {
     struct buffer events; /* each event is preceded by its size */
 };
 
-/* Set while this thread runs the state machine, for replica_applying. */
+/* Set while this thread runs the state machine, so that the handler of a crash can name the entry
+ * (replica_applying). */
 static _Thread_local const struct applying *volatile running;
 
 /* False only in conclaved-without-record, a build that `bench/run record` uses to measure the cost
@@ -234,7 +235,8 @@ static enum conclave_code run_batch(void *context)
 }
 
 /* Applies an entry with commands. If the state machine fails although the store has not, the cause
- * is a bug, which trying again cannot cure. */
+ * is a bug. guard_run turns even a failed assertion into an error, so that the node can halt
+ * instead of crashing at every start. */
 static enum conclave_code apply_batch(struct applying *applying, uint64_t index, struct slice data)
 {
     struct store_watch *watch = &applying->watch;
@@ -468,8 +470,8 @@ static void fail_at(struct replica *replica, enum conclave_code code, uint64_t i
     replica_fail(replica, code, replica_reason(code));
 }
 
-/* Makes the state of a committed transaction the replica's own, and tells the watchers. */
-static void adopt_state(struct replica *replica, const struct applying *applying)
+/* Makes the state of a committed transaction the replica's own, and tells watchers and clients. */
+static void finish_committed(struct replica *replica, struct applying *applying)
 {
     ASSERT(applying->state.applied_index > replica->state.applied_index);
     replica->state = applying->state;
@@ -480,10 +482,44 @@ static void adopt_state(struct replica *replica, const struct applying *applying
     log_note_committed(replica->config.log, replica->state.applied_index);
     batch_applied(replica);
     send_events(replica, &applying->events);
+    end_decisions(applying, true);
+    if (applying->emptied) {
+        /* The commands of an entry that was set aside get no decision, so submit them again. Peers
+         * resend theirs while their clients wait. */
+        pending_requeue(&replica->pending);
+        pending_drop_remote(&replica->pending);
+    }
+    if (phase_allows(replica, PHASE_STEPS)) {
+        disk_space_applied(replica, true);
+    }
+    if (applying->configured && phase_allows(replica, PHASE_STEPS)) {
+        step_configuration(replica);
+    }
 }
 
-/* Applies entries in one transaction. It works on copies of the replica's state and tree, so a
- * failure leaves the replica as it was. */
+/* Handles a transaction that has failed with `code`. Its commands stay pending. */
+static void finish_failed(struct replica *replica, struct applying *applying,
+                          enum conclave_code code)
+{
+    if (applying->buggy) {
+        const struct replica_place place = place_of(applying);
+        halt_failed(replica, &place, code, &applying->assertion);
+    } else {
+        fail_at(replica, code, applying->state.applied_index + 1);
+    }
+    end_decisions(applying, false);
+    if (replica->halt.at.place.entry != 0) {
+        /* On a halted node, commands forwarded by peers never expire. Drop them, because they could
+         * fill the table of pending commands and keep out the chair's cluster.set-aside. */
+        pending_drop_remote(&replica->pending);
+    }
+    if (phase_allows(replica, PHASE_STEPS) && code != CONCLAVE_CORRUPT && !applying->buggy) {
+        disk_space_applied(replica, false);
+    }
+}
+
+/* Applies entries in one transaction. It works on copies of the replica's `state` and `tree`, so
+ * after a failure the same entries can be applied again. */
 static void apply_some(struct replica *replica, uint64_t last_index, unsigned entries_max,
                        uint64_t begun_us)
 {
@@ -500,33 +536,12 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
         ASSERT(applying.state.applied_index <= last_index);
         metric_observe(&replica->metrics.apply_us,
                        clock_monotonic_us(replica->config.clock) - started_us);
-        adopt_state(replica, &applying);
-    } else if (applying.buggy) {
-        const struct replica_place place = place_of(&applying);
-        halt_failed(replica, &place, rv, &applying.assertion);
+        finish_committed(replica, &applying);
     } else {
-        fail_at(replica, rv, applying.state.applied_index + 1);
-    }
-    end_decisions(&applying, rv == CONCLAVE_OK);
-    if (replica->halt.at.place.entry != 0) {
-        /* On a halted node, commands forwarded by peers never expire. Drop them, because they could
-         * fill the table of pending commands and keep out the chair's cluster.set-aside. */
-        pending_drop_remote(&replica->pending);
-    }
-    if (rv == CONCLAVE_OK && applying.emptied) {
-        /* The commands of an entry that was set aside get no decision, so submit them again. Peers
-         * resend theirs while their clients wait. */
-        pending_requeue(&replica->pending);
-        pending_drop_remote(&replica->pending);
-    }
-    if (phase_allows(replica, PHASE_STEPS) && rv != CONCLAVE_CORRUPT && !applying.buggy) {
-        disk_space_applied(replica, rv == CONCLAVE_OK);
+        finish_failed(replica, &applying, rv);
     }
     buffer_close(&applying.events);
     buffer_close(&applying.amended);
-    if (rv == CONCLAVE_OK && applying.configured && phase_allows(replica, PHASE_STEPS)) {
-        step_configuration(replica);
-    }
 }
 
 /* Returns true if a follower should wait for more entries. A transaction costs more than the batch

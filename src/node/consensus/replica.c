@@ -1,6 +1,6 @@
 /* The public functions of the replica, and the order in which it does its work.
  *
- * Every event takes the same three steps: read the clock (replica_advance), handle the event, and
+ * Most events take the same three steps: read the clock (replica_advance), handle the event, and
  * do the work that has become possible (settle). The table `work` lists that work, so it is also a
  * map of this folder. */
 #include "node/consensus/replica.h"
@@ -173,10 +173,10 @@ static void (*const work[])(struct replica *replica) = {
     /* Decide what may enter the log, and propose it. */
     update_leader,
     refuse_if_full,
-    disk_space_transfer, /* a leader with a full disk lets another node lead */
-    clocks_run,          /* exchanges wall clocks, whose median stamps the entries */
+    disk_space_transfer, /* a leader with a full or corrupt disk lets another node lead */
+    clocks_run,          /* compares the nodes' wall clocks, which bound the timestamps */
     forwarded_run,       /* checks the signatures of commands from followers */
-    upgrade_run,         /* holds an upgrade back until all nodes support it */
+    upgrade_run,         /* asks the nodes before an upgrade, or a change of log time */
     pulses_run,          /* notices outages, which move deadlines */
     batch_propose,
 
@@ -184,14 +184,14 @@ static void (*const work[])(struct replica *replica) = {
     writer_start,
     ahead_run,           /* lets other threads check the signatures of new entries */
     apply_run,
-    signatures_applied,
+    signatures_applied,  /* forgets the checks that are no longer needed */
     update_leader,       /* an applied configuration may remove this leader */
 
     /* React to the new state. */
     halt_run,            /* if a bug keeps an entry from being applied */
-    endorse_run,
-    signing_run,
-    checkpoint_run,      /* signs the Merkle tree, for receipts */
+    endorse_run,         /* collects the agreement to skip the faulty part */
+    signing_run,         /* follows which nodes may sign the Merkle tree */
+    checkpoint_run,      /* signs its root, for receipts */
     repair_run,          /* fetches a corrupt entry again */
     catchup_run,
 
@@ -361,7 +361,8 @@ void replica_give_up(struct replica *replica)
 }
 
 /* Returns true if this node may lead, and may stand for election. A node whose log has lost entries
- * or has a corrupt one could not give a follower all that is committed. */
+ * or has a corrupt one could not give a follower all that is committed. One that leads already goes
+ * on until it has transferred leadership. */
 static bool may_lead(const struct replica *replica)
 {
     return phase_allows(replica, PHASE_MESSAGES) && !lost_log_withholds_vote(replica) &&
@@ -527,8 +528,8 @@ static enum conclave_code check_phase(const struct replica *replica)
     return CONCLAVE_OK;
 }
 
-/* Returns why this node cannot take the command now, or OK. A command that is refused here has not
- * left the node, so its client can safely try another one. */
+/* Returns why this node cannot take the command now, or OK. Nothing has been sent then, so the
+ * client can try another node. */
 static enum conclave_code check_command(struct replica *replica, struct slice command)
 {
     TRY(check_phase(replica));
@@ -537,7 +538,7 @@ static enum conclave_code check_command(struct replica *replica, struct slice co
     }
     enum conclave_code halted = halt_refusal(replica);
     if (halted != CONCLAVE_OK && !endorse_is_wanted(command)) {
-        return halted; /* a halted node takes only the command that can end the halt */
+        return halted; /* only the command that can end a halt gets through */
     }
     update_leader(replica);
     if (replica->leader_id == 0) {

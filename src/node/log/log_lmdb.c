@@ -141,12 +141,13 @@ int log_lmdb_put_commit(struct log_lmdb *lmdb, MDB_txn *txn)
                                &record, 0);
 }
 
-/* Returns true if the disk has failed, or may have.
+/* Returns true if the disk has failed, or may have. Damage that a write has found does not count,
+ * because nothing was written then.
  *
- * If a commit fails because the disk is full after all, the previous tree is unchanged, and the
- * next commit writes all its pages again. So it may be repeated. If the meta page was written only
- * in part, LMDB rejects every further transaction, and the next one then marks the log as
- * failed. */
+ * Nor does a full disk. If a commit fails because the disk is full after all, the previous tree is
+ * unchanged, and the next commit writes all its pages again. So it may be repeated. If the meta
+ * page was written only in part, LMDB rejects every further transaction, and the next one then
+ * marks the log as failed. */
 static bool is_disk_failure(int rv)
 {
     return rv != 0 && rv != ENOMEM && log_environment_code(rv) != CONCLAVE_DISK_FULL &&

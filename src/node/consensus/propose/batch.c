@@ -1,7 +1,9 @@
 /* Proposes log entries with commands, poll closings and internal commands. Begin at batch_propose.
  *
  * An entry has a timestamp (`stamp_ms`) from the cluster's clocks. Deadlines are in log time, which
- * is the timestamp less an offset (struct machine_times). */
+ * is the timestamp less an offset (struct machine_times). A "pulse" is an internal command by which
+ * the leader shows that the cluster was working, or reports that it was not, so that votes get the
+ * time of an outage back (pulses.h). */
 #include "node/consensus/propose/batch.h"
 
 #include "common/base/mutant.h"
@@ -297,72 +299,93 @@ static uint32_t batch_format(const struct replica *replica, const struct collect
     return BATCH_FIRST;
 }
 
+/* What the next entry will have. */
+struct plan {
+    uint64_t stamp_ms;
+    struct collected commands;
+    enum pulse_need pulse; /* PULSE_NONE: no pulse */
+    bool moves_deadlines;  /* its pulse may do that */
+    bool with_due;         /* the polls or timers that are due */
+    bool with_internal;    /* replica->internal_command */
+};
+
+/* Plans the next entry. Returns false if there is no need for one, or it must wait. */
+static bool plan_entry(struct replica *replica, struct plan *plan)
+{
+    *plan = (struct plan){.stamp_ms = batch_stamp_ms(replica),
+                          .with_internal = replica->internal_command.size > 0};
+    plan->pulse = pulses_need(replica, log_time_ms(replica, plan->stamp_ms));
+    if (plan->pulse == PULSE_LATER) {
+        return false;
+    }
+    /* No poll may close until the deadlines have moved, or an outage could end a vote. */
+    plan->moves_deadlines = plan->pulse == PULSE_PLAIN || plan->pulse == PULSE_RESUMED;
+    plan->with_due = !plan->moves_deadlines && anything_due(replica, plan->stamp_ms);
+    plan->commands = collect(replica);
+    const bool has_work = plan->commands.count > 0 || plan->with_internal || plan->with_due;
+    if (plan->pulse == PULSE_IF_IDLE && has_work) {
+        plan->pulse = PULSE_NONE; /* any entry shows that the cluster was working */
+    }
+    return has_work || plan->pulse != PULSE_NONE;
+}
+
+/* Records that the log's last entry was proposed by this plan, with these closings and timers. */
+static void note_proposed(struct replica *replica, const struct plan *plan, uint32_t closings,
+                          uint32_t timers)
+{
+    const uint64_t index = replica_last_index(replica);
+    metric_observe(&replica->metrics.batch_commands, plan->commands.count);
+    replica->stamp_ms = plan->stamp_ms;
+    if (closings > 0 || timers > 0 || plan->moves_deadlines) {
+        replica->due_index = index;
+    }
+    if (plan->moves_deadlines) {
+        pulses_proposed(replica);
+    }
+    note_work(replica, index,
+              plan->commands.work_us + timers * work_timer_us(&replica->times) +
+                  closings * work_close_us(&replica->times));
+    if (plan->with_internal) {
+        replica->internal_index = index;
+        buffer_clear(&replica->internal_command);
+    }
+    mark_proposed(replica, plan->commands.count);
+}
+
 /* Proposes one entry. Returns false if there was nothing to propose. */
 static bool propose_one(struct replica *replica)
 {
-    const uint64_t stamp_ms = batch_stamp_ms(replica);
-    ASSERT(replica_leads(replica) && stamp_ms >= replica->stamp_ms);
-    enum pulse_need pulse = pulses_need(replica, log_time_ms(replica, stamp_ms));
-    if (pulse == PULSE_LATER) {
+    ASSERT(replica_leads(replica));
+    struct plan plan;
+    if (!plan_entry(replica, &plan)) {
         return false;
     }
-    /* Such a pulse can move deadlines after an outage, so no poll may close before it is applied.
-     */
-    const bool moves_deadlines = pulse == PULSE_PLAIN || pulse == PULSE_RESUMED;
-    const bool with_due = !moves_deadlines && anything_due(replica, stamp_ms);
-    const bool with_internal = replica->internal_command.size > 0;
-    const struct collected collected = collect(replica);
-    const bool is_idle = collected.count == 0 && !with_internal && !with_due;
-    if (pulse == PULSE_IF_IDLE && !is_idle) {
-        pulse = PULSE_NONE; /* any entry shows that the cluster was working */
-    }
-    if (is_idle && pulse == PULSE_NONE) {
-        return false;
-    }
-
-    struct batch_parts parts = {.version = batch_format(replica, &collected),
-                                .time_ms = stamp_ms,
+    ASSERT(plan.stamp_ms >= replica->stamp_ms);
+    struct batch_parts parts = {.version = batch_format(replica, &plan.commands),
+                                .time_ms = plan.stamp_ms,
                                 .commands = replica->batch_items,
-                                .command_count = collected.count};
+                                .command_count = plan.commands.count};
     uint32_t timers = 0;
     enum conclave_code rv;
-    if (with_due) {
-        ASSERT(pulse == PULSE_NONE);
+    if (plan.with_due) {
+        ASSERT(plan.pulse == PULSE_NONE);
         rv = pack_batch_with_due(replica, &parts, &timers);
     } else {
-        rv = pack_batch(replica, &parts, pulse, 0);
+        rv = pack_batch(replica, &parts, plan.pulse, 0);
     }
     if (rv != CONCLAVE_OK) {
         replica_fail(replica, rv, "cannot create a batch");
         return false;
     }
-    const bool has_due = parts.close_count > 0 || timers > 0;
-    if (with_due && !has_due) {
+    if (plan.with_due && parts.close_count == 0 && timers == 0) {
         /* Nothing was due after all. Wait, so that the search does not become a busy loop. */
         replica->due_retry_ms = replica->now_ms + replica->config.heartbeat_ms;
     }
-    const bool is_empty = parts.command_count == 0 && parts.internal_count == 0 && !has_due;
+    const bool is_empty = parts.command_count + parts.internal_count + parts.close_count == 0;
     if (is_empty || !submit(replica)) {
         return false;
     }
-
-    const uint64_t index = replica_last_index(replica);
-    metric_observe(&replica->metrics.batch_commands, parts.command_count);
-    replica->stamp_ms = stamp_ms;
-    if (has_due || moves_deadlines) {
-        replica->due_index = index;
-    }
-    if (moves_deadlines) {
-        pulses_proposed(replica);
-    }
-    note_work(replica, index,
-              collected.work_us + timers * work_timer_us(&replica->times) +
-                  parts.close_count * work_close_us(&replica->times));
-    if (with_internal) {
-        replica->internal_index = index;
-        buffer_clear(&replica->internal_command);
-    }
-    mark_proposed(replica, parts.command_count);
+    note_proposed(replica, &plan, parts.close_count, timers);
     return true;
 }
 

@@ -1,7 +1,7 @@
 /* Performs raft_step and its effects. Begin at driver_step.
  *
- * Some functions here write fields of struct raft, to avoid faults of libraft 0.22.1. Each names
- * its fault by the letter under which docs/internals/CONSENSUS.md explains it. */
+ * Some functions here write fields of struct raft, which ties them to libraft 0.22.1. They move its
+ * election timer, or avoid one of its faults, which docs/internals/CONSENSUS.md lists by letter. */
 #include "node/consensus/raft/driver.h"
 
 #include "common/base/logger.h"
@@ -107,6 +107,7 @@ static void note_state(struct replica *replica, bool appended)
     /* The core appends a barrier if entries of earlier terms may be uncommitted. Once everything up
      * to here is committed, this leader knows all entries that were acknowledged before. */
     replica->ready_index = replica_last_index(replica);
+    /* The first entry of this term must be committed before the configuration changes. */
     if (appended) {
         replica->term_index = replica->ready_index; /* the barrier */
     } else {
@@ -197,16 +198,19 @@ static int step_core(struct replica *replica, struct raft_event *event, struct r
 {
     struct raft *raft = &replica->raft;
     const struct raft_server *self = configuration_find(&raft->configuration, raft->id);
-    struct configuration_loan loan;
-    bool times_out = event->type == RAFT_TIMEOUT;
     if (self != NULL && self->role == RAFT_VOTER) {
-        return raft_step(raft, event, update);
+        return raft_step(raft, event, update); /* the usual case */
     }
-    if ((raft->state == RAFT_CANDIDATE && !is_append(event)) ||
-        (raft->state == RAFT_FOLLOWER && times_out && stands_without_vote(replica))) {
-        configuration_lend_vote(raft, &loan);
-    } else if (raft->state == RAFT_LEADER && times_out && self != NULL) {
-        configuration_hide_self(raft, &loan);
+    const bool times_out = event->type == RAFT_TIMEOUT;
+    const bool stands_for_election =
+        (raft->state == RAFT_CANDIDATE && !is_append(event)) ||
+        (raft->state == RAFT_FOLLOWER && times_out && stands_without_vote(replica));
+    const bool counts_its_followers = raft->state == RAFT_LEADER && times_out && self != NULL;
+    struct configuration_loan loan;
+    if (stands_for_election) {
+        configuration_lend_vote(raft, &loan); /* or the core would not let it stand (R) */
+    } else if (counts_its_followers) {
+        configuration_hide_self(raft, &loan); /* or the core would count it too (S) */
     } else {
         return raft_step(raft, event, update);
     }
