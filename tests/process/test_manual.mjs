@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { binaryDirectory, run, sourceDirectory } from './support/cluster.mjs';
-import { matches, read } from './support/manual.mjs';
+import { matches, read, readSections } from './support/manual.mjs';
 
 // Returns the paths of the files in and below a folder whose names end like this.
 function filesIn(folder, ending) {
@@ -74,6 +74,42 @@ test('the commands that sentences mention exist', async () => {
     if (status !== 0) unknown.push(command);
   }
   assert.deepEqual(unknown, []);
+});
+
+// The tests that may run a page: those that use the manual's marks, and name the page.
+const testSources = [...filesIn('tests', '.mjs'), ...filesIn('tests', '.sh')]
+  .filter((file) => file !== 'tests/process/test_manual.mjs')
+  .map(read);
+const testsOf = (page) => {
+  const name = new RegExp(`\\b${path.basename(page, '.md')}\\b`);
+  return testSources.filter((source) => name.test(source));
+};
+
+// Returns whether some test compares this block with the output of a real run.
+function isCompared(page, mark) {
+  const name = /^text (?:prints|like) (.+)$/.exec(mark)?.[1];
+  if (!name) return testsOf(page).some((source) => /\b(runGuides|runTasks)\(/.test(source));
+  return testsOf(page).some(
+    (source) => source.includes(`'${name}'`) || source.includes(`shown.mjs" ${page} ${name} `),
+  );
+}
+
+test('a test compares each shown output', () => {
+  const unchecked = [];
+  let shown = 0;
+  for (const page of ['README.md', ...pages]) {
+    const blocks = readSections(page).flatMap((section) => section.blocks);
+    for (const { mark = '', place } of blocks) {
+      if (/^text (prints|like)\b/.test(mark)) {
+        shown++;
+        if (!isCompared(page, mark)) unchecked.push(place);
+      } else if (mark === 'text' && guides.includes(page)) {
+        unchecked.push(`${place}: mark it as output, or say what it is, such as "text file"`);
+      }
+    }
+  }
+  assert.ok(shown >= 100);
+  assert.deepEqual(unchecked, []);
 });
 
 test('output that differs from the page is noticed', () => {
