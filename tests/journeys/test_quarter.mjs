@@ -51,7 +51,7 @@ async function setUp(_, team) {
   await team.found();
   const list = inGuide('TEAM.md', /```csv\n(.*?)```/s);
   fs.writeFileSync(path.join(alice.directory, 'team.csv'), `${list}eli,,elm-1,Elm,tests,5\n`);
-  const command = inGuide('TEAM.md', /^conclave (constitution found .*)/m).split(' ');
+  const command = inGuide('TEAM.md', /^conclave (constitution found .* --wait)/m).split(' ');
   const join = async (id) => {
     const file = path.join(alice.directory, 'links', `${id}.link`);
     await team.until(
