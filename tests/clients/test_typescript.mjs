@@ -11,11 +11,13 @@ import path from 'node:path';
 import test from 'node:test';
 import { Agent, setGlobalDispatcher } from 'undici';
 import { Cluster, run, until } from '../process/support/cluster.mjs';
+import { assertShown } from '../process/support/manual.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { Assembly, yesNo } from '../process/support/trustees.mjs';
 import { examplesIn, FOLDER, inCheckout, succeed, Workspace } from './support/typescript_package.mjs';
 
-const [FIVE_LINES, STORING, , PROXY_LINES] = examplesIn('docs/guides/PROGRAMS.md');
+const [FIVE_LINES, STORING] = examplesIn('docs/guides/PROGRAMS.md');
+const [PROXY_LINES] = examplesIn('docs/reference/AUTOMATION.md');
 const comment = (body) => ({ on: 'poll/lunch', body });
 const failure = (promise) => promise.then(() => assert.fail('it has succeeded'), (error) => error);
 
@@ -111,6 +113,7 @@ async function voteBy(world, project, code, environment) {
   assert.equal(status, 0, error);
   const ballot = await world.cluster.json(['ballot', 'show', 'lunch', 'ada']);
   assert.equal(out, `receipts/lunch.ada.${ballot.index}-${ballot.position}.tlog-proof\n`);
+  assertShown('docs/guides/PROGRAMS.md', 'receipt', out);
   assert.equal(ballot.answers[0].a, 'yes');
   await world.cluster.json(['verify', path.join(project, out.trim()), '--public-key', world.keyFile('ada')]);
 }
