@@ -3,16 +3,45 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { runSteps } from '../hosts/support/steps.mjs';
+import { until } from '../process/support/cluster.mjs';
+import { assertShown } from '../process/support/manual.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { Club } from './support/club.mjs';
 import { SITE } from './support/internet.mjs';
+import { commandIn, typeAt } from './support/manual.mjs';
 import { checkAfter, hastenAlarms, outageOf } from './support/outage.mjs';
 
 const ONLY = process.env.CONCLAVE_LOST_HOST;
 const LOST = ONLY ? [Number(ONLY)] : byTier([1], [1, 2, 3]);
 
+const DEPLOYING = 'docs/operating/DEPLOYING.md';
+const MAIL = 'docs/operating/MAIL.md';
+
+// Does what `club.found` does, with all steps of the manual, and compares their output.
+async function followManual(club) {
+  const [one, two, three] = club.hosts;
+  const type = (host, text) => typeAt(host, commandIn('DEPLOYING.md', text));
+  const found = commandIn('DEPLOYING.md', 'host found').trim();
+  const refused = await typeAt(one, `! ${found.replace('--relay-user vote', '--relay-user eve')}`);
+  assertShown(DEPLOYING, 'wrong-login', refused);
+  const printed = await typeAt(one, found);
+  assertShown(DEPLOYING, 'found', printed);
+  const [join] = printed.match(/echo .* host join.*/);
+  for (const host of [two, three]) assertShown(DEPLOYING, 'join', await typeAt(host, join));
+  await club.isServedByAll();
+  await until('a healthy cluster', async () => / healthy /.test(await type(one, 'host list')));
+  assertShown(DEPLOYING, 'status', await type(one, 'conclave status'));
+  assertShown(DEPLOYING, 'list', await type(one, 'host list'));
+  assertShown(DEPLOYING, 'ready', await type(two, '/readyz'));
+  assertShown(MAIL, 'test-mail', await typeAt(two, 'sudo conclave host mail'));
+  assertShown(MAIL, 'wrong-login', await typeAt(two, '! sudo conclave host mail --relay-user eve'));
+  const invitation = await type(one, 'host invitation');
+  assertShown(DEPLOYING, 'invitation', invitation);
+  await club.alice.join(invitation.match(/https:\S+/)[0]);
+}
+
 async function setUp(_, club) {
-  await club.found();
+  await followManual(club);
   await club.alice.run('key', 'code');
   await club.mail.next(club.alice.address, /test/i);
   assert.equal(club.internet.issued, 1);
