@@ -9,6 +9,7 @@ import tls from 'node:tls';
 import { keyOf } from '../chaos/lib/rpc.mjs';
 import { makeCertificate } from '../process/support/certificate.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
+import { assertShown } from '../process/support/manual.mjs';
 import { askMailer, SENDER, signMail, startMail, subscribe } from './support/mail.mjs';
 import { bearer } from './support/token.mjs';
 import { Team } from './support/world.mjs';
@@ -186,6 +187,7 @@ test('the mailer', async (t) => {
     await team.submit('ada', 'poll.close', { id: 'roof' });
     const mail = await relay.next('bob@example.org', /^Result: Ein Dach/);
     assert.match(mail.text, /has ended\.\s+Passed/);
+    assertShown('docs/operating/MAIL.md', 'result', mail.text);
     assert.equal(mail.links[0], `${site}/polls/roof`);
     assert.deepEqual(relay.all('bob@example.org', /^Reminder/), []);
   });
