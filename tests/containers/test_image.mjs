@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { run, sourceDirectory } from '../process/support/cluster.mjs';
+import { assertShown } from '../process/support/manual.mjs';
 import { votersIn } from './support/assembly.mjs';
 import { Compose } from './support/compose.mjs';
 import { CLONE, Machine, must, podman } from './support/machine.mjs';
@@ -79,7 +80,7 @@ async function followManual(compose, version) {
 
   const [invitation] = /https:\/\/localhost:8443\/\S+/.exec(await compose.shell(start));
   assert.deepEqual(await votersIn(backup, 3), [1, 2, 3]);
-  assert.match(await compose.shell(status), /^cluster conclave .*: healthy$/m);
+  assertShown('docs/operating/CONTAINERS.md', 'compose-status', await compose.shell(status));
   await assembly.begin(invitation, compose.ca());
   await assembly.vote('alice', 'yes');
 
