@@ -6,6 +6,7 @@ import test from 'node:test';
 import { newKey, signCommand } from './second-client/client.mjs';
 import { run, sourceDirectory } from './support/cluster.mjs';
 import { Hosts } from './support/hosts.mjs';
+import { assertShown } from './support/manual.mjs';
 
 const ALL = ['node', 'web', 'trustee'];
 const QUESTION = ['--for', '1h', '--question', 'q,title=Shall we?'];
@@ -201,6 +202,7 @@ test('wrong input and interruptions do no harm', async (t) => {
     await hosts.until('the token has expired', () => Date.now() > Number(brief.expires) + 1000);
     await hosts.refused(join, /token expired at/, { input: brief.token });
     assert.match((await hosts.conclave(['cluster', 'tokens'], { as: 'olga' })).out, /^[0-9a-f]{12} +open +1 .* alice$/m);
+    assertShown('docs/operating/SECURITY.md', 'tokens', (await hosts.conclave(['cluster', 'tokens'], { as: 'olga' })).out);
   });
 
   await t.test('an interrupted join continues as the same node, although the token is used up', async () => {
