@@ -152,7 +152,7 @@ test('mistakes in commands are explained', { timeout: 1_500_000 }, async (t) => 
   });
 });
 
-// Makes the mistakes whose messages the table "What a message means" in docs/operating/OPERATIONS.md explains. Every message in it must occur.
+// Makes the mistakes whose messages the table "What a message means" in docs/reference/OPERATING.md explains. Every message in it must occur.
 test('the messages that the runbook explains are the current ones', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3);
   const secret = await Cluster.start(t, 3, { tls: true });
@@ -180,7 +180,7 @@ test('the messages that the runbook explains are the current ones', { timeout: 6
     cluster.conclave(['poll', 'close', 'tea'], { key: here('stranger.key') }),
     cluster.conclave(['poll', 'close', 'tea'], { key: ada }),
   ])).flat().map(({ out, error }) => out + error).join('\n').replace(/\d+/g, 'N');
-  const [, section] = fs.readFileSync(path.join(sourceDirectory, 'docs/operating/OPERATIONS.md'), 'utf8').split('## What a message means\n');
+  const [, section] = fs.readFileSync(path.join(sourceDirectory, 'docs/reference/OPERATING.md'), 'utf8').split('## What a message means\n');
   const explained = [...section.split('\n## ')[0].matchAll(/^\|`([^`]+)`\|/gm)].map((match) => match[1]);
   assert.ok(explained.length >= 10);
   for (const message of explained) assert.ok(said.includes(message.replace(/\d+/g, 'N')), `"${message}" is not said:\n${said}`);
