@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import test from 'node:test';
 import { until } from '../process/support/cluster.mjs';
+import { assertShown } from '../process/support/manual.mjs';
 import { Host } from './support/hosts.mjs';
 
 const hosts = await Host.boot(['one', 'two', 'three']);
@@ -99,7 +100,7 @@ test('an upgrade restarts only old programs, and no node that its cluster needs'
   await assertRefused(one, 'conclave host leave hive', /needs node 1 for its quorum/);
   assert.equal(await one.run('systemctl show --property MainPID conclave-node@hive'), before);
   await three.run('systemctl start conclave-node@hive');
-  await one.run(`conclave host upgrade ${ALSO}`);
+  assertShown('docs/operating/NODES.md', 'upgraded', await one.run(`conclave host upgrade ${ALSO}`));
   for (const host of hosts) assert.doesNotMatch(await host.run('for pid in $(pidof conclaved); do readlink /proc/$pid/exe; done'), /deleted/);
 });
 
@@ -117,7 +118,8 @@ test('after a reboot all services return, and a node with an empty disk replaces
 test('a lone node that cannot heal is restored from its backup, and is backed up anew', async () => {
   await one.run('conclave key new olga --key olga.key; conclave host found --name lone --officer carol --operator olga --operator-key olga.key; conclave host backup lone');
   await assertRefused(one, 'systemctl stop conclave-node@lone; rm -r /var/lib/conclave-node-lone; systemctl start conclave-node@lone', /failed/);
-  await one.run('conclave host found --name lone --restore /var/lib/conclave-backup-lone/parts --key olga.key; conclave host backup lone');
+  const restored = await one.run('conclave host found --name lone --restore /var/lib/conclave-backup-lone/parts --key olga.key; conclave host backup lone');
+  assertShown('docs/operating/BACKUPS.md', 'restored', restored.replaceAll('lone', 'hive'));
   assert.match(await one.run('eval "$(conclave host env lone)"; conclave member list'), /carol/);
   assert.equal(await one.run('ls /var/lib/conclave-backup-lone/parts*/000001.backup | wc -l'), '2\n');
 });

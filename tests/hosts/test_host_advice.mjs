@@ -1,11 +1,14 @@
 // Follows the advice that hosts give after a purge and on a cloned machine, and before a removal.
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { typeAt } from '../journeys/support/manual.mjs';
 import { until } from '../process/support/cluster.mjs';
+import { assertShown } from '../process/support/manual.mjs';
 import { Host } from './support/hosts.mjs';
 import { runSteps } from './support/steps.mjs';
 
 const [one, two, three] = await Host.boot(['one', 'two', 'three']);
+const PAGE = 'docs/operating/NODES.md';
 const KEY = '--key /root/alice.key';
 const quoted = (text) => /`(conclave host [^`]*)`/.exec(text)[1];
 const isHealthy = async () => (await one.attempt('conclave status --check')).status === 0;
@@ -34,8 +37,10 @@ async function purge() {
 }
 
 async function removeFirst() {
+  assertShown(PAGE, 'token', await typeAt(one, `sudo conclave cluster token ${KEY}`));
   const { warnings } = await one.json(`conclave cluster remove 1 ${KEY} --json`);
   assert.match(String(warnings), /the site \S+ is this host's own address/);
+  assertShown(PAGE, 'left', await one.run('conclave host leave hive'));
 }
 
 test('the advice of hosts', (t) =>

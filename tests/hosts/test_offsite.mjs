@@ -3,10 +3,13 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import os from 'node:os';
 import test from 'node:test';
+import { commandIn } from '../journeys/support/manual.mjs';
 import { until } from '../process/support/cluster.mjs';
+import { assertShown } from '../process/support/manual.mjs';
 import { S3_SECRET, startS3 } from '../process/support/s3.mjs';
 import { Host } from './support/hosts.mjs';
 
+const PAGE = 'docs/operating/BACKUPS.md';
 const SET = 'conclave host backup --rclone-config /root/rclone.conf --copy-to';
 const SETTING = '/var/lib/conclave-mail-hive/offsite.json';
 const OTHERS = `
@@ -60,7 +63,10 @@ test('the off-site copy of hosts', async (t) => {
   });
 
   await t.test('the setting has only the named remote', async () => {
-    assert.match(await one.run(`${SET} store:backups/hive`), /copied off-site/);
+    assertShown(PAGE, 'copied', await one.run(`${SET} store:backups/hive`));
+    assertShown(PAGE, 'verified', await one.run(commandIn('BACKUPS.md', 'backup verify')));
+    const rehearsed = await one.run(commandIn('BACKUPS.md', 'rehearse'), { input: code });
+    assertShown(PAGE, 'rehearsed', rehearsed);
     assert.deepEqual(Object.keys((await one.json(`cat ${SETTING}`)).config), ['store']);
     const { member, decrypted, remote } = await rehearse(one);
     assert.deepEqual([member, decrypted, remote], ['alice', true, 'store:backups/hive']);
@@ -110,7 +116,9 @@ test('the off-site copy of hosts', async (t) => {
       'my-vault:',
     );
     await two.run('conclave host backup --copy-to off');
-    assert.equal(await one.run('conclave host backup'), 'hive: saved and verified\n');
+    const saved = await one.run('conclave host backup');
+    assert.equal(saved, 'hive: saved and verified\n');
+    assertShown(PAGE, 'saved', saved);
     await until(
       'the login is forgotten',
       async () => !(await one.run(`cat ${SETTING}`)).includes(S3_SECRET),

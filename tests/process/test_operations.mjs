@@ -1,6 +1,7 @@
-// Runs the marked commands of the pages in docs/operating on a live cluster, and compares their output with the pages. support/manual.mjs
-// explains the marks. The variables that OPERATIONS.md names are set. In hidden steps, `end-nodes PID_FILE...` stops nodes and waits until
-// they have ended.
+// Runs the marked commands of the operators' pages on a live cluster, and compares their output
+// with the pages. support/manual.mjs explains the marks. The pages speak of hosts, so `toLocal` and
+// `shownLocally` translate them for a cluster on this machine. Hidden steps can use the variables
+// in `environment`, and `end-nodes PID_FILE...`, which stops nodes and waits until they have ended.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,14 +11,42 @@ import { read, readSections, runTasks, stepsOf } from './support/manual.mjs';
 import { byTier } from './support/tier.mjs';
 
 // In this order, because each task leaves the cluster to the next one, and a restore ends it.
-const documents = ['docs/reference/INIT.md', ...['DEPLOYING', 'OPERATIONS', 'NODES', 'BACKUPS'].map((name) => `docs/operating/${name}.md`)];
-// Tasks of INIT that belong in the middle of that order. Each runs directly before the task that continues from it.
-const runsBefore = { 'Add a node with a ticket': 'Standbys and the leader', 'Restore by hand': 'Archive' };
+const documents = [
+  'docs/reference/INIT.md',
+  'docs/operating/DEPLOYING.md',
+  'docs/operating/OPERATIONS.md',
+  'docs/operating/NODES.md',
+  'docs/reference/OPERATING.md',
+  'docs/operating/BACKUPS.md',
+];
+// Tasks that belong elsewhere in that order. Each is moved directly before the other task, in turn.
+const runsBefore = {
+  'Add a node with a ticket': 'Standbys and the leader',
+  'Replace a node with a ticket': 'Replace the CA',
+  'Move a node': 'Replace the CA',
+  Archive: 'Recover from the remaining disks',
+  'ConclaveBackupBad, ConclaveBackupIncomplete, ConclaveBackupOld, ConclaveBackupMissing': 'Archive',
+  'Restore by hand': 'Archive',
+};
 // These tasks run as the first chair. All others run with a key that has only the power `nodes`.
-const forChairs = ['A cluster on three machines', 'Who may read', 'A chair has lost the key', 'A member floods the others'];
-// These tasks use a chair's powers, or read what a chair has done, so they cannot run under a constitution.
-const needChairs = [...forChairs, 'Who did what', 'ConclavePollOverdue, ConclavePollSlow'];
+const forChairs = [
+  'A cluster on three machines',
+  'Who may read',
+  'Make somebody an operator',
+  'A chair has lost the key',
+  'A member floods the others',
+];
+// These tasks use a chair's powers, so they cannot run under a constitution.
+const needChairs = [...forChairs, 'ConclavePollOverdue, ConclavePollSlow'];
 const hiddenSteps = 'tests/process/support/runbook_steps.md';
+
+// Returns a line of shown output without what differs on this machine: the cluster's name, the data
+// directory, and uptimes, which have two words after a minute.
+const shownLocally = (line) =>
+  line
+    .replace(/^(cluster +)hive /, '$1... ')
+    .replace(/\/var\/lib\/conclave-node-hive[^\s:]*/, '...')
+    .replace(/^( +\d +\S+:7201 .*? )\d+s\b/, '$1...');
 
 // Returns [{task, steps}] for all pages in the order in which they run, with the hidden steps in their places.
 function readTasks() {
@@ -31,6 +60,7 @@ function readTasks() {
   const tasks = documents.flatMap(readSections).map(({ heading, blocks }) => ({ task: heading, steps: stepsOf(blocks.flatMap(expand)) }))
     .filter((task) => task.steps.length > 0);
   assert.deepEqual([...unused.keys()], [], 'no page inserts these steps');
+  for (const step of tasks.flatMap(({ steps }) => steps)) step.prints = step.prints.map(shownLocally);
   const indexOf = (name) => tasks.findIndex(({ task }) => task === name);
   assert.deepEqual([...Object.entries(runsBefore).flat(), ...needChairs].filter((name) => indexOf(name) < 0), [], 'no page has these tasks');
   for (const [name, next] of Object.entries(runsBefore)) {
@@ -95,14 +125,28 @@ done
     ...Object.fromEntries([1, 2, 3].map((node) => [`HTTP${node}`, `http://${cluster.httpAddress(node)}`])),
   };
 
-  // INIT creates a cluster on the machines 10.0.0.N. Replace their addresses by free local ports.
-  const here = (command) => command
-    .replace(/10\.0\.0\.([123]):7([12])01/g, (_, node, kind) => `127.0.0.1:${cluster.portBase + 4 + Number(node) + (kind === '2' ? 100 : 0)}`);
+  // The pages' addresses become local ones. 10.0.0.1 to 3 are the cluster that INIT creates. Later
+  // machines of that network join the test's cluster, which moves to 10.0.1.N and is restored at
+  // 10.0.2.N.
+  const localAddress = (_, network, node, port) => {
+    const offset = (network === '0' && node <= 3 ? 4 : 0) + (port === '7201' ? 100 : 0);
+    return `127.0.0.${network === '1' ? 2 : 1}:${cluster.portBase + offset + Number(node)}`;
+  };
+  const here = (command) => command.replace(/10\.0\.([012])\.(\d):(7[12]01)/g, localAddress);
+  // A command for a host acts on node 1.
+  const haltedEntry = "$(conclave status --json | jq -r 'first(.nodes[].status.halted // empty).entry')";
+  const toLocal = (command) =>
+    here(command)
+      .replace(/sudo (runuser -u conclave -- )?/g, '')
+      .replace(/\/var\/lib\/conclave(-node-hive)?(?=\s|$)/g, '"$DATA1"')
+      .replace('http://127.0.0.1:7301', environment.HTTP1)
+      .replace('--key ops.key', `--key '${operatorKey}'`)
+      .replace(/set-aside \d+/, () => `set-aside ${haltedEntry} --timeout 1m`);
 
   for (const task of tasks) {
     const CONCLAVE_KEY = forChairs.includes(task.task) ? chairKey : operatorKey;
     await runTasks(t, [task], { directory: home, environment: { ...environment, CONCLAVE_KEY } }, (command, step) => (
-      step.each ? [1, 2, 3].map((node) => asMachine(here(command), node)) : [here(command)]));
+      step.each ? [1, 2, 3].map((node) => asMachine(here(command), node)) : [toLocal(command)]));
   }
 }
 
