@@ -78,7 +78,7 @@ void records_answer(void *context, uint64_t caller, struct slice request, struct
 {
     struct mailer *mailer = context;
     (void)caller;
-    if (!turn_take(&mailer->turns)) {
+    if (!turns_lock(&mailer->turns)) {
         return;
     }
     struct scope scope = {.parent = &mailer->cli->scope};
@@ -92,7 +92,7 @@ void records_answer(void *context, uint64_t caller, struct slice request, struct
         mailer_append_json(reply, page);
     }
     scope_clear(&scope);
-    turn_give(&mailer->turns);
+    turns_unlock(&mailer->turns);
 }
 
 /* --- Restoring --- */

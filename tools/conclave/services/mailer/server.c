@@ -205,7 +205,7 @@ static void handle_call(void *context, uint64_t caller, struct slice call, struc
 {
     struct mailer *mailer = context;
     (void)caller;
-    if (!turn_take(&mailer->turns)) {
+    if (!turns_lock(&mailer->turns)) {
         return;
     }
     struct scope scope = {.parent = &mailer->cli->scope};
@@ -217,7 +217,7 @@ static void handle_call(void *context, uint64_t caller, struct slice call, struc
         buffer_append(reply, text, strlen(text));
     }
     scope_clear(&scope);
-    turn_give(&mailer->turns);
+    turns_unlock(&mailer->turns);
 }
 
 int server_join_intercom(struct server *server)

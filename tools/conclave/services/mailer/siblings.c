@@ -114,7 +114,7 @@ void siblings_await(struct mailer *mailer)
         uint64_t end_ms = monotonic_now_ms() + AWAIT_MS;
         mailer->siblings->is_urgent = false;
         while (must_wait(mailer->siblings) && monotonic_now_ms() < end_ms &&
-               turn_wait(&mailer->turns)) {
+               turns_wait(&mailer->turns)) {
         }
     }
 }
@@ -217,7 +217,7 @@ static bool receive(struct sibling *sibling, struct answer head, struct slice pi
 static void answer_call(void *context, uint64_t caller, struct slice request, struct buffer *reply)
 {
     struct mailer *mailer = context;
-    if (!turn_take(&mailer->turns)) {
+    if (!turns_lock(&mailer->turns)) {
         return;
     }
     struct scope scope = {.parent = &mailer->cli->scope};
@@ -230,7 +230,7 @@ static void answer_call(void *context, uint64_t caller, struct slice request, st
         write_head(sibling, &scope, 0, reply);
     }
     scope_clear(&scope);
-    turn_give(&mailer->turns);
+    turns_unlock(&mailer->turns);
 }
 
 /* --- Sending, on the sibling's thread --- */
@@ -282,7 +282,7 @@ static void call(void *context)
     struct intercom_host hosts[LIMIT_NODES];
     struct buffer request;
     struct buffer reply;
-    if (!turn_take(turns)) {
+    if (!turns_lock(turns)) {
         return;
     }
     buffer_init(&request, INTERCOM_BODY_BYTES);
@@ -291,7 +291,7 @@ static void call(void *context)
     bool answers = sibling->answers && sibling->known->tried_ms != 0;
     uint64_t began_ms = monotonic_now_ms();
     size_t piece_bytes = write_request(sibling, &request);
-    turn_give(turns);
+    turns_unlock(turns);
     if (node != 0) {
         /* Listing the hosts may wait for a silent node, which must not delay calls that work. */
         if (!answers) {
@@ -300,11 +300,11 @@ static void call(void *context)
         (void)!intercom_call(sibling->intercom, node, SERVICE, buffer_slice(&request), CALL_MS,
                              &reply);
     }
-    if (turn_take(turns)) {
+    if (turns_lock(turns)) {
         if (node != 0 && node == sibling->known->node) {
             read_reply(sibling, piece_bytes, began_ms, buffer_slice(&reply));
         }
-        turn_give(turns);
+        turns_unlock(turns);
     }
     buffer_close(&request);
     buffer_close(&reply);

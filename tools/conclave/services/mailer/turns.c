@@ -56,26 +56,26 @@ void turns_close(struct turns *turns)
     }
 }
 
-bool turn_take(struct turns *turns)
+bool turns_lock(struct turns *turns)
 {
     turns->waiting++;
     portable_wakeup_send(&turns->wanted);
     (void)pthread_mutex_lock(&turns->lock);
     if (turns->have_ended) {
-        turn_give(turns);
+        turns_unlock(turns);
         return false;
     }
     return true;
 }
 
-void turn_give(struct turns *turns)
+void turns_unlock(struct turns *turns)
 {
     turns->waiting--;
     (void)pthread_cond_broadcast(&turns->given);
     (void)pthread_mutex_unlock(&turns->lock);
 }
 
-bool turn_wait(struct turns *turns)
+bool turns_wait(struct turns *turns)
 {
     (void)pthread_cond_wait(&turns->given, &turns->lock);
     return !turns->have_ended;

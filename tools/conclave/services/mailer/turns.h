@@ -14,7 +14,7 @@ struct event_base;
 struct turns {
     pthread_mutex_t lock;
     pthread_cond_t given;
-    atomic_uint waiting; /* threads between turn_take and turn_give */
+    atomic_uint waiting; /* threads between turns_lock and turns_unlock */
     atomic_bool have_ended;
     struct portable_wakeup wanted;
     struct event *event; /* NULL: not open */
@@ -25,12 +25,12 @@ bool turns_open(struct turns *turns, struct event_base *base) MUST_USE;
 void turns_end(struct turns *turns);
 void turns_close(struct turns *turns);
 
-/* For other threads. turn_take returns false, without the lock, if the program is ending. */
-bool turn_take(struct turns *turns) MUST_USE;
-void turn_give(struct turns *turns);
+/* For other threads. turns_lock returns false, without the lock, if the program is ending. */
+bool turns_lock(struct turns *turns) MUST_USE;
+void turns_unlock(struct turns *turns);
 
 /* Releases the lock until another thread has had a turn. Returns false if the program is ending. */
-bool turn_wait(struct turns *turns) MUST_USE;
+bool turns_wait(struct turns *turns) MUST_USE;
 
 /* A thread that calls `round` once a second, and whenever it is woken, until turns_end. */
 struct worker {

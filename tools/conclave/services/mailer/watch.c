@@ -108,9 +108,9 @@ static void survey(struct watch *watch, struct scope *scope, const char *problem
                                                   .detail = problem});
     struct answer health = has_mail ? trouble_fetch(scope, watch->client, &mailer->nodes, HEALTH_MS)
                                     : answer_borrow(scope, NULL);
-    if (health.json != NULL && !scope->failed && turn_take(&mailer->turns)) {
+    if (health.json != NULL && !scope->failed && turns_lock(&mailer->turns)) {
         alarms_follow(mailer, health);
-        turn_give(&mailer->turns);
+        turns_unlock(&mailer->turns);
     }
 }
 
@@ -122,12 +122,12 @@ static void look(void *context)
     bool surveys = monotonic_now_ms() >= watch->survey_ms;
     struct answer assembly = read_assembly(watch, &scope, surveys);
     bool has_quorum = monotonic_now_ms() < watch->quorum_until_ms;
-    if (turn_take(&mailer->turns)) {
+    if (turns_lock(&mailer->turns)) {
         update_mailer(watch, assembly, has_quorum);
         const char *problem = setup_problem(mailer, &scope);
         bool has_mail = mailer->has_settings;
         bool is_known = answer_u64(answer_borrow(&scope, mailer->assembly), "own") != 0;
-        turn_give(&mailer->turns);
+        turns_unlock(&mailer->turns);
         if (surveys) {
             survey(watch, &scope, problem, has_mail);
             /* A host that is being founded or is joining should not wait to find its node. */
