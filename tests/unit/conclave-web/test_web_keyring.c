@@ -12,7 +12,7 @@
 
 #include "common/tls/endorsement.h"
 #include "support/scratch.h"
-#include "tools/conclave-web/server/certificate/display.h"
+#include "tools/conclave-web/server/certificate/certificate_set.h"
 
 #define NAME      "vote.example.org"
 #define ACME      "0a0b0c0d"
@@ -33,7 +33,7 @@ static struct credential *made[MADE_MAX];
 static size_t made_count;
 static const struct credential *public_ca, *private_ca, *other_ca;
 static char directory[SCRATCH_PATH_BYTES];
-static struct display_sources sources;
+static struct certificate_sources sources;
 static struct keyring *const ring = &sources.ring;
 
 static void extend(X509 *x509, int nid, const char *value)
@@ -106,7 +106,7 @@ static int setup(void **state)
     FILE *file = fopen(path, "we");
     assert_non_null(file);
     assert_true(PEM_write_X509(file, sk_X509_value(public_ca->chain, 0)) && fclose(file) == 0);
-    sources = (struct display_sources){.names = {NAME}, .takes_issued = true};
+    sources = (struct certificate_sources){.names = {NAME}, .takes_issued = true};
     *ring = (struct keyring){.names = sources.names, .name_count = 1, .source = ACME};
     return setenv("SSL_CERT_FILE", path, 1);
 }
@@ -126,7 +126,7 @@ static int teardown(void **state)
 static bool shows(const struct credential *offer, unsigned day)
 {
     keyring_offer(ring, offer, false, DAY(day));
-    return credential_has_pem(display_choose(&sources, 0, DAY(day)), buffer_slice(&offer->pem));
+    return credential_has_pem(certificate_choose(&sources, 0, DAY(day)), buffer_slice(&offer->pem));
 }
 
 static void a_trusted_certificate_yields_only_to_a_newer_trusted_one(void **state)
@@ -269,7 +269,7 @@ static void the_oldest_self_signed_certificate_is_shown_until_it_is_due(void **s
     assert_false(shows(MAKE(NULL, 1, 801, .is_ca = true), 20));
     assert_false(shows(MAKE(other_ca, 1, 801, .source = CREDENTIAL_SELF_SIGNED), 20));
     assert_true(shows(second, 750));
-    assert_null(display_choose(&sources, 0, DAY(752)));
+    assert_null(certificate_choose(&sources, 0, DAY(752)));
 }
 
 static void a_flood_pushes_out_no_key(void **state)
@@ -290,12 +290,12 @@ static void a_flood_pushes_out_no_key(void **state)
  * day, or -1 if its pin stays. */
 static int follow(const struct credential *pin, const char *host, unsigned day)
 {
-    struct display *display = display_make(&sources, "", DAY(20));
+    struct certificate_set *set = certificate_set_make(&sources, "", DAY(20));
     struct buffer pins, next;
     buffer_init(&pins, CREDENTIAL_BYTES);
     buffer_init(&next, CREDENTIAL_BYTES);
     assert_true(chain_write(pin->chain, NULL, &pins));
-    struct slice text = buffer_slice(&display->items[0].endorsements);
+    struct slice text = buffer_slice(&set->items[0].endorsements);
     assert_null(memmem(text.data, text.size, "PRIVATE", 7));
     bool follows = endorsement_may_move(buffer_slice(&pins)) &&
                    endorsement_follow(buffer_slice(&pins), text, host, DAY(day), &next);
@@ -304,7 +304,7 @@ static int follow(const struct credential *pin, const char *host, unsigned day)
     chain_free(chain);
     buffer_close(&next);
     buffer_close(&pins);
-    display_free(display);
+    certificate_set_free(set);
     return count;
 }
 

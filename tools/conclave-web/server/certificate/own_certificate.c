@@ -19,7 +19,8 @@ struct own_certificate {
 };
 
 /* `host` may end with a port, and may be NULL. */
-static const struct display_item *find_item(const struct own_certificate *own, const char *host)
+static const struct certificate_set_item *find_item(const struct own_certificate *own,
+                                                    const char *host)
 {
     size_t item = host == NULL ? own->hosts->count : 0;
     for (; item < own->hosts->count; item++) {
@@ -29,7 +30,7 @@ static const struct display_item *find_item(const struct own_certificate *own, c
             break;
         }
     }
-    return &provider_display(own->provider)->items[item];
+    return &provider_certificates(own->provider)->items[item];
 }
 
 static SSL_CTX *choose_tls(void *context, const char *name)
@@ -43,7 +44,7 @@ bool own_certificate_answer(const struct gateway *gateway, struct http_request *
     if (gateway->own_certificate == NULL || strcmp(http_path(request), ENDORSEMENT_PATH) != 0) {
         return false;
     }
-    const struct display_item *item =
+    const struct certificate_set_item *item =
         find_item(gateway->own_certificate, http_header(request, "Host"));
     http_answer(request, 200, "text/plain; charset=utf-8", buffer_slice(&item->endorsements));
     return true;
@@ -52,7 +53,7 @@ bool own_certificate_answer(const struct gateway *gateway, struct http_request *
 const char *own_certificate_trouble(const struct gateway *gateway)
 {
     const struct own_certificate *own = gateway->own_certificate;
-    return own == NULL ? "" : provider_display(own->provider)->problem;
+    return own == NULL ? "" : provider_certificates(own->provider)->problem;
 }
 
 /* The assembly's setting must not stop a gateway whose port 80 is taken. It can still show the

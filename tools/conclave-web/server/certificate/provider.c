@@ -31,19 +31,19 @@ struct provider {
     const struct web_config *config;
     struct scope scope; /* owns the paths and the names */
     const char *ring_path, *self_signed_path;
-    struct display_sources sources;
+    struct certificate_sources sources;
     struct orders orders; /* used only with `acme` */
     struct peers *peers;  /* NULL without `follow_settings` */
     uint64_t blocked_ms;  /* since when certbot waits for other hosts; 0: it does not */
     uint64_t claim_ms;    /* the earliest time of the next claim */
 
-    /* What the last display was made from. */
-    const struct credential *shown[DISPLAY_ITEMS];
+    /* What the last certificate set was made from. */
+    const struct credential *shown[CERTIFICATE_SET_ITEMS];
     uint64_t shown_changes;
-    char problem[DISPLAY_PROBLEM_BYTES];
+    char problem[CERTIFICATE_SET_PROBLEM_BYTES];
 
-    _Atomic(struct display *) fresh; /* NULL: the event loop has taken the last one */
-    struct display *display;         /* the event loop's */
+    _Atomic(struct certificate_set *) fresh; /* NULL: the event loop has taken the last one */
+    struct certificate_set *current;         /* the event loop's */
     atomic_bool stopping, reloading;
     struct portable_wakeup stop;
     pthread_t thread;
@@ -64,7 +64,7 @@ static void store_all(struct scope *scope, const struct provider *provider, uint
 {
     json_t *items = scope_json(scope, keyring_to_json(&provider->sources.ring));
     const char *text = scope_own(scope, json_dumps(items, JSON_INDENT(2)), free);
-    const struct credential *self_signed = display_self_signed(&provider->sources, 0, now_ms);
+    const struct credential *self_signed = certificate_self_signed(&provider->sources, 0, now_ms);
     if (text != NULL && self_signed != NULL) {
         store(provider->ring_path, slice_of_text(text));
         store(provider->self_signed_path, buffer_slice(&self_signed->pem));
@@ -74,7 +74,7 @@ static void store_all(struct scope *scope, const struct provider *provider, uint
 /* Keeps the last ones if the operator's files are invalid, as the server does. */
 static void read_files(struct provider *provider)
 {
-    struct display_sources *sources = &provider->sources;
+    struct certificate_sources *sources = &provider->sources;
     const struct http_options *http = &provider->config->http;
     struct credential *files =
         sources->has_files ? credential_read(http->certificate, http->key, CREDENTIAL_FILES) : NULL;
@@ -106,11 +106,13 @@ static void read_all(struct scope *scope, struct provider *provider)
 
 /* Lists the names without a self-signed certificate, and returns their number. Every name needs
  * one, even while an issued certificate is shown. */
-static size_t list_lacking(const struct provider *provider, const char *lacking[DISPLAY_ITEMS])
+static size_t list_lacking(const struct provider *provider,
+                           const char *lacking[CERTIFICATE_SET_ITEMS])
 {
     size_t count = 0;
     for (size_t item = 0; provider->sources.names[item] != NULL; item++) {
-        if (display_self_signed(&provider->sources, item, clock_wall_ms(&clock_system)) == NULL) {
+        if (certificate_self_signed(&provider->sources, item, clock_wall_ms(&clock_system)) ==
+            NULL) {
             lacking[count++] = provider->sources.names[item];
         }
     }
@@ -120,7 +122,7 @@ static size_t list_lacking(const struct provider *provider, const char *lacking[
 
 static enum conclave_code make_lacking(struct provider *provider, struct tls_error *error)
 {
-    const char *lacking[DISPLAY_ITEMS];
+    const char *lacking[CERTIFICATE_SET_ITEMS];
     if (list_lacking(provider, lacking) == 0) {
         return CONCLAVE_OK;
     }
@@ -177,22 +179,22 @@ static const char *order(struct scope *scope, struct provider *provider)
  * are only logged. */
 static const char *find_problem(const struct provider *provider, uint64_t now_ms)
 {
-    const struct credential *shown = display_choose(&provider->sources, 0, now_ms);
+    const struct credential *shown = certificate_choose(&provider->sources, 0, now_ms);
     bool can_wait = shown != NULL && strcmp(shown->source, CREDENTIAL_SELF_SIGNED) != 0 &&
                     !credential_ends_soon(shown, now_ms, TROUBLE_PERCENT, TROUBLE_DAYS);
     return can_wait ? "" : provider->orders.of[0].reason;
 }
 
-/* Stores the keyring and hands over a new display, if something has changed. */
+/* Stores the keyring and hands over a new certificate set, if something has changed. */
 static void publish(struct scope *scope, struct provider *provider)
 {
-    const struct display_sources *sources = &provider->sources;
+    const struct certificate_sources *sources = &provider->sources;
     uint64_t now_ms = clock_wall_ms(&clock_system);
     const char *problem = find_problem(provider, now_ms);
     bool has_changed = provider->shown_changes != sources->ring.changes ||
                        strcmp(provider->problem, problem) != 0;
     for (size_t item = 0; sources->names[item] != NULL; item++) {
-        const struct credential *shown = display_choose(sources, item, now_ms);
+        const struct credential *shown = certificate_choose(sources, item, now_ms);
         if (shown != provider->shown[item] && shown != NULL && item < sources->ring.name_count) {
             bool is_self_signed = strcmp(shown->source, CREDENTIAL_SELF_SIGNED) == 0;
             LOG_INFO(is_self_signed ? "serving a self-signed certificate: browsers warn about it"
@@ -203,12 +205,13 @@ static void publish(struct scope *scope, struct provider *provider)
         has_changed = has_changed || shown != provider->shown[item];
         provider->shown[item] = shown;
     }
-    struct display *display = has_changed ? display_make(sources, problem, now_ms) : NULL;
-    if (display != NULL) {
+    struct certificate_set *set = has_changed ? certificate_set_make(sources, problem, now_ms)
+                                              : NULL;
+    if (set != NULL) {
         store_all(scope, provider, now_ms);
         provider->shown_changes = sources->ring.changes;
-        memcpy(provider->problem, display->problem, sizeof provider->problem);
-        display_free(atomic_exchange(&provider->fresh, display));
+        memcpy(provider->problem, set->problem, sizeof provider->problem);
+        certificate_set_free(atomic_exchange(&provider->fresh, set));
     }
 }
 
@@ -216,7 +219,7 @@ static void publish(struct scope *scope, struct provider *provider)
 
 static void step(struct scope *scope, struct provider *provider)
 {
-    const char *lacking[DISPLAY_ITEMS];
+    const char *lacking[CERTIFICATE_SET_ITEMS];
     struct tls_error error;
     if (atomic_exchange(&provider->reloading, false)) {
         read_files(provider);
@@ -254,7 +257,7 @@ static void configure(struct provider *provider, const char *acme_directory)
 {
     const struct web_config *config = provider->config;
     const char *state_dir = settings_text(&config->settings, WEB_STATE_DIR);
-    struct display_sources *sources = &provider->sources;
+    struct certificate_sources *sources = &provider->sources;
     struct scope *scope = &provider->scope;
     for (size_t i = 0; i < config->hosts.count; i++) {
         const char *host = config->hosts.words[i];
@@ -348,22 +351,22 @@ void provider_close(struct provider *provider)
     portable_wakeup_close(&provider->stop);
     orders_close(&provider->orders);
     peers_close(provider->peers);
-    display_free(provider->fresh);
-    display_free(provider->display);
+    certificate_set_free(provider->fresh);
+    certificate_set_free(provider->current);
     credential_free(provider->sources.files);
     keyring_close(&provider->sources.ring);
     scope_clear(&provider->scope);
     memory_free(provider);
 }
 
-const struct display *provider_display(struct provider *provider)
+const struct certificate_set *provider_certificates(struct provider *provider)
 {
-    struct display *fresh = atomic_exchange(&provider->fresh, NULL);
+    struct certificate_set *fresh = atomic_exchange(&provider->fresh, NULL);
     if (fresh != NULL) {
-        display_free(provider->display);
-        provider->display = fresh;
+        certificate_set_free(provider->current);
+        provider->current = fresh;
     }
-    return provider->display;
+    return provider->current;
 }
 
 void provider_reload(struct provider *provider)

@@ -2,17 +2,17 @@
  *
  * The happy path is, once a second: take certbot's result -> exchange with the other gateways if
  * that is due -> start certbot if that is due and no other gateway runs it -> make the self-signed
- * certificates that are missing -> store the keyring -> hand the event loop a new display. The
- * failure modes are: other hosts do not answer, or one claims an order and never finishes it (the
- * gateway acts alone after a while), certbot fails (orders.h), and the state directory cannot be
- * written (the certificates stay in memory).
+ * certificates that are missing -> store the keyring -> hand the event loop a new certificate set.
+ * The failure modes are: other hosts do not answer, or one claims an order and never finishes it
+ * (the gateway acts alone after a while), certbot fails (orders.h), and the state directory cannot
+ * be written (the certificates stay in memory).
  *
  * The state directory has the keyring in certificates.json, and the self-signed certificate for the
  * site's name in self-signed.pem. Both have keys. */
 #ifndef WEB_CERTIFICATE_PROVIDER_H
 #define WEB_CERTIFICATE_PROVIDER_H
 
-#include "server/certificate/display.h"
+#include "server/certificate/certificate_set.h"
 
 struct provider;
 
@@ -26,8 +26,9 @@ enum conclave_code provider_open(struct web_config *config, const char *acme_dir
 /* Accepts NULL. */
 void provider_close(struct provider *provider);
 
-/* Returns the newest display, which is valid until the next call. Only one thread may call this. */
-const struct display *provider_display(struct provider *provider);
+/* Returns the newest certificate set, which is valid until the next call. Only one thread may call
+ * this. */
+const struct certificate_set *provider_certificates(struct provider *provider);
 
 /* Makes the thread read the operator's files again, and lets certbot run at once. */
 void provider_reload(struct provider *provider);

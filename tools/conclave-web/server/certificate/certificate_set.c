@@ -1,5 +1,5 @@
-/* See display.h. */
-#include "server/certificate/display.h"
+/* See certificate_set.h. */
+#include "server/certificate/certificate_set.h"
 
 #include <stdio.h>
 
@@ -8,16 +8,16 @@
 
 /* Returns true for the names that need one certificate together: those that are no site's, and IP
  * addresses, because a client does not say which address it has asked for. */
-static bool is_grouped(const struct display_sources *sources, size_t item)
+static bool is_grouped(const struct certificate_sources *sources, size_t item)
 {
     return item >= sources->ring.name_count || credential_is_address(sources->names[item]);
 }
 
-const struct credential *display_self_signed(const struct display_sources *sources, size_t item,
-                                             uint64_t now_ms)
+const struct credential *certificate_self_signed(const struct certificate_sources *sources,
+                                                 size_t item, uint64_t now_ms)
 {
-    const char *hosts[DISPLAY_ITEMS] = {is_grouped(sources, item) ? sources->names[0]
-                                                                  : sources->names[item]};
+    const char *hosts[CERTIFICATE_SET_ITEMS] = {is_grouped(sources, item) ? sources->names[0]
+                                                                          : sources->names[item]};
     for (size_t i = 0, count = 0; is_grouped(sources, item) && sources->names[i] != NULL; i++) {
         if (is_grouped(sources, i)) {
             hosts[count++] = sources->names[i];
@@ -26,8 +26,8 @@ const struct credential *display_self_signed(const struct display_sources *sourc
     return keyring_self_signed(&sources->ring, hosts, now_ms);
 }
 
-const struct credential *display_choose(const struct display_sources *sources, size_t item,
-                                        uint64_t now_ms)
+const struct credential *certificate_choose(const struct certificate_sources *sources, size_t item,
+                                            uint64_t now_ms)
 {
     size_t site = item < sources->ring.name_count ? item : 0;
     const struct credential *files = sources->files;
@@ -37,11 +37,11 @@ const struct credential *display_choose(const struct display_sources *sources, s
     }
     const struct credential *issued = keyring_issued(&sources->ring, site, now_ms);
     return issued != NULL && sources->takes_issued ? issued
-                                                   : display_self_signed(sources, item, now_ms);
+                                                   : certificate_self_signed(sources, item, now_ms);
 }
 
-static bool fill_item(const struct display_sources *sources, const struct credential *shown,
-                      struct display_item *item)
+static bool fill_item(const struct certificate_sources *sources, const struct credential *shown,
+                      struct certificate_set_item *item)
 {
     buffer_init(&item->endorsements, ENDORSEMENT_BYTES);
     if (shown == NULL) {
@@ -56,28 +56,28 @@ static bool fill_item(const struct display_sources *sources, const struct creden
     return written;
 }
 
-struct display *display_make(const struct display_sources *sources, const char *problem,
-                             uint64_t now_ms)
+struct certificate_set *certificate_set_make(const struct certificate_sources *sources,
+                                             const char *problem, uint64_t now_ms)
 {
-    struct display *display = memory_allocate_zeroed(1, sizeof *display);
-    for (size_t item = 0; display != NULL; item++) {
-        if (!fill_item(sources, display_choose(sources, item, now_ms), &display->items[item])) {
+    struct certificate_set *set = memory_allocate_zeroed(1, sizeof *set);
+    for (size_t item = 0; set != NULL; item++) {
+        if (!fill_item(sources, certificate_choose(sources, item, now_ms), &set->items[item])) {
             break;
         }
         if (sources->names[item] == NULL) {
-            (void)snprintf(display->problem, sizeof display->problem, "%s", problem);
-            return display;
+            (void)snprintf(set->problem, sizeof set->problem, "%s", problem);
+            return set;
         }
     }
-    display_free(display);
+    certificate_set_free(set);
     return NULL;
 }
 
-void display_free(struct display *display)
+void certificate_set_free(struct certificate_set *set)
 {
-    for (size_t item = 0; display != NULL && item < DISPLAY_ITEMS; item++) {
-        SSL_CTX_free(display->items[item].tls);
-        buffer_close(&display->items[item].endorsements);
+    for (size_t item = 0; set != NULL && item < CERTIFICATE_SET_ITEMS; item++) {
+        SSL_CTX_free(set->items[item].tls);
+        buffer_close(&set->items[item].endorsements);
     }
-    memory_free(display);
+    memory_free(set);
 }
