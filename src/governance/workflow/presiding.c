@@ -212,8 +212,8 @@ static enum conclave_code overrules(const struct room *room, const struct track 
     return CONCLAVE_OK;
 }
 
-static enum conclave_code names(const struct room *room, uint32_t item, struct member member,
-                                bool *named)
+static enum conclave_code find_conflict_of_interest(const struct room *room, uint32_t item,
+                                                    struct member member, bool *named)
 {
     struct kv_transaction *transaction = room->transaction;
     struct workflow_view view;
@@ -244,7 +244,7 @@ enum conclave_code presiding_over(const struct room *room, uint32_t item, struct
         struct member member;
         bool named;
         TRY(member_load(room->transaction, room->presiders.members[i], &member));
-        TRY(names(room, item, member, &named));
+        TRY(find_conflict_of_interest(room, item, member, &named));
         if (!named) {
             unnamed->members[unnamed->count++] = member.number;
         }
@@ -292,7 +292,7 @@ enum conclave_code presiding_check_vote(const struct room *room, const struct me
     struct presiders unnamed;
     bool named;
     TRY(check_holder(room, member->number, obstacle));
-    TRY(names(room, item, *member, &named));
+    TRY(find_conflict_of_interest(room, item, *member, &named));
     if (named) {
         *obstacle = REFUSAL_PRESIDE_NAMED;
     }
@@ -367,13 +367,14 @@ static enum conclave_code find_naming(const struct room *room, const struct memb
     struct meeting_queue_scan scan = {.proposal = room->floor.number};
     bool named = false;
     if (room_is_debating(room)) {
-        TRY(names(room, scan.proposal, *member, &named));
+        TRY(find_conflict_of_interest(room, scan.proposal, *member, &named));
     }
     meeting_queue_scan(&scan, &room->given, QUEUE_CARRIED);
     enum conclave_code code = room->takes_items ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
     for (uint32_t i = 0; code == CONCLAVE_OK && !named && i < NAMING_TRIED; i++) {
         code = meeting_queue_next(room->transaction, &scan);
-        code = code == CONCLAVE_OK ? names(room, scan.proposal, *member, &named) : code;
+        code = code == CONCLAVE_OK ? find_conflict_of_interest(room, scan.proposal, *member, &named)
+                                   : code;
     }
     *item = named ? scan.proposal : 0;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

@@ -256,8 +256,9 @@ enum conclave_code audit_floor_check_progress(struct audit *audit,
 
 /* --- Who presides --- */
 
-static bool names(const struct audit *audit, const struct audit_sitting *sitting,
-                  const struct audit_authorship *proposal, const struct audit_person *person)
+static bool has_conflict_of_interest(const struct audit *audit, const struct audit_sitting *sitting,
+                                     const struct audit_authorship *proposal,
+                                     const struct audit_person *person)
 {
     const struct audit_groups *groups = &audit->constitution.groups;
     const msgpack_object *powers = value_get(audit->constitution.file->map, "powers");
@@ -307,7 +308,8 @@ static struct holders_present count_holders(const struct audit *audit,
         paged_enforce_limit(audit->people.heap);
         if (presides(audit, sitting, audit->people.all[i])) {
             holders.all++;
-            holders.named += names(audit, sitting, proposal, audit->people.all[i]);
+            holders.named +=
+                has_conflict_of_interest(audit, sitting, proposal, audit->people.all[i]);
         }
     }
     return holders;
@@ -349,7 +351,7 @@ enum conclave_code audit_floor_check_extension(struct audit_case *command)
     }
     const struct audit_sitting *sitting = audit_floor_of(item);
     if (!goes_on(audit, sitting, NULL) || !audit_sitting_has(sitting, command->author->number) ||
-        names(audit, sitting, item, command->author)) {
+        has_conflict_of_interest(audit, sitting, item, command->author)) {
         return audit_action_wrong(&action, "the author could not preside over the vote");
     }
     const struct holders_present holders = count_holders(audit, sitting, item);
@@ -370,7 +372,7 @@ static const char *act_on_item(const struct audit_case *command, struct audit_si
     struct audit *audit = command->audit;
     struct audit_authorship *proposal = audit_authorship_find(
         &audit->rights, value_bytes(value_get(command->envelope->body, "proposal")));
-    if (proposal == NULL || names(audit, sitting, proposal, command->author) ||
+    if (proposal == NULL || has_conflict_of_interest(audit, sitting, proposal, command->author) ||
         !(presides(audit, sitting, command->author) || is_open_to_all(audit, sitting, proposal))) {
         return "the author did not preside over the item";
     }
@@ -415,7 +417,7 @@ static const char *close_sitting(const struct audit_case *command, struct audit_
             continue;
         }
         if (run->item.is_put_off || sitting->key.meeting->origin == AUDIT_BY_EFFECT ||
-            (is_debated && names(audit, sitting, each, command->author))) {
+            (is_debated && has_conflict_of_interest(audit, sitting, each, command->author))) {
             return "an item had to be put to the vote first";
         }
         if (resume_ms <
