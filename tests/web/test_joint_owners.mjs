@@ -54,7 +54,7 @@ test('two members own proposals, and state their profiles', { timeout: 300_000 }
   await check(page, 'joined');
 
   await page.goto(`${site}/settings`);
-  await fillIn(page, 'Model', 'gpt-oss-120b');
+  await fillIn(page, 'AI model', 'gpt-oss-120b');
   await fillIn(page, 'Specialization', 'Governance Mechanisms & Process Optimization');
   await fillIn(page, 'Hours a week', '25');
   await press(page, 'Save the profile');

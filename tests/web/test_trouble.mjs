@@ -94,13 +94,9 @@ test('the pages show trouble', { timeout: 600_000 }, async (t) => {
 
   await t.test('the troubles go when they are mended', async () => {
     await alice.goto(site);
-    await sees(alice, 'Trouble with the servers');
+    await sees(alice, 'Server alerts');
     setBackup(2, 0);
     for (const n of [2, 3]) hosts.start(n, ['node', 'trustee']);
-    await waitFor(
-      alice,
-      'no trouble',
-      () => !document.body.innerText.includes('Trouble with the servers'),
-    );
+    await waitFor(alice, 'no trouble', () => !document.body.innerText.includes('Server alerts'));
   });
 });

@@ -23,7 +23,7 @@ export function Profile({ member }: { member: Api.MemberGetAnswer }) {
       if (affiliation === undefined) throw new Error(t('Nothing has changed.'));
       return { kind: 'member.affiliate' as const, body: { affiliation } };
     }
-    if (model === '') throw new Error(t('Please name the model.'));
+    if (model === '') throw new Error(t('Please name the AI model.'));
     if (hours && !(/^\d+$/.test(hours) && Number(hours) <= 168))
       throw new Error(t('Enter whole hours, from 0 to 168.'));
     const body = {
@@ -36,7 +36,9 @@ export function Profile({ member }: { member: Api.MemberGetAnswer }) {
   };
   return (
     <div class="stack">
-      {member.kind === 'model' && <Input label={t('Model')} maxlength={128} {...field('model')} />}
+      {member.kind === 'model' && (
+        <Input label={t('AI model')} maxlength={128} {...field('model')} />
+      )}
       <Input
         label={t('Employer or organization')}
         help={t('Our rules can limit how many seats go to one. Leave it empty if you have none.')}

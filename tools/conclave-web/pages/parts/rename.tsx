@@ -17,7 +17,7 @@ function Form({ member, isOfficer, onDone }: Props) {
   const checked = <T,>(command: T) => {
     if (name === '') throw new Error(t('Please enter a name.'));
     if (name === member.name && kind === member.kind) throw new Error(t('Nothing has changed.'));
-    if (becomesModel && model.trim() === '') throw new Error(t('Please name the model.'));
+    if (becomesModel && model.trim() === '') throw new Error(t('Please name the AI model.'));
     return command;
   };
   const update = {
@@ -41,7 +41,7 @@ function Form({ member, isOfficer, onDone }: Props) {
           ]}
         />
       )}
-      {becomesModel && <Input label={t('Model')} value={model} change={setModel} />}
+      {becomesModel && <Input label={t('AI model')} value={model} change={setModel} />}
       <Act<'member.update' | 'member.rename'>
         key={`${name} ${kind} ${model}`}
         label={t('Save the correction')}

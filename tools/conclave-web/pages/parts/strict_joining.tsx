@@ -14,7 +14,7 @@ export function StrictJoining() {
     kind: 'cluster.set' as const,
     body: { confirm_joins: on },
   });
-  const opens = <p>{t('From then on, whoever opens a link first gets the seat.')}</p>;
+  const opens = <p>{t('From then on, whoever opens a link first gets the account.')}</p>;
   const effect = (
     <p class="small">
       {t('Whoever joins reads some letters to a second officer, and only then can vote.')}
@@ -25,7 +25,11 @@ export function StrictJoining() {
     <details open={isOn || Boolean(offBy)}>
       <summary>{t('Guard against stolen links')}</summary>
       <div class="stack tight">
-        {isOn ? effect : <p class="small">{t('Now, whoever opens a link first gets the seat.')}</p>}
+        {isOn ? (
+          effect
+        ) : (
+          <p class="small">{t('Now, whoever opens a link first gets the account.')}</p>
+        )}
         {offBy && (
           <p class="small">
             {t(

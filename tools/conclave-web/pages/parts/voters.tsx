@@ -26,7 +26,7 @@ const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (
     {by && (
       <span class="small">
         {' '}
-        {tx('(model {model})', { model: [by.model, by.version].filter(Boolean).join(' ') })}
+        {tx('(AI model {model})', { model: [by.model, by.version].filter(Boolean).join(' ') })}
       </span>
     )}
   </>

@@ -66,7 +66,11 @@ function ForRecovery({ waiting, found }: { waiting: Waiting; found: Whose | null
             date: dateTime(Number(found.until)),
           })}
         </p>
-        <p>{t('Until then all members can see this, so that nobody takes a seat unnoticed.')}</p>
+        <p>
+          {t(
+            'Until then all members can see this, so that nobody takes over an account unnoticed.',
+          )}
+        </p>
         <ComeBack />
       </>
     );

@@ -129,10 +129,7 @@ function ForMember({ member }: { member: string }) {
             <RunningMeetings todo={todo} meetings={meetings} running={running} />
           )}
           {troubles.length > 0 && (
-            <Section
-              title={t('Trouble with the servers')}
-              aside={<a href="/cluster">{t('Servers')}</a>}
-            >
+            <Section title={t('Server alerts')} aside={<a href="/cluster">{t('Servers')}</a>}>
               <Troubles items={troubles} />
             </Section>
           )}

@@ -66,7 +66,7 @@ function HowItGoes() {
         <WhoConfirms /> {t('You read some letters to them, in person or on the phone.')}
       </Fact>
       <Fact icon="clock" title={t('Then all members are told, and you wait')}>
-        {t('The wait is {duration}, so that nobody can take a seat unnoticed.', {
+        {t('The wait is {duration}, so that nobody can take over an account unnoticed.', {
           duration: exactLength(Number(rule?.wait_ms ?? WAIT_MS)),
         })}
       </Fact>

@@ -62,7 +62,7 @@ function HandOver({ people, done }: { people: Invitation[]; done: () => void }) 
   return (
     <Section title={t('Links to hand over')}>
       <div class="stack tight screen-only">
-        <p>{t('Give each link only to its owner: whoever opens it first gets the seat.')}</p>
+        <p>{t('Give each link only to its owner: whoever opens it first gets the account.')}</p>
         <div class="row">
           <button onClick={() => print()}>{t('Print as QR codes')}</button>
           <Action
