@@ -603,16 +603,17 @@ static const struct args_option init_options[] = {
     ARGS_END};
 
 static const struct command init_commands[] = {
-    {.summary = "Create the files of a new cluster: its genesis and the nodes' configuration",
+    {.summary = "Set up a new cluster by hand: write its genesis and the nodes' configuration",
      .usage = "--name NAME --chair ID --node N=PEER,CLIENT... --out DIR [--key FILE]",
-     .details =
-         "Writes DIR/genesis, the command that founds the cluster, signed with the chair's key. "
-         "Makes that key if the file does not exist. For each node N, writes the configuration "
-         "DIR/nodeN.ini and the key DIR/nodeN.key, with which the node signs checkpoints. With "
-         "--tls, also makes a CA and the nodes' certificates in DIR/certs. For each node, and at "
-         "least three, makes a trustee for sealed and secret polls in DIR/trusteeN, which joins "
-         "the cluster at its first start. Then prints how to "
-         "start the nodes. Needs no running cluster, and overwrites no files.",
+     .details = "To set up servers, use `conclave host found`, which also installs and starts the "
+                "services. `init` is the way by hand: it only writes files.\n\n"
+                "Writes DIR/genesis, the command that founds the cluster, signed with the chair's "
+                "key. Makes that key if the file does not exist. For each node N, writes the "
+                "configuration DIR/nodeN.ini and the key DIR/nodeN.key, with which the node signs "
+                "checkpoints. With --tls, also makes a CA and the nodes' certificates in "
+                "DIR/certs. For each node, and at least three, makes a trustee for sealed and "
+                "secret polls in DIR/trusteeN, which joins the cluster at its first start. Then "
+                "prints how to start the nodes. Needs no running cluster, and overwrites no files.",
      .manual = "A trustee joins only if it is started within a day.",
      .examples = "conclave init --name hive --chair alice --key alice.key --out ./hive \\\n"
                  "  --node 1=127.0.0.1:7101,127.0.0.1:7201 \\\n"
