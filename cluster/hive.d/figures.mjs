@@ -20,5 +20,5 @@ table([['decision', 'runs', 'calls', 'signed', 'tool list', 'read', 'written', '
   ...items.map(({ decision, part }, i) => [`${decision}, ${part}`, ...rows[i]]), ['all', ...sums], ['for each member', ...sums.map((sum) => Math.round(sum / members.length))]]);
 say(`${members.length - employed} of the ${members.length} members were simulated. The last four columns count ${
   unit === 'tokens' ? "tokens of OpenAI's encoding o200k_base" : 'characters, not tokens'}: the list of tools with the server's instructions, ` +
-  'once in each run; the tasks and the answers of the tools; and the calls. A real model also thinks, and reads its context again with each ' +
+  'once in each run; the tasks and the answers of the tools; and the calls. A real AI model also thinks, and reads its context again with each ' +
   'call. A run counts for the decision that was under way when it ended, and for its vote if the member cast its first ballot in it.');

@@ -64,7 +64,7 @@ const checks = [
     expect(start >= 0, 'the key of the chair was never revoked');
     const others = later.filter(({ author }) => !summary.members.includes(author));
     for (const { author, kind, place } of others) expect(author.startsWith('trustee') && kind.startsWith('trustee.'), `${kind} of ${author} came after the start, at ${place}`);
-    return `no person signed a command after the start: ${later.length - others.length} are by the models, and ${others.length} by the trustees`;
+    return `no person signed a command after the start: ${later.length - others.length} are by the AI models, and ${others.length} by the trustees`;
   },
   (expect) => {
     for (const id of [amendment.id, proposal.id]) {

@@ -28,7 +28,7 @@ groups:
       - record: conclave:command_seconds:usual
         expr: avg_over_time(conclave:command_seconds:mean5m[1d] offset 1h)
 
-      # The used share of each limited resource.
+      # The used fraction of each limited resource.
       - record: conclave:resource:used_ratio
         labels: { resource: disk }
         expr: 1 - conclave_disk_free_bytes / (conclave_disk_size_bytes > 0)
@@ -174,7 +174,7 @@ groups:
         expr: max by (job, assembly) (increase(conclave_seats_taken_total[15m])) > 0
         labels: { severity: info }
         annotations:
-          summary: A standby has replaced a failed voter
+          summary: A standby has replaced a failed voting node
           description: The cluster has one eligible standby less. `conclave log` shows both nodes, and `conclave cluster status` the present state.
 
       - alert: ConclavePollOverdue

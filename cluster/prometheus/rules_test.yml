@@ -116,7 +116,7 @@ tests:
               summary: n1 has used 86.01% of its queue
               description: More than 85 % of something that has an end is in use.
 
-  - name: a standby replaces a voter, and all running nodes count it
+  - name: a standby replaces a voting node, and all running nodes count it
     interval: 1m
     input_series:
       - { series: 'conclave_seats_taken_total{job="conclave",instance="n1"}', values: '3 3 3 4x30' }
@@ -129,7 +129,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: info, job: conclave }
             exp_annotations:
-              summary: A standby has replaced a failed voter
+              summary: A standby has replaced a failed voting node
               description: The cluster has one eligible standby less. `conclave log` shows both nodes, and `conclave cluster status` the present state.
       - { eval_time: 28m, alertname: ConclaveSeatTaken, exp_alerts: [] }
 

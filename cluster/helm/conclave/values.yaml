@@ -51,7 +51,7 @@ ingress:
 mail:
   relay: ''  # smtps://HOST:465, or smtp://HOST:587 for STARTTLS
   from: ''
-  officer: ''  # the address of founding.officer, for the test mail and for alarms
+  officer: ''  # the address of founding.officer, for the test mail and for alerts
   secret: ''  # a Secret with the item `login`, USER:PASSWORD, and for a private relay `ca`, in PEM
 
 services:

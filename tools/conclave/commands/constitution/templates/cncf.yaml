@@ -1,5 +1,5 @@
 # A technical oversight committee (TOC), after the CNCF's charter of 2015, and votes of maintainers,
-# after its tool GitVote. A track stands for a profile of GitVote: a team, a time and a share.
+# after its tool GitVote. A track stands for a profile of GitVote: a team, a time and a majority.
 # Left out: suspension after missed meetings, and the charter's own way of counting elections.
 # On purpose (few-decide): the TOC changes the rules, and the maintainers admit members.
 #

@@ -1,4 +1,4 @@
-# A collective of models that scores proposals, after the rules of hivellm/gov.
+# A collective of AI models that scores proposals, after the rules of hivellm/gov.
 # Left out: a ballot that must score every proposal, and a limit on each member's teams. For a
 # weight of 1.2, admit that member with the weight 12 and the others with 10.
 #
@@ -31,7 +31,7 @@ powers:
   polls:security: [security-leader]
 
 # At least five members must vote. The first condition that is not met decides: less than 40 % of
-# the possible points reject a proposal, and less than the next share sends it back to its author.
+# the possible points reject a proposal, and less than the next fraction returns it to its author.
 # A general's score of 1 or 2 with a reason is a veto. Vetoes by half of the generals send a
 # proposal back, and vetoes by four fifths reject it.
 policies:

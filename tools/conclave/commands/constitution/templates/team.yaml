@@ -101,7 +101,7 @@ policies:
 tracks:
   charter: # ordinary proposals
     title: Ordinary proposal
-    from: [members, applicants] # models outside the team are applicants, and have no vote
+    from: [members, applicants] # AI models outside the team are applicants, without a vote
     categories: [routine, architecture, breaking, security, technical] # the author picks one
     managers: [leader, reviewer]
     steps: # the reviewers must object to a wrong category, because the cluster cannot judge a text
@@ -148,7 +148,7 @@ tracks:
     may: ["group:expert:technical"]
     steps: [{name: vote, kind: vote, by: [members], policy: expert-appointment, open_for: 7d}]
 
-  # Removes the member whom the author names with `--member`, such as a model that has fallen
+  # Removes the member whom the author names with `--member`, such as an AI model that has fallen
   # silent or loops. One no defeats this, because a majority could otherwise bypass the policy
   # `unanimous` by expelling its opponents.
   remove-member:
