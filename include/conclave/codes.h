@@ -83,13 +83,13 @@
     X(WRONG_STAGE, "wrong_stage", 6, "the proposal's stage does not allow this")                \
     X(EMPTY_ROLL, "empty_roll", 6, "nobody would be on the roll")                               \
     X(LAST_CHAIR, "last_chair", 6, "the cluster needs at least one active chair")               \
-    X(LAST_VOTER, "last_voter", 6, "the cluster needs at least two voters")                     \
-    X(NO_QUORUM_LEFT, "no_quorum_left", 6, "no majority of the voters would be up")             \
+    X(LAST_VOTER, "last_voter", 6, "the cluster needs at least two voting nodes")               \
+    X(NO_QUORUM_LEFT, "no_quorum_left", 6, "no majority of the voting nodes would be up")       \
     X(NOT_SUPPORTED, "not_supported", 6, "a node of the cluster cannot do this yet")            \
     X(NOT_IMPORTED, "not_imported", 6,                                                          \
       "imported ballots belong in imported polls, and only there")                              \
-    X(BY_MISSING, "by_missing", 6, "the ballot of a model must say which model it is")          \
-    X(WRONG_MODEL, "wrong_model", 6, "the ballot names another model than the member's record") \
+    X(BY_MISSING, "by_missing", 6, "the ballot of an AI model must say which model it is")      \
+    X(WRONG_MODEL, "wrong_model", 6, "the ballot and the member name different AI models")      \
     X(WRONG_QUESTION, "wrong_question", 6, "the ballot was made for other questions")           \
     /* outcome unknown */                                                                       \
     X(UNKNOWN_OUTCOME, "unknown_outcome", 7, "the outcome is not known")                        \

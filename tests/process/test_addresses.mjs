@@ -45,7 +45,7 @@ test('nodes move', { timeout: 900_000 }, async (t) => {
     await cluster.local('kill', '2');
     await until('the leader misses node 2', async () => {
       const refused = await address(1, moved[1]);
-      return refused.status === 6 && /without this node the leader reaches 1 of 3 voters \(itself included\), and a majority is 2/.test(refused.error);
+      return refused.status === 6 && /without this node the leader reaches 1 of 3 voting nodes \(itself included\), and a majority is 2/.test(refused.error);
     });
     await cluster.local('restart', '2');
     await cluster.is('healthy');
@@ -75,7 +75,7 @@ test('nodes move', { timeout: 900_000 }, async (t) => {
 
     await until('node 3 votes again', async () => {
       const said = await cluster.conclave(['cluster', 'status'], { endpoints: away });
-      return /3 of 3 voters are up/.test(said.out) && !/repairs|not ready/.test(said.out);
+      return /3 of 3 voting nodes are up/.test(said.out) && !/repairs|not ready/.test(said.out);
     });
 
     // The log is updated, and from then on all nodes use it.

@@ -30,9 +30,9 @@ test('down to the last majority while 100 members vote', { timeout: 1_500_000 },
   await drill.refused(6, /auto_replace_s 9 is not 0 \(never\) or 10 to 2592000 seconds/, 'cluster', 'set', '--auto-replace', '9s');
   await drill.refused(2, /nothing to change/, 'cluster', 'set');
   assert.match(await drill.ok('cluster', 'show'), /auto-replace +off/);
-  assert.match(await drill.ok('cluster', 'set', '--auto-replace', `${afterMs / 1000}s`), /a standby replaces a voter that has been unreachable for 10s/);
+  assert.match(await drill.ok('cluster', 'set', '--auto-replace', `${afterMs / 1000}s`), /a standby replaces a voting node that has been unreachable for 10s/);
   assert.match(await drill.ok('cluster', 'show'), /auto-replace +after 10s/);
-  assert.match(await drill.ok('cluster', 'status'), /^eligible standbys: 2; a failed voter is replaced after 10s$/m);
+  assert.match(await drill.ok('cluster', 'status'), /^eligible standbys: 2; a failed voting node is replaced after 10s$/m);
 
   // A standby that a chair demotes cannot replace voters, unless the command has --spare.
   await drill.ok('cluster', 'demote', '4');

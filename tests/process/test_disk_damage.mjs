@@ -162,7 +162,7 @@ test('damage', { timeout: 1_500_000 }, async (t) => {
     const shown = await cluster.conclave(['status']);
     assert.equal(shown.status, 5);
     for (const one of [node, other]) assert.match(shown.out, new RegExp(`\n +${one} +\\S+ +repairs .*its log was lost: it returns automatically once`));
-    assert.match(shown.out, /nothing is decided until 2 of 3 voters are up: start the ones that are down/);
+    assert.match(shown.out, /nothing is decided until 2 of 3 voting nodes are up: start the ones that are down/);
     const left = [1, 2, 3].find((one) => one !== node && one !== other);
     await until('the one that is left says so too', async () =>
       /degraded: take no part: node \d \(repairs: its log was lost\), node \d \(repairs: its log was lost\)/.test((await cluster.http(left, '/readyz?verbose'))?.text));

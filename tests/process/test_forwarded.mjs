@@ -77,7 +77,7 @@ test('a cluster whose own addresses lead nowhere', async (t) => {
     const options = { endpoints: forwarder(follower) };
     const unasked = `not asked directly: ${[1, 2, 3].filter((node) => node !== follower).map((node) => `node ${node}`).join(', ')} `;
     for (const [command, text] of [[['status'], /: healthy\n[^]* leader [^]*constitution: none/], [['top', '--once'], /: healthy\n/],
-      [['cluster', 'status'], /3 of 3 voters are up, a majority is 2: 1 more may fail/]]) {
+      [['cluster', 'status'], /3 of 3 voting nodes are up, a majority is 2: 1 more may fail/]]) {
       const { out } = await until(command.join(' '), async () => {
         const said = await cluster.conclave(command, options);
         return said.status === 0 && text.test(said.out) && said;
@@ -106,7 +106,7 @@ test('a cluster whose own addresses lead nowhere', async (t) => {
       assert.match(said.nodes[lost - 1].why, /^node \d cannot reach it/);
     }
     const refused = await cluster.conclave(['cluster', 'demote', String(leader)], { endpoints: forwarder(follower) });
-    assert.match(refused.error, /2 voters would remain, 1 of them are up/);
+    assert.match(refused.error, /2 voting nodes would remain, 1 of them are up/);
     await cluster.local('up');
   });
 

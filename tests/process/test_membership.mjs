@@ -92,7 +92,7 @@ test('refused changes', { timeout: 1_500_000 }, async (t) => {
   // explains the numbers.
   await cluster.local('kill', '3');
   await cluster.is('degraded');
-  await drill.refused(6, /2 voters would remain, 1 of them are up, and a majority is 2/, 'cluster', 'remove', '2');
+  await drill.refused(6, /2 voting nodes would remain, 1 of them are up, and a majority is 2/, 'cluster', 'remove', '2');
   await cluster.local('restart', '3');
   await cluster.is('healthy');
 
@@ -129,17 +129,17 @@ test('refused changes', { timeout: 1_500_000 }, async (t) => {
   await drill.ok('cluster', 'promote', '4');
   await drill.ok('cluster', 'remove', '3');
   await drill.seated('1:voter 2:voter 4:standby(voter)');
-  await until('node 3 has lost its vote', async () => /\n2 of 2 voters are up/.test((await drill.command('cluster', 'status')).out));
+  await until('node 3 has lost its vote', async () => /\n2 of 2 voting nodes are up/.test((await drill.command('cluster', 'status')).out));
   await until('node 3, which still runs, to say that it was removed',
     () => fs.readFileSync(path.join(cluster.data, 'node3.log'), 'utf8').includes('this node was removed from the cluster'));
-  await drill.refused(6, /without node 2 the cluster would have 1 voter, and it needs at least 2/, 'cluster', 'remove', '2', '--force');
+  await drill.refused(6, /without node 2 the cluster would have 1 voting node, and it needs at least 2/, 'cluster', 'remove', '2', '--force');
   await drill.ok('cluster', 'remove', '4');
   await drill.seated('1:voter 2:voter');
   // A node that is being replaced keeps its vote until then, and is needed.
   const next = new JoiningNode(t, cluster, 5);
   await drill.ok('cluster', 'replace', '2', '5', '--peer', next.peer, '--client', next.client);
   await until('both are counted', async () =>
-    /node 2: was removed but still votes: keep it running until this line disappears\n2 of 2 voters are up, a majority is 2/.test((await drill.command('cluster', 'status')).out));
+    /node 2: was removed but still votes: keep it running until this line disappears\n2 of 2 voting nodes are up, a majority is 2/.test((await drill.command('cluster', 'status')).out));
   next.start('--join', next.ticket);
   drill.endpoints.push(next.client);
   await drill.seated('1:voter 5:voter');

@@ -301,7 +301,7 @@ test('a threshold is never replaced in silence', async (t) => {
 
   assert.match(
     await refusal(minutes('0001')),
-    /report.json: "threshold": 0.8 .* --map approval_threshold=SHARE/,
+    /report.json: "threshold": 0.8 .* --map approval_threshold=FRACTION/,
   );
   const mapped = await cluster.json(
     minutes('0001', '--dry-run', '--map', 'approval_threshold=80%'),

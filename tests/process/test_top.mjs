@@ -119,7 +119,7 @@ test('conclave top', { timeout: 1_500_000 }, async (t) => {
     await terminal.tmux('resize-window', '-t', 'top', '-x', '80', '-y', '24');
     await cluster.local('kill', '3');
     // The reason does not fit into the table, so it is printed below.
-    await terminal.shows(/no quorum[^]*\nnode 1: not ready: leader: none is known: the cluster may have no quorum\n[^]*\nnothing is decided until 2 of 3 voters are up/);
+    await terminal.shows(/no quorum[^]*\nnode 1: not ready: leader: none is known: the cluster may have no quorum\n[^]*\nnothing is decided until 2 of 3 voting nodes are up/);
     await terminal.tmux('resize-window', '-t', 'top', '-x', '100', '-y', '30');
     await cluster.local('up');
     await terminal.shows(/healthy[^]*\n +2 {2}\S+ +(leader|follower)/);

@@ -43,7 +43,7 @@ const mistakes = [
   [['trip', 'lake'], 2, /"lake" is not QUESTION=TEXT, and the poll trip has several questions: place, day/],
   [['trip', 'day=mon:3'], 2, /day: tue has no score/],
   [['logo', 'fox', '--model-version', '4'], 2, /--model-version needs --prompt FILE/],
-  [['logo', 'fox', '--prompt', 'prompt.txt'], 6, /the record of ada names no model .*\nhint: .*conclave member update ada --model/],
+  [['logo', 'fox', '--prompt', 'prompt.txt'], 6, /the record of ada names no AI model .*\nhint: .*conclave member update ada --model/],
 ];
 
 test('votes on options', { timeout: 600_000 }, async (t) => {

@@ -16,7 +16,7 @@ test('alarms', async (t) => {
       .sort()
       .join();
   const subjects = () =>
-    relay.all(ALICE, /^(Trouble|Resolved) at hive: /).map(({ subject }) => subject.split(' ')[0]);
+    relay.all(ALICE, /^(Alert|Resolved) at hive: /).map(({ subject }) => subject.split(' ')[0]);
   const knows = (at, fields) =>
     assembly.copies(at, 'alice', `alice knows of "${fields}"`, (box) => told(box) === fields);
   for (const n of ALL) assembly.startMailer(n);
@@ -37,7 +37,7 @@ test('alarms', async (t) => {
 
   await step('the host of the active mailer dies', async () => {
     await assembly.switchOff(1);
-    const mail = await relay.next(ALICE, /^Trouble at hive: .*node 1/i);
+    const mail = await relay.next(ALICE, /^Alert at hive: .*node 1/i);
     assert.equal(mail.header('List-Unsubscribe'), undefined);
     await relay.next('ada@example.org', /^Störung bei hive: /);
     await knows([2, 3], 'alarm node/1');
@@ -47,13 +47,13 @@ test('alarms', async (t) => {
     assembly.switchOn(1);
     await relay.next(ALICE, /^Resolved at hive: .*node 1/i);
     await knows(ALL, '');
-    assert.deepEqual(subjects(), ['Trouble', 'Resolved']);
+    assert.deepEqual(subjects(), ['Alert', 'Resolved']);
   });
 
   await step('a mailer that starts without its node and without a quorum still mails', async () => {
     for (const n of ALL) await assembly.switchOff(n);
     assembly.startMailer(3);
-    await relay.next(ALICE, /^Trouble at hive: /);
+    await relay.next(ALICE, /^Alert at hive: /);
     await knows([3], 'alarm quorum');
     hosts.start(3, PARTS);
     for (const n of [1, 2]) assembly.switchOn(n);
@@ -64,7 +64,7 @@ test('alarms', async (t) => {
   await step('troubles that begin together share a mail', async () => {
     const before = subjects().length;
     await Promise.all([1, 2].map((n) => assembly.switchOff(n)));
-    const { text } = await relay.next(ALICE, /^Trouble at hive: /);
+    const { text } = await relay.next(ALICE, /^Alert at hive: /);
     assert.match(text, /node 1[^]*node 2/i);
     await knows([3], 'alarm node/1,alarm node/2,alarm quorum');
     for (const n of [1, 2]) assembly.switchOn(n);
@@ -72,7 +72,7 @@ test('alarms', async (t) => {
     assert.deepEqual(
       subjects()
         .slice(before)
-        .filter((word) => word === 'Trouble').length,
+        .filter((word) => word === 'Alert').length,
       1,
     );
   });
@@ -147,13 +147,13 @@ test("the operator's address gets the alarms, and nothing else", async (t) => {
 
   await assembly.openPoll('tea');
   await hosts.stop(3, ['node']);
-  const { text } = await relay.next(operator, /^Trouble at hive: /);
+  const { text } = await relay.next(operator, /^Alert at hive: /);
   assert.match(text, /conclave host mail --mail/);
   hosts.start(3, ['node']);
   await relay.next(operator, /^Resolved at hive: /);
   const others = relay
     .all(operator)
-    .filter(({ subject }) => !/^(Trouble|Resolved)|test/i.test(subject));
+    .filter(({ subject }) => !/^(Alert|Resolved)|test/i.test(subject));
   assert.deepEqual(others, []);
 
   await setAddress('none');

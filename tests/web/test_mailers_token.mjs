@@ -20,7 +20,7 @@ test('a change of officers', async (t) => {
   assert.deepEqual(await ended(), []);
 
   await hosts.json(['member', 'update', 'olga', '--status', 'suspended']);
-  const mail = await relay.next(ALICE, /^Trouble at hive: .*token/);
+  const mail = await relay.next(ALICE, /^Alert at hive: .*token/);
   const check = await hosts.conclave(['status', '--check']);
   const cure = `conclave ${RENEW} | docker compose run --rm -T setup1 token && conclave cluster end-token ${id}`;
   assert.equal(check.status, 1);

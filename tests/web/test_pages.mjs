@@ -128,7 +128,7 @@ async function watchCluster(browser, site, cluster) {
   await shows(page, 'systemctl start conclaved');
   await cluster.local('kill', '2');
   await shows(page, 'No quorum, 1 of 3');
-  await shows(page, 'Nothing is decided until 2 of 3 voters are up');
+  await shows(page, 'Nothing is decided until 2 of 3 voting nodes are up');
   assert.deepEqual([await inspect(page), page.faults], [[], []]);
   await cluster.local('up');
   await shows(page, 'Healthy: all 3 nodes are up');

@@ -242,7 +242,7 @@ static enum conclave_code make_box(const struct hidden_vote *vote, struct slice 
     const msgpack_object *by = peek_at(ballot, "by");
     ASSERT(answers != NULL);
     if (vote->terms.secret && by != NULL) {
-        codec_error_set(error, "a secret ballot cannot say which model cast it");
+        codec_error_set(error, "a secret ballot cannot say which AI model cast it");
         return CONCLAVE_BAD_ANSWER;
     }
     if (vote->terms.secret) { /* its terms have all rules for its answers */

@@ -93,11 +93,11 @@ static void add_quorum(struct answer list, const struct cluster_view *view)
                 "conclave status", "");
             return;
         }
-        const char *text = scope_format(
-            list.scope,
-            "Nothing is decided until %zu of %zu voters are up. Start the ones that are "
-            "down. Nothing that was confirmed is lost.",
-            view->voters / 2 + 1, view->voters);
+        const char *text =
+            scope_format(list.scope,
+                         "Nothing is decided until %zu of %zu voting nodes are up. Start the ones "
+                         "that are down. Nothing that was confirmed is lost.",
+                         view->voters / 2 + 1, view->voters);
         add(list, "critical", NULL, text, "systemctl start conclaved",
             "on the machines of the nodes that are down");
     }

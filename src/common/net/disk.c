@@ -70,13 +70,12 @@ void disk_sentence(enum disk_verdict verdict, uint64_t node_id, const struct dis
                        node_id, known->generation, cure);
         return;
     case DISK_FORGOT:
-        (void)snprintf(text, size,
-                       "node %" PRIu64 " had entry %" PRIu64 " in term %" PRIu64
-                       " and comes back with %" PRIu64 " in term %" PRIu64
-                       ": a snapshot of its disk was put back; stop it and run `conclaved copied "
-                       "running`",
-                       node_id, known->log_index, known->log_term, shown->log_index,
-                       shown->log_term);
+        (void)snprintf(
+            text, size,
+            "node %" PRIu64 " had entry %" PRIu64 " in term %" PRIu64
+            " and comes back with %" PRIu64 " in term %" PRIu64
+            ": a snapshot of its disk was rolled back; stop it and run `conclaved copied running`",
+            node_id, known->log_index, known->log_term, shown->log_index, shown->log_term);
         return;
     default:
         UNREACHABLE("a disk that is not refused");

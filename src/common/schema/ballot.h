@@ -9,7 +9,7 @@
     F(answers, LIST, OPTIONAL, 0, 0, "The answers; required unless the poll is hidden") \
     F(claimed_at, TIME, OPTIONAL, 0, UINT64_MAX, "The time of the vote on the voter's clock") \
     F(imported, MAP, OPTIONAL, 0, 0, "The file that it was imported from") \
-    F(by, MAP, OPTIONAL, 0, 0, "The model that cast it") \
+    F(by, MAP, OPTIONAL, 0, 0, "The AI model that cast it") \
     F(number, NUMBER, OPTIONAL, 1, LIMIT_HIDDEN_BALLOTS, \
       "With `hidden`: above that of the member's last ballot in this round") \
     F(key, BYTES, OPTIONAL, 32, 32, "With `hidden`: the key that it is encrypted for") \

@@ -34,7 +34,7 @@
 #define CLUSTER_SET(F) \
     F(reads, WORD, OPTIONAL, 0, 0, "public or members") \
     F(auto_replace_s, NUMBER, OPTIONAL, 0, LIMIT_AUTO_REPLACE_MOST_S, \
-      "Seconds without contact until a voter is replaced; 0: never") \
+      "Seconds without contact until a voting node is replaced; 0: never") \
     F(ballot_checks, WORD, OPTIONAL, 0, 0, "every_node or receiver") \
     F(confirm_joins, FLAG, OPTIONAL, 0, 0, "A second officer must confirm each join") \
     F(trustees, LIST, OPTIONAL, 0, 0, "The trustees of later sealed and secret polls")

@@ -17,11 +17,12 @@
 
 #define TRUSTEE_DEAL(F) \
     HIDDEN_ATTEMPT(F) \
-    F(words, BYTES, REQUIRED, 32, 4096, "Its coefficients, signatures, and a box for each seat")
+    F(words, BYTES, REQUIRED, 32, 4096, "Its coefficients, signatures, and a box for each trustee")
 
 #define TRUSTEE_CONFIRM(F) \
     HIDDEN_ATTEMPT(F) \
-    F(words, BYTES, REQUIRED, 32, 1024, "The public key of its share, a proof and a signature") \
+    F(words, BYTES, REQUIRED, 32, 1024, \
+      "The public key of its key share, a proof and a signature") \
     F(terms, BYTES, REQUIRED, 1, LIMIT_BALLOT_BYTES, "The poll's terms, packed")
 
 #define TRUSTEE_COMPLAIN(F) \
@@ -31,7 +32,7 @@
 #define TRUSTEE_SHARE(F) \
     HIDDEN_POLL(F) \
     F(round, NUMBER, REQUIRED, 1, 2, "The round that has closed") \
-    F(share, BYTES, REQUIRED, 32, 32, "Its share of that round's secret key")
+    F(share, BYTES, REQUIRED, 32, 32, "Its key share for that round")
 
 #define TRUSTEE_MIX(F) \
     HIDDEN_POLL(F) \
@@ -52,16 +53,16 @@
 
 #define HIDDEN_COMMANDS(C) \
     C(trustee_complain, TRUSTEE_COMPLAIN, "trustee.complain", STATE_VERSION_5, TRUSTEES, \
-      .summary = "Prove that another trustee dealt a false share", \
+      .summary = "Prove that another trustee dealt a false key share", \
       .details = "The next attempt leaves out whoever lied: the dealer or the author.", \
       .example = "{'poll': 'lunch', 'attempt': 1, 'seed': " HIDDEN_SAMPLE_WORD "}") \
     C(trustee_confirm, TRUSTEE_CONFIRM, "trustee.confirm", STATE_VERSION_5, TRUSTEES, \
-      .summary = "Confirm a share, and sign the terms of a hidden poll", \
-      .details = "Ballots can be cast when all seats of the attempt have confirmed.", \
+      .summary = "Confirm a key share, and sign the terms of a hidden poll", \
+      .details = "Ballots can be cast when all trustees of the attempt have confirmed.", \
       .example = "{'poll': 'lunch', 'attempt': 1, 'words': " HIDDEN_SAMPLE_WORD \
                  ", 'terms': 'hex:90'}") \
     C(trustee_deal, TRUSTEE_DEAL, "trustee.deal", STATE_VERSION_5, TRUSTEES, \
-      .summary = "Deal shares of a hidden poll's key", \
+      .summary = "Deal the key shares of a hidden poll", \
       .example = "{'poll': 'lunch', 'attempt': 1, 'words': " HIDDEN_SAMPLE_WORD "}") \
     C(trustee_join, TRUSTEE_JOIN, "trustee.join", STATE_VERSION_5, TRUSTEES, \
       .summary = "Join an attempt at a hidden poll's key", \
@@ -78,8 +79,9 @@
       .details = "Equal results of a majority of the trustees decide the poll.", \
       .example = "{'poll': 'lunch', 'result': 'hex:90'}") \
     C(trustee_share, TRUSTEE_SHARE, "trustee.share", STATE_VERSION_5, TRUSTEES, \
-      .summary = "Publish a share of a sealed poll's key after its close", \
-      .details = "With the shares of a majority of the trustees, every node opens the ballots.", \
+      .summary = "Publish a key share of a sealed poll after its close", \
+      .details = \
+          "With the key shares of a majority of the trustees, every node opens the ballots.", \
       .example = "{'poll': 'lunch', 'round': 1, 'share': " HIDDEN_SAMPLE_WORD "}")
 
 #define POLL_KEY(F) F(id, ID, REQUIRED, 0, 0, "The poll")

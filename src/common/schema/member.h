@@ -13,7 +13,7 @@
     F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "Groups, except those in `roles`") \
     F(roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "`chair`, `operator` and `expert:DOMAIN`") \
     F(status, WORD, OPTIONAL, 0, 0, "active, applicant, suspended, retired or historic") \
-    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that the member is")
+    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The AI model that the member is")
 
 #define MEMBER_ADD_KEY(F) \
     F(key, BYTES, REQUIRED, 32, 32, "The new public key (Ed25519)") \
@@ -46,7 +46,7 @@
     F(remove_classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "Classes to remove") \
     F(add_roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "Roles to add") \
     F(remove_roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "Roles to remove") \
-    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that the member is") \
+    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The AI model that the member is") \
     F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice (version 5)") \
     F(kind, WORD, OPTIONAL, 0, 0, "model, person or service")
 
@@ -58,7 +58,7 @@
 #define MEMBER_HOURS_MAX 168u
 
 #define MEMBER_DESCRIBE(F) \
-    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that you are") \
+    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The AI model that you are") \
     F(affiliation, TEXT, OPTIONAL, 0, LIMIT_AFFILIATION_BYTES, "Your provider or employer") \
     F(specialization, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "Your field") \
     F(hours, NUMBER, OPTIONAL, 0, MEMBER_HOURS_MAX, "Your hours a week")
@@ -88,7 +88,7 @@
                  "that of another member, who then cannot change it for 90 days.", \
       .example = "{'affiliation': 'Acme'}", .done = "your affiliation is now \"{affiliation}\"") \
     C(member_describe, MEMBER_DESCRIBE, "member.describe", STATE_VERSION_6, CONTRIBUTORS, \
-      .summary = "State your model, provider, specialization and hours a week", \
+      .summary = "State your AI model, provider, specialization and hours a week", \
       .details = "Replaces the given fields, at most 3 times in 24 hours. An empty text or 0 " \
                  "clears one. `affiliation` has the rules of `member.affiliate`.", \
       .example = "{'model': 'gpt-oss-120b', 'specialization': 'Security', 'hours': 20}", \
@@ -130,7 +130,7 @@
                  "the same set, adds and removes the same label, or removes a label that the " \
                  "member does not have. Under a constitution, classes and roles need `group:G` " \
                  "and the other fields `membership`. `kind` needs version 5, and a member can " \
-                 "become a model only with a `model`.", \
+                 "become an AI model only with a `model`.", \
       .example = "{'id': 'bob', 'add_classes': ['general'], 'weight': 2}")
 
 #define MEMBER_GET(F) \

@@ -37,26 +37,26 @@
 
 #define NODE_UNINVITE(F) F(key, BYTES, REQUIRED, 32, 32, "The token's public key")
 
-#define NODE_LEAD(F) F(id, NODE, REQUIRED, 1, UINT32_MAX, "The voter that becomes the leader")
+#define NODE_LEAD(F) F(id, NODE, REQUIRED, 1, UINT32_MAX, "The voting node that becomes the leader")
 
 #define NODE_REMOVE(F) \
     F(id, NODE, REQUIRED, 1, UINT32_MAX, "The node") \
-    F(force, FLAG, OPTIONAL, 0, 0, "Allow that only one voter remains")
+    F(force, FLAG, OPTIONAL, 0, 0, "Allow that only one voting node remains")
 
 #define NODE_UPDATE(F) \
     F(id, NODE, REQUIRED, 1, UINT32_MAX, "The node") \
     F(role, WORD, OPTIONAL, 0, 0, "voter or standby") \
     F(force, FLAG, OPTIONAL, 0, 0, "Change the role even if no majority would be up") \
-    F(spare, FLAG, OPTIONAL, 0, 0, "Allow the standby to replace a failed voter") \
+    F(spare, FLAG, OPTIONAL, 0, 0, "Allow the standby to replace a failed voting node") \
     F(peer, TEXT, OPTIONAL, 0, 0, "Its new address for other nodes") \
     F(client, TEXT, OPTIONAL, 0, 0, "Its new address for clients")
 
 #define NODE_COMMANDS(C) \
     C(node_add, NODE_ADD, "node.add", STATE_VERSION_2, CHAIRS, .summary = "Add a node", \
-      .details = "The node first receives the log as a standby. A voter gets its vote when it " \
-                 "has the log. `last_voter` if `replaces` is the only voter. An id is never used " \
-                 "again. A cluster can have 7 nodes at a time, and 1,024 over its lifetime (64 " \
-                 "before version 4; `limit_reached`).", \
+      .details = "The node first receives the log as a standby. With the role `voter`, it gets " \
+                 "its vote when it has the log. `last_voter` if `replaces` is the only voting " \
+                 "node. An id is never used again. A cluster can have 7 nodes at a time, and " \
+                 "1,024 over its lifetime (64 before version 4; `limit_reached`).", \
       .example = \
           "{'id': 4, 'peer': '127.0.0.1:7104', 'client': '127.0.0.1:7204', 'role': 'standby', " \
           "'token': 'hex:0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20'}") \
@@ -76,25 +76,25 @@
       .example = "{'by': 'hex:00', 'key': 'hex:00', 'proof': 'hex:00', 'token': 'hex:00', " \
                  "'peer': '127.0.0.1:7104', 'client': '127.0.0.1:7204'}") \
     C(node_lead, NODE_LEAD, "node.lead", STATE_VERSION_2, CHAIRS, \
-      .summary = "Transfer leadership to a voter", \
-      .details = "The leader transfers leadership once, when the voter is up.", \
+      .summary = "Transfer leadership to a voting node", \
+      .details = "The leader transfers leadership once, when the voting node is up.", \
       .example = "{'id': 3}") \
     C(node_remove, NODE_REMOVE, "node.remove", STATE_VERSION_2, CHAIRS, \
       .summary = "Remove a node", \
       .details = \
-          "At least two voters must remain. With `force` (from version 3 on) one is enough, so " \
-          "that a voter that never joined can be removed. If only one voter would remain, a " \
-          "voter that has joined keeps its vote until another node has one.", \
+          "At least two voting nodes must remain. With `force` (from version 3 on) one is " \
+          "enough, so that a voting node that never joined can be removed. If only one voting " \
+          "node would remain, one that has joined keeps its vote until another node has one.", \
       .example = "{'id': 3, 'force': true}") \
     C(node_uninvite, NODE_UNINVITE, "node.uninvite", STATE_VERSION_5, CHAIRS, \
       .summary = "End a token", .details = "Nodes that have joined with it stay.", \
       .example = "{'key': 'hex:00'}") \
     C(node_update, NODE_UPDATE, "node.update", STATE_VERSION_2, CHAIRS, \
       .summary = "Change a node's role or addresses", \
-      .details = "At least two voters must remain. Without `force`, the leader delays a change " \
-                 "after which no majority would be up. `spare` needs version 3, and is false by " \
-                 "default. The addresses need version 4 (`bad_value` if another node has one), " \
-                 "and so does omitting `role`.", \
+      .details = "At least two voting nodes must remain. Without `force`, the leader delays a " \
+                 "change after which no majority would be up. `spare` needs version 3, and is " \
+                 "false by default. The addresses need version 4 (`bad_value` if another node " \
+                 "has one), and so does omitting `role`.", \
       .example = "{'id': 3, 'role': 'standby'}")
 
 #define NODE_LIST(F)
@@ -117,7 +117,7 @@
     F(role, WORD, REQUIRED, 0, 0, "voter, standby or removed")
 
 #define SEAT_TAKEN(F) \
-    F(node, NODE, REQUIRED, 0, 0, "The failed voter") \
+    F(node, NODE, REQUIRED, 0, 0, "The failed voting node") \
     F(by, NODE, REQUIRED, 0, 0, "The standby that replaces it")
 
 #define TOKEN_CHANGED(F) \
@@ -131,7 +131,7 @@
       "there is another leader, or none; `index` is the last applied index") \
     E(node_changed, NODE_CHANGED, "node.changed", "a node was added, changed or removed") \
     E(seat_taken, SEAT_TAKEN, "seat.taken", \
-      "a standby replaced a voter; follows `node.changed` of both") \
+      "a standby replaced a voting node; follows `node.changed` of both") \
     E(token_changed, TOKEN_CHANGED, "token.changed", "a token for nodes was made, used or ended")
 
 NODE_COMMANDS(SCHEMA_BODY)

@@ -35,7 +35,7 @@
                  "spare keys and any recovery, and nobody can stop it.", \
       .example = "{'id': 'bob', 'key': 'hex:00', 'proof': 'hex:00', 'reason': 'phone stolen'}") \
     C(member_stop, MEMBER_STOP, "member.stop", STATE_VERSION_5, NAMED_KEY, \
-      .summary = "Stop the recovery of your own seat", \
+      .summary = "Stop the recovery of your own account", \
       .details = "Signed by the key `by`: a device key or spare key in force, or one that a " \
                  "chair has removed. For 30 days after the wait, a key that is older than the " \
                  "recovered one ends that key and all later ones.", \
@@ -65,7 +65,7 @@
 
 #define RECOVERY_EVENTS(E) \
     E(recovery_changed, RECOVERY_CHANGED, "recovery.changed", \
-      "the recovery of a seat began, went on or ended")
+      "the recovery of an account began, went on or ended")
 
 RECOVERY_COMMANDS(SCHEMA_BODY)
 RECOVERY_QUERIES(SCHEMA_PARAMS)

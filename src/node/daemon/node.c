@@ -197,7 +197,7 @@ static unsigned host_peers(void *context, struct rpc_peer *peers)
         if (replica_peer_repairs(node->replica, status[i].node_id)) {
             peers[i].error = RPC_PEER_LOG_LOST;
             peers[i].reason = "its log was lost: it returns automatically once a majority of the "
-                              "voters has removed it from the configuration";
+                              "voting nodes has removed it from the configuration";
         }
     }
     return count;

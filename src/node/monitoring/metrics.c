@@ -299,10 +299,12 @@ static void write_overview(struct exposition *to, const struct machine_overview 
             overview->commands);
     counter(to, "conclave_cluster_commands_refused", "Decided commands that a rule has refused.",
             overview->refused);
-    counter(to, "conclave_seats_taken", "Failed voters that standbys have replaced automatically.",
+    counter(to, "conclave_seats_taken",
+            "Failed voting nodes that standbys have replaced automatically.",
             overview->voters_replaced);
-    exposition_family(to, "conclave_auto_replace_seconds", EXPOSITION_GAUGE,
-                      "Time without contact until a standby replaces a failed voter; 0: never.");
+    exposition_family(
+        to, "conclave_auto_replace_seconds", EXPOSITION_GAUGE,
+        "Time without contact until a standby replaces a failed voting node; 0: never.");
     exposition_seconds(to, NULL, overview->auto_replace_s * 1000000u);
     exposition_single_gauge(to, "conclave_polls_open", "Open polls.", overview->open);
     exposition_single_gauge(to, "conclave_polls_overdue", "Open polls whose deadline has passed.",

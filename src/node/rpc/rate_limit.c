@@ -232,7 +232,7 @@ static bool charge_member(struct rpc_request *request, struct member_rate *rate)
     if (commands_us > 0 || bytes_us > 0) {
         rate_limit_charge(request, RATE_LIMIT_COST_MEMBER_OVER_RATE);
         refuse(request, bytes_us > commands_us ? bytes_us : commands_us,
-               bytes_us > commands_us ? "the author's share of the disk" : "the author's commands");
+               bytes_us > commands_us ? "the author's disk quota" : "the author's commands");
         return false;
     }
     if (request->proofs_us > 0) {

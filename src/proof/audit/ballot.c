@@ -184,7 +184,7 @@ static enum conclave_code check_provenance(const struct audit_poll *poll,
     /* A model without a name cannot say `by`, and may need an amendment to get one. */
     bool is_excused = poll->amends && offer->model == NULL;
     if (by == NULL && offer->is_model && !is_excused && wants_provenance(poll, offer->answers)) {
-        codec_error_set(error, "a ballot of a model was accepted that does not say `by`");
+        codec_error_set(error, "a ballot of an AI model was accepted that does not say `by`");
         return CONCLAVE_BAD_REQUEST;
     }
     if (by == NULL) {
@@ -192,7 +192,7 @@ static enum conclave_code check_provenance(const struct audit_poll *poll,
     }
     if (offer->model == NULL || !value_is(value_get(by, "model"), offer->model) ||
         value_bytes(value_get(by, "prompt")).size != sizeof poll->asked) {
-        codec_error_set(error, "a ballot was accepted whose `by` is not its author's model");
+        codec_error_set(error, "a ballot was accepted whose `by` is not its author's AI model");
         return CONCLAVE_BAD_REQUEST;
     }
     if (!slice_equal(value_bytes(value_get(by, "question")),

@@ -100,7 +100,7 @@ export function outageOf(number) {
       'the board learns of it, and no other member does',
       async (_, club) => {
         const address = new RegExp((await hostOf(club).address()).replaceAll('.', '\\.'));
-        await boardGets(club, /^Trouble/, address);
+        await boardGets(club, /^Alert/, address);
         assert.match(await club.alice.run('todo'), address);
         assert.notEqual((await othersOf(club)[0].attempt('conclave status --check')).status, 0);
         assert.doesNotMatch(await textOf(club.bob.page), address);
@@ -127,7 +127,7 @@ export async function checkAfter(club, outages) {
   await club.mail.collect();
   for (const member of club.members) {
     assert.equal(
-      club.mail.all(member.address, /^(Trouble|Resolved)/).length,
+      club.mail.all(member.address, /^(Alert|Resolved)/).length,
       club.board.includes(member) ? 2 * outages : 0,
       member.name,
     );

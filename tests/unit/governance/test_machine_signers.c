@@ -187,11 +187,12 @@ static void a_chair_puts_voters_in_force(void **state)
                     "{'number': 1, 'nodes': [[2, '%s'], [3, '%s'], [4, '%s']]}", keys[2], keys[3],
                     keys[4]);
     internal_command(key_internal_command(4, 4), false);
-    assert_string_equal(machine_refused(&fixture, "bad_value", "chair", "cluster.signers",
-                                        "{'number': 1, 'nodes': [[2, '%s'], [3, '%s'], [4, '%s']]}",
-                                        keys[2], keys[3], keys[5]),
-                        "these are not the voters and their keys as the cluster has them: ask for "
-                        "the next signer set again");
+    assert_string_equal(
+        machine_refused(&fixture, "bad_value", "chair", "cluster.signers",
+                        "{'number': 1, 'nodes': [[2, '%s'], [3, '%s'], [4, '%s']]}", keys[2],
+                        keys[3], keys[5]),
+        "these are not the voting nodes and their keys as the cluster has them: ask for "
+        "the next signer set again");
     assert_string_equal(machine_refused(&fixture, "bad_value", "chair", "cluster.signers",
                                         "{'number': 2, 'nodes': [[2, '%s'], [3, '%s'], [4, '%s']]}",
                                         keys[2], keys[3], keys[4]),

@@ -100,7 +100,7 @@ static void write_copies(struct layout *layout, struct answer copies)
 static void write_findings(struct layout *layout, struct answer rationales, uint64_t reasons)
 {
     static const struct layout_column columns[] = {
-        {"Of these reasons", 44}, {"Number", 12}, {"Share", 12}};
+        {"Of these reasons", 44}, {"Number", 12}, {"Fraction", 12}};
     const struct {
         const char *name;
         uint64_t count;

@@ -100,7 +100,7 @@ const struct shape shapes_of_cluster[] = {
         F("peer", TEXT, ""),
         F("client", TEXT, ""),
         F("role", WORD("voter, standby or removed"), "As wanted"),
-        F("spare", FLAG, "A standby that may replace a failed voter"),
+        F("spare", FLAG, "A standby that may replace a failed voting node"),
         F("replaces", NULLABLE(NUMBER), ""),
         F("index", NUMBER, ""),
         MAY("key", BYTES(32), "Its own key, if it is pinned"),

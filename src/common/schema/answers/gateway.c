@@ -163,7 +163,7 @@ const struct shape shapes_of_gateway[] = {
         F("health", TEXT, ""),
         F("up", NUMBER, "Nodes that answer"),
         F("of", NUMBER, "All nodes"),
-        F("may_fail", NUMBER, "How many more voters can fail before the quorum is lost"),
+        F("may_fail", NUMBER, "How many more voting nodes can fail before the quorum is lost"),
         F("cluster", NULLABLE(TEXT), ""),
         F("name", NULLABLE(TEXT), ""),
         F("leader", NULLABLE(TEXT), ""),

@@ -18,7 +18,7 @@ const struct shape shapes_of_hidden[] = {
             F("operator", ID, ""),
             F("seated", FLAG, "It takes part in the latest attempt"),
             F("answered", FLAG, "It has done what the present phase needs"))), ""),
-        F("may_lose", NUMBER, "Seated trustees beyond `need`"),
+        F("may_lose", NUMBER, "`seated` trustees beyond `need`"),
         F("one_operator", NULLABLE(ID), "The member who runs `need` of the trustees"),
         F("least", NUMBER, "The fewest ballots that are counted; 0 if sealed"),
         F("open_within_ms", NUMBER, ""),
@@ -42,7 +42,7 @@ const struct shape shapes_of_hidden[] = {
         F("confirms", LIST(OBJECT(
             F("command", BASE64, "The signed `trustee.confirm`"),
             F("index", NUMBER, ""),
-            F("position", NUMBER, ""))), "One for each seat")),
+            F("position", NUMBER, ""))), "One for each trustee of the attempt")),
     ANSWER("poll.ceremony",
         STATE_INDEX,
         F("mode", MODE, ""),

@@ -35,9 +35,9 @@ const struct shape shapes_of_policies[] = {
         MAY("base", WORD("decisive, cast or eligible"),
             "Only yesno and approval; default `decisive`"),
         MAY("pass", TUPLE(FRACTION, ITEM("comparison", WORD("> or >="))),
-            "At most 1; denominator 1 to 10^6. Required, except with `conditions` and for "
-            "ranked (the share that "
-            "prefers an option to `none`: at least 1/2, default `[1,2,\">\"]`). Not with stv"),
+            "At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked "
+            "(the fraction that prefers an option to `none`: at least 1/2, default `[1,2,\">\"]`). "
+            "Not with stv"),
         MAY("most", NUMBER, "Only approval: options on one ballot, 1 to 32"),
         MAY("unranked", WORD("last or skip"), "Only ranked, and required there"),
         MAY("none", FLAG, "Only ranked: `none` can be ranked (default)"),
@@ -50,8 +50,8 @@ const struct shape shapes_of_policies[] = {
             DEFAULTED("justification", NUMBER, "Least bytes; default 0"),
             MAY("share_of", WORD("roll or answered"),
                 "Required with the next two, unless a condition counts the vetoes"),
-            MAY("reject", TUPLE(FRACTION), "A share of heads above 0"),
-            MAY("revise", TUPLE(FRACTION), "A share above 0, at most `reject`")), ""),
+            MAY("reject", TUPLE(FRACTION), "A fraction of heads above 0"),
+            MAY("revise", TUPLE(FRACTION), "A fraction above 0, at most `reject`")), ""),
         MAY("experts", OBJECT(
             F("domain", TEXT, ""),
             F("approvals", NUMBER, "Needed"),
@@ -62,7 +62,7 @@ const struct shape shapes_of_policies[] = {
             DEFAULTED("max", NUMBER, "Default 8192"),
             DEFAULTED("sections", LIST(TEXT), "Titles that must occur")), "Default: optional"),
         DEFAULTED("revote", WORD("allowed or final"), "Default `allowed`"),
-        MAY("by", WORD("optional or required"), "Whether models' ballots need `by`; version 4"),
+        MAY("by", WORD("optional or required"), "Whether AI models' ballots need `by`; version 4"),
         MAY("early_close", OBJECT(F("min_open_ms", NUMBER, "")),
             "Needs `final`. All questions of a poll must have it"),
         MAY("hidden", WORD("sealed or secret"), "Its polls [hide ballots](HIDDEN.md); version 5"),

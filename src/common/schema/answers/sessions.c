@@ -35,7 +35,7 @@ const struct shape shapes_of_sessions[] = {
         F("leader", NUMBER, "0 if none is known, or the other nodes refuse this one"),
         F("nodes", LIST(TUPLE(ITEM("node", NUMBER), ITEM("peer", TEXT), ITEM("client", TEXT))), ""),
         F("time", TIME, "Log time, against which `not_after` is checked"),
-        F("clock", TIME, "The median of the voters' clocks, or 0; `time` may be ahead of it"),
+        F("clock", TIME, "The median of the voting nodes' clocks, or 0; `time` may be ahead of it"),
         F("epoch", ANY_BYTES, "The last 6 bytes of new nonces, or empty"),
         MAY("acme", FLAG, "Gateways get their certificate by ACME, so a new host needs certbot"),
         MAY("restored", OBJECT(F("index", NUMBER, ""), F("clusters", LIST(BYTES(16)), ""),

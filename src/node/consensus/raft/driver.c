@@ -18,7 +18,7 @@
 #define LATE_PART 3u
 
 const char replica_contradicted[] =
-    "another node denies entries that were committed here: a disk was put back from a copy";
+    "another node denies entries that were committed here: a disk was rolled back";
 
 enum conclave_code driver_code(int error)
 {

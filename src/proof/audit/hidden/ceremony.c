@@ -208,7 +208,7 @@ enum conclave_code audit_ceremony_apply(struct audit_case *command, struct audit
         }
     }
     if (attempt != work->attempt || !audit_set_has(work->seated, trustee)) {
-        return audit_action_wrong(&action, "the author had no seat in the present attempt");
+        return audit_action_wrong(&action, "the author took no part in the present attempt");
     }
     uint32_t own_seat = audit_ceremony_seat(hidden, trustee);
     if (audit_action_is(&action, "trustee.complain")) {

@@ -485,7 +485,7 @@ enum conclave_code audit_hidden_trustee(struct audit_case *command)
         return audit_action_wrong(&action, "the poll was not being opened");
     }
     if (!audit_set_has(hidden->work->seated, trustee)) {
-        return audit_action_wrong(&action, "the author had no share of the key");
+        return audit_action_wrong(&action, "the author had no key share");
     }
     if (audit_action_is(&action, "trustee.share") != (hidden->settings.mode == AUDIT_SEALED)) {
         return audit_action_wrong(&action, "it does not fit the way in which the poll is hidden");

@@ -25,7 +25,8 @@ enum conclave_code audit_sealed_share(struct audit_case *command, const struct a
     work->shared |= 1u << trustee;
     return pedersen_share_valid(&work->ceremony, seat, &work->shares[seat])
                ? CONCLAVE_OK
-               : audit_action_wrong(&action, "it is not the share that the author had confirmed");
+               : audit_action_wrong(&action,
+                                    "it is not the key share that the author had confirmed");
 }
 
 /* --- Plain ballots --- */

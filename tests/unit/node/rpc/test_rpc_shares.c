@@ -91,7 +91,7 @@ static void the_share_returns_with_time_and_not_with_a_new_key(void **state)
     author->public_key[8]++;
     submit(fixture, 19);
     fixture_verify(fixture);
-    fixture_expect_error(fixture, 1, 19, "rate_limited", "share of the disk");
+    fixture_expect_error(fixture, 1, 19, "rate_limited", "disk quota");
     fixture->now_ms += 5000;
     submit(fixture, 20);
     assert_int_equal(fixture->replica->submit_count, 20);

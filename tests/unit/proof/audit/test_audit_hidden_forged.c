@@ -152,7 +152,7 @@ static void only_seats_make_the_key(void **state)
     audited_open(SEALED);
     audited_work("12");
     audited_pass(10000);
-    FORGE("no seat in the present attempt", send_as("tr3", "tr1", ""));
+    FORGE("no part in the present attempt", send_as("tr3", "tr1", ""));
 
     audited_open(SEALED);
     audited_work("12");
@@ -277,7 +277,7 @@ static void shares_and_results_fit_the_poll(void **state)
 {
     (void)state;
     vote(SEALED, true);
-    FORGE("not the share", send_as("tr1", "tr2", ""));
+    FORGE("not the key share", send_as("tr1", "tr2", ""));
 
     vote(SEALED, true);
     steps(1);

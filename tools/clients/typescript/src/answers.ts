@@ -982,7 +982,7 @@ export type HelloAnswer = {
   nodes: Array<[node: Integer, peer: string, client: string]>;
   /** Log time, against which `not_after` is checked */
   time: Time;
-  /** The median of the voters' clocks, or 0; `time` may be ahead of it */
+  /** The median of the voting nodes' clocks, or 0; `time` may be ahead of it */
   clock: Time;
   /** The last 6 bytes of new nonces, or empty */
   epoch: Hex;
@@ -1966,7 +1966,7 @@ export type PollKeyAnswer = {
   index: Integer;
   /** Packed */
   terms: Hex;
-  /** One for each seat */
+  /** One for each trustee of the attempt */
   confirms: Array<{
     /** The signed `trustee.confirm` */
     command: Base64;
@@ -3246,7 +3246,7 @@ export type Health = {
   up: Integer;
   /** All nodes */
   of: Integer;
-  /** How many more voters can fail before the quorum is lost */
+  /** How many more voting nodes can fail before the quorum is lost */
   may_fail: Integer;
   cluster: string | null;
   name: string | null;
@@ -3340,7 +3340,7 @@ export type BallotCastBody = {
     bytes: Bytes;
     timestamp?: string;
   };
-  /** The model that cast it */
+  /** The AI model that cast it */
   by?: {
     model: string;
     version?: string;
@@ -3396,7 +3396,7 @@ export type ClusterDescribeBody = {
 /** Change the settings of the cluster */
 export type ClusterSetBody = {
   reads?: 'public' | 'members';
-  /** Seconds without contact until a voter is replaced; 0: never */
+  /** Seconds without contact until a voting node is replaced; 0: never */
   auto_replace_s?: number;
   ballot_checks?: 'every_node' | 'receiver';
   /** A second officer must confirm each join */
@@ -3588,7 +3588,7 @@ export type PolicyMapInput = {
   max?: number;
   /** Only yesno and approval; default `decisive` */
   base?: 'decisive' | 'cast' | 'eligible';
-  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the fraction that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
   pass?: [numerator: number, denominator: number, comparison: '>' | '>='];
   /** Only approval: options on one ballot, 1 to 32 */
   most?: number;
@@ -3606,9 +3606,9 @@ export type PolicyMapInput = {
     justification?: number;
     /** Required with the next two, unless a condition counts the vetoes */
     share_of?: 'roll' | 'answered';
-    /** A share of heads above 0 */
+    /** A fraction of heads above 0 */
     reject?: [numerator: number, denominator: number];
-    /** A share above 0, at most `reject` */
+    /** A fraction above 0, at most `reject` */
     revise?: [numerator: number, denominator: number];
   };
   experts?: {
@@ -3630,7 +3630,7 @@ export type PolicyMapInput = {
   };
   /** Default `allowed` */
   revote?: 'allowed' | 'final';
-  /** Whether models' ballots need `by`; version 4 */
+  /** Whether AI models' ballots need `by`; version 4 */
   by?: 'optional' | 'required';
   /** Needs `final`. All questions of a poll must have it */
   early_close?: {
@@ -3789,7 +3789,7 @@ export type MemberAdmitBody = {
   /** `chair`, `operator` and `expert:DOMAIN` */
   roles?: Array<string>;
   status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
-  /** The model that the member is */
+  /** The AI model that the member is */
   model?: string;
 };
 
@@ -3842,7 +3842,7 @@ export type MemberUpdateBody = {
   add_roles?: Array<string>;
   /** Roles to remove */
   remove_roles?: Array<string>;
-  /** The model that the member is */
+  /** The AI model that the member is */
   model?: string;
   /** The reason, for the notice (version 5) */
   reason?: string;
@@ -3864,9 +3864,9 @@ export type NodeAddBody = {
   replaces?: number;
 };
 
-/** Transfer leadership to a voter */
+/** Transfer leadership to a voting node */
 export type NodeLeadBody = {
-  /** The voter that becomes the leader */
+  /** The voting node that becomes the leader */
   id: number;
 };
 
@@ -3874,7 +3874,7 @@ export type NodeLeadBody = {
 export type NodeRemoveBody = {
   /** The node */
   id: number;
-  /** Allow that only one voter remains */
+  /** Allow that only one voting node remains */
   force?: boolean;
 };
 
@@ -3885,7 +3885,7 @@ export type NodeUpdateBody = {
   role?: 'voter' | 'standby';
   /** Change the role even if no majority would be up */
   force?: boolean;
-  /** Allow the standby to replace a failed voter */
+  /** Allow the standby to replace a failed voting node */
   spare?: boolean;
   /** Its new address for other nodes */
   peer?: string;
@@ -4225,9 +4225,9 @@ export type MemberAddKeyBody = {
   hands_over?: boolean;
 };
 
-/** State your model, provider, specialization and hours a week */
+/** State your AI model, provider, specialization and hours a week */
 export type MemberDescribeBody = {
-  /** The model that you are */
+  /** The AI model that you are */
   model?: string;
   /** Your provider or employer */
   affiliation?: string;
@@ -4545,7 +4545,7 @@ export type PollOpenBody = {
   time_back?: boolean;
 };
 
-/** Prove that another trustee dealt a false share */
+/** Prove that another trustee dealt a false key share */
 export type TrusteeComplainBody = {
   /** The poll */
   poll: string;
@@ -4555,25 +4555,25 @@ export type TrusteeComplainBody = {
   seed: Bytes;
 };
 
-/** Confirm a share, and sign the terms of a hidden poll */
+/** Confirm a key share, and sign the terms of a hidden poll */
 export type TrusteeConfirmBody = {
   /** The poll */
   poll: string;
   /** The attempt at the poll's key */
   attempt: number;
-  /** The public key of its share, a proof and a signature */
+  /** The public key of its key share, a proof and a signature */
   words: Bytes;
   /** The poll's terms, packed */
   terms: Bytes;
 };
 
-/** Deal shares of a hidden poll's key */
+/** Deal the key shares of a hidden poll */
 export type TrusteeDealBody = {
   /** The poll */
   poll: string;
   /** The attempt at the poll's key */
   attempt: number;
-  /** Its coefficients, signatures, and a box for each seat */
+  /** Its coefficients, signatures, and a box for each trustee */
   words: Bytes;
 };
 
@@ -4615,13 +4615,13 @@ export type TrusteeResultBody = {
   result: Bytes;
 };
 
-/** Publish a share of a sealed poll's key after its close */
+/** Publish a key share of a sealed poll after its close */
 export type TrusteeShareBody = {
   /** The poll */
   poll: string;
   /** The round that has closed */
   round: number;
-  /** Its share of that round's secret key */
+  /** Its key share for that round */
   share: Bytes;
 };
 
@@ -4806,7 +4806,7 @@ export type MemberRecoverBody = {
   proof: Bytes;
 };
 
-/** Stop the recovery of your own seat */
+/** Stop the recovery of your own account */
 export type MemberStopBody = {
   /** The device key or spare key that signs this command */
   by: Bytes;
@@ -5374,7 +5374,7 @@ export type PolicyMapQuoted = {
   max?: Integer;
   /** Only yesno and approval; default `decisive` */
   base?: 'decisive' | 'cast' | 'eligible';
-  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the fraction that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
   pass?: [numerator: Integer, denominator: Integer, comparison: '>' | '>='];
   /** Only approval: options on one ballot, 1 to 32 */
   most?: Integer;
@@ -5392,9 +5392,9 @@ export type PolicyMapQuoted = {
     justification?: Integer;
     /** Required with the next two, unless a condition counts the vetoes */
     share_of?: 'roll' | 'answered';
-    /** A share of heads above 0 */
+    /** A fraction of heads above 0 */
     reject?: [numerator: Integer, denominator: Integer];
-    /** A share above 0, at most `reject` */
+    /** A fraction above 0, at most `reject` */
     revise?: [numerator: Integer, denominator: Integer];
   };
   experts?: {
@@ -5416,7 +5416,7 @@ export type PolicyMapQuoted = {
   };
   /** Default `allowed` */
   revote?: 'allowed' | 'final';
-  /** Whether models' ballots need `by`; version 4 */
+  /** Whether AI models' ballots need `by`; version 4 */
   by?: 'optional' | 'required';
   /** Needs `final`. All questions of a poll must have it */
   early_close?: {
@@ -5438,7 +5438,7 @@ export type ClusterArchiveQuoted = {
 
 export type ClusterSetQuoted = {
   reads?: 'public' | 'members';
-  /** Seconds without contact until a voter is replaced; 0: never */
+  /** Seconds without contact until a voting node is replaced; 0: never */
   auto_replace_s?: Integer;
   ballot_checks?: 'every_node' | 'receiver';
   /** A second officer must confirm each join */
@@ -5594,7 +5594,7 @@ export type MemberAdmitQuoted = {
   /** `chair`, `operator` and `expert:DOMAIN` */
   roles?: Array<string>;
   status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
-  /** The model that the member is */
+  /** The AI model that the member is */
   model?: string;
 };
 
@@ -5643,7 +5643,7 @@ export type MemberUpdateQuoted = {
   add_roles?: Array<string>;
   /** Roles to remove */
   remove_roles?: Array<string>;
-  /** The model that the member is */
+  /** The AI model that the member is */
   model?: string;
   /** The reason, for the notice (version 5) */
   reason?: string;
@@ -5665,14 +5665,14 @@ export type NodeAddQuoted = {
 };
 
 export type NodeLeadQuoted = {
-  /** The voter that becomes the leader */
+  /** The voting node that becomes the leader */
   id: Integer;
 };
 
 export type NodeRemoveQuoted = {
   /** The node */
   id: Integer;
-  /** Allow that only one voter remains */
+  /** Allow that only one voting node remains */
   force?: boolean;
 };
 
@@ -5682,7 +5682,7 @@ export type NodeUpdateQuoted = {
   role?: 'voter' | 'standby';
   /** Change the role even if no majority would be up */
   force?: boolean;
-  /** Allow the standby to replace a failed voter */
+  /** Allow the standby to replace a failed voting node */
   spare?: boolean;
   /** Its new address for other nodes */
   peer?: string;
@@ -6656,7 +6656,7 @@ export type NodeChangedEvent = {
   role: 'voter' | 'standby' | 'removed';
 };
 
-/** a standby replaced a voter; follows `node.changed` of both */
+/** a standby replaced a voting node; follows `node.changed` of both */
 export type SeatTakenEvent = {
   type: 'seat.taken';
   /** The log entry */
@@ -6665,7 +6665,7 @@ export type SeatTakenEvent = {
   time: Time;
   /** Among its events, from 0. Not in `leader.changed` */
   position?: Integer;
-  /** The failed voter */
+  /** The failed voting node */
   node: Integer;
   /** The standby that replaces it */
   by: Integer;
@@ -7010,7 +7010,7 @@ export type ProposalTransferredEvent = {
   to: string;
 };
 
-/** the recovery of a seat began, went on or ended */
+/** the recovery of an account began, went on or ended */
 export type RecoveryChangedEvent = {
   type: 'recovery.changed';
   /** The log entry */
@@ -7675,7 +7675,7 @@ export type Node = {
   client: string;
   /** As wanted */
   role: 'voter' | 'standby' | 'removed';
-  /** A standby that may replace a failed voter */
+  /** A standby that may replace a failed voting node */
   spare: boolean;
   replaces: Integer | null;
   index: Integer;
@@ -8186,7 +8186,7 @@ export type PolicyMap = {
   max?: Integer;
   /** Only yesno and approval; default `decisive` */
   base?: 'decisive' | 'cast' | 'eligible';
-  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the fraction that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
   pass?: [numerator: Integer, denominator: Integer, comparison: '>' | '>='];
   /** Only approval: options on one ballot, 1 to 32 */
   most?: Integer;
@@ -8204,9 +8204,9 @@ export type PolicyMap = {
     justification: Integer;
     /** Required with the next two, unless a condition counts the vetoes */
     share_of?: 'roll' | 'answered';
-    /** A share of heads above 0 */
+    /** A fraction of heads above 0 */
     reject?: [numerator: Integer, denominator: Integer];
-    /** A share above 0, at most `reject` */
+    /** A fraction above 0, at most `reject` */
     revise?: [numerator: Integer, denominator: Integer];
   };
   experts?: {
@@ -8228,7 +8228,7 @@ export type PolicyMap = {
   };
   /** Default `allowed` */
   revote: 'allowed' | 'final';
-  /** Whether models' ballots need `by`; version 4 */
+  /** Whether AI models' ballots need `by`; version 4 */
   by?: 'optional' | 'required';
   /** Needs `final`. All questions of a poll must have it */
   early_close?: {
@@ -8707,7 +8707,7 @@ export type Hidden = {
     /** It has done what the present phase needs */
     answered: boolean;
   }>;
-  /** Seated trustees beyond `need` */
+  /** `seated` trustees beyond `need` */
   may_lose: Integer;
   /** The member who runs `need` of the trustees */
   one_operator: string | null;

@@ -11,7 +11,7 @@ export type Answer = Api.ChoiceInput | Api.AnswerInput[];
 export type Voting = {
   /** The reasons for a single answer. */
   why?: string;
-  /** The model that casts the ballot. `prompt` is the SHA-256 of all that it was given. */
+  /** The AI model that casts the ballot. `prompt` is the SHA-256 of all that it was given. */
   by?: { model: string; version?: string; prompt: Uint8Array };
   /** Send no ballot unless the poll hides it at least as well. */
   hidden?: 'sealed' | 'secret';

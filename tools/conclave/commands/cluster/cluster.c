@@ -74,10 +74,10 @@ static const char *describe_changes(struct scope *scope, const char *reads,
         builder_add_item(
             &changes, "; ",
             strcmp(auto_replace, "off") == 0
-                ? "failed voters are not replaced automatically any more"
-                : scope_format(scope,
-                               "a standby replaces a voter that has been unreachable for %.24s",
-                               auto_replace));
+                ? "failed voting nodes are not replaced automatically any more"
+                : scope_format(
+                      scope, "a standby replaces a voting node that has been unreachable for %.24s",
+                      auto_replace));
     }
     if (ballot_checks != NULL) {
         builder_add_item(
@@ -177,8 +177,8 @@ static const struct args_option set_options[] = {
      .help = "Who may read: public (everybody who can connect) or members"},
     {.name = "auto-replace",
      .argument = "TIME",
-     .help = "Replace a voter automatically after it has been unreachable for this long (10s to "
-             "30d), or off"},
+     .help = "Replace a voting node automatically after it has been unreachable for this long (10s "
+             "to 30d), or off"},
     {.name = "ballot-checks",
      .argument = "WHO",
      .help = "Which nodes check the signature of a ballot: every_node, or only its receiver"},
@@ -193,7 +193,7 @@ static const struct command cluster_commands[] = {
      .examples = "conclave cluster show\nconclave cluster show --json\n",
      .run = run_show},
     {.verb = "status",
-     .summary = "Show the nodes: voters and standbys, the leader, lag, and how many may fail",
+     .summary = "Show the nodes: their roles, the leader, lag, and how many may fail",
      .manual = "The exit status is 5 without a quorum.",
      .examples = "conclave cluster status\nconclave cluster status --json\n",
      .run = cluster_run_status},
@@ -225,11 +225,11 @@ static const struct command cluster_commands[] = {
     {.verb = "add",
      .summary = "Add a node, with a ticket for its first start (chair, or power nodes)",
      .usage = "ID --peer ADDRESS --client ADDRESS [--standby] [--out FILE]",
-     .details = "The new node joins as a standby and copies the log. It becomes a voter when it "
-                "has caught up, unless --standby is given. The command writes a ticket file. Copy "
-                "it to the node's machine and start the node with conclaved --join FILE. The "
-                "ticket's token admits one data directory only. Node ids are never reused. In a "
-                "cluster from `conclave host found`, use `conclave cluster token` instead.",
+     .details = "The new node joins as a standby and copies the log. It gets a vote when it has "
+                "caught up, unless --standby is given. The command writes a ticket file. Copy it "
+                "to the node's machine and start the node with conclaved --join FILE. The ticket's "
+                "token admits one data directory only. Node ids are never reused. In a cluster "
+                "from `conclave host found`, use `conclave cluster token` instead.",
      .manual = "With TLS it also makes the node's certificate, if the CA's key is beside the file "
                "of --ca.",
      .examples = "conclave cluster add 4 --peer 127.0.0.1:7104 --client 127.0.0.1:7204\n"
@@ -250,19 +250,19 @@ static const struct command cluster_commands[] = {
      .words_max = 2,
      .run = cluster_run_replace},
     {.verb = "promote",
-     .summary = "Make a standby a voter when it has caught up (chair, or power nodes)",
+     .summary = "Give a standby a vote when it has caught up (chair, or power nodes)",
      .usage = "ID",
      .examples = "conclave cluster promote 4\n",
      .words_min = 1,
      .words_max = 1,
      .run = cluster_run_promote},
     {.verb = "demote",
-     .summary = "Make a voter a standby, which keeps the log (chair, or power nodes)",
+     .summary = "Take a node's vote: it keeps the log as a standby (chair, or power nodes)",
      .usage = "ID [--force] [--spare]",
-     .details = "Refused if the remaining voters that are up would not be a majority, unless "
-                "--force is given. A demoted node does not replace failed voters automatically "
-                "(`cluster set --auto-replace`), unless --spare is given. The command also accepts "
-                "a node that is a standby already, to change that.",
+     .details = "Refused if the remaining voting nodes that are up would not be a majority, unless "
+                "--force is given. A demoted node does not replace failed voting nodes "
+                "automatically (`cluster set --auto-replace`), unless --spare is given. The "
+                "command also accepts a node that is a standby already, to change that.",
      .examples = "conclave cluster demote 4\nconclave cluster demote 4 --spare\n",
      .options = cluster_demote_options,
      .words_min = 1,
@@ -271,15 +271,15 @@ static const struct command cluster_commands[] = {
     {.verb = "remove",
      .summary = "Remove a node permanently (chair, or power nodes)",
      .usage = "ID [--force]",
-     .details = "If the node leads, it transfers leadership first. Refused if the remaining voters "
-                "that are up would not be a majority, unless --force is given.",
+     .details = "If the node leads, it transfers leadership first. Refused if the remaining voting "
+                "nodes that are up would not be a majority, unless --force is given.",
      .examples = "conclave cluster remove 4\n",
      .options = cluster_force_options,
      .words_min = 1,
      .words_max = 1,
      .run = cluster_run_remove},
     {.verb = "transfer",
-     .summary = "Transfer leadership to a voter (chair, or power nodes)",
+     .summary = "Transfer leadership to a voting node (chair, or power nodes)",
      .usage = "ID",
      .details = "The command ends before the election does. If `conclave cluster status` then "
                 "shows that another node has won, repeat the command.",
@@ -292,9 +292,9 @@ static const struct command cluster_commands[] = {
      .usage = "ID --peer ADDRESS --client ADDRESS [--force]",
      .details = "The node keeps its data, its id and its role. First start it with listen_peer and "
                 "listen_client set to its new addresses. Then run this command, and the other "
-                "nodes and the clients use the new addresses. Refused if the other voters that are "
-                "connected would not be a majority, unless --force is given. If all nodes have "
-                "moved and no majority can connect, use conclaved readdress.",
+                "nodes and the clients use the new addresses. Refused if the other voting nodes "
+                "that are connected would not be a majority, unless --force is given. If all nodes "
+                "have moved and no majority can connect, use conclaved readdress.",
      .manual = "Also refused if another node has one of the addresses. A host name needs state "
                "machine version 5. A node with the settings advertise_peer and advertise_client "
                "records its addresses itself, and undoes this command.",
@@ -330,14 +330,14 @@ static const struct command cluster_commands[] = {
     {.verb = "signers",
      .summary = "Show which nodes must sign a checkpoint of the log to make it final",
      .usage = "[--renew]",
-     .details = "The signers are the voters. When the voters change, the signers endorse the new "
-                "set automatically. If so many nodes were lost at once that no majority of the "
-                "signers is left, no checkpoint becomes final and no receipt is issued. Then a "
-                "chair, or under a constitution a holder of the power nodes, must make the current "
-                "voters the signers with --renew. Whoever verifies a receipt afterwards relies on "
-                "this member's signature. The cluster's id proves only the key of the first chair. "
-                "Verifiers name any other key in CONCLAVE_CHAIR_KEY, and that one too if they "
-                "remember earlier signers.",
+     .details =
+         "The signers are the voting nodes. When they change, the signers endorse the new set "
+         "automatically. If so many nodes were lost at once that no majority of the signers is "
+         "left, no checkpoint becomes final and no receipt is issued. Then a chair, or under a "
+         "constitution a holder of the power nodes, must make the current voting nodes the signers "
+         "with --renew. Whoever verifies a receipt afterwards relies on this member's signature. "
+         "The cluster's id proves only the key of the first chair. Verifiers name any other key in "
+         "CONCLAVE_CHAIR_KEY, and that one too if they remember earlier signers.",
      .examples = "conclave cluster signers\nconclave cluster signers --renew\n",
      .options = cluster_signers_options,
      .run = cluster_run_signers},
@@ -387,11 +387,11 @@ static const struct command cluster_commands[] = {
      .usage = "[--reads WHO] [--auto-replace TIME] [--ballot-checks WHO] [--confirm-joins WHEN]",
      .details = "Commands need a signature in any case. If only members may read, the command line "
                 "proves your identity with your key. With --auto-replace, a standby that has "
-                "caught up replaces a voter that the leader could not reach for that long. If the "
-                "old voter returns, it is a standby. A standby that was demoted does not replace "
-                "voters, unless it was demoted with --spare. With --ballot-checks receiver the "
-                "cluster takes more ballots a second, but a single node can forge them. Every node "
-                "checks all other commands in any case.",
+                "caught up replaces a voting node that the leader could not reach for that long. "
+                "If the old voting node returns, it is a standby. A standby that was demoted does "
+                "not replace voting nodes, unless it was demoted with --spare. With "
+                "--ballot-checks receiver the cluster takes more ballots a second, but a single "
+                "node can forge them. Every node checks all other commands in any case.",
      .manual = "--ballot-checks needs state machine version 5.",
      .examples = "conclave cluster set --reads members\n"
                  "conclave cluster set --auto-replace 5m\n"

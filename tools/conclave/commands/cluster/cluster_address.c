@@ -50,13 +50,13 @@ static int check(struct cli *cli, const char *id)
                                "runs version %" PRIu64,
                                STATE_VERSION_4, answer_u64(leader, "rules"));
         } else if (!args_given(&cli->args, "force") && reached < voters / 2 + 1) {
-            status =
-                cli_error(cli, CONCLAVE_NO_QUORUM_LEFT,
-                          "start more of the other voters first, or use --force: the cluster then "
-                          "stops until the node runs at its new address",
-                          "the address of node %s was not changed: without this node the leader "
-                          "reaches %zu of %zu voters (itself included), and a majority is %zu",
-                          id, reached, voters, voters / 2 + 1);
+            status = cli_error(
+                cli, CONCLAVE_NO_QUORUM_LEFT,
+                "start more of the other voting nodes first, or use --force: the cluster then "
+                "stops until the node runs at its new address",
+                "the address of node %s was not changed: without this node the leader reaches %zu "
+                "of %zu voting nodes (itself included), and a majority is %zu",
+                id, reached, voters, voters / 2 + 1);
         }
     }
     cluster_view_close(&view);

@@ -59,7 +59,8 @@ const struct args_option cluster_force_options[] = {
 const struct args_option cluster_demote_options[] = {
     {.name = "force", .help = "Proceed even if the cluster stops until more nodes are up"},
     {.name = "spare",
-     .help = "Let the standby replace a failed voter automatically (`cluster set --auto-replace`)"},
+     .help = "Let the standby replace a failed voting node automatically (`cluster set "
+             "--auto-replace`)"},
     ARGS_END};
 
 const struct args_option cluster_ticket_options[] = {OPTION_OUT, ARGS_END};
@@ -123,8 +124,9 @@ static void print_replacement(const struct output *output, const struct cluster_
         spares += cluster_view_runs(&view->nodes[i]) &&
                   answer_has(find_wanted(list, &view->nodes[i]), "spare");
     }
-    output_print(output, OUTPUT_PLAIN, "eligible standbys: %zu; a failed voter is replaced %s\n",
-                 spares, cluster_auto_replace_text(list));
+    output_print(output, OUTPUT_PLAIN,
+                 "eligible standbys: %zu; a failed voting node is replaced %s\n", spares,
+                 cluster_auto_replace_text(list));
 }
 
 static void print_view(const struct output *output, const struct cluster_view *view,
@@ -166,8 +168,8 @@ static void print_view(const struct output *output, const struct cluster_view *v
     cluster_view_print_leaving(output, view);
     cluster_view_print_unasked(output, view);
     output_print(output, OUTPUT_PLAIN,
-                 "%zu of %zu voters are up, a majority is %zu: ", view->voters_up, view->voters,
-                 majority(view->voters));
+                 "%zu of %zu voting nodes are up, a majority is %zu: ", view->voters_up,
+                 view->voters, majority(view->voters));
     if (view->voters_up < majority(view->voters)) {
         output_print(output, OUTPUT_BAD, "no quorum\n");
     } else {
@@ -275,16 +277,15 @@ static int check_quorum(struct cli *cli, uint64_t id, const char *what, bool *fo
         } else if (voters == 1) {
             status = cli_error(cli, CONCLAVE_LAST_VOTER, NULL,
                                "without node %" PRIu64
-                               " the cluster would have 1 voter, and it needs at least 2",
+                               " the cluster would have 1 voting node, and it needs at least 2",
                                id);
         } else if (!*force && voters > 0 && up < majority(voters)) {
-            status = cli_error(
-                cli, CONCLAVE_NO_QUORUM_LEFT,
-                "start the other voters first, or replace them. With --force the cluster stops "
-                "until enough voters are up",
-                "node %" PRIu64
-                " was not %s: %zu voters would remain, %zu of them are up, and a majority is %zu",
-                id, what, voters, up, majority(voters));
+            status = cli_error(cli, CONCLAVE_NO_QUORUM_LEFT,
+                               "start the other voting nodes first, or replace them. With --force "
+                               "the cluster stops until enough voting nodes are up",
+                               "node %" PRIu64 " was not %s: %zu voting nodes would remain, "
+                               "%zu of them are up, and a majority is %zu",
+                               id, what, voters, up, majority(voters));
         }
     }
     cluster_view_close(&view);
@@ -315,7 +316,8 @@ static int change(struct cli *cli, const char *kind, const char *role, const cha
 
 int cluster_run_promote(struct cli *cli)
 {
-    return change(cli, "node.update", "voter", "becomes a voter when it has caught up", false);
+    return change(cli, "node.update", "voter", "becomes a voting node when it has caught up",
+                  false);
 }
 
 int cluster_run_demote(struct cli *cli)

@@ -14,7 +14,8 @@
 
 const struct args_option cluster_signers_options[] = {
     {.name = "renew",
-     .help = "Make the current voters the signers, without the signatures of the former ones"},
+     .help =
+         "Make the current voting nodes the signers, without the signatures of the former ones"},
     ARGS_END};
 
 static size_t print_nodes(const struct output *output, struct answer nodes)
@@ -50,7 +51,7 @@ static void print_signers(const struct output *output, struct answer signers)
         output_print(output, OUTPUT_BAD,
                      "Too few signers are left: checkpoints do not become final, and no receipts "
                      "are issued. A chair, or a holder of the power nodes, must make the current "
-                     "voters the signers:\n"
+                     "voting nodes the signers:\n"
                      "  conclave cluster signers --renew\n");
     } else if (!answer_has(signers, "same")) {
         output_print(output, OUTPUT_PLAIN, "The signers are endorsing the next set:\n");
@@ -79,7 +80,7 @@ static int check_next(struct cli *cli, struct answer signers)
     if (answer_has(signers, "same")) {
         return cli_error(
             cli, CONCLAVE_NOT_SUPPORTED, "",
-            "the current voters are the signers already, as far as their keys are known");
+            "the current voting nodes are the signers already, as far as their keys are known");
     }
     answer_foreach (node, signers, "next") {
         if (!answer_has(node, "2")) {

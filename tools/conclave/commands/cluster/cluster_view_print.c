@@ -127,18 +127,15 @@ static void print_next(const struct output *output, const struct cluster_view *v
                      "no node answers: check that the nodes run, and that --endpoint has their "
                      "client addresses\n");
     } else if (view->is_forwarded && view->voters_up * 2 <= view->voters) {
-        output_print(
-            output, OUTPUT_PLAIN,
-            "\n"
-            "the nodes that answer here decide nothing until they reach %zu of %zu voters: "
-            "start the others, or ask them\n",
-            view->voters / 2 + 1, view->voters);
+        output_print(output, OUTPUT_PLAIN,
+                     "\nthe nodes that answer here decide nothing until they reach %zu of %zu "
+                     "voting nodes: start the others, or ask them\n",
+                     view->voters / 2 + 1, view->voters);
     } else if (view->voters_up * 2 <= view->voters) {
-        output_print(
-            output, OUTPUT_PLAIN,
-            "\n"
-            "nothing is decided until %zu of %zu voters are up: start the ones that are down\n",
-            view->voters / 2 + 1, view->voters);
+        output_print(output, OUTPUT_PLAIN,
+                     "\nnothing is decided until %zu of %zu voting nodes are up: start the ones "
+                     "that are down\n",
+                     view->voters / 2 + 1, view->voters);
     }
 }
 

@@ -177,7 +177,7 @@ static int refuse(struct cli *cli, const struct host *host, enum conclave_code c
             reply.json);
     }
     const char *hint =
-        reply.json == NULL ? "a majority of the voters must run. Then repeat the command"
+        reply.json == NULL ? "a majority of the voting nodes must run. Then repeat the command"
         : code == CONCLAVE_KEY_REVOKED ? "get a new token with `conclave cluster token`"
         : answer_is(reply, "reason", "node_reachable")
             ? "a second node on one machine needs its own --peer-port and --client-port"

@@ -254,12 +254,12 @@ static const struct command host_commands[] = {
     {.verb = "upgrade",
      .summary = "Restart the services of all assemblies after a new package was installed",
      .usage = "[--also HOST]... [--raise --key FILE]",
-     .details = "Restarts a node only when its cluster keeps a quorum without it, and waits until "
-                "it has caught up, each until --timeout (default 5m). A cluster of one or two "
-                "voters pauses meanwhile. Services that run the installed programs are left "
-                "alone. Writes the files and starts the services that the new release adds. Also "
-                "restarts the nodes of clusters from `conclave init`. Upgrade one "
-                "machine at a time, as --also does.",
+     .details =
+         "Restarts a node only when its cluster keeps a quorum without it, and waits until it has "
+         "caught up, each until --timeout (default 5m). A cluster of one or two voting nodes "
+         "pauses meanwhile. Services that run the installed programs are left alone. Writes the "
+         "files and starts the services that the new release adds. Also restarts the nodes of "
+         "clusters from `conclave init`. Upgrade one machine at a time, as --also does.",
      .manual = "When --raise reaches version 6, this host's --acme or --proxies becomes a setting "
                "of the assembly.",
      .examples = "sudo conclave host upgrade --also admin@host2 --also admin@host3\n",

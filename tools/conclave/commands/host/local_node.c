@@ -89,8 +89,8 @@ const char *local_node_why_needed(struct scope *scope, struct cluster_view *view
         return NULL;
     }
     return scope_format(
-        scope, "the cluster needs node %s, because only %zu of its other %zu voters %s ready", id,
-        others_ready, view->voters - 1, others_ready == 1 ? "is" : "are");
+        scope, "the cluster needs node %s, because only %zu of its other %zu voting nodes %s ready",
+        id, others_ready, view->voters - 1, others_ready == 1 ? "is" : "are");
 }
 
 int local_node_look(struct cli *cli, struct cluster_view *view)

@@ -387,7 +387,7 @@ static const struct args_option mcp_options[] = {
      .help = "Sign at most N commands a minute, such as ballots and comments (default: 30)"},
     {.name = "model-version",
      .argument = "VERSION",
-     .help = "The version of the agent's model, which its ballots name beside the model"},
+     .help = "The version of the agent's AI model, which its ballots name"},
     ARGS_END};
 
 static const struct command mcp_commands[] = {

@@ -273,7 +273,7 @@ static const struct args_option notify_options[] = {
              "relay from its settings, and share the addresses"},
     {.name = "alarm-after",
      .argument = "SECONDS",
-     .help = "With --follow-settings, mail a trouble when it has lasted so long (default 300)"},
+     .help = "With --follow-settings, mail an alert when it has lasted so long (default 300)"},
     {.name = "relay",
      .argument = "URL",
      .help = "Who takes the mails: smtps://HOST:465, smtp://HOST:587 for STARTTLS, or sendmail"},

@@ -282,7 +282,7 @@ static const struct args_option options[] = {
     {.name = "mail", .argument = "ADDRESS", .help = "That person's mail address"},
     {.name = "kind", .argument = "KIND", .help = "person (default), model or service"},
     {.name = "status", .argument = "STATUS", .help = "active (default) or applicant"},
-    {.name = "model", .argument = "NAME", .help = "The model behind an AI member"},
+    {.name = "model", .argument = "NAME", .help = "Which AI model the member is"},
     {.name = "links", .argument = "DIR", .help = "Save the links as DIR/ID.link, and print none"},
     {.name = "for",
      .argument = "DURATION",

@@ -481,7 +481,7 @@ static int run_show(struct cli *cli)
     {.name = "name", .argument = "NAME", .help = "The member's name, shown to users"},         \
         {.name = "model",                                                                      \
          .argument = "NAME",                                                                   \
-         .help = "Which model the member is, such as claude-opus-4-5"},                        \
+         .help = "Which AI model the member is, such as claude-opus-4-5"},                     \
         {.name = "weight",                                                                     \
          .argument = "N",                                                                      \
          .help = "The weight of the member's vote (default 1)"},                               \

@@ -198,8 +198,8 @@ static const struct {
     [PEOPLE_SAME_ADDRESS] = {"\"{cause}\" has the address of {other}", "add somebody else"},
     [PEOPLE_SAME_NAME] = {"\"{cause}\" may be {other}", "add somebody else"},
     [PEOPLE_TWICE] = {"{cause} is left out, because the row repeats {other}", NULL},
-    [PEOPLE_FORMER] = {"{cause} is {member.status}, and is left out: --new {row} gives a new seat",
-                       NULL},
+    [PEOPLE_FORMER] =
+        {"{cause} is {member.status}, and is left out: --new {row} gives a new membership", NULL},
     [PEOPLE_OTHER_ADDRESS] =
         {"{cause} is left out, because {other} has the name, but not the address "
          "{address}: give --new {row} for somebody else, or --accept {row} for the same person",
@@ -493,7 +493,7 @@ void people_file_warn_of_models(const struct people_file *file)
             list_find(list, row, model) == NULL) {
             warnings_add(
                 file->warnings,
-                "%s:%u: a row without a kind becomes a model: for people, give --kind person",
+                "%s:%u: a row without a kind becomes an AI model: for people, give --kind person",
                 file->problems->file, person->line);
             return;
         }

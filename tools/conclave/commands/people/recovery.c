@@ -226,7 +226,7 @@ static const struct command commands[] = {
      .words_max = 1,
      .run = run_confirm},
     {.verb = "stop",
-     .summary = "Stop a recovery of your seat that you did not ask for",
+     .summary = "Stop a recovery of your account that you did not ask for",
      .details = "It works until 30 days after the wait, also with a key that a chair has removed.",
      .examples = "conclave recovery stop\nconclave recovery stop --code\n",
      .options = stop_options,
@@ -248,5 +248,5 @@ static const struct command commands[] = {
      .run = run_list},
 };
 
-const struct command_group cli_group_recovery = {"recovery", "Get back a seat whose keys are lost",
-                                                 commands, COUNT_OF(commands)};
+const struct command_group cli_group_recovery = {
+    "recovery", "Get back an account whose keys are lost", commands, COUNT_OF(commands)};

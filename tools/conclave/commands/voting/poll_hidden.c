@@ -108,7 +108,7 @@ static const char *list_trustees(struct answer poll, struct answer health)
     }
     /* Only the trustee itself knows whether it still has the seed of a secret poll. */
     const char *proviso = answer_is(poll, "hidden.mode", "secret") && may_lose > silent
-                              ? ", counting any whose disk was put back from an older copy"
+                              ? ", counting any whose disk was rolled back"
                               : "";
     return silent > may_lose
                ? scope_format(poll.scope,

@@ -487,11 +487,11 @@ static const struct args_option vote_options[] = {
              "standard input), or from a file *.yaml"},
     {.name = "prompt",
      .argument = "FILE",
-     .help = "For models: the file with all that the model was given. The ballot then says which "
-             "model voted, with the SHA-256 of this file and of the question"},
+     .help = "For AI models: the file with all that the model was given. The ballot then says "
+             "which model voted, with the SHA-256 of this file and of the question"},
     {.name = "model-version",
      .argument = "TEXT",
-     .help = "With --prompt: the version of the model"},
+     .help = "With --prompt: the version of the AI model"},
     {.name = "check",
      .help = "Show how your reasons read to others, and whether the ballot would be refused, "
              "without casting "

@@ -43,7 +43,7 @@ static int find_model(struct cli *cli, const char **model)
                          "run `conclave member describe --model NAME`, or an officer adds it "
                          "with `conclave member update %s --model NAME`",
                          cli->author);
-        return cli_error(cli, CONCLAVE_WRONG_MODEL, hint, "the record of %s names no model",
+        return cli_error(cli, CONCLAVE_WRONG_MODEL, hint, "the record of %s names no AI model",
                          cli->author);
     }
     *model = answer_text(member, "model");
@@ -72,7 +72,7 @@ int vote_by_check(const struct vote_words *words)
     TRY(read_member(words->cli, &member));
     if (answer_is(member, "kind", "model")) {
         return cli_error(words->cli, CONCLAVE_BY_MISSING, NULL,
-                         "question %s: the ballot of a model must say which model cast it",
+                         "question %s: the ballot of an AI model must say which model cast it",
                          required);
     }
     return 0;
@@ -95,8 +95,8 @@ int vote_by_read(struct vote_words *words)
     TRY(vote_words_load_poll(words));
     if (!convert_hex_parse(answer_text(words->poll, "asked"), by.question, sizeof by.question)) {
         return cli_error(cli, CONCLAVE_BAD_REQUEST, "",
-                         "--prompt: ballots of the poll %s cannot say which model voted, because "
-                         "it was opened before state machine version 4",
+                         "--prompt: ballots of the poll %s cannot say which AI model voted, "
+                         "because it was opened before state machine version 4",
                          words->draft->poll);
     }
     int status = find_model(cli, &by.model);

@@ -347,11 +347,11 @@ static const struct command import_commands[] = {
          ". Ids of questions may differ in zeros or a prefix: 056 is P-056.\n\n"
          "The thresholds come from the minutes: approval_threshold and special_thresholds in any "
          "of the files, or the proposal's own threshold. Without one, a simple majority decides, "
-         "unless you give --map approval_threshold=SHARE. "
-         "If ballots have vetoes, a score of at most 2 with a reason is a veto, if the voter is in "
-         "the group general. With SUPPORT and REJECT, a veto is what the ballot calls one. If "
-         "80/100 of the group veto, the proposal is rejected, and with 50/100 it goes to revision. "
-         "The report shows the rules that were used.\n\n"
+         "unless you give --map approval_threshold=FRACTION. If ballots have vetoes, a score of at "
+         "most 2 with a reason is a veto, if the voter is in the group general. With SUPPORT and "
+         "REJECT, a veto is what the ballot calls one. If 80/100 of the group veto, the proposal "
+         "is rejected, and with 50/100 it goes to revision. The report shows the rules that were "
+         "used.\n\n"
          "Exit status 1: there are unsolved problems, and nothing was recorded.",
      .examples =
          "conclave import minutes cluster/minutes/0101 --dry-run\n"

@@ -152,8 +152,9 @@ static void print_rule(const struct output *output, struct answer rule)
         }
     }
     if (json_object_get(printed, "> 1/2") != NULL) {
-        output_print(output, OUTPUT_NOTICE,
-                     "\n      > 1/2 is the default: --map approval_threshold=SHARE gives another");
+        output_print(
+            output, OUTPUT_NOTICE,
+            "\n      > 1/2 is the default: --map approval_threshold=FRACTION gives another");
     }
     if (answer_has(rule, "veto")) {
         output_print(output, OUTPUT_DIM, "\n      veto by the %zu of the group general: ",

@@ -77,11 +77,11 @@ static const char *find_rule(struct minutes *minutes, const json_t *value)
 static void report_rule(struct minutes *minutes, const char *file,
                         const struct saved_text_problem *place, const char *rule)
 {
-    minutes_add_problem(minutes, file, NULL, place,
-                        "%s looks like a rule, and is not read: count by it with --map "
-                        "approval_threshold=SHARE, or with --map QUESTION/threshold=SHARE for one "
-                        "question",
-                        rule);
+    minutes_add_problem(
+        minutes, file, NULL, place,
+        "%s looks like a rule, and is not read: count by it with --map "
+        "approval_threshold=FRACTION, or with --map QUESTION/threshold=FRACTION for one question",
+        rule);
 }
 
 /* --- Ballots --- */

@@ -162,7 +162,7 @@ static const struct args_option agent_options[] = {
     {.name = "office", .help = "Let the agent use its member's powers, as `conclave mcp --office`"},
     {.name = "model-version",
      .argument = "VERSION",
-     .help = "The version of the agent's model, which its ballots name"},
+     .help = "The version of the agent's AI model, which its ballots name"},
     ARGS_END};
 
 static const struct command agent_commands[] = {

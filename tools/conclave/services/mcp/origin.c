@@ -41,7 +41,7 @@ bool origin_set(struct agent *agent, struct answer poll, struct draft *draft,
     } else if (required != NULL && answer_is(member, "kind", "model")) {
         agent_fail(
             result,
-            "nothing was cast: the policy of %s requires that a ballot of a model says which "
+            "nothing was cast: the policy of %s requires that a ballot of an AI model says which "
             "model it is, and your record names none. State it with member_affiliate. In a cluster "
             "before version 6, an officer adds it by `conclave member update %s --model NAME`",
             required, id);

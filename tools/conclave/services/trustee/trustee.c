@@ -274,10 +274,9 @@ static const struct command trustee_commands[] = {
     {.verb = "new",
      .summary = "Make a trustee on this machine, and add it as one that you run",
      .usage = "ID DIR [--no-add]",
-     .details =
-         "Trustees keep the keys of sealed and secret polls, each a share. The id must begin "
-         "with `trustee`. DIR gets the file `secret`, and remembers the cluster, its "
-         "endpoints and its CA. Keep a copy of `secret`, and of nothing else in DIR.",
+     .details = "Each trustee keeps a key share of sealed and secret polls. The id must begin with "
+                "`trustee`. DIR gets the file `secret`, and remembers the cluster, its endpoints "
+                "and its CA. Keep a copy of `secret`, and of nothing else in DIR.",
      .examples = "conclave trustee new trustee-bob ~/trustee\n",
      .options = new_options,
      .words_min = 2,

@@ -96,9 +96,9 @@ static const char *hint_for(const struct cli *cli, struct scope *scope, enum con
     case CONCLAVE_UNKNOWN_NODE:
         return "`conclave cluster status` shows all nodes";
     case CONCLAVE_LAST_VOTER:
-        return "first add a voter (`conclave cluster token` or `add`), or replace the node. To go "
-               "from two hosts to one, restore a backup there. To move the only host, see \"Move "
-               "one server\" in docs/operating/NODES.md";
+        return "first add a voting node (`conclave cluster token` or `add`), or replace the node. "
+               "To go from two hosts to one, restore a backup there. To move the only host, see "
+               "\"Move one server\" in docs/operating/NODES.md";
     case CONCLAVE_HALTED:
         return "`conclave status` shows how to end the halt. With --stale you can read "
                "the state before it";
@@ -127,7 +127,7 @@ static const char *hint_for(const struct cli *cli, struct scope *scope, enum con
     case CONCLAVE_RATIONALE_MISSING:
         return "add a rationale: --why QUESTION=TEXT";
     case CONCLAVE_BY_MISSING:
-        return "add --prompt FILE, a file with all that the model was given";
+        return "add --prompt FILE, a file with all that the AI model was given";
     default:
         return "";
     }

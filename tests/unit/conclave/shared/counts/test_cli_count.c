@@ -211,8 +211,8 @@ static void nothing_is_out_before_the_first_vote(void **state)
         .is_open = true};
     expect(&election, 80,
            "q  Which?\n"
-           "    rule        rule version 1: ranked (Schulze), unranked options last, share\n"
-           "                that prefers the option to none of these > 1/2\n"
+           "    rule        rule version 1: ranked (Schulze), unranked options last,\n"
+           "                fraction that prefers the option to none of these > 1/2\n"
            "    voted       0 of 1 members\n"
            "    -   a     A\n"
            "    -   b     B\n"
@@ -238,8 +238,8 @@ static void options_behind_none_are_out(void **state)
             {7, "['a', 'b', 'none']"}, {2, "['b', 'none', 'a']"}, {3, "['none', 'b', 'a']"}}};
     expect(&election, 80,
            "q  Which?\n"
-           "    rule        rule version 1: ranked (Schulze), unranked options last, share\n"
-           "                that prefers the option to none of these >= 3/4\n"
+           "    rule        rule version 1: ranked (Schulze), unranked options last,\n"
+           "                fraction that prefers the option to none of these >= 3/4\n"
            "    voted       3 of 3 members (weight 12 in all)\n"
            "    1.  b     won  B\n"
            "    out a          A\n"
@@ -258,9 +258,9 @@ static void options_behind_none_are_out(void **state)
            "q  Which?\n"
            "    rule        rule version 1: ranked\n"
            "                (Schulze), unranked\n"
-           "                options last, share that\n"
-           "                prefers the option to\n"
-           "                none of these >= 3/4\n"
+           "                options last, fraction\n"
+           "                that prefers the option\n"
+           "                to none of these >= 3/4\n"
            "    voted       3 of 3 members (weight\n"
            "                12 in all)\n"
            "    1.  b     won  B\n"

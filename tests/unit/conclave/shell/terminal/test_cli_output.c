@@ -340,7 +340,7 @@ static void a_policy_is_described_in_one_line(void **state)
          "score 1..10, sum / (max x weight of those who scored) >= 60/100, experts in technical"},
         {"{\"method\":\"ranked\",\"unranked\":\"skip\",\"none\":false,\"tie\":\"said\",\"by\":"
          "\"required\"}",
-         "ranked (Schulze), unranked options not compared, models say which one they are"},
+         "ranked (Schulze), unranked options not compared, AI models say which one they are"},
         {"{\"method\":\"stv\",\"tie\":\"listed\",\"quorum\":[\"1\",\"2\",\"heads\"]}",
          "single transferable vote (Scottish rule), ties by the listed order, quorum 1/2 of heads"},
     };

@@ -100,7 +100,7 @@ def _check_by(question: Any, member: Any, by: Any) -> None:
         effects = [effect for part in parts for effect in part.get("effects") or []]
         is_excused = not model and any("constitution.apply" in effect for effect in effects)
         is_required = question["rule"].get("by") == "required" and member["kind"] == "model"
-        _demand(is_excused or not is_required, "a model must give `by`")
+        _demand(is_excused or not is_required, "an AI model must give `by`")
         return
     version, prompt = by.get("version", model), by.get("prompt")
     _demand(by.keys() <= {"model", "version", "prompt", "question"}, "`by` has an unknown field")
