@@ -57,7 +57,7 @@ void cluster_view_print_unasked(const struct output *output, const struct cluste
         output_print(output, OUTPUT_PLAIN,
                      view->is_gateway
                          ? " (a gateway asks one node)\n"
-                         : " (this machine cannot reach the cluster's own addresses)\n");
+                         : " (no node answers here at the address that the cluster lists)\n");
     }
 }
 

@@ -122,9 +122,12 @@ static int check(struct cli *cli, struct answer health)
     }
     answer_foreach (node, health, "nodes") {
         if (!answer_has(node, "status")) {
-            return cli_error(cli, CONCLAVE_UNREACHABLE, "run the check on a host, or at a gateway",
-                             "node %s runs, but cannot be asked from here",
-                             answer_text(node, "node"));
+            return cli_error(
+                cli, CONCLAVE_UNREACHABLE,
+                "if it has just failed, repeat the check. Otherwise run the check on a host, or at "
+                "a gateway",
+                "node %s does not answer here, although the leader has lately heard from it",
+                answer_text(node, "node"));
         }
     }
     return answer_has(health, "trustees")
