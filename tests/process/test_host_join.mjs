@@ -112,6 +112,9 @@ test('three hosts vote, and survive lost disks and the loss of the first host', 
     assert.equal((await hosts.join(4, next, '--replace', '4')).node, '5');
     hosts.start(4);
     await hosts.voters([2, 3, 5]);
+    const again = await hosts.conclave(['host', 'join', ...hosts.options(4), '--replace', '2'], { input: '' });
+    assert.equal(again.status, 0, again.error);
+    assert.match(again.error, /--replace does nothing.*`conclave cluster remove 2`/s);
     await hosts.stop(4);
     hosts.lose(4);
     assert.equal((await hosts.join(4, next)).node, '6');

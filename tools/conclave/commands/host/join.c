@@ -21,6 +21,7 @@
 #include "commands/host/trustee_secret.h"
 #include "shared/hosts/settings.h"
 #include "commands/people/enrol.h"
+#include "shell/frame/warnings.h"
 
 #define TOKEN_INPUT_BYTES 4096u
 #define INPUT_WAIT_MS     300
@@ -139,6 +140,13 @@ static int keep_node(struct cli *cli, struct host *host, bool has_token)
         return cli_error(cli, CONCLAVE_KEY_REVOKED, hint_start_over(cli, host),
                          "this host's node %" PRIu64 " was removed from the cluster",
                          host->node_id);
+    }
+    const char *replaced = args_text(&cli->args, "replace");
+    if (replaced != NULL) {
+        warnings_now(cli,
+                     "this host has joined already, so --replace does nothing. If node %s is still "
+                     "listed, an operator removes it with `conclave cluster remove %s`",
+                     replaced, replaced);
     }
     hosting_learn(cli, host, host_ask_cluster(cli, host, HOST_BRIEF_MS));
     TRY(host_parts_check(cli, host));
