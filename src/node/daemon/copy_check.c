@@ -89,8 +89,8 @@ enum conclave_code copy_check_start(const char *log, struct settings_error *erro
         "node acknowledged after the copy was made would be lost. Say when it was made: `conclaved "
         "copied running %.*s` if the node went on after it (it then fetches everything from the "
         "others), `conclaved copied stopped %.*s` if it had ended for good. On one of several "
-        "hosts that `conclave host` runs, move this directory away instead and start the node, "
-        "which joins anew",
+        "hosts that `conclave host` runs, if the others have a quorum, move this directory away "
+        "instead and start the node, which joins anew",
         directory_size, log, directory_size, log, directory_size, log);
     return CONCLAVE_CONFIG;
 }

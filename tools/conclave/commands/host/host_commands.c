@@ -197,12 +197,13 @@ static const struct command host_commands[] = {
     {.verb = "mail",
      .summary = "Set up, change or test the assembly's mail",
      .usage = "[NAME | --dir DIR] [--relay URL --from ADDRESS] [--relay-user USER] [--key FILE]",
-     .details = "Sends a test mail first, and changes nothing if that fails. Options that are left "
-                "out keep their values. "
-                "The relay and the addresses are settings of the assembly, so changing them needs "
-                "a --key with the power nodes. "
-                "The relay's login needs no key. It never enters the log, and the mailers copy it "
-                "from this host.",
+     .details =
+         "Sends a test mail first, and changes nothing if that fails. Options that are left "
+         "out keep their values. "
+         "The relay, --from and --reply-to are settings of the assembly, so changing them needs "
+         "a --key with the power nodes. "
+         "The relay's login needs no key. It never enters the log, and the mailers copy it "
+         "from this host.",
      .manual = "An empty value removes --reply-to or --zone. A login "
                "counts only for the relay that it was given for. "
                "--mail becomes the address of the key's member, if that has none. "

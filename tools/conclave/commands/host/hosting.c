@@ -121,5 +121,5 @@ const char *hosting_certificate_words(struct cli *cli, const struct host *host)
     host_find_others(cli, host, NULL);
     return cli->endpoint_count == 0
                ? "self-signed, so browsers warn; see --acme and --certificate"
-               : "self-signed, so browsers warn, unless another host has --certificate; see --acme";
+               : "shared with the other hosts; self-signed if none has --certificate or --acme";
 }

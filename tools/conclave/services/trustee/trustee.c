@@ -233,9 +233,7 @@ static int run_list(struct cli *cli)
         output_words(&cli->output, 0, "None are named, so no poll can be sealed or secret.");
     }
     if (answer_has(list, "follows_nodes")) {
-        output_words(&cli->output, 0,
-                     "The trustees of the nodes are named automatically. Going from three to two "
-                     "needs state machine version 7.");
+        output_words(&cli->output, 0, "The trustees of the nodes are named automatically.");
     }
     if (main_operator[0] != '\0') {
         output_styled_words(
