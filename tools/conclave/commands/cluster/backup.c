@@ -215,7 +215,6 @@ static const struct args_option rehearse_options[] = {
     OFFSITE_CONFIG_OPTION,
     {.name = "cluster", .argument = "ID", .help = "The expected cluster (CONCLAVE_CLUSTER)"},
     {.name = "name", .argument = "NAME", .help = "The assembly, if there are several"},
-    {.name = "despite-entry", .argument = "INDEX", .help = "As for `conclave restore`"},
     ARGS_END};
 
 static const struct args_option report_options[] = {

@@ -363,10 +363,12 @@ static int print_saved(const struct save *save)
         }
         output_print(output, OUTPUT_PLAIN,
                      "saved  %s: the log%s up to entry %" PRIu64 " (%s), " PLURAL_FORMAT
-                     ", %" PRIu64 " bytes, from node %s in %" PRIu64 ".%" PRIu64 " s\n",
+                     ", %" PRIu64 " bytes, from %s in %" PRIu64 ".%" PRIu64 " s\n",
                      save->path, since, export->to, scope_time(&save->cli->scope, save->time_ms),
                      PLURAL(export->commands, "command", "commands"), save->out.size_bytes,
-                     save->node[0] == '\0' ? "?" : save->node, took_ms / 1000, took_ms / 100 % 10);
+                     save->node[0] == '\0' ? "a gateway"
+                                           : scope_format(&save->cli->scope, "node %s", save->node),
+                     took_ms / 1000, took_ms / 100 % 10);
     }
     return 0;
 }
