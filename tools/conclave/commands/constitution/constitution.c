@@ -50,6 +50,7 @@ static const struct args_option found_options[] = {
     KEY_IMPORTED_OPTION,
     {.name = "wait", .help = "Wait until all voters have joined"},
     {.name = "check", .help = "Check everything and show the plan, without changing anything"},
+    {.name = "all", .help = "Show the whole plan, as `constitution plan --all` does"},
     YES_OPTION,
     ARGS_END};
 

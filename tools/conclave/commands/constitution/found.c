@@ -248,7 +248,7 @@ static int run(struct cli *cli, struct founding *founding)
                     json_pack("{s:O, s:O, s:b}", "members", founding->inviting.rows.json, "plan",
                               founding->plan.json, "founder_leaves", founding->leaves));
     } else if (is_check) {
-        plan_print(&cli->output, founding->plan, false);
+        plan_print(&cli->output, founding->plan, args_given(&cli->args, "all"));
         output_print(&cli->output, OUTPUT_PLAIN, "\nwould invite %zu\n",
                      answer_count(founding->inviting.people, ""));
     } else if (!cli->output.quiet) {
