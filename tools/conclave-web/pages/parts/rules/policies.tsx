@@ -66,9 +66,18 @@ function QuorumSentence({ quorum }: { quorum: Quorum }) {
     ) : (
       <ShareValue {...place} isQuorum value={needs} />
     );
+  const isMore = isStrict && [needs].flat()[0];
+  if (measure === 'present')
+    return (
+      <>
+        {isMore
+          ? tx('It counts if more than {quorum} are present or vote.', { quorum: value })
+          : tx('It counts if {quorum} are present or vote.', { quorum: value })}{' '}
+      </>
+    );
   return (
     <>
-      {isStrict && [needs].flat()[0]
+      {isMore
         ? tx('It counts if more than {quorum} take part.', { quorum: value })
         : tx('It counts if {quorum} take part.', { quorum: value })}{' '}
       {measure === 'yes + abstain' && t('Votes against do not count for that.')}{' '}
