@@ -366,7 +366,7 @@ static int print_saved(const struct save *save)
                      ", %" PRIu64 " bytes, from %s in %" PRIu64 ".%" PRIu64 " s\n",
                      save->path, since, export->to, scope_time(&save->cli->scope, save->time_ms),
                      PLURAL(export->commands, "command", "commands"), save->out.size_bytes,
-                     save->node[0] == '\0' ? "a gateway"
+                     save->node[0] == '\0' ? "the cluster"
                                            : scope_format(&save->cli->scope, "node %s", save->node),
                      took_ms / 1000, took_ms / 100 % 10);
     }
