@@ -9,7 +9,7 @@
 # A backup that cannot be restored is critical, and one that is missing or two days old is a warning.
 #
 # Nodes are scraped with the label job="conclave" (prometheus.yml here). If there are several clusters, the label `assembly` must tell them
-# apart. docs/operating/OPERATIONS.md has what to do about each alert, under its name.
+# apart. docs/operating/OPERATIONS.md and docs/reference/OPERATING.md explain each alert.
 # `promtool check rules` and `promtool test rules rules_*test.yml` check this file.
 groups:
   - name: conclave-records

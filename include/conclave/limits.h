@@ -198,7 +198,7 @@
 #define LIMIT_RENAMES_A_DAY            3u  /* changes of one's own name in 24 hours */
 #define LIMIT_LOGO_BYTES               (32u * 1024u)
 /* From state machine version 5 on: the quotas of each author who is not a chair
- * (docs/operating/SECURITY.md, "Shares"). */
+ * (docs/reference/QUOTAS.md). */
 #define LIMIT_SHARE_PROPOSALS           200u  /* proposals submitted that are still on a track */
 #define LIMIT_SHARE_APPLICANT_PROPOSALS 20u   /* the same for an applicant */
 #define LIMIT_SHARE_GIVEN_TASKS         250u  /* unfinished tasks assigned to any one member */

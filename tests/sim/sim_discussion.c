@@ -1,4 +1,4 @@
-/* Comments: random commands, and an independent implementation of docs/guides/TRACKS.md. */
+/* Comments: random commands, and an independent implementation of docs/reference/PROCEDURE.md. */
 #include <stdio.h>
 
 #include "common/codec/writer.h"

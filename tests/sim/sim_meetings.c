@@ -1,5 +1,5 @@
 /* Sends random commands about meetings, and decides them by an independent implementation of
- * docs/guides/MEETINGS.md.
+ * docs/reference/PROCEDURE.md.
  *
  * A run lasts some minutes of simulated time. So a meeting can end during a run, and a repeated
  * meeting then waits for its next occurrence. */

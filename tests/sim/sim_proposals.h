@@ -1,6 +1,6 @@
 /* Proposals: random commands, and an independent implementation of their stages. It follows
  * docs/reference/SEMANTICS.md ("The gates", "Outcomes", "Replacing a proposal") and
- * docs/guides/TRACKS.md
+ * docs/reference/PROCEDURE.md
  * ("Admitting members"). A poll asks about a proposal by a question, or by one of its options.
  *
  * The model predicts each reply, and every node must show each proposal as the model has it

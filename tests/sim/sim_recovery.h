@@ -1,5 +1,5 @@
 /* Recoveries and open links: random commands, and a model of the rules that was written from
- * docs/guides/INVITATIONS.md.
+ * docs/reference/MEMBERSHIP.md.
  *
  *   I7  only a device key or spare key in force, or one that the chair has removed, stops a
  *       recovery. A link takes no request once it is closed, full or expired.

@@ -1,7 +1,7 @@
 /* The subjects that members discuss and carry out: proposals, polls, decisions and meetings, with
  * the numbers of their comments and tasks over time. An independent implementation of the rules in
- * docs/reference/PROTOCOL.md ("Kinds of commands"), docs/guides/TRACKS.md
- * and docs/guides/MEETINGS.md.
+ * docs/reference/PROTOCOL.md ("Kinds of commands"), docs/reference/PROCEDURE.md
+ * and docs/reference/PROCEDURE.md.
  *
  * Members send these commands at random, even if they have no right to. The model predicts each
  * reply. Every node must show the same numbers as the model for the same log index (I9). */

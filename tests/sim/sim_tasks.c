@@ -1,4 +1,4 @@
-/* Tasks: random commands, and an independent implementation of docs/guides/TRACKS.md. */
+/* Tasks: random commands, and an independent implementation of docs/reference/PROCEDURE.md. */
 #include <inttypes.h>
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-/* Random tracks, reviews and moves, written from docs/guides/TRACKS.md. */
+/* Random tracks, reviews and moves, written from docs/reference/PROCEDURE.md. */
 #include <stdio.h>
 
 #include "sim/sim_delegation.h"

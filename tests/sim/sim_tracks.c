@@ -1,4 +1,4 @@
-/* An independent implementation of docs/guides/TRACKS.md. See sim_tracks.h. */
+/* An independent implementation of docs/reference/PROCEDURE.md. See sim_tracks.h. */
 #include "common/base/numbers.h"
 #include "sim/sim_hidden.h"
 #include "sim/sim_tracks.h"

@@ -1,5 +1,5 @@
 /* Proposals that move along a track: random commands, and an independent implementation of
- * docs/guides/TRACKS.md.
+ * docs/reference/PROCEDURE.md.
  *
  * The chair creates versions of a track with random steps. Members submit proposals on it, and
  * review, discuss, revise and work at random, even if they have no right to. When a vote begins,

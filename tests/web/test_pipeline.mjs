@@ -8,7 +8,7 @@ import { spawnGateway } from './support/gateway.mjs';
 import { Team } from './support/world.mjs';
 
 const HOUR_MS = 3_600_000;
-const UNCHECKED_MAX = 128; // docs/operating/SECURITY.md, "Floods"
+const UNCHECKED_MAX = 128; // docs/reference/QUOTAS.md
 
 const sum = (text, pattern) => [...text.matchAll(new RegExp(`^${pattern} (\\d+)$`, 'gm'))].reduce((all, [, count]) => all + Number(count), 0);
 

@@ -1,5 +1,5 @@
 /* Tells an operator what is wrong with a cluster, and the command that helps.
- * docs/operating/OPERATIONS.md explains each problem. */
+ * docs/operating/OPERATIONS.md and docs/reference/OPERATING.md explain each problem. */
 #ifndef VIEW_ADVICE_H
 #define VIEW_ADVICE_H
 

@@ -1,7 +1,7 @@
 /* Describes the items of a to-do list (the query `todo`).
  *
  * A new kind needs its messages `todo.*.KIND` in en.json, its command in
- * tools/conclave/shared/todo/todo_way.c, and a row in docs/guides/MEMBERS.md. A kind without
+ * tools/conclave/shared/todo/todo_way.c, and a row in docs/reference/MEMBERSHIP.md. A kind without
  * messages, which a later release may send, is shown by its name. */
 #ifndef WORDS_TODO_H
 #define WORDS_TODO_H

@@ -1,4 +1,4 @@
-/* Recovery gives a new device key to a member who has lost all keys (docs/guides/INVITATIONS.md).
+/* Recovery gives a new device key to a member who has lost all keys (docs/reference/MEMBERSHIP.md).
  *
  * Officers confirm the key one by one. Once there are enough, a public wait begins, and a timer
  * then adds the key. The member's older keys can stop all this, also for 30 days after the wait.

@@ -1,4 +1,4 @@
-/* Shares: how much of a common limit each author uses (docs/operating/SECURITY.md, "Shares"). They
+/* Shares: how much of a common limit each author uses (docs/reference/QUOTAS.md). They
  * exist from state machine version 5 on. Under earlier versions these functions write nothing, so
  * all counts are 0.
  *

@@ -1,4 +1,4 @@
-/* Who may call an item, open its vote, or close a presided meeting (docs/guides/MEETINGS.md).
+/* Who may call an item, open its vote, or close a presided meeting (docs/reference/PROCEDURE.md).
  * Nothing here writes, so commands and queries share these rules. floor.h moves the items. */
 #ifndef GOVERNANCE_PRESIDING_H
 #define GOVERNANCE_PRESIDING_H

@@ -1,10 +1,10 @@
 /* The file APPLIED in the state's directory: index and term of the last applied entry.
  *
- * A log that lacks an applied entry was put back, and the node must not start with it. The state on
- * disk cannot show that for the last moments before a kill (common/kv/kv_buffered.h), so this file
- * is written before anybody is answered. It is never synced. After a power cut it may be outdated
- * or damaged, which refuses no log: a node applies only entries that are committed, and durable in
- * its own log. */
+ * A log that lacks an applied entry was rolled back, and the node must not start with it. The state
+ * on disk cannot show that for the last moments before a kill (common/kv/kv_buffered.h), so this
+ * file is written before anybody is answered. It is never synced. After a power cut it may be
+ * outdated or damaged, which refuses no log: a node applies only entries that are committed, and
+ * durable in its own log. */
 #ifndef DAEMON_APPLIED_FILE_H
 #define DAEMON_APPLIED_FILE_H
 

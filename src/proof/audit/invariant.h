@@ -1,5 +1,5 @@
 /* The rules of a constitution that the auditor checks. A fault names the rule that the log breaks.
- * Programs can rely on the names (docs/guides/CONSTITUTION.md). */
+ * Programs can rely on the names (docs/reference/PROCEDURE.md). */
 #ifndef AUDIT_INVARIANT_H
 #define AUDIT_INVARIANT_H
 

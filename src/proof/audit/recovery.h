@@ -1,4 +1,4 @@
-/* The auditor's own rules for recoveries (docs/guides/INVITATIONS.md). A timer grants a recovery,
+/* The auditor's own rules for recoveries (docs/reference/MEMBERSHIP.md). A timer grants a recovery,
  * so the auditor takes the timer's event as a claim, and requires the confirmations and the wait.
  */
 #ifndef AUDIT_RECOVERY_H

@@ -219,7 +219,7 @@ static bool blames_author(struct slice kind, enum conclave_code code)
 }
 
 /* Returns true if the command gives a category to a proposal that has left the first step of its
- * track. Only a chair may change the category then (docs/guides/TRACKS.md). */
+ * track. Only a chair may change the category then (docs/reference/PROCEDURE.md). */
 static bool sets_late_category(const struct audit_rights *rights, const struct envelope *envelope)
 {
     const struct audit_authorship *proposal =

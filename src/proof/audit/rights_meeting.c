@@ -304,7 +304,7 @@ static uint32_t find_oldest(const struct audit_series *series, int64_t now_ms)
 /* Returns whether the command makes up an occurrence that has passed without business. */
 static bool makes_up(const struct audit_action *action, const struct audit_meeting *meeting)
 {
-    /* By enum audit_meeting_repeat. docs/guides/MEETINGS.md has these limits. */
+    /* By enum audit_meeting_repeat. docs/reference/PROCEDURE.md has these limits. */
     static const int64_t leeway_days[] = {0, 3, 13, 41, 167, 6, 13, 13};
     const struct audit_series *series = &meeting->series;
     int64_t now_ms = time_of(action->time_ms);

@@ -1,5 +1,5 @@
-/* Tests recoveries and member.replace-keys against docs/guides/INVITATIONS.md. The auditor follows
- * every test. Dee loses her keys, and the officers are chair, ann and bob. */
+/* Tests recoveries and member.replace-keys against docs/reference/MEMBERSHIP.md. The auditor
+ * follows every test. Dee loses her keys, and the officers are chair, ann and bob. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

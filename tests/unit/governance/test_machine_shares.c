@@ -1,5 +1,5 @@
 /* Tests the shares of authors, and that no author displaces others from a to-do list. The expected
- * numbers are those of docs/operating/SECURITY.md, "Shares". */
+ * numbers are those of docs/reference/QUOTAS.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

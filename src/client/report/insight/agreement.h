@@ -1,4 +1,4 @@
-/* Compares how the voters of several polls answered the same questions. docs/guides/REPORTS.md
+/* Compares how the voters of several polls answered the same questions. docs/reference/IMPORTS.md
  * and chance.h describe the methods. */
 #ifndef REPORT_INSIGHT_AGREEMENT_H
 #define REPORT_INSIGHT_AGREEMENT_H

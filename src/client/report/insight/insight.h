@@ -3,7 +3,7 @@
  * be read, answers that were changed to the leading one, and what a second round has changed.
  *
  * The facts are counts, and say nothing about intentions. Each comes with the number of questions
- * or words that it is based on, and with a command that shows its data. docs/guides/REPORTS.md
+ * or words that it is based on, and with a command that shows its data. docs/reference/IMPORTS.md
  * describes the methods, and common/schema/answers/reports.c the object. Its arrays that can have
  * an item for each voter are long lists (client/answer/long_list.h). */
 #ifndef REPORT_INSIGHT_INSIGHT_H

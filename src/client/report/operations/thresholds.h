@@ -2,7 +2,7 @@
  * Each function adds rows about one threshold, and alerts if it was exceeded. They return false if
  * a query fails.
  *
- * The rows have the names of those alerts. docs/guides/REPORTS.md has a table of them. */
+ * The rows have the names of those alerts. `man conclave` lists them. */
 #ifndef REPORT_THRESHOLDS_H
 #define REPORT_THRESHOLDS_H
 

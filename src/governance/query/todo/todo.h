@@ -5,7 +5,7 @@
  * cluster may have 10,000 members and 1,000 open polls.
  *
  * A new kind of item also needs its word in common/schema/todo.h, a row in
- * tools/conclave/shared/todo/todo_way.c and in docs/guides/MEMBERS.md, and a scene in
+ * tools/conclave/shared/todo/todo_way.c and in docs/reference/MEMBERSHIP.md, and a scene in
  * tests/mcp/test_todo.mjs.
  */
 #ifndef GOVERNANCE_TODO_H

@@ -1,4 +1,4 @@
-/* Checks steps that need a meeting (docs/guides/MEETINGS.md, "Motions at a meeting"). The auditor
+/* Checks steps that need a meeting (docs/reference/PROCEDURE.md). The auditor
  * works out which meetings are running, and how much notice each had. */
 #ifndef AUDIT_CONVENING_H
 #define AUDIT_CONVENING_H

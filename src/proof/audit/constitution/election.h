@@ -1,4 +1,4 @@
-/* Checks the elections that the cluster itself submits (docs/guides/CONSTITUTION.md). Functions
+/* Checks the elections that the cluster itself submits (docs/reference/PROCEDURE.md). Functions
  * that return a code behave as in constitution.h. */
 #ifndef AUDIT_ELECTION_H
 #define AUDIT_ELECTION_H

@@ -1,5 +1,5 @@
-/* Checks presided meetings (docs/guides/MEETINGS.md, "Presiding"): who has acted, that one item at
- * a time had the floor, and that unfinished items came first at the next meeting. */
+/* Checks presided meetings (docs/reference/PROCEDURE.md, "Presiding"): who has acted, that one item
+ * at a time had the floor, and that unfinished items came first at the next meeting. */
 #ifndef AUDIT_FLOOR_H
 #define AUDIT_FLOOR_H
 

@@ -1,4 +1,4 @@
-// Mentions of members, which docs/guides/TRACKS.md defines. A stored text has `@id`. People
+// Mentions of members, which docs/reference/PROCEDURE.md defines. A stored text has `@id`. People
 // read and type `@Name`, and get suggestions after an "@".
 import type * as Api from 'conclave-client/answers.ts';
 import { get } from './api.ts';

@@ -1,4 +1,4 @@
-// The members who may review a proposal. docs/guides/TRACKS.md has the rules.
+// The members who may review a proposal. docs/reference/PROCEDURE.md has the rules.
 import { useLoaded } from './answer.ts';
 import { get } from './api.ts';
 import { changesMember } from './people.ts';

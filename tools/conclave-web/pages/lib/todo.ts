@@ -1,5 +1,5 @@
-// The pages on which members settle the items of their to-do list. docs/guides/MEMBERS.md lists the
-// kinds.
+// The pages on which members settle the items of their to-do list. docs/reference/MEMBERSHIP.md
+// lists the kinds.
 import type * as Api from 'conclave-client/answers.ts';
 import { pathOf } from './api.ts';
 

@@ -7,7 +7,7 @@ import { t } from '../lib/language.tsx';
 import { dayAndTime } from '../lib/time.tsx';
 import { Empty, Loaded, Section } from './parts.tsx';
 
-/** Explains each `reason` for a missing forecast (docs/guides/REPORTS.md). */
+/** Explains each `reason` for a missing forecast (docs/reference/IMPORTS.md). */
 const whyNoForecast = (reason?: string | null) =>
   reason === 'too_few_polls'
     ? t('There is no forecast of the turnout, because too few comparable votes have ended.')

@@ -1,5 +1,5 @@
 // The button that takes texts down, and the link to the ground of one that was taken down.
-// docs/guides/TAKING_DOWN.md has the rules. The form is loaded only for officers who open it.
+// docs/reference/MEMBERSHIP.md has the rules. The form is loaded only for officers who open it.
 import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { loadAllSentences, t } from '../lib/language.tsx';

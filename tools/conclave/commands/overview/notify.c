@@ -304,7 +304,7 @@ static const struct command notify_commands[] = {
          "Runs until it is stopped. Sends each item of the to-do list once when it is new, "
          "and again a day and an hour before its deadline. Without --config, it notifies "
          "the member whose key is used. A chat instead gets each poll that opens, its result, and "
-         "each notice. docs/guides/NOTIFICATIONS.md describes the messages, the file, and what is "
+         "each notice. docs/reference/AUTOMATION.md describes the messages, the file, and what is "
          "guaranteed. With --serve, members give their addresses and choices on "
          "the web pages: see docs/operating/MAIL.md.",
      .manual = "See NOTIFICATIONS.",

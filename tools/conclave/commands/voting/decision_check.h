@@ -1,5 +1,5 @@
 /* conclave decision check: tells scripts by its exit status whether a decision is in force.
- * docs/guides/PROGRAMS.md says what that proves. */
+ * docs/reference/AUTOMATION.md says what that proves. */
 #ifndef CONCLAVE_DECISION_CHECK_H
 #define CONCLAVE_DECISION_CHECK_H
 

@@ -174,7 +174,7 @@ static const struct command agent_commands[] = {
          "COMMAND gets its task on standard "
          "input, and the variables CONCLAVE_MEMBER, CONCLAVE_ITEMS and CONCLAVE_MCP_CONFIG. The "
          "last names a file for the agent's client that starts `conclave mcp --confirm never` as "
-         "this member. docs/guides/AGENTS.md says what is guaranteed.",
+         "this member. docs/reference/AUTOMATION.md says what is guaranteed.",
      .manual = "CONCLAVE_ITEMS is a JSON array, or the path of a file with it. The output of "
                "COMMAND goes to standard error, and standard output has a line for each run. At "
                "--time-limit, the run's process group gets SIGTERM, and 5 s later SIGKILL. With "

@@ -140,7 +140,7 @@ static bool add_author(struct cli *cli, struct concern_memory *memory, const cha
     return json_array_extend(ids.json, authors_of(answer).json) == 0;
 }
 
-/* Adds the owner of a subject's thread (docs/guides/TRACKS.md). The subject is "proposal/ID",
+/* Adds the owner of a subject's thread (docs/reference/PROCEDURE.md). The subject is "proposal/ID",
  * "poll/ID", "decision/POLL/QUESTION" or "meeting/ID". */
 static bool add_owner(struct cli *cli, struct concern_memory *memory, const char *subject,
                       struct answer ids)

@@ -1,6 +1,6 @@
 /* Tests when `conclave agent` runs its command, with a virtual clock. The expected runs are counted
- * by hand from docs/guides/AGENTS.md. Each step stores the ledger as text and reads it again, as a
- * restart does. */
+ * by hand from docs/reference/AUTOMATION.md. Each step stores the ledger as text and reads it
+ * again, as a restart does. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Tests which members' to-do lists are read again after an event. The expected members follow from
- * the table of to-do items in docs/guides/MEMBERS.md. */
+ * the table of to-do items in docs/reference/MEMBERSHIP.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
