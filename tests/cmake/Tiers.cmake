@@ -36,7 +36,7 @@ add_custom_target(thread-tests DEPENDS unit-common unit-conclave-web unit-node u
 
 # tests/run gives ctest three slots for each processor. A unit test takes two slots, because it computes all the time. A process test takes one,
 # because it often waits for its cluster. The slow browser tests take two, or they would all start together and starve each other.
-set(SLOW_BROWSER_TESTS "web/test_(association|chair|club|hidden_votes|pages|people|people_lists|plain_words|proxies|vote)")
+set(SLOW_BROWSER_TESTS "web/test_(association|chair|club|hidden_votes|pages|people|people_lists|pictures_.*|plain_words|proxies|vote)")
 # The tests that take longest start first.
 set(SLOW_TESTS ${SLOW_BROWSER_TESTS} containers/test_helm "hosts/test_(ansible|three_commands)" "journeys/test_.*"
     "process/test_(operations|tls|upgrade.*)"
