@@ -136,6 +136,7 @@ async function runVote(club) {
   await picture([await part(ben, 'header', '3 yes'), count], 'vote-result');
   await press(ada, 'See the vote');
   await press(ada, 'The record of this decision');
+  await sees(ada, 'Print or save as PDF'); // the vote's own page has the next button too
   await press(ada, 'Say what this means');
   await fillIn(ada, 'Statement', 'Ben buys the mower in March.');
   await confirm(ada, 'Publish the statement', 'It stands beside the result');
