@@ -168,6 +168,7 @@ export async function runGuides(t, pages, leastTasks, { prepare, ...options } = 
   const environment = {
     CONCLAVE_ENDPOINTS: cluster.endpoints(),
     CONCLAVE_KEY: path.join(cluster.data, 'chair.key'),
+    CONCLAVE_RECEIPTS: path.join(cluster.directory, 'receipts'),
     PATH: `${binaryDirectory}:${process.env.PATH}`,
     ...(await prepare?.(cluster)),
   };
