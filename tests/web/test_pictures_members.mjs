@@ -7,7 +7,7 @@ import test from 'node:test';
 import { read } from '../process/support/manual.mjs';
 import * as browser from './support/browser.mjs';
 import { clearStorage, lettersIn, linkIn, startGroup } from './support/people.mjs';
-import { picture } from './support/pictures.mjs';
+import { picture, pressAndArrive } from './support/pictures.mjs';
 import * as rules from './support/rules.mjs';
 
 const { sees, waitFor } = browser;
@@ -35,7 +35,7 @@ function quoted(words) {
   return words;
 }
 
-const press = (page, words) => browser.press(page, quoted(words));
+const press = (page, words) => pressAndArrive(page, quoted(words));
 const tick = (page, words) => rules.tick(page, quoted(words));
 const fillIn = (page, label, text) => browser.fillIn(page, quoted(label), text);
 

@@ -12,13 +12,12 @@ import {
   fillIn,
   launch,
   open,
-  press,
   sees,
   signIn,
   waitFor,
 } from './support/browser.mjs';
 import { BusyGroup } from './support/busy_group.mjs';
-import { picture } from './support/pictures.mjs';
+import { picture, pressAndArrive as press } from './support/pictures.mjs';
 import { answerClub, editRule, tick } from './support/rules.mjs';
 
 const MINUTE_MS = 60_000;
@@ -136,7 +135,6 @@ async function runVote(club) {
   await picture([await part(ben, 'header', '3 yes'), count], 'vote-result');
   await press(ada, 'See the vote');
   await press(ada, 'The record of this decision');
-  await sees(ada, 'Print or save as PDF'); // the vote's own page has the next button too
   await press(ada, 'Say what this means');
   await fillIn(ada, 'Statement', 'Ben buys the mower in March.');
   await confirm(ada, 'Publish the statement', 'It stands beside the result');

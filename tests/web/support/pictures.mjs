@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { sourceDirectory } from '../../process/support/cluster.mjs';
+import { press, waitFor } from './browser.mjs';
 import { settled } from './looks.mjs';
 
 const MARGIN_PX = 12;
@@ -54,4 +55,19 @@ export async function picture(subject, name) {
   const small = execFileSync('pngquant', ['--strip', '--nofs', '64', '-'], { input });
   fs.writeFileSync(path.join(directory, `${name}.png`), small);
   assert.ok(small.length < MOST_BYTES, `${name}.png has ${small.length} bytes: crop it`);
+}
+
+// Presses a link or button. If that changes the address, waits until the old page has gone, because
+// it stays while the next one loads, and may have a button with the same words.
+export async function pressAndArrive(page, text) {
+  await settled(page);
+  await page.evaluate(() => {
+    const heading = document.querySelector('h1');
+    if (heading) heading.pressedAt = location.pathname;
+  });
+  await press(page, text);
+  await waitFor(page, `the page after "${text}"`, () => {
+    const pressedAt = document.querySelector('h1')?.pressedAt;
+    return pressedAt === undefined || pressedAt === location.pathname;
+  });
 }
