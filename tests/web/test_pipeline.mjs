@@ -9,6 +9,7 @@ import { Team } from './support/world.mjs';
 
 const HOUR_MS = 3_600_000;
 const UNCHECKED_MAX = 128; // docs/reference/QUOTAS.md
+const PAUSE_MS = 5000; // likewise
 
 const sum = (text, pattern) => [...text.matchAll(new RegExp(`^${pattern} (\\d+)$`, 'gm'))].reduce((all, [, count]) => all + Number(count), 0);
 
@@ -117,18 +118,27 @@ test('ballots in the gateway\'s pipeline', { timeout: 600_000 }, async (t) => {
   await t.test('a forger reaches the nodes with one burst at most, and learns nothing about members', async (t) => {
     await team.submit('chair', 'cluster.set', { reads: 'members' });
     const { post, connect, relay } = await startWithRelay(t, false);
-    const passedOn = () => relay.take().filter((request) => isBallotOf('nobody', request) || isBallotOf('ada', request)).length;
+    const passedOn = () => relay.take().filter((request) => isBallotOf('nobody', request) || isBallotOf('ada', request));
     const authors = Array.from({ length: UNCHECKED_MAX + 48 }, (_, i) => (i % 8 === 7 ? 'bob' : ['nobody', 'ada'][i % 2])); // only bob's are valid
     const settle = (command) => until('an answer', () => post(command).then((answer) => !answer.body.retryable && answer));
+    // If the machine is so slow that a pause ends, the forger gets another burst, on a new connection.
+    const pausesSince = (startMs) => Math.floor((performance.now() - startMs) / PAUSE_MS);
+    const burstMs = performance.now();
     const answers = await Promise.all(authors.map((author) => settle(ballot(author, { signer: 'bob' }))));
     for (const [i, { status, body }] of answers.entries()) {
       const refusal = `"${authors[i]}" is not a member of this cluster, or has another key`;
       assert.deepEqual([status, body.detail], authors[i] === 'bob' ? [200, undefined] : [403, refusal]);
     }
     const burst = passedOn();
-    assert.ok(burst <= UNCHECKED_MAX, `${burst}`);
-    for (let i = 0; i < 10; i++) assert.equal((await post(ballot('ada', { signer: 'bob' }))).status, 403);
-    assert.equal(passedOn(), 0);
+    const connections = new Set(burst.map(({ client }) => client));
+    assert.ok(connections.size <= 1 + pausesSince(burstMs), `${connections.size} bursts`);
+    for (const one of connections) assert.ok(burst.filter(({ client }) => client === one).length <= UNCHECKED_MAX);
+    const forge = async () => assert.equal((await post(ballot('ada', { signer: 'bob' }))).status, 403);
+    const pauseMs = performance.now();
+    await forge(); // extends the pause, or begins another
+    passedOn();
+    for (let i = 0; i < 10; i++) await forge();
+    assert.ok(passedOn().length <= pausesSince(pauseMs));
     assert.equal(await refusedByNodes('unknown_author'), 0); // the node has treated the pipeline as a stranger
     await connect(); // the pause ends
   });

@@ -8,7 +8,7 @@ import { sourceDirectory } from './cluster.mjs';
 export const { decode, decodeMultiStream, encode } = createRequire(path.join(sourceDirectory, 'tests/process/second-client/package.json'))('@msgpack/msgpack');
 
 export class Relay {
-  requests = []; // each {method, params, bytes}
+  requests = []; // each {method, params, bytes, client}, where `client` is the socket
   // Gets the method and the result of each answer without an error. May change the result, or return another one.
   change = () => {};
   // Gets each {method, params}. If it returns true, the node never sees the request.
@@ -42,7 +42,7 @@ export class Relay {
       const [, id, method, [params]] = message;
       const bytes = Buffer.from(encode(message));
       methods.set(id, method);
-      this.requests.push({ method, params, bytes });
+      this.requests.push({ method, params, bytes, client });
       if (!this.drop({ method, params })) node.write(bytes);
     }
   }
