@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import test from 'node:test';
 import tls from 'node:tls';
 import { until } from '../process/support/cluster.mjs';
-import { assertShown } from '../process/support/manual.mjs';
+import { assertShown, untilShown } from '../process/support/manual.mjs';
 import { confirm, fieldOf, fillIn, launch, open, press, sees } from '../web/support/browser.mjs';
 import { Assembly, newKey } from './support/assembly.mjs';
 import { Host, lab } from './support/hosts.mjs';
@@ -98,12 +98,12 @@ async function wipeDisk(t, { hive }) {
 async function loseFirstHost(t, { hive }) {
   await hive.hosts.shift().wipe();
   const [host] = await Host.boot(['host4']);
-  assertShown('docs/operating/NODES.md', 'lost', asInManual(await hive.hosts[0].run('conclave status')));
-  assertShown('docs/operating/OPERATIONS.md', 'alert', (await hive.hosts[0].attempt('conclave status --check')).out);
+  await untilShown('docs/operating/NODES.md', 'lost', async () => asInManual(await hive.hosts[0].run('conclave status')));
+  await untilShown('docs/operating/OPERATIONS.md', 'alert', async () => (await hive.hosts[0].attempt('conclave status --check')).out);
   assertShown('docs/operating/NODES.md', 'joined', asInManual(await host.ssh(`${await hive.joinCommand(1)} --replace 1`)));
   hive.hosts.push(host);
   await hive.hasVoters([4, 5, 6]);
-  assertShown('docs/operating/NODES.md', 'replaced', asInManual(await hive.hosts[0].run('conclave status')));
+  await untilShown('docs/operating/NODES.md', 'replaced', async () => asInManual(await hive.hosts[0].run('conclave status')));
 }
 
 async function growToFive(t, { hive }) {
@@ -142,7 +142,7 @@ async function checkEverything(t, { hive, voters, page }) {
     assert.equal(await host.run('systemctl --failed --no-legend'), '');
   }
   await hive.hosts.at(-1).run('conclave host backup');
-  assertShown('docs/operating/OPERATIONS.md', 'host-list', asInManual(await hive.hosts.at(-1).run('conclave host list')));
+  await untilShown('docs/operating/OPERATIONS.md', 'host-list', async () => asInManual(await hive.hosts.at(-1).run('conclave host list')));
 
   // The site's name now leads to the newest host, where the officer is still signed in.
   await lab('name', 'vote', await hive.hosts.at(-1).address());

@@ -116,6 +116,17 @@ export function assertShown(page, name, printed) {
   );
 }
 
+// Repeats `print` until the page's named block shows its output, for a cluster that is settling.
+export async function untilShown(page, name, print) {
+  for (const deadline = Date.now() + WAIT_MS; ; await pause(200)) {
+    try {
+      return assertShown(page, name, await print());
+    } catch (error) {
+      if (Date.now() > deadline) throw error;
+    }
+  }
+}
+
 async function runStep(step, scripts, options) {
   const deadline = Date.now() + WAIT_MS;
   const isWrong = ({ status, out, error }) =>
