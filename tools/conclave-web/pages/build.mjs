@@ -115,10 +115,23 @@ const parts = {
   poll: sourcesOf(['app.tsx', 'views/poll.tsx']).filter((file) => !isOfHome(file)),
   all: sources(),
 };
+const { code: keyModule } = await esbuild.transform(
+  fs.readFileSync(path.join(here, 'lib/sentence_key.ts'), 'utf8'),
+  { loader: 'ts' },
+);
+const { sentenceKey } = await import(`data:text/javascript,${encodeURIComponent(keyModule)}`);
+const sentenceOfKey = new Map();
+for (const sentence of sources().flatMap((file) => [...sentencesOf(file).keys()])) {
+  const other = sentenceOfKey.get(sentenceKey(sentence)) ?? sentence;
+  if (other !== sentence) throw new Error(`reword "${sentence}": it has the key of "${other}"`);
+  sentenceOfKey.set(sentenceKey(sentence), sentence);
+}
 const catalogues = languages().flatMap((language) =>
   Object.entries(parts).map(([part, inputs]) => {
     const keys = new Set(inputs.filter(isSource).flatMap((file) => [...sentencesOf(file).keys()]));
-    const entries = [...catalogueOf(language)].filter(([key]) => keys.has(key));
+    const entries = [...catalogueOf(language)]
+      .filter(([key]) => keys.has(key))
+      .map(([key, text]) => [sentenceKey(key), text]);
     return [`${language}-${part}`, JSON.stringify(Object.fromEntries(entries))];
   }),
 );

@@ -6,6 +6,7 @@
 import { translateWith } from 'conclave-client/words.ts';
 import type { ComponentChildren } from 'preact';
 import { ROOT } from './root.ts';
+import { sentenceKey } from './sentence_key.ts';
 import { firstMember, ifAllowed, isBorrowed, personal, tabMember } from './storage.ts';
 
 /** The languages of the pages, each with its own name for itself. */
@@ -108,7 +109,7 @@ export const withKeySentences = async <Module,>(loading: Promise<Module>) =>
 /** Returns the message's texts at even places, and the names of its placeholders between them. */
 function partsOf(message: Message, count: unknown) {
   const found: string | Forms =
-    catalogue.get(typeof message === 'string' ? message : message.other) ?? message;
+    catalogue.get(sentenceKey(typeof message === 'string' ? message : message.other)) ?? message;
   const text =
     typeof found === 'string' ? found : (found[plurals.select(Number(count))] ?? found.other);
   return text.replace(/##.*/, '').split(/\{(\w+)\}/);
