@@ -1,5 +1,5 @@
-// Founds an assembly with the package of a release, and upgrades its hosts with apt while members
-// vote. `run --release` names the release.
+// Founds an assembly with the package of a release. While members vote, it upgrades the hosts with
+// apt, and raises the state machine version. `run --release` names the release.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import test from 'node:test';
@@ -23,22 +23,28 @@ test('apt upgrades the hosts of a release', { timeout: 1_500_000 }, async (t) =>
   await hosts[0].run('conclave host backup');
   const voters = await Voters.start(t, hive, 'alice');
 
-  const expected = [before, before, before];
+  const libraries = async () =>
+    (await hive.json(['status'])).nodes.map(({ status }) => status.signature_library);
+  const expected = { versions: [before, before, before], libraries: await libraries() };
   for (const [i, host] of hosts.entries()) {
     await host.install();
     await host.ssh('sudo conclave host upgrade');
-    expected[i] = now;
+    expected.versions[i] = now;
+    expected.libraries[i] = 'lib25519';
     await hive.hasVoters([1, 2, 3]);
-    assert.deepEqual(await hive.versions(), expected);
-    assert.deepEqual(
-      (await hive.json(['status'])).nodes.map(({ status }) => status.signature_library),
-      expected.map((version) => (version === now ? 'lib25519' : undefined)),
-    );
+    assert.deepEqual({ versions: await hive.versions(), libraries: await libraries() }, expected);
     await host.run(
       'for part in web trustee mail; do systemctl is-active conclave-$part@hive; done',
     );
     await voters.goOn();
   }
+
+  const rulesInForce = async () => (await hive.json(['status'])).rules.in_force;
+  assert.notEqual(await rulesInForce(), '7');
+  await hosts[0].run('conclave host upgrade --raise --key alice.key');
+  assert.equal(await rulesInForce(), '7');
+  await voters.goOn();
+
   await hosts[0].run('conclave host backup');
   t.diagnostic(`${before} to ${now}: ${await voters.check()}`);
 });
