@@ -86,6 +86,18 @@ STORY(seat_rules_end_a_seat_with_the_term_that_it_requires)
     expect_holders("head", "");
 }
 
+STORY(seat_rules_end_a_next_term_with_the_seat_that_it_requires)
+{
+    write_in("groups.head", "ends_with_required", "true");
+    found("head", "requires", "['guild']");
+    wait_for(90 * DAY + MOMENT);
+    stand("m3", HEAD(1));
+    win("m3", HEAD(1));
+    resign("m3", "guild");
+    wait_for(7 * DAY);
+    expect_holders("head", "m1"); /* who holds over, for want of a successor */
+}
+
 STORY(seat_rules_exclude_both_ways)
 {
     found("auditor", "excludes", "['guild']");

@@ -2,6 +2,7 @@
  * docs/reference/SEMANTICS.md. A vote of that template is open for seven days. */
 #include "clauses/elections.h"
 #include "support/constitution.h"
+#include "unit/support/key_steps.h"
 #include "unit/support/machine_audit.h"
 
 #define SECOND_MS UINT64_C(1000)
@@ -244,6 +245,20 @@ STORY(a_member_can_still_object_to_a_departure_after_an_outage)
     expect_member("m1", "status", "'active'");
 }
 
+STORY(a_recovery_keeps_its_whole_public_wait)
+{
+    found();
+    memcpy(audited.cluster, stage.machine.cluster, sizeof audited.cluster); /* for keys_proof */
+    act("ada bob", "member.recover", "{'id':'m1','key':'%s','proof':'%s'}",
+        machine_real_key("new-phone"), keys_proof("m1", "new-phone"));
+    wait_for(DAY);
+    outage(8 * DAY);
+    wait_for(6 * DAY - MINUTE);
+    expect_answer("recovery.list", "{}", "items.0.state", "'waiting'");
+    wait_for(2 * MINUTE);
+    expect_answer("recovery.list", "{}", "items.0.state", "'granted'");
+}
+
 /* --- Elections --- */
 
 static void begin_nominations(void)
@@ -264,20 +279,35 @@ STORY(nominations_go_on_after_an_outage)
     expect_status(ELECTION, "submitted at nominations");
 }
 
-STORY(a_restore_keeps_the_time_that_nominations_got_back)
+/* An outage moves the nominations. When this much of them is left, a backup is restored. */
+static void restore_during_nominations(uint64_t left_ms)
 {
     begin_nominations();
     wait_for(DAY);
     outage(15 * DAY);
-    wait_for(DAY);
+    wait_for(13 * DAY - left_ms);
     pulse(false);
     stage_sign_as("ada");
     machine_audit_restore(&stage.machine, "ada");
     stage.machine.time_ms += HOUR;
     pulse(true);
+}
+
+STORY(a_restore_keeps_the_time_that_nominations_got_back)
+{
+    restore_during_nominations(12 * DAY);
     wait_for(11 * DAY);
     expect_status(ELECTION, "submitted at nominations");
     wait_for(DAY + MINUTE);
+    expect_proposal(ELECTION, "step.name", "'vote'");
+}
+
+STORY(a_restore_leaves_a_day_for_nominations_that_were_about_to_end)
+{
+    restore_during_nominations(MINUTE);
+    wait_for(DAY - 2 * HOUR);
+    expect_status(ELECTION, "submitted at nominations");
+    wait_for(2 * HOUR + MINUTE);
     expect_proposal(ELECTION, "step.name", "'vote'");
 }
 

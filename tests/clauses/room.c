@@ -135,6 +135,21 @@ STORY(room_lets_the_presiding_member_add_five_minutes_once)
     expect_result("roof", "passed 4/4");
 }
 
+STORY(room_adds_time_to_the_vote_on_an_amendment_too)
+{
+    found();
+    move("roof");
+    meet_annually("ada m1..m4");
+    take_up("ada", "annual", "roof");
+    attach_seconded("m3", "slate", "amend-motion");
+    const unsigned long long end_ms = closes_ms("slate");
+    REFUSED("preside_other", act("m3", EXTEND, stage_poll_of("slate"), end_ms + MINUTE));
+    act("ada", EXTEND, stage_poll_of("slate"), end_ms + 5 * MINUTE);
+    stage_run_until(end_ms + 4 * MINUTE);
+    decide("slate", "ada m1..m3", "");
+    expect_result("slate", "passed 4/4");
+}
+
 STORY(room_finishes_the_item_on_the_floor_after_the_end)
 {
     found();

@@ -375,3 +375,16 @@ STORY(a_stand_in_needs_a_review_that_one_approval_ends)
         "file_group_unknown",
         propose("ada", "p", AMENDMENT, amended("tracks.charter.steps.0", "stand_in", "'nobody'")));
 }
+
+STORY(a_review_of_amendments_has_no_stand_in)
+{
+    static const char steps[] =
+        "[{'name':'check','kind':'review','by':['leader'],'approvals':1,'objections':'ignore',"
+        "'within':86400000,'late':'next'%s},"
+        "{'name':'vote','kind':'vote','by':['leader'],'policy':'unanimous','open_for':86400000}]";
+    found();
+    REFUSED("amending_key", propose("ada", "p", AMENDMENT,
+                                    amended("tracks.amend", "steps",
+                                            TEXT(steps, ",'stand_in':'expert:technical'"))));
+    propose("ada", "p", AMENDMENT, amended("tracks.amend", "steps", TEXT(steps, "")));
+}
