@@ -20,7 +20,8 @@ async function setUp(_, club) {
     club.hosts,
     `sudo conclave host found --name hive --officer alice --site ${SITE} ${ACME}`,
   );
-  await story.gather(club, link, ({ name }) => linkIn(club.alice.page, `Link for ${name}`));
+  const linkFor = ({ name }) => linkIn(club.alice.page, `Link for ${name}`);
+  await story.gather(club, link, linkFor, { asksForWayBack: false }); // the release only offers one
   await club.visit(club.cleo, '/account');
   await story.getCode(club.cleo);
 }

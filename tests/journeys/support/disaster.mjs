@@ -34,7 +34,7 @@ export async function getCode(person) {
 }
 
 // Alice signs in, and invites the others. `linkFor` returns the link that an invitee gets.
-export async function gather(club, firstLink, linkFor) {
+export async function gather(club, firstLink, linkFor, { asksForWayBack = true } = {}) {
   const { alice, aria } = club;
   const invitees = [...club.people.slice(1), aria];
   await club.isServedByAll();
@@ -49,7 +49,7 @@ export async function gather(club, firstLink, linkFor) {
   for (const person of club.people.slice(1)) {
     await press(await club.visit(person, await linkFor(person)), `Join as ${person.name}`);
     await sees(person.page, `Signed in as ${person.name}`);
-    await declineWayBack(person.page); // the stories decide who has a code
+    if (asksForWayBack) await declineWayBack(person.page); // the stories decide who has a code
   }
   await aria.run('login', await linkFor(aria));
 }
