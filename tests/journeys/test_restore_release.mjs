@@ -35,6 +35,15 @@ async function adoptRules(_, club) {
   await sees(page, 'Version 1, in force');
 }
 
+// On the release's pages, the same button asks and then confirms.
+async function pressTwice(page, label, effect) {
+  await press(page, label);
+  await sees(page, effect);
+  await press(page, label);
+}
+
+const electBoard = (t, club) => story.electBoard(t, club, pressTwice);
+
 async function backUp(_, club) {
   await story.enterStoreLogin(club, club.hosts[0]);
   await club.hosts[0].run(
@@ -58,7 +67,7 @@ test('a club loses all hosts of the last release', async (t) => {
   await runSteps(t, club, [
     ['the release founds three hosts', setUp],
     ['the club adopts its rules', adoptRules],
-    ['it elects a new board', story.electBoard],
+    ['it elects a new board', electBoard],
     ['a vote begins', story.beginVote],
     ['the backup is copied by hand', backUp],
     ['three more ballots, and all hosts are lost', story.loseAllHosts],

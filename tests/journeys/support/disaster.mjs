@@ -65,13 +65,13 @@ export async function adoptRules(_, club) {
   await sees(page, 'Version 1, in force');
 }
 
-// Bob and Cleo are elected, and Alice resigns.
-export async function electBoard(_, club) {
+// Bob and Cleo are elected, and Alice resigns. `agree` confirms an action on the pages.
+export async function electBoard(_, club, agree = confirm) {
   const { alice, bob, cleo, dan } = club;
   for (const { name } of [bob, cleo]) {
     await fillIn(await club.visit(dan, '/proposals/election.board.1'), 'Candidate', name);
     await press(dan.page, name);
-    await confirm(dan.page, 'Nominate', `You nominate ${name} in this election.`);
+    await agree(dan.page, 'Nominate', `You nominate ${name} in this election.`);
     await until('the nomination', async () =>
       (await club.aria.run('proposal', 'list')).includes(name),
     );
@@ -86,7 +86,7 @@ export async function electBoard(_, club) {
   }
   await club.pass(7);
   await sees(await club.visit(cleo, '/groups/board'), 'Resign');
-  await confirm(await club.visit(alice, '/groups/board'), 'Resign', 'You leave this group at once');
+  await agree(await club.visit(alice, '/groups/board'), 'Resign', 'You leave this group at once');
   await until(
     'Alice has resigned',
     async () => !(await club.aria.json('member', 'show', 'alice')).powers.includes('nodes'),
