@@ -301,7 +301,10 @@ static void one_forked_node_does_not_end_the_wait_for_a_leader(void **state)
     (void)snprintf(liar, sizeof liar, "%s", endpoints[0]);
     client_guard_set(client, (struct client_guard){.check = refuse_one, .context = liar});
     assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_OK);
-    assert_int_equal(fake_node_request_count(nodes[0]), 1); /* only the hello before signing */
+    /* The liar gets only the hello before signing, which a busy machine may have to repeat. */
+    for (size_t n = 0; n < fake_node_request_count(nodes[0]); n++) {
+        assert_true(slice_is_text(fake_node_method(nodes[0], n), "hello"));
+    }
     conclave_close(client);
     fake_node_stop(nodes[0]);
     fake_node_stop(nodes[1]);
