@@ -9,7 +9,7 @@ const client = 'tools/clients/typescript';
 export default [
   js.configs.recommended,
   {
-    languageOptions: { ecmaVersion: 2024, sourceType: 'module', globals: globals.node },
+    languageOptions: { ecmaVersion: 'latest', sourceType: 'module', globals: globals.node },
     linterOptions: { reportUnusedDisableDirectives: 'error' },
     rules: {
       eqeqeq: 'error',
@@ -19,14 +19,6 @@ export default [
       'no-throw-literal': 'error',
       'no-unused-vars': ['error', { args: 'after-used', caughtErrors: 'none' }],
       'no-empty': ['error', { allowEmptyCatch: false }],
-    },
-  },
-  // Scripts must run with Debian 12's Node.js 18.
-  {
-    files: ['**/*.mjs'],
-    rules: {
-      'no-restricted-properties': ['error', ...['with', 'toSorted', 'toReversed', 'toSpliced', 'groupBy', 'withResolvers']
-        .map((property) => ({ property, message: 'Node.js 18 does not have it.' }))],
     },
   },
   // Pages and the client package run in browsers. Text that members write must never become HTML or script.

@@ -14,8 +14,4 @@ fi
 for folder in tests/web tools/conclave-web/pages tools/clients/typescript; do # npm needs the machine's network
     "$directory/../../tools/dev/node-packages" "$directory/../../$folder"
 done
-if [[ $(node --version) = v18.* ]]; then # the TypeScript package needs Node.js 20, and tests/mcp has a later one
-    "$directory/../../tools/dev/node-packages" "$directory/../mcp"
-    PATH=$directory/../mcp/node_modules/node-linux-$(node -p process.arch)/bin:$PATH
-fi
 exec "${as[@]}" node --test "$@" "$directory/lost_host/stories.mjs"

@@ -17,7 +17,6 @@ import { Assembly, yesNo } from '../process/support/trustees.mjs';
 import { examplesIn, FOLDER, inCheckout, succeed, Workspace } from './support/typescript_package.mjs';
 
 const [FIVE_LINES, STORING] = examplesIn('docs/guides/PROGRAMS.md');
-const [PROXY_LINES] = examplesIn('docs/reference/AUTOMATION.md');
 const comment = (body) => ({ on: 'poll/lunch', body });
 const failure = (promise) => promise.then(() => assert.fail('it has succeeded'), (error) => error);
 
@@ -56,7 +55,7 @@ class World {
   script(project, code, environment = { NODE_EXTRA_CA_CERTS: this.ca }) {
     fs.copyFileSync(this.keyFile('ada'), path.join(project, 'ada.key'));
     fs.writeFileSync(path.join(project, 'script.js'), code.replace('https://vote.example.org', this.urls[0]));
-    return run(process.execPath, ['script.js'], { directory: project, environment });
+    return run('node', ['script.js'], { directory: project, environment });
   }
 
   // Returns how many comments have this text, as a node says.
@@ -128,9 +127,8 @@ async function useProxy(t, world) {
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   t.after(() => proxy.close());
-  fs.symlinkSync(inCheckout('tests/clients/node_modules/undici'), path.join(world.project, 'node_modules/undici'));
   const environment = { NODE_EXTRA_CA_CERTS: world.ca, https_proxy: `http://127.0.0.1:${proxy.address().port}`, no_proxy: '', NO_PROXY: '' };
-  await voteBy(world, world.project, PROXY_LINES + FIVE_LINES, environment);
+  await voteBy(world, world.project, FIVE_LINES, { ...environment, NODE_USE_ENV_PROXY: '1' });
   assert.deepEqual([...new Set(tunnels)], [gateway.host]);
 }
 
@@ -351,6 +349,10 @@ test('the TypeScript package', { timeout: 1_200_000 }, async (t) => {
   });
   await t.test('they vote with the package from a git URL', async () => {
     for (const project of await world.workspace.fromGit()) await voteBy(world, project, FIVE_LINES);
+  });
+  await t.test('they vote with Node.js 20, as with the first release', { skip: byTier('only in the long tests', false) }, async () => {
+    const programs = await succeed(world.project, [inCheckout('tools/dev/conda-tools'), 'node-20', 'nodejs=20']);
+    await voteBy(world, world.project, FIVE_LINES, { NODE_EXTRA_CA_CERTS: world.ca, PATH: programs.trim() });
   });
   await t.test('they vote through a proxy', (own) => useProxy(own, world));
   await t.test('wrong gateways are refused', () => refuseGateways(world));

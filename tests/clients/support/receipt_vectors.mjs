@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import crypto from 'node:crypto';
 import { fileURLToPath } from 'node:url';
-import { CURVE, Point } from '../../process/second-client/node_modules/@noble/ed25519/index.js';
+import { Point } from '../../process/second-client/node_modules/@noble/ed25519/index.js';
 import { bigEndian, command, hex, join, keyOf, pack, sha256 } from './specified.mjs';
 
 function stored(name, archive, index) {
@@ -23,6 +23,7 @@ const base64 = (bytes) => Buffer.from(bytes).toString('base64');
 
 const littleEndian = (bytes) => BigInt(`0x${hex(Buffer.from(bytes).reverse())}`);
 const scalarBytes = (number) => bigEndian(number, 32).reverse();
+const CURVE = Point.CURVE();
 const scalarOf = (...parts) => littleEndian(crypto.createHash('sha512').update(join(...parts)).digest()) % CURVE.n;
 const ORDER_TWO = Point.fromHex(`ec${'ff'.repeat(30)}7f`);
 const times = (scalar) => (scalar === 0n ? Point.ZERO : Point.BASE.multiply(scalar));

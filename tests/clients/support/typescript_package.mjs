@@ -48,7 +48,7 @@ export class Workspace {
     return project;
   }
 
-  // Returns new projects that have installed the package from a folder of a git repository: with pnpm, and in the long tier with a recent npm.
+  // Returns new projects that have installed the package from a folder of a git repository: with pnpm, and in the long tier with npm.
   async fromGit() {
     const git = ['git', '-c', 'user.name=Test', '-c', 'user.email=test@example.org'];
     for (const words of [['init', '-q'], ['add', '.'], ['commit', '-qm', 'The package']]) await succeed(this.repository, [...git, ...words]);
@@ -57,7 +57,7 @@ export class Workspace {
     const commit = (await succeed(this.repository, ['git', 'rev-parse', 'HEAD'])).trim();
     const source = `git+file://${this.repository}#${commit}&path:/${FOLDER}`;
     await succeed(project, [...pnpm, 'add', `--allow-build=conclave-client@${source}`, source], NPM);
-    if (byTier(true, false) || (await succeed(project, ['npm', '--version'])).localeCompare('11.19', 'en', { numeric: true }) < 0) return [project];
+    if (byTier(true, false)) return [project];
     const second = this.#project('by-npm-from-git');
     const [line] = /npm install 'git.*/.exec(fs.readFileSync(inCheckout('docs/guides/PROGRAMS.md'), 'utf8'));
     await succeed(second, ['sh', '-c', line.replace('URL#COMMIT', `file://${this.repository}#${commit}`)], NPM);

@@ -6,7 +6,7 @@ import tls from 'node:tls';
 import { Decoder, Encoder, decodeMultiStream } from '@msgpack/msgpack';
 import * as ed25519 from '@noble/ed25519';
 
-ed25519.etc.sha512Sync = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha512')).digest();
+ed25519.hashes.sha512 = (bytes) => createHash('sha512').update(bytes).digest();
 
 const encoder = new Encoder({ useBigInt64: true });
 const encode = (value) => encoder.encode(value);

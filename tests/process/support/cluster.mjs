@@ -13,7 +13,7 @@ export const sourceDirectory = process.env.CONCLAVE_SOURCE_DIR ?? fileURLToPath(
 export const binaryDirectory = process.env.CONCLAVE_BIN_DIR ?? path.join(sourceDirectory, 'build/release');
 
 // A failed test may leave loops and programs in the background, which would keep its process alive for minutes. So the process ends soon after its
-// last test. Node.js 18 has no --test-force-exit for this. NODE_TEST_CONTEXT is set by `node --test`.
+// last test. NODE_TEST_CONTEXT is set by `node --test`.
 const END_MS = 1000;
 const running = new Set();
 if (process.env.NODE_TEST_CONTEXT) after(() => { setTimeout(() => process.exit(), END_MS).unref(); });

@@ -1,18 +1,14 @@
 // Loads the release's second client from its source in CONCLAVE_OLD_BIN_DIR. With `node --import` of this file, a test script of the
 // release uses a running cluster. CONCLAVE_RUNNING has the cluster's fields as JSON.
-import fs from 'node:fs';
+import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 export const releaseSource = path.join(process.env.CONCLAVE_OLD_BIN_DIR, 'source');
 const load = (file) => import(pathToFileURL(path.join(releaseSource, 'tests/process', file)));
 
-// It uses the packages that tools/dev/node-packages installed for the current client.
-const packages = path.join(releaseSource, 'tests/process/second-client/node_modules');
-if (!fs.existsSync(packages)) {
-  fs.rmSync(packages, { force: true });
-  fs.symlinkSync(fileURLToPath(new URL('../second-client/node_modules', import.meta.url)), packages);
-}
+// It gets the packages that its own lock file names.
+execFileSync(fileURLToPath(new URL('../../../tools/dev/node-packages', import.meta.url)), [path.join(releaseSource, 'tests/process/second-client')]);
 export const secondClient = await load('second-client/client.mjs');
 
 // A busy machine may cause an election, and the release's client does not repeat a request.

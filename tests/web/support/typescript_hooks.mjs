@@ -8,9 +8,9 @@ const esbuild = createRequire(new URL('../../../tools/conclave-web/pages/', impo
 export const resolve = (specifier, context, nextResolve) =>
   nextResolve(specifier.replace(/^conclave-client\//, new URL('../../../tools/clients/typescript/src/', import.meta.url).href), context);
 
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   const [, loader] = /\.(tsx?)$/.exec(url) ?? [];
   if (!loader) return nextLoad(url, context);
-  const { code } = await esbuild.transform(fs.readFileSync(new URL(url)), { loader, jsx: 'automatic', jsxImportSource: 'preact' });
+  const { code } = esbuild.transformSync(fs.readFileSync(new URL(url)), { loader, jsx: 'automatic', jsxImportSource: 'preact' });
   return { format: 'module', source: code, shortCircuit: true };
 }
