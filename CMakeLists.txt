@@ -1,6 +1,6 @@
 # Conclave: a replicated voting cluster. The layers and what each may use are design decisions: docs/internals/ARCHITECTURE.md has the map,
 # tools/dev/lint checks the includes, and this file links by the same table. How to build: docs/internals/HACKING.md.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 include(tools/cmake/Version.cmake)
 project(conclave

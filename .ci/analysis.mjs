@@ -16,7 +16,7 @@ import { join, relative, resolve } from 'node:path';
 
 const lastRelease = '681e00bf5';
 const monthMs = 30 * 24 * 3600 * 1000;
-const top = resolve(import.meta.dirname ?? new URL('.', import.meta.url).pathname, '..');
+const top = resolve(import.meta.dirname, '..');
 process.chdir(top);
 
 // By default, clang's static analyzer stops after 225,000 steps in each function, which takes nine times as long as this limit. The long tier has no
@@ -25,12 +25,14 @@ const analyzerLimit = process.env.CONCLAVE_LONG_TESTS === '1' ? [] : ['-Xclang',
 
 const tools = {
   'clang-tidy': {
+    program: 'clang-tidy-22',
     build: 'build/clang',
     settings: '*.clang-tidy',
-    batch: 1, // with several files in one process, clang 14 now and then takes some other call for va_start
+    batch: 1,
     options: ['-p', 'build/clang', '--quiet', ...analyzerLimit.map((argument) => `--extra-arg=${argument}`)],
   },
   cppcheck: {
+    program: 'cppcheck',
     build: 'build/release',
     settings: '.ci/cppcheck.txt',
     batch: 20,
@@ -105,7 +107,7 @@ async function check(files, commands, number) {
     writeFileSync(project, JSON.stringify(files.flatMap((file) => commands.get(file))));
     targets = [`--project=${project}`];
   }
-  const child = spawn(name, [...tool.options, ...targets], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(tool.program, [...tool.options, ...targets], { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => { output += text; });
   const status = await new Promise((done, fail) => { child.on('close', done).on('error', fail); });
@@ -115,7 +117,7 @@ async function check(files, commands, number) {
 
 mkdirSync(cache, { recursive: true });
 const settings = execFileSync('git', ['ls-files', tool.settings], { encoding: 'utf8' }).trim().split('\n');
-const common = [execFileSync(name, ['--version'], { encoding: 'utf8' }), ...settings.map(hashOf), ...tool.options].join('\n');
+const common = [execFileSync(tool.program, ['--version'], { encoding: 'utf8' }), ...settings.map(hashOf), ...tool.options].join('\n');
 const commands = readCommands();
 const dependencies = readDependencies();
 // The C files that the build generates only hold data, and cppcheck needs minutes for the bytes of the web pages.

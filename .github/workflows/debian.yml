@@ -33,9 +33,6 @@ jobs:
         with:
           fetch-depth: 0 # the tests build earlier releases
           persist-credentials: false
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20 # the client package needs it, and Debian 12 has 18
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -45,6 +42,8 @@ jobs:
           path: ${{ env.CACHED }}
           key: checks-${{ github.sha }}
           restore-keys: checks-
+      - name: Install GCC, CMake and Node.js
+        run: tools/toolchain >>"$GITHUB_PATH"
       - run: .ci/run ${PART:+--part "$PART"}
         env:
           PART: ${{ inputs.part }}

@@ -33,6 +33,12 @@ jobs:
         with:
           fetch-depth: 0 # for tools/version
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - name: Install GCC, CMake and Node.js
+        run: tools/toolchain >>"$GITHUB_PATH"
       - run: tools/packages --out build/artifacts ${{ matrix.kinds }}
       - name: Start a cluster from the archive
         if: contains(matrix.kinds, 'archive')

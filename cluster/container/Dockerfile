@@ -6,6 +6,13 @@
 # The compiler and the libraries stay in the cache when the sources change.
 FROM debian:trixie-slim AS tools
 WORKDIR /src
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY tools/toolchain tools/
+COPY tools/dev/conda-tools tools/dev/
+RUN apt-get update \
+    && apt-get install -y --no-install-recommends ca-certificates \
+    && programs=$(tools/toolchain) \
+    && ln -s "$programs"/* /usr/local/bin
 COPY tools/setup tools/
 COPY tools/setup.d tools/setup.d
 RUN tools/setup --packages

@@ -21,5 +21,5 @@ refuses() {
 }
 
 refuses i386 gcc -m32
-refuses s390x clang --target=s390x-linux-gnu
+refuses s390x clang-22 --target=s390x-linux-gnu
 if [ "$tried" -eq 0 ]; then exit 77; fi

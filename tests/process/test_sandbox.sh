@@ -64,7 +64,7 @@ while read -r line; do
 done < <(sed -n 's/^SystemCallFilter=//p' "$work/unit/conclaved.service")
 # RestrictNamespaces=yes also forbids these two calls.
 sort -u "$work/calls" | grep -vxE 'unshare|setns' | sed 's/.*/#ifdef __NR_&\n    __NR_&,\n#endif/' >"$work/allowed.inc"
-cc -std=gnu17 -Wall -O1 -DALLOWED="\"$work/allowed.inc\"" -o "$work/sandbox" "$source_dir/tests/process/support/sandbox.c"
+cc -std=gnu23 -Wall -O1 -DALLOWED="\"$work/allowed.inc\"" -o "$work/sandbox" "$source_dir/tests/process/support/sandbox.c"
 cut_off() { # 159: by SIGSYS
     local status=0
     bash -c '"$0" "$1" --user true' "$work/sandbox" "$(type -P unshare)" 2>"$work/cut.err" || status=$?

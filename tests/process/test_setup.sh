@@ -11,7 +11,7 @@ trap 'rm -rf "$work"' EXIT
 unset CONCLAVE_SKIP_SETUP
 export PKG_CONFIG_PATH=$work/modules${PKG_CONFIG_PATH:+:$PKG_CONFIG_PATH}
 mkdir "$work"/{bin,modules}
-for program in bash env dirname mktemp rm tail sed sort uniq awk grep gcc cmake ninja pkg-config node npm jq; do
+for program in bash env dirname mktemp rm tail sed sort uniq awk grep gcc objcopy cmake ninja pkg-config node npm jq; do
     ln -s "$(type -P "$program")" "$work/bin"
 done
 
@@ -48,6 +48,7 @@ check 'without apt, setup stops if something is missing' ends_with 1 setup --bui
 check 'it names a program' said 'the program ninja'
 check 'it names a library that is too new' said 'lmdb, version 0.9.24 or later but below 0.9.70; 1.0.0 is installed'
 check 'it names a library that is too old' said 'raft, version 0.22.1 or later but below 0.22.2; 0.22.0 is installed'
+check 'it offers an image' grep -q '^  docker build --target tools ' "$work/output"
 check 'it offers a container' grep -qx "  docker run .* && cluster/demo'" "$work/output"
 check 'the tests stop too' ends_with 1 setup --core
 check 'their container runs the tests' grep -qx "  docker run .* && tests/run'" "$work/output"
@@ -62,11 +63,17 @@ script dpkg-query 'echo " ca-certificates=installed"'
 script sudo 'while [[ $1 = -* ]]; do shift; done; "$@"'
 check 'setup stops if the packages of apt are too old' ends_with 1 setup --build
 check 'it names only what apt cannot bring' said \
-    'lacks: the program cmake, version 3.25 or later; apt has 3.22.1 the library libcurl, version 7.87 or later; 7.81.0 is installed Install'
+    'lacks: the program cmake, version 4.4 or later; apt has 3.22.1 the library libcurl, version 7.87 or later; 7.81.0 is installed If'
+check 'it says where CMake comes from' grep -q '^  PATH=.*tools/toolchain' "$work/output"
 check 'it has installed nothing' test "$(<"$work/apt-calls")" = update
 
+rm "$work/bin/gcc"
+script gcc 'echo 15.2.0'
+check 'setup stops if gcc is too old' ends_with 1 setup --build
+check 'it names both versions' said 'the program gcc, version 16 or later; 15.2.0 is installed'
+
 cat >"$work/CMakeLists.txt" <<END
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(probe C)
 set(CONCLAVE_PROGRAMS ON)
 set(CONCLAVE_SERVERS ON)

@@ -11,7 +11,12 @@ if(NOT CMAKE_SIZEOF_VOID_P EQUAL 8 OR CMAKE_C_BYTE_ORDER STREQUAL "BIG_ENDIAN")
     message(FATAL_ERROR "Conclave needs a 64-bit little-endian machine, such as x86-64 or arm64: its data files are mapped into memory as a whole, and are laid out for one.")
 endif()
 
-set(CMAKE_C_STANDARD 17)
+if((CMAKE_C_COMPILER_ID STREQUAL "GNU" AND CMAKE_C_COMPILER_VERSION VERSION_LESS 16)
+   OR (CMAKE_C_COMPILER_ID STREQUAL "Clang" AND CMAKE_C_COMPILER_VERSION VERSION_LESS 22))
+    message(FATAL_ERROR "Conclave needs GCC 16 or Clang 22, but ${CMAKE_C_COMPILER} has version ${CMAKE_C_COMPILER_VERSION}. tools/toolchain installs GCC 16. Delete ${PROJECT_BINARY_DIR} afterwards, because it remembers the compiler.")
+endif()
+
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -45,6 +50,8 @@ add_compile_definitions(_GNU_SOURCE)
 add_compile_options(
     -Wall -Wextra -Wno-missing-field-initializers -Wconversion -Wshadow ${WERROR} -Wformat=2 -Wvla -Wstrict-prototypes
     -Wmissing-prototypes -fno-common -fstack-protector-strong)
+# Without this option, GCC lets `{0}` clear only the first member of a union. The rest would be what was on the stack, which differs between nodes.
+add_compile_options($<$<C_COMPILER_ID:GNU>:-fzero-init-padding-bits=unions>)
 if(NOT APPLE) # these are options for ELF
     add_link_options(-Wl,-z,relro,-z,now -Wl,--as-needed)
 endif()

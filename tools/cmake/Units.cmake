@@ -1,6 +1,6 @@
 # Makes the systemd units from the templates in cluster/systemd/, and installs them. This script runs during `cmake --install`, because a unit names
 # its program by the full path, which only the installation knows (--prefix). The caller sets BINDIR, TEMPLATES and OUTPUT.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 file(LOCK "${OUTPUT}/units.lock") # an installation with another prefix would write the same files
 
 # install_unit(UNIT TEMPLATE...): joins the templates, and fills them in with the variables of the caller.

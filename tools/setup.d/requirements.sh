@@ -26,14 +26,14 @@ requirements_of() { # PURPOSE
         package_rows iptables # for the chaos test as root
     fi
     if [[ $1 = tests || $1 = long || $1 = checks ]]; then
-        package_rows clang libclang-rt-dev lld make valgrind lmdb-utils time mandoc tmux curl strace
+        package_rows clang-22 libclang-rt-22-dev lld make valgrind lmdb-utils time mandoc tmux curl strace
         package_rows chromium chromium-headless-shell firefox-esr
         package_rows dbus-x11 # without it, the browsers bring the system's D-Bus, which is a service
         package_rows golang-go golang-golang-x-mod-dev python3-nacl python3-cffi python3-msgpack python3-pip python3-venv mypy
         package_rows busybox mmdebstrap openssh-client pebble python3-certbot ansible-core rclone
     fi
     if [[ $1 = checks || $1 = long ]]; then
-        package_rows ccache clang-format clang-tidy cppcheck shellcheck ansible-lint yamllint black flake8
+        package_rows ccache clang-format clang-tidy-22 cppcheck shellcheck ansible-lint yamllint black flake8
         package_rows golang-etcd-server-dev # for go vet in bench/baselines
         package_rows systemd                # not among the tests' packages, because it enables units; the tests of our units need it
     fi
@@ -54,6 +54,14 @@ is_in_range() { # VERSION FROM BELOW
     [[ $3 = - ]] || ! is_at_least "$1" "$3"
 }
 
+program_version() { # NAME
+    if [[ $1 = gcc ]]; then
+        gcc -dumpfullversion # its --version may begin with the name of a machine, such as x86_64
+    else
+        "$1" --version | sed -n '1s/^[^0-9]*//p'
+    fi
+}
+
 # Fails if this system lacks NAME. Otherwise prints its version, at least if there is a bound FROM to compare it with.
 installed_version() { # KIND NAME FROM
     local module
@@ -66,7 +74,7 @@ installed_version() { # KIND NAME FROM
         ;;
     program)
         PATH=$PATH:/usr/sbin:/sbin type -P "$2" >/dev/null || return 1
-        [[ $3 = - ]] || "$2" --version | sed -n '1s/^[^0-9]*//p'
+        [[ $3 = - ]] || program_version "$2"
         ;;
     header) gcc -E -include "$2" -x c /dev/null >/dev/null 2>&1 ;;
     file) [[ -e $2 ]] ;;
