@@ -3,7 +3,6 @@
 #define BENCH_ANSWER_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <sys/socket.h>
 
 #include "common/codec/reader.h"

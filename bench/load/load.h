@@ -15,7 +15,6 @@
 #define BENCH_LOAD_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "latency.h"

@@ -2,7 +2,6 @@
 #ifndef BENCH_OPTIONS_H
 #define BENCH_OPTIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define OPTIONS_ENDPOINTS 7u

@@ -126,7 +126,7 @@ bool bench_socket_flush(struct bench_socket *connection)
 
 /* Buffer for decrypted bytes, shared by all connections of a thread. With a buffer for each
  * connection, its pages would leave the processor's caches between two answers. */
-static _Thread_local uint8_t plain_bytes[READ_BYTES];
+static thread_local uint8_t plain_bytes[READ_BYTES];
 
 /* Decrypts received bytes into the input. */
 static bool take_encrypted(struct bench_socket *connection, struct slice bytes)

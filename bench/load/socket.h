@@ -4,7 +4,6 @@
 #ifndef BENCH_SOCKET_H
 #define BENCH_SOCKET_H
 
-#include <stdbool.h>
 #include <sys/socket.h>
 
 #include "common/base/buffer.h"

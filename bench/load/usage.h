@@ -2,7 +2,6 @@
 #ifndef BENCH_USAGE_H
 #define BENCH_USAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct usage {

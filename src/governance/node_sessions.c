@@ -4,7 +4,7 @@
 #include "governance/machine.h"
 #include "governance/member/author.h"
 
-_Static_assert(LIMIT_NODES <= LIMIT_KEYS_IN_FORCE, "one author has room for the keys of all nodes");
+static_assert(LIMIT_NODES <= LIMIT_KEYS_IN_FORCE, "one author has room for the keys of all nodes");
 
 /* Collects the own keys or the reader keys of all present nodes. */
 static enum conclave_code load_keys(struct kv_transaction *transaction, bool readers,

@@ -7,8 +7,6 @@
 #ifndef TESTS_BUDGET_COUNT_H
 #define TESTS_BUDGET_COUNT_H
 
-#include <stdbool.h>
-
 /* Also leaves the code between two operations uninstrumented. Each switch makes valgrind translate
  * all code again, so this pays only for a long set-up. */
 void count_skip_set_up(bool skips);

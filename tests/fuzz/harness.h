@@ -11,8 +11,6 @@
 #ifndef FUZZ_HARNESS_H
 #define FUZZ_HARNESS_H
 
-#include <stdbool.h>
-
 #include "common/base/assert.h"
 #include "common/base/buffer.h"
 #include "common/base/slice.h"

@@ -124,7 +124,7 @@ struct outcome history_try(const struct history *history, struct kv_transaction 
                            uint64_t index, const struct batch_parts *parts);
 
 /* Prints the seed, the entry and the text, and ends the process with status 1. */
-_Noreturn void history_fail(const struct history *history, const char *format, ...)
+[[noreturn]] void history_fail(const struct history *history, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* Does the same unless `code` is OK. `what` is the action that failed. */

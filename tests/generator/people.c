@@ -123,7 +123,7 @@ const struct person *people_pick(const struct people *people, role_set roles,
 
 void people_refresh_all(struct history *history)
 {
-    _Static_assert(PEOPLE_MAX <= LIMIT_PAGE_ITEMS, "one page is enough");
+    static_assert(PEOPLE_MAX <= LIMIT_PAGE_ITEMS, "one page is enough");
     struct buffer params;
     struct query_answer answer;
     buffer_init(&params, LIMIT_QUERY_BYTES);

@@ -10,7 +10,6 @@
 
 #include <cmocka.h>
 
-#include <stdbool.h>
 #include <string.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>

@@ -4,7 +4,6 @@
  * Every node, every replay after a crash, every trustee and the auditor check the same proofs of a
  * hidden poll. The functions are pure, so the cache changes nothing but the time. */
 #include <pthread.h>
-#include <stdbool.h>
 #include <string.h>
 #include <xxhash.h>
 

@@ -579,7 +579,7 @@ static const struct kind {
     {vote_late, SIM_vote_late},
     {call_tally, SIM_call_tally},
 };
-_Static_assert(sizeof kinds / sizeof kinds[0] == KINDS, "a weight for each kind");
+static_assert(sizeof kinds / sizeof kinds[0] == KINDS, "a weight for each kind");
 
 void sim_intruders_open(struct sim *sim)
 {

@@ -5,7 +5,6 @@
 #ifndef TESTS_SIM_RANDOM_H
 #define TESTS_SIM_RANDOM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

@@ -20,7 +20,7 @@
 #define CONSTITUTIONS_FROM     5u
 #define GREET_MS               50u
 
-_Static_assert(SIM_LATEST == STATE_VERSION_MAX, "teach the simulator's model the new version");
+static_assert(SIM_LATEST == STATE_VERSION_MAX, "teach the simulator's model the new version");
 
 /* Draws the state machine versions of a run. In half of the worlds, all nodes run the same program,
  * and the cluster may begin with any version. In the others, the cluster is upgraded. Automatic

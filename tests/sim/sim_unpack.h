@@ -3,7 +3,6 @@
 #define TESTS_SIM_UNPACK_H
 
 #include <msgpack.h>
-#include <stdbool.h>
 
 #include "common/base/slice.h"
 

@@ -5,7 +5,6 @@
 #ifndef TESTS_SUPPORT_DISK_FAULTS_H
 #define TESTS_SUPPORT_DISK_FAULTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Makes one call fail with `error` (an errno): the `countdown`-th from now. 1 is the next call, and

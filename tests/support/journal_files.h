@@ -2,8 +2,6 @@
 #ifndef TESTS_SUPPORT_JOURNAL_FILES_H
 #define TESTS_SUPPORT_JOURNAL_FILES_H
 
-#include <stdbool.h>
-
 #include "common/base/slice.h"
 
 struct journal_files {

@@ -2,7 +2,6 @@
 #ifndef TESTS_SUPPORT_LOOP_H
 #define TESTS_SUPPORT_LOOP_H
 
-#include <stdbool.h>
 #include <uv.h>
 
 /* Runs `loop` until `condition(context)` holds. Returns false after `timeout_ms`. */

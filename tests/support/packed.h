@@ -3,8 +3,6 @@
 #ifndef TESTS_SUPPORT_PACKED_H
 #define TESTS_SUPPORT_PACKED_H
 
-#include <stdbool.h>
-
 #include "common/base/slice.h"
 
 /* Returns true if the value at `path` is the text `expected`. */

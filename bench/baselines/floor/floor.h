@@ -10,10 +10,8 @@
 
 #include <lmdb.h>
 #include <sodium.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-#include <stdnoreturn.h>
 
 #define FOLLOWERS       2
 #define CONNECTIONS_MAX 4 /* which the clients share */
@@ -48,7 +46,7 @@ struct inbox {
     size_t capacity;
 };
 
-noreturn void fail(const char *what);
+[[noreturn]] void fail(const char *what);
 void *allocate(size_t count, size_t size);
 
 /* Returns a socket that listens on a free port of the loopback address. */

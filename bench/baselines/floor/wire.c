@@ -11,7 +11,7 @@
 
 #define SOCKET_BUFFER_BYTES (4 << 20)
 
-noreturn void fail(const char *what)
+[[noreturn]] void fail(const char *what)
 {
     perror(what);
     _exit(1);

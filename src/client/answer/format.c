@@ -2,6 +2,7 @@
 #include "client/answer/format.h"
 
 #include <ctype.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -45,15 +46,15 @@ bool format_parse_duration(const char *text, uint64_t *duration_ms)
         uint64_t number = 0;
         size_t digits = 0;
         for (; isdigit((unsigned char)text[digits]); digits++) {
-            if (__builtin_mul_overflow(number, 10u, &number) ||
-                __builtin_add_overflow(number, (uint64_t)(text[digits] - '0'), &number)) {
+            if (ckd_mul(&number, number, 10u) ||
+                ckd_add(&number, number, (uint64_t)(text[digits] - '0'))) {
                 return false;
             }
         }
         size_t size = 0;
         uint64_t unit = digits == 0 ? 0 : parse_unit(text + digits, &size);
-        if (unit == 0 || __builtin_mul_overflow(number, unit, &number) ||
-            __builtin_add_overflow(total, number, &total) || total > INT64_MAX) {
+        if (unit == 0 || ckd_mul(&number, number, unit) || ckd_add(&total, total, number) ||
+            total > INT64_MAX) {
             return false;
         }
         text += digits + size;

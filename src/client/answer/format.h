@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_FORMAT_H
 #define CONCLAVE_FORMAT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

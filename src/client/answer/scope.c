@@ -4,7 +4,7 @@
 
 #include <inttypes.h>
 #include <sodium.h>
-#include <stdalign.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -63,7 +63,7 @@ static struct scope_block *add_block(struct scope *scope, size_t size_bytes)
 void *scope_allocate(struct scope *scope, size_t count, size_t item_bytes)
 {
     size_t size_bytes;
-    if (__builtin_mul_overflow(count, item_bytes, &size_bytes)) {
+    if (ckd_mul(&size_bytes, count, item_bytes)) {
         size_bytes = SIZE_MAX;
     }
     struct scope_block *block = add_block(scope, size_bytes);

@@ -50,7 +50,7 @@ struct spill {
 };
 
 static size_t cache_bytes = SPILL_CACHE_BYTES;
-static _Thread_local struct pool *thread_pool;
+static thread_local struct pool *thread_pool;
 
 void spill_set_cache_bytes(size_t bytes)
 {

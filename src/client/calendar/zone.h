@@ -5,7 +5,6 @@
 #include <conclave/limits.h>
 
 #include "client/answer/answer.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

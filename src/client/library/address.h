@@ -4,7 +4,6 @@
 #define CLIENT_ADDRESS_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 
 #include "common/base/assert.h"
 

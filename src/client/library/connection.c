@@ -207,7 +207,7 @@ static bool is_loopback(const union lookup_address *address)
                                              : IN6_IS_ADDR_LOOPBACK(&address->v6.sin6_addr);
 }
 
-_Static_assert(CLIENT_ADDRESS_HOST_BYTES <= LOOKUP_HOST_BYTES, "every host can be looked up");
+static_assert(CLIENT_ADDRESS_HOST_BYTES <= LOOKUP_HOST_BYTES, "every host can be looked up");
 
 /* Looks the host up until the deadline or an interrupt. Returns false, and sets the reason, if no
  * address was found. */

@@ -17,7 +17,7 @@
 #include "common/base/portable.h"
 #include "common/base/version.h"
 
-_Static_assert(CLIENT_WHY_BYTES >= CURL_ERROR_SIZE, "libcurl's error fits");
+static_assert(CLIENT_WHY_BYTES >= CURL_ERROR_SIZE, "libcurl's error fits");
 
 /* --- URLs --- */
 

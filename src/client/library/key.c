@@ -6,8 +6,8 @@
 #include "common/auth/key_file.h"
 #include "client/library/client.h"
 
-_Static_assert(CONCLAVE_MEMBER_BYTES == LIMIT_ID_BYTES + 1, "a member id and its NUL");
-_Static_assert(CONCLAVE_SECRET_KEY_BYTES == AUTH_SECRET_KEY_BYTES, "libsodium's form");
+static_assert(CONCLAVE_MEMBER_BYTES == LIMIT_ID_BYTES + 1, "a member id and its NUL");
+static_assert(CONCLAVE_SECRET_KEY_BYTES == AUTH_SECRET_KEY_BYTES, "libsodium's form");
 
 static enum conclave_code read_unlocked(const char *path, struct slice passphrase,
                                         struct key_file *file)

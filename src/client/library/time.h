@@ -7,7 +7,6 @@
 #ifndef CLIENT_TIME_H
 #define CLIENT_TIME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/clock.h"

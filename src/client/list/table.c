@@ -12,7 +12,7 @@
 #define SCORE_OF_TWO_NAMING 2u /* such as name and address, which a title rarely has both */
 #define SCORE_OF_ID         1u
 
-_Static_assert(LIST_COLUMNS_MAX <= CSV_COLUMNS_MAX, "a row has all fields of a list");
+static_assert(LIST_COLUMNS_MAX <= CSV_COLUMNS_MAX, "a row has all fields of a list");
 
 struct search {
     struct list_table *table;

@@ -11,7 +11,7 @@
 
 #define SEALED_BYTES_MAX (256u * 1024u)
 
-_Static_assert(MCP_SEAL_KEY_BYTES == crypto_auth_KEYBYTES, "the key of crypto_auth");
+static_assert(MCP_SEAL_KEY_BYTES == crypto_auth_KEYBYTES, "the key of crypto_auth");
 
 void mcp_seal_open(struct mcp_seal *seal)
 {

@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_PERIOD_H
 #define CONCLAVE_PERIOD_H
 
-#include <stdbool.h>
-
 #include "client/report/report.h"
 
 /* Parses a calendar period in `zone` (timezone.h): "2026-12-24", "2026-W52" (ISO 8601), "2026-12"

@@ -80,7 +80,7 @@ static void read_links(void)
     if (file == NULL) {
         return;
     }
-    _Static_assert(LINK_BYTES == 48, "the widths in the format");
+    static_assert(LINK_BYTES == 48, "the widths in the format");
     while (link_count < LINKS_MAX && fgets(line, sizeof line, file) != NULL) {
         link_count +=
             sscanf(line, "L %47s %47s", links[link_count].target, links[link_count].name) == 2;

@@ -10,7 +10,6 @@
 #ifndef REPORT_TIMEZONE_H
 #define REPORT_TIMEZONE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 

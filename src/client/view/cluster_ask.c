@@ -26,8 +26,8 @@
 #define AGAIN_MS    250
 #define HUNG        "timed out"
 
-_Static_assert(sizeof((struct cluster_node){0}).address >= CLIENT_ADDRESS_TEXT_BYTES,
-               "every endpoint fits");
+static_assert(sizeof((struct cluster_node){0}).address >= CLIENT_ADDRESS_TEXT_BYTES,
+              "every endpoint fits");
 
 /* --- Requests --- */
 

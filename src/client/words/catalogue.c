@@ -18,8 +18,8 @@ static const char *const forms[] = {"zero", "one", "two", "few", "many", "other"
 
 #define FORMS (sizeof forms / sizeof forms[0])
 
-static json_t *translation;                          /* from catalogue_load, or NULL */
-static _Thread_local const struct catalogue *chosen; /* takes the place of `translation` */
+static json_t *translation;                         /* from catalogue_load, or NULL */
+static thread_local const struct catalogue *chosen; /* takes the place of `translation` */
 
 /* --- Finding messages --- */
 

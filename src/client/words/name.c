@@ -16,7 +16,7 @@ struct names {
     unsigned searches;
 };
 
-static _Thread_local struct names *current;
+static thread_local struct names *current;
 
 static const struct lookup {
     const char *method;

@@ -12,15 +12,15 @@
 #define BASE64_32_BYTES   43u /* length of 32 bytes as base64url without padding */
 #define PUBLIC_KEY_PREFIX "ed25519:"
 
-_Static_assert(AUTH_PUBLIC_KEY_BYTES == crypto_sign_PUBLICKEYBYTES, "size of a public key");
-_Static_assert(AUTH_SECRET_KEY_BYTES == crypto_sign_SECRETKEYBYTES, "size of a secret key");
-_Static_assert(AUTH_SIGNATURE_BYTES == crypto_sign_BYTES, "size of a signature");
-_Static_assert(AUTH_SHA256_BYTES == crypto_hash_sha256_BYTES, "size of a SHA-256");
-_Static_assert(SEED_BYTES == crypto_sign_SEEDBYTES, "size of a seed");
-_Static_assert(BASE64_32_BYTES + 1u == sodium_base64_ENCODED_LEN(32, BASE64_VARIANT),
-               "size of 32 bytes as text");
-_Static_assert(AUTH_PUBLIC_KEY_TEXT_BYTES == sizeof(PUBLIC_KEY_PREFIX) + BASE64_32_BYTES,
-               "size of a public key's text");
+static_assert(AUTH_PUBLIC_KEY_BYTES == crypto_sign_PUBLICKEYBYTES, "size of a public key");
+static_assert(AUTH_SECRET_KEY_BYTES == crypto_sign_SECRETKEYBYTES, "size of a secret key");
+static_assert(AUTH_SIGNATURE_BYTES == crypto_sign_BYTES, "size of a signature");
+static_assert(AUTH_SHA256_BYTES == crypto_hash_sha256_BYTES, "size of a SHA-256");
+static_assert(SEED_BYTES == crypto_sign_SEEDBYTES, "size of a seed");
+static_assert(BASE64_32_BYTES + 1u == sodium_base64_ENCODED_LEN(32, BASE64_VARIANT),
+              "size of 32 bytes as text");
+static_assert(AUTH_PUBLIC_KEY_TEXT_BYTES == sizeof(PUBLIC_KEY_PREFIX) + BASE64_32_BYTES,
+              "size of a public key's text");
 
 enum conclave_code auth_init(void)
 {

@@ -4,7 +4,6 @@
 #define AUTH_AUTH_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 
 #include "common/base/assert.h"
 #include "common/base/slice.h"

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <sodium.h>
+#include <stdckdint.h>
 #include <stdio.h>
 
 #define BASE64_VARIANT sodium_base64_VARIANT_URLSAFE_NO_PADDING
@@ -92,9 +93,8 @@ static bool parse_id(struct slice word, uint64_t *id)
 {
     *id = 0;
     for (size_t i = 0; i < word.size; i++) {
-        if (word.data[i] < '0' || word.data[i] > '9' ||
-            __builtin_mul_overflow(*id, (uint64_t)10, id) ||
-            __builtin_add_overflow(*id, (uint64_t)(word.data[i] - '0'), id)) {
+        if (word.data[i] < '0' || word.data[i] > '9' || ckd_mul(id, *id, (uint64_t)10) ||
+            ckd_add(id, *id, (uint64_t)(word.data[i] - '0'))) {
             return false;
         }
     }

@@ -27,13 +27,13 @@
 #define MEMORY_MIN_KIB 8u
 #define MEMORY_MAX_KIB (2u * 1024u * 1024u)
 
-_Static_assert(sizeof PLAIN_HEADER == sizeof LOCKED_HEADER, "headers of one size");
-_Static_assert(KEY_FILE_SALT_BYTES == crypto_pwhash_argon2id_SALTBYTES, "size of a salt");
-_Static_assert(NONCE_BYTES == crypto_aead_xchacha20poly1305_ietf_NPUBBYTES, "size of a nonce");
-_Static_assert(KEY_FILE_SEALED_BYTES ==
-                   NONCE_BYTES + SEED_BYTES + crypto_aead_xchacha20poly1305_ietf_ABYTES,
-               "size of what is sealed");
-_Static_assert(SEED_BYTES == crypto_sign_SEEDBYTES, "size of a seed");
+static_assert(sizeof PLAIN_HEADER == sizeof LOCKED_HEADER, "headers of one size");
+static_assert(KEY_FILE_SALT_BYTES == crypto_pwhash_argon2id_SALTBYTES, "size of a salt");
+static_assert(NONCE_BYTES == crypto_aead_xchacha20poly1305_ietf_NPUBBYTES, "size of a nonce");
+static_assert(KEY_FILE_SEALED_BYTES ==
+                  NONCE_BYTES + SEED_BYTES + crypto_aead_xchacha20poly1305_ietf_ABYTES,
+              "size of what is sealed");
+static_assert(SEED_BYTES == crypto_sign_SEEDBYTES, "size of a seed");
 
 const struct key_file_cost key_file_cost_standard = {.passes = 3, .memory_kib = 64u * 1024u};
 

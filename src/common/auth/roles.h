@@ -10,7 +10,6 @@
 #ifndef AUTH_ROLES_H
 #define AUTH_ROLES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum role {

@@ -24,9 +24,9 @@ struct packed {
 };
 #define HEAD_BYTES offsetof(struct packed, addresses)
 
-_Static_assert(PREFIX_CHARS + sodium_base64_ENCODED_LEN(sizeof(struct packed), VARIANT) <=
-                   TOKEN_TEXT_BYTES,
-               "the longest token fits into its text");
+static_assert(PREFIX_CHARS + sodium_base64_ENCODED_LEN(sizeof(struct packed), VARIANT) <=
+                  TOKEN_TEXT_BYTES,
+              "the longest token fits into its text");
 
 static void compute_checksum(const struct packed *packed, size_t addresses_size,
                              uint8_t checksum[CHECKSUM_BYTES])

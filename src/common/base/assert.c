@@ -17,7 +17,7 @@ struct guard {
     struct guard_failure *failure;
 };
 
-static _Thread_local struct guard *innermost;
+static thread_local struct guard *innermost;
 
 enum conclave_code guard_run(enum conclave_code (*run)(void *context), void *context,
                              struct guard_failure *failure)
@@ -35,7 +35,7 @@ enum conclave_code guard_run(enum conclave_code (*run)(void *context), void *con
     return code;
 }
 
-_Noreturn void assert_failed(const char *file, int line, const char *function, const char *what)
+[[noreturn]] void assert_failed(const char *file, int line, const char *function, const char *what)
 {
     /* A full pipe on standard error must not keep the process from aborting. */
     struct pollfd output = {.fd = STDERR_FILENO, .events = POLLOUT};

@@ -8,7 +8,7 @@
 #include "common/base/try.h"
 
 /* Prints the place and the condition to standard error, and aborts. */
-_Noreturn void assert_failed(const char *file, int line, const char *function, const char *what);
+[[noreturn]] void assert_failed(const char *file, int line, const char *function, const char *what);
 
 #define ASSERT(condition)                                            \
     do {                                                             \

@@ -1,8 +1,6 @@
 /* See deadlines.h. */
 #include "common/base/deadlines.h"
 
-#include <stdbool.h>
-
 void deadlines_close(struct deadlines *deadlines, struct paged *heap)
 {
     paged_free(heap, deadlines->all);

@@ -2,6 +2,7 @@
 #include "common/base/decimal.h"
 
 #include <ctype.h>
+#include <stdckdint.h>
 #include <stddef.h>
 
 bool decimal_parse_u64(const char *text, uint64_t *value)
@@ -12,8 +13,8 @@ bool decimal_parse_u64(const char *text, uint64_t *value)
         return false;
     }
     for (; *text != '\0'; text++) {
-        if (!isdigit((unsigned char)*text) || __builtin_mul_overflow(number, 10u, &number) ||
-            __builtin_add_overflow(number, (uint64_t)(*text - '0'), &number)) {
+        if (!isdigit((unsigned char)*text) || ckd_mul(&number, number, 10u) ||
+            ckd_add(&number, number, (uint64_t)(*text - '0'))) {
             return false;
         }
     }

@@ -2,7 +2,6 @@
 #ifndef BASE_DECIMAL_H
 #define BASE_DECIMAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

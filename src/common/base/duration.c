@@ -2,7 +2,6 @@
 #include "common/base/duration.h"
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

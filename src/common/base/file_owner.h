@@ -8,7 +8,6 @@
 #define BASE_FILE_OWNER_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "common/base/assert.h"

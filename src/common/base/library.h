@@ -16,7 +16,6 @@
 #ifndef BASE_LIBRARY_H
 #define BASE_LIBRARY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "common/base/assert.h"
@@ -28,7 +27,7 @@ struct library_symbol {
 };
 
 /* Declares the pointer to a function, with the type from the library's header. */
-#define LIBRARY_FUNCTION(function_) __typeof__(&function_) function_;
+#define LIBRARY_FUNCTION(function_) typeof(&function_) function_;
 #define LIBRARY_SYMBOL(function_)   {#function_},
 
 /* Loads the library `name`, and stores the address of each symbol in `functions`. This is a struct

@@ -15,7 +15,6 @@
 #define BASE_LOOKUP_H
 
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/socket.h>
 

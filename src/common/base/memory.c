@@ -2,7 +2,6 @@
 #include "common/base/memory.h"
 
 #include <sodium.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

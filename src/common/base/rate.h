@@ -6,7 +6,6 @@
 #ifndef BASE_RATE_H
 #define BASE_RATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define RATE_SECOND_US UINT64_C(1000000)

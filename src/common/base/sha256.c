@@ -9,12 +9,12 @@
 
 #include "common/base/assert.h"
 
-_Static_assert(SHA256_BYTES == crypto_hash_sha256_BYTES, "one SHA-256");
+static_assert(SHA256_BYTES == crypto_hash_sha256_BYTES, "one SHA-256");
 
 static pthread_once_t started = PTHREAD_ONCE_INIT;
 static EVP_MD *algorithm;         /* OpenSSL's SHA-256, never freed; NULL: not available */
 static pthread_key_t thread_ends; /* frees the context when a thread ends */
-static _Thread_local EVP_MD_CTX *own_context;
+static thread_local EVP_MD_CTX *own_context;
 
 static void free_context(void *context)
 {

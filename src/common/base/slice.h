@@ -2,7 +2,6 @@
 #ifndef BASE_SLICE_H
 #define BASE_SLICE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

@@ -3,7 +3,6 @@
 #ifndef BASE_TREE_PAGE_H
 #define BASE_TREE_PAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

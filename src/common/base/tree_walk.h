@@ -20,7 +20,6 @@
 #define BASE_TREE_WALK_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

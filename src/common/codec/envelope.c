@@ -93,7 +93,7 @@ static bool take_bin(struct slice *rest, struct slice *bytes)
  * and has the usual MessagePack headers. */
 static bool split_usual(struct envelope *envelope, struct slice command)
 {
-    _Static_assert(UINT16_MAX <= LIMIT_COMMAND_BYTES, "a bin 16 is never too large");
+    static_assert(UINT16_MAX <= LIMIT_COMMAND_BYTES, "a bin 16 is never too large");
     struct slice rest = command;
     return skip_head(&rest, 0x92) && take_bin(&rest, &envelope->bytes) &&
            take_bin(&rest, &envelope->signature) && rest.size == 0 &&

@@ -7,7 +7,6 @@
 #ifndef CODEC_PART_H
 #define CODEC_PART_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

@@ -8,8 +8,8 @@
 
 #include <conclave/limits.h>
 
-_Static_assert(sizeof((struct codec_scan *)0)->remaining / sizeof(uint32_t) == LIMIT_NESTING + 1,
-               "one count for each depth, and one for the value itself");
+static_assert(sizeof((struct codec_scan *)0)->remaining / sizeof(uint32_t) == LIMIT_NESTING + 1,
+              "one count for each depth, and one for the value itself");
 
 /* Limit of a declared length. No input is longer, so no value can have more bytes or elements. */
 #define SCAN_DECLARED_MAX LIMIT_PEER_FRAME_BYTES

@@ -9,7 +9,6 @@
 #ifndef CODEC_TEXT_H
 #define CODEC_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

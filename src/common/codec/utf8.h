@@ -3,8 +3,6 @@
 #ifndef CODEC_UTF8_H
 #define CODEC_UTF8_H
 
-#include <stdbool.h>
-
 #include "common/base/slice.h"
 
 bool codec_utf8_valid(struct slice text);

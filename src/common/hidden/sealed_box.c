@@ -3,7 +3,7 @@
 
 #include <sodium.h>
 
-_Static_assert(SEALED_BOX_EXTRA_BYTES == crypto_box_SEALBYTES, "the size of a sealed box");
+static_assert(SEALED_BOX_EXTRA_BYTES == crypto_box_SEALBYTES, "the size of a sealed box");
 
 /* X25519 clamps its key to the form 2^254 + 8 k with k < 2^251, and cannot tell x from -x. Modulo
  * the order of the group, almost every x or its negative has this form. */

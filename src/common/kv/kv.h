@@ -18,7 +18,6 @@
 #define KV_KV_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 
 #include "common/base/assert.h"
 #include "common/base/slice.h"

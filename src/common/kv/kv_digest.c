@@ -5,7 +5,7 @@
 
 #include "common/base/memory.h"
 
-_Static_assert(sizeof(XXH128_canonical_t) == KV_DIGEST_BYTES, "a digest is an XXH3-128");
+static_assert(sizeof(XXH128_canonical_t) == KV_DIGEST_BYTES, "a digest is an XXH3-128");
 
 /* Size of the header before each write in the digest. It ensures that different sequences of writes
  * never produce the same bytes. */

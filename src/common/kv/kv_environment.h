@@ -4,7 +4,6 @@
 
 #include <conclave/codes.h>
 #include <lmdb.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "common/base/file_space.h"

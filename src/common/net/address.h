@@ -6,7 +6,6 @@
 #include <conclave/codes.h>
 #include <conclave/limits.h>
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <sys/socket.h>
 
 #include "common/base/assert.h"

@@ -18,7 +18,7 @@
 #define KEEP_BYTES 16384u /* larger buffers are freed when empty */
 /* Decrypted data. One buffer serves all connections, as the input buffer of connection_io.c
  * does. */
-static _Thread_local uint8_t plain_bytes[65536];
+static thread_local uint8_t plain_bytes[65536];
 
 static void fail(struct net_connection *connection)
 {

@@ -2,7 +2,6 @@
 #ifndef SERVICE_PROCESS_H
 #define SERVICE_PROCESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/service/exposition.h"

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -30,8 +31,7 @@ static bool parse_number(const char *text, uint64_t *number)
         if (*at < '0' || *at > '9') {
             return false;
         }
-        if (__builtin_mul_overflow(value, (uint64_t)10, &value) ||
-            __builtin_add_overflow(value, (uint64_t)(*at - '0'), &value)) {
+        if (ckd_mul(&value, value, (uint64_t)10) || ckd_add(&value, value, (uint64_t)(*at - '0'))) {
             *number = UINT64_MAX; /* overflow: make the range check fail */
             value = UINT64_MAX;
             return strspn(at, "0123456789") == strlen(at);

@@ -7,7 +7,6 @@
 #define SERVICE_SETTINGS_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

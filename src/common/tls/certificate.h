@@ -10,7 +10,6 @@
 #define TLS_CERTIFICATE_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -11,8 +11,8 @@
 /* The field for the delegate's number can hold a reason instead: a value above this encodes why the
  * vote was lost (enum carry_result). */
 #define FIRST_REASON (UINT32_MAX - 7u)
-_Static_assert(CARRY_RESULTS <= 8u, "each reason has a stored value");
-_Static_assert(LIMIT_MEMBERS < FIRST_REASON, "reasons and member numbers differ");
+static_assert(CARRY_RESULTS <= 8u, "each reason has a stored value");
+static_assert(LIMIT_MEMBERS < FIRST_REASON, "reasons and member numbers differ");
 
 /* Makes the key of the poll's list of delegates with the most votes. It has the member number 0,
  * which no member has. The poll's other CARRIED_BY records have the number of their first voter. */

@@ -14,8 +14,8 @@
 #define HOSTING_VERSION_MAIL    2u /* adds MAIL_TEXTS and MAIL_DEFAULTS */
 #define HOSTING_VERSION_PRIVACY 3u /* adds PRIVACY */
 
-_Static_assert(LIMIT_FORMER_SITES < LABELS_MAX,
-               "room for one more site, until the limit is checked");
+static_assert(LIMIT_FORMER_SITES < LABELS_MAX,
+              "room for one more site, until the limit is checked");
 
 /* In the order of the record. */
 enum setting_id {

@@ -12,7 +12,7 @@
 
 #define FIRST_CHAIR 1u /* the member number of the chair in genesis */
 
-_Static_assert(LIMIT_NODES <= LIMIT_TRUSTEES, "a list has room for a trustee of each node");
+static_assert(LIMIT_NODES <= LIMIT_TRUSTEES, "a list has room for a trustee of each node");
 
 /* Finds the member with the id that follows from a trustee's key. Returns NOT_FOUND if there is
  * none. Sets `number` to 0 if that member is not a trustee with this key. */

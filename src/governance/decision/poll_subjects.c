@@ -53,7 +53,7 @@ bool poll_next_subject(const struct poll *poll, uint32_t *next, struct poll_ques
     /* The low 8 bits of `next` count the options of the present question. The bits above are the
      * number of this question. */
     const uint32_t step = 256;
-    _Static_assert(LIMIT_OPTIONS < 256, "the options of a question fit");
+    static_assert(LIMIT_OPTIONS < 256, "the options of a question fit");
     for (; *next / step < poll->question_count; *next = (*next / step + 1) * step) {
         const struct poll_question *asked = &poll->questions[*next / step];
         uint32_t option = *next % step;

@@ -9,7 +9,7 @@
 #include "governance/state/set_reader.h"
 
 #define WINDOW_BYTES 64u
-_Static_assert(GROUP_BLOCK_BYTES % WINDOW_BYTES == 0, "the last window ends within a bitmap");
+static_assert(GROUP_BLOCK_BYTES % WINDOW_BYTES == 0, "the last window ends within a bitmap");
 
 static int compare_labels(const void *left, const void *right)
 {

@@ -340,7 +340,7 @@ enum conclave_code power_require(struct machine_context *context, const struct c
     bool is_noticed = power == POWER_MEMBERSHIP || power == POWER_GROUP || power == POWER_NODES ||
                       power == POWER_RECOVER || power == POWER_DEPART;
     if (is_noticed && context->power_used[0] == '\0') {
-        _Static_assert(sizeof context->power_used == sizeof text, "room for the name");
+        static_assert(sizeof context->power_used == sizeof text, "room for the name");
         memcpy(context->power_used, text, name.size + 1);
     }
     return CONCLAVE_OK;

@@ -2,7 +2,6 @@
 #ifndef GOVERNANCE_MEETING_DATE_H
 #define GOVERNANCE_MEETING_DATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

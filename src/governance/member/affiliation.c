@@ -11,7 +11,7 @@
     FIELD(SLICE, text)
 RECORD_FUNCTIONS(affiliation, AFFILIATION)
 
-_Static_assert(1 + 4 * LIMIT_AFFILIATION_BYTES <= KV_KEY_BYTES, "a folded text fits into a key");
+static_assert(1 + 4 * LIMIT_AFFILIATION_BYTES <= KV_KEY_BYTES, "a folded text fits into a key");
 
 enum conclave_code affiliation_load(struct kv_transaction *transaction, uint32_t member,
                                     uint64_t moment, struct affiliation *affiliation)

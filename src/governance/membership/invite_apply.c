@@ -20,7 +20,7 @@
 
 #define INVITATION_DEFAULT_MS (UINT64_C(30) * 24 * 3600 * 1000)
 
-_Static_assert(LIMIT_INVITED_AT_ONCE <= LIMIT_REGISTERED_A_DAY, "daily_take needs this");
+static_assert(LIMIT_INVITED_AT_ONCE <= LIMIT_REGISTERED_A_DAY, "daily_take needs this");
 
 struct invitee {
     struct slice id, name, kind, status, link, model, affiliation, specialization;

@@ -6,7 +6,7 @@
 #define LINK_VERSION 1u
 #define ASK_VERSION  1u
 
-_Static_assert(LIMIT_NAME_BYTES <= UINT8_MAX, "the size of a name fits into a byte");
+static_assert(LIMIT_NAME_BYTES <= UINT8_MAX, "the size of a name fits into a byte");
 
 /* In both records, the bytes of the name follow these fields. */
 #define LINK_FIELDS(FIELD) \

@@ -4,23 +4,23 @@
 #include "common/ballot/form.h"
 
 #define SAME(form_, tally_) ((int)(form_) == (int)(tally_))
-_Static_assert(SAME(FORM_YESNO, TALLY_YESNO) && SAME(FORM_SCORE, TALLY_SCORE) &&
-                   SAME(FORM_APPROVAL, TALLY_APPROVAL) && SAME(FORM_RANKED, TALLY_RANKED) &&
-                   SAME(FORM_STV, TALLY_STV),
-               "methods are converted by a cast");
-_Static_assert(SAME(FORM_RATIONALE_NONE, RATIONALE_NONE) &&
-                   SAME(FORM_RATIONALE_OPTIONAL, RATIONALE_OPTIONAL) &&
-                   SAME(FORM_RATIONALE_REQUIRED, RATIONALE_REQUIRED),
-               "rules for rationales are converted by a cast");
-_Static_assert(SAME(FORM_NO_CHOICE, TALLY_NONE) && SAME(FORM_ABSTAIN, TALLY_ABSTAIN) &&
-                   SAME(FORM_NO, TALLY_NO) && SAME(FORM_YES, TALLY_YES) &&
-                   SAME(FORM_SCORED, TALLY_SCORED) && SAME(FORM_CHOSEN, TALLY_CHOSEN),
-               "choices are converted by a cast");
-_Static_assert(SAME(FORM_NO_REVIEW, TALLY_REVIEW_NONE) && SAME(FORM_APPROVE, TALLY_APPROVE) &&
-                   SAME(FORM_OBJECT, TALLY_OBJECT) &&
-                   SAME(FORM_REVIEW_OPTIONS, TALLY_REVIEW_OPTIONS),
-               "reviews are converted by a cast");
-_Static_assert(FORM_PLACES == CONTEST_PLACES, "the values of options are copied");
+static_assert(SAME(FORM_YESNO, TALLY_YESNO) && SAME(FORM_SCORE, TALLY_SCORE) &&
+                  SAME(FORM_APPROVAL, TALLY_APPROVAL) && SAME(FORM_RANKED, TALLY_RANKED) &&
+                  SAME(FORM_STV, TALLY_STV),
+              "methods are converted by a cast");
+static_assert(SAME(FORM_RATIONALE_NONE, RATIONALE_NONE) &&
+                  SAME(FORM_RATIONALE_OPTIONAL, RATIONALE_OPTIONAL) &&
+                  SAME(FORM_RATIONALE_REQUIRED, RATIONALE_REQUIRED),
+              "rules for rationales are converted by a cast");
+static_assert(SAME(FORM_NO_CHOICE, TALLY_NONE) && SAME(FORM_ABSTAIN, TALLY_ABSTAIN) &&
+                  SAME(FORM_NO, TALLY_NO) && SAME(FORM_YES, TALLY_YES) &&
+                  SAME(FORM_SCORED, TALLY_SCORED) && SAME(FORM_CHOSEN, TALLY_CHOSEN),
+              "choices are converted by a cast");
+static_assert(SAME(FORM_NO_REVIEW, TALLY_REVIEW_NONE) && SAME(FORM_APPROVE, TALLY_APPROVE) &&
+                  SAME(FORM_OBJECT, TALLY_OBJECT) &&
+                  SAME(FORM_REVIEW_OPTIONS, TALLY_REVIEW_OPTIONS),
+              "reviews are converted by a cast");
+static_assert(FORM_PLACES == CONTEST_PLACES, "the values of options are copied");
 
 struct reading {
     const struct poll *poll;

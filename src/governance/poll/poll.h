@@ -14,7 +14,7 @@
 #include "governance/tally/carry.h"
 #include "governance/tally/contest.h"
 
-_Static_assert(CONTEST_OPTIONS_MAX == LIMIT_OPTIONS, "polls have no wide contests");
+static_assert(CONTEST_OPTIONS_MAX == LIMIT_OPTIONS, "polls have no wide contests");
 
 #define POLL_SHA256_BYTES 32u
 /* `veto_label` or `expert_label` of a question without such a rule. */

@@ -100,7 +100,7 @@ enum conclave_code unreached_write(struct kv_transaction *transaction,
         }
     }
     if (count == LIMIT_MENTIONS && find_surplus(text, names[count - 1], &surplus)) {
-        _Static_assert(LIMIT_MENTIONS == 32, "the sentence has this number");
+        static_assert(LIMIT_MENTIONS == 32, "the sentence has this number");
         write_warning(surplus, slice_of_text("only the first 32 names of a comment count"),
                       &warnings);
         written++;

@@ -9,10 +9,10 @@
 #define MINUTES_A_DAY    32u
 #define DEPARTURES_MAX   TIMES_MAX
 
-_Static_assert(LIMIT_REGISTERED_A_DAY <= TIMES_MAX && LIMIT_STRAW_A_DAY <= TIMES_MAX &&
-                   LIMIT_KEYS_A_DAY <= TIMES_MAX && LIMIT_WITHHOLDINGS_A_DAY <= TIMES_MAX &&
-                   LIMIT_ARRIVALS_A_DAY <= TIMES_MAX && LIMIT_ANNOUNCEMENTS_A_DAY <= TIMES_MAX,
-               "a day has room for each limit");
+static_assert(LIMIT_REGISTERED_A_DAY <= TIMES_MAX && LIMIT_STRAW_A_DAY <= TIMES_MAX &&
+                  LIMIT_KEYS_A_DAY <= TIMES_MAX && LIMIT_WITHHOLDINGS_A_DAY <= TIMES_MAX &&
+                  LIMIT_ARRIVALS_A_DAY <= TIMES_MAX && LIMIT_ANNOUNCEMENTS_A_DAY <= TIMES_MAX,
+              "a day has room for each limit");
 
 static const struct {
     uint32_t limit;

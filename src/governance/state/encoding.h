@@ -98,7 +98,7 @@ enum conclave_code decode_code(struct decoder *decoder); /* INTERNAL if the name
     {                                                                                    \
         fields_(RECORD_DECODE)                                                           \
     }                                                                                    \
-    __attribute__((unused)) static inline enum conclave_code name_##_unpack(             \
+    [[maybe_unused]] static inline enum conclave_code name_##_unpack(                    \
         struct slice value, uint8_t version, struct name_ *record)                       \
     {                                                                                    \
         struct decoder decoder = decoder_of(value);                                      \

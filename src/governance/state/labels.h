@@ -12,7 +12,7 @@
 
 /* The role `expert:DOMAIN` makes its member an expert of that domain. */
 #define LABEL_EXPERT_PREFIX "expert:"
-_Static_assert(LABELS_MAX >= LIMIT_CLASSES && LABELS_MAX >= LIMIT_ROLES, "room for the limits");
+static_assert(LABELS_MAX >= LIMIT_CLASSES && LABELS_MAX >= LIMIT_ROLES, "room for the limits");
 
 struct labels {
     uint32_t count;

@@ -5,10 +5,10 @@
 
 #define PACK_VERSION 1u
 
-_Static_assert(UINT16_MAX >= PACK_SETS * LABELS_MAX, "a position in a pack is a u16");
+static_assert(UINT16_MAX >= PACK_SETS * LABELS_MAX, "a position in a pack is a u16");
 
 #define NAME_SLOTS 2048u
-_Static_assert(NAME_SLOTS > PACK_NAMES, "a search ends at an empty slot");
+static_assert(NAME_SLOTS > PACK_NAMES, "a search ends at an empty slot");
 
 /* The different labels of a pack's sets, in the order of their first use. */
 struct names {

@@ -3,7 +3,6 @@
 #ifndef TALLY_CARRY_H
 #define TALLY_CARRY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,7 @@
 static uint64_t sum_of(const struct condition_sum *sum, enum condition_unit unit,
                        condition_measure_of *measure, const void *context)
 {
-    _Static_assert(CONDITION_NUMBER_MAX < INT64_MAX / CONDITION_TERMS, "every sum fits");
+    static_assert(CONDITION_NUMBER_MAX < INT64_MAX / CONDITION_TERMS, "every sum fits");
     uint64_t total = 0;
     for (uint32_t i = 0; i < sum->count; i++) {
         uint64_t value = measure(context, &sum->terms[i], unit);

@@ -1,12 +1,13 @@
 /* Adds up the answers to a question with several options. */
 #include "governance/tally/contest.h"
 
+#include <stdckdint.h>
+
 #include "common/base/mutant.h"
 
 static void change(uint64_t *sum, uint64_t by, bool adds)
 {
-    bool overflow = adds ? __builtin_add_overflow(*sum, by, sum)
-                         : __builtin_sub_overflow(*sum, by, sum);
+    bool overflow = adds ? ckd_add(sum, *sum, by) : ckd_sub(sum, *sum, by);
     ASSERT(!overflow);
 }
 

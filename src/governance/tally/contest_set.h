@@ -8,7 +8,6 @@
 #define TALLY_CONTEST_SET_H
 
 #include <conclave/limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #ifndef CONTEST_WIDE
@@ -53,7 +52,7 @@ typedef struct {
 #endif
 
 #define CONTEST_SET_WORD_COUNT (CONTEST_OPTIONS_MAX / 32)
-_Static_assert(sizeof(contest_set) * 8 == CONTEST_OPTIONS_MAX, "a set has a bit for each option");
+static_assert(sizeof(contest_set) * 8 == CONTEST_OPTIONS_MAX, "a set has a bit for each option");
 
 #define CONTEST_SET_EMPTY ((contest_set){0})
 

@@ -1,6 +1,8 @@
 /* See meter.h. */
 #include "governance/tally/meter.h"
 
+#include <stdckdint.h>
+
 #include "common/base/mutant.h"
 
 /* --- Counting --- */
@@ -51,8 +53,7 @@ struct meter_marks meter_marks_of(const struct contest *contest, uint32_t option
 
 static void change(uint64_t *counter, uint64_t by, bool adds)
 {
-    bool overflow = adds ? __builtin_add_overflow(*counter, by, counter)
-                         : __builtin_sub_overflow(*counter, by, counter);
+    bool overflow = adds ? ckd_add(counter, *counter, by) : ckd_sub(counter, *counter, by);
     ASSERT(!overflow);
 }
 

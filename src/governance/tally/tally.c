@@ -5,6 +5,7 @@
 #include "governance/tally/tally.h"
 
 #include <conclave/limits.h>
+#include <stdckdint.h>
 
 #include "common/base/mutant.h"
 #include "governance/tally/condition.h"
@@ -26,12 +27,12 @@
     X(objections)
 
 #define COUNT_ONE(figure) +1
-_Static_assert(sizeof(struct tally) == sizeof(uint64_t) * (0 FIGURES(COUNT_ONE)),
-               "FIGURES names every member of struct tally");
+static_assert(sizeof(struct tally) == sizeof(uint64_t) * (0 FIGURES(COUNT_ONE)),
+              "FIGURES names every member of struct tally");
 
 /* The largest possible weight of a roll. */
 #define ROLL_WEIGHT_MAX ((uint64_t)LIMIT_MEMBERS * LIMIT_WEIGHT)
-_Static_assert(ROLL_WEIGHT_MAX <= INT64_MAX / LIMIT_SCORE, "the largest score_sum fits");
+static_assert(ROLL_WEIGHT_MAX <= INT64_MAX / LIMIT_SCORE, "the largest score_sum fits");
 
 static void assert_fits(const struct tally_rule *rule, const struct tally_voter *voter,
                         const struct tally_answer *answer)
@@ -108,7 +109,7 @@ void tally_add(struct tally *tally, const struct tally_rule *rule, const struct 
 {
     ASSERT(tally != NULL);
     struct tally figures = figures_of(rule, voter, answer);
-#define ADD(figure) ASSERT(!__builtin_add_overflow(tally->figure, figures.figure, &tally->figure));
+#define ADD(figure) ASSERT(!ckd_add(&tally->figure, tally->figure, figures.figure));
     FIGURES(ADD)
 }
 
@@ -117,8 +118,7 @@ void tally_remove(struct tally *tally, const struct tally_rule *rule,
 {
     ASSERT(tally != NULL);
     struct tally figures = figures_of(rule, voter, answer);
-#define SUBTRACT(figure) \
-    ASSERT(!__builtin_sub_overflow(tally->figure, figures.figure, &tally->figure));
+#define SUBTRACT(figure) ASSERT(!ckd_sub(&tally->figure, tally->figure, figures.figure));
     FIGURES(SUBTRACT)
 }
 
@@ -157,8 +157,7 @@ static struct tally whole_of(const struct tally_parts *parts)
 {
     struct tally whole = *parts->cast;
     if (parts->carried != NULL) {
-#define INCLUDE(figure) \
-    ASSERT(!__builtin_add_overflow(whole.figure, parts->carried->figure, &whole.figure));
+#define INCLUDE(figure) ASSERT(!ckd_add(&whole.figure, whole.figure, parts->carried->figure));
         FIGURES(INCLUDE)
     }
     return whole;

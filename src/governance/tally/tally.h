@@ -9,7 +9,6 @@
 #ifndef TALLY_TALLY_H
 #define TALLY_TALLY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

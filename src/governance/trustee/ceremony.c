@@ -16,9 +16,9 @@ enum {
     PART_SEATS /* plus the place */
 };
 
-_Static_assert((int)CEREMONY_JOIN == PEDERSEN_JOIN && (int)CEREMONY_DEAL == PEDERSEN_DEAL &&
-                   (int)CEREMONY_CONFIRM == PEDERSEN_CONFIRM && (int)CEREMONY_DONE == PEDERSEN_DONE,
-               "the stages are those of the cryptography");
+static_assert((int)CEREMONY_JOIN == PEDERSEN_JOIN && (int)CEREMONY_DEAL == PEDERSEN_DEAL &&
+                  (int)CEREMONY_CONFIRM == PEDERSEN_CONFIRM && (int)CEREMONY_DONE == PEDERSEN_DONE,
+              "the stages are those of the cryptography");
 
 const char *ceremony_stage_name(enum ceremony_stage stage)
 {

@@ -71,7 +71,7 @@ struct applying {
 
 /* Set while this thread runs the state machine, so that the handler of a crash can name the entry
  * (replica_applying). */
-static _Thread_local const struct applying *volatile running;
+static thread_local const struct applying *volatile running;
 
 /* False only in conclaved-without-record, a build that `bench/run record` uses to measure the cost
  * of the transparency log. */

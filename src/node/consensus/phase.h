@@ -13,8 +13,6 @@
 #ifndef CONSENSUS_PHASE_H
 #define CONSENSUS_PHASE_H
 
-#include <stdbool.h>
-
 struct replica;
 
 enum replica_phase {

@@ -10,7 +10,6 @@
 #define DAEMON_ANNOUNCE_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 
 #include "common/base/slice.h"
 

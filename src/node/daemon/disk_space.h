@@ -3,7 +3,6 @@
 #ifndef DAEMON_DISK_SPACE_H
 #define DAEMON_DISK_SPACE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <uv.h>
 

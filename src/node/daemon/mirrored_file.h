@@ -9,7 +9,6 @@
 #define DAEMON_MIRRORED_FILE_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 
 #include "common/base/assert.h"
 #include "common/base/slice.h"

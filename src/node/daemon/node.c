@@ -203,7 +203,7 @@ static unsigned host_peers(void *context, struct rpc_peer *peers)
     return count;
 }
 
-_Static_assert(RPC_WHY_BYTES >= HEALTH_WHY_BYTES, "room for the reason");
+static_assert(RPC_WHY_BYTES >= HEALTH_WHY_BYTES, "room for the reason");
 
 static void host_health(void *context, struct rpc_health *health)
 {

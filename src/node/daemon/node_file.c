@@ -18,7 +18,7 @@
 #define SUM_HEX             (2u * AUTH_SHA256_BYTES + 1u)
 #define LAST_LINE_BYTES     (sizeof "sha256 " - 1 + SUM_HEX - 1 + 1)
 
-_Static_assert(STARTS_HEX == 257 && TOKEN_HEX == 65, "as wide as in the sscanfs below");
+static_assert(STARTS_HEX == 257 && TOKEN_HEX == 65, "as wide as in the sscanfs below");
 
 static void node_file_path(char path[MIRRORED_FILE_PATH_BYTES], const char *data_dir)
 {

@@ -124,7 +124,7 @@ static enum conclave_code show_disk(struct log *log, const struct replica_identi
                                     struct disk_shown *disk)
 {
     struct log_vote vote = {0};
-    _Static_assert(sizeof disk->starts == sizeof identity->starts, "as many, and as long");
+    static_assert(sizeof disk->starts == sizeof identity->starts, "as many, and as long");
     memcpy(disk->id, identity->disk_id, sizeof disk->id);
     disk->generation = identity->generation;
     disk->start_count = identity->start_count;

@@ -23,7 +23,6 @@
 
 #include <conclave/codes.h>
 #include <inttypes.h>
-#include <stdbool.h>
 
 #include "common/base/assert.h"
 #include "common/base/slice.h"

@@ -30,7 +30,7 @@
 #define FOLDER_MODE     0750
 #define PART_PATH_BYTES (LOG_ARCHIVE_PATH_BYTES + 8u)
 
-_Static_assert(SHA256_BYTES == LOG_ARCHIVE_HASH_BYTES, "one hash");
+static_assert(SHA256_BYTES == LOG_ARCHIVE_HASH_BYTES, "one hash");
 
 static enum conclave_code code_of_error(void)
 {

@@ -9,7 +9,6 @@
 #include <conclave/codes.h>
 #include <lmdb.h>
 #include <pthread.h>
-#include <stdbool.h>
 
 #include "common/base/file_space.h"
 

@@ -19,8 +19,8 @@ void audit_delegations_close(struct audit_delegations *delegations)
 /* Returns the delegation's index key: the bytes of member, scope and id. */
 static struct slice key_of(const struct audit_delegation *delegation)
 {
-    _Static_assert(offsetof(struct audit_delegation, id) == sizeof(uint32_t) + sizeof(uint8_t),
-                   "no padding");
+    static_assert(offsetof(struct audit_delegation, id) == sizeof(uint32_t) + sizeof(uint8_t),
+                  "no padding");
     return slice_of(delegation, offsetof(struct audit_delegation, id) + strlen(delegation->id));
 }
 

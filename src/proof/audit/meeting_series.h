@@ -8,7 +8,6 @@
 #define AUDIT_MEETING_SERIES_H
 
 #include <conclave/limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/slice.h"

@@ -3,7 +3,6 @@
 #ifndef AUDIT_PERIOD_H
 #define AUDIT_PERIOD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define AUDIT_NOTICE_MS UINT64_C(86400000)

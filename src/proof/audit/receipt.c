@@ -11,8 +11,8 @@
 
 #define CLUSTER_TEXT_BYTES (2u * CHECKPOINT_CLUSTER_BYTES + 1u)
 
-_Static_assert(AUTH_CLUSTER_ID_BYTES == CHECKPOINT_CLUSTER_BYTES, "one cluster id");
-_Static_assert(AUTH_PUBLIC_KEY_BYTES == NOTE_PUBLIC_KEY_BYTES, "one kind of key");
+static_assert(AUTH_CLUSTER_ID_BYTES == CHECKPOINT_CLUSTER_BYTES, "one cluster id");
+static_assert(AUTH_PUBLIC_KEY_BYTES == NOTE_PUBLIC_KEY_BYTES, "one kind of key");
 
 /* Maps errors of the decoders to NOT_PROVEN, because they mean that the evidence is wrong. */
 static enum conclave_code not_proven(enum conclave_code code)

@@ -23,7 +23,7 @@ struct run {
     uint64_t groups; /* as in struct audit_standing (measures.h) */
 };
 
-_Static_assert(sizeof(struct run) == 40, "no padding");
+static_assert(sizeof(struct run) == 40, "no padding");
 
 /* Returns the run at a byte offset. Stored values are not aligned. */
 static struct run run_at(struct slice runs, size_t offset)

@@ -3,7 +3,6 @@
 #ifndef AUDIT_TIMES_H
 #define AUDIT_TIMES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/codec/envelope.h"

@@ -3,7 +3,7 @@
 
 #include "common/base/sha256.h"
 
-_Static_assert(MERKLE_HASH_BYTES == SHA256_BYTES, "nodes are SHA-256");
+static_assert(MERKLE_HASH_BYTES == SHA256_BYTES, "nodes are SHA-256");
 
 void merkle_hash_leaf(struct slice leaf, struct merkle_hash *hash)
 {

@@ -15,7 +15,6 @@
 #define TLOG_MERKLE_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

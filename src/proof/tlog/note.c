@@ -17,8 +17,8 @@
 #define KEY_ID_DIGITS      8u
 #define KEY_MATERIAL_BYTES (1u + NOTE_PUBLIC_KEY_BYTES)
 
-_Static_assert(NOTE_PUBLIC_KEY_BYTES == crypto_sign_PUBLICKEYBYTES, "keys are Ed25519");
-_Static_assert(NOTE_ED25519_BYTES == crypto_sign_BYTES, "signatures are Ed25519");
+static_assert(NOTE_PUBLIC_KEY_BYTES == crypto_sign_PUBLICKEYBYTES, "keys are Ed25519");
+static_assert(NOTE_ED25519_BYTES == crypto_sign_BYTES, "signatures are Ed25519");
 
 /* --- Small texts --- */
 

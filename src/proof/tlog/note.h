@@ -12,7 +12,6 @@
 #define TLOG_NOTE_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 
 #include "common/base/buffer.h"
 

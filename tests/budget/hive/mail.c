@@ -248,7 +248,7 @@ int clock_gettime(clockid_t id, struct timespec *now) /* NOLINT(readability-inco
 
 /* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl*,readability-non-const-parameter) */
 #pragma GCC diagnostic ignored "-Wunused-parameter"
-#define WRAP(name_) __typeof__(name_) __wrap_##name_
+#define WRAP(name_) typeof(name_) __wrap_##name_
 
 WRAP(event_base_loop), __real_event_base_loop;
 int __wrap_event_base_loop(struct event_base *base, int flags)

@@ -13,7 +13,6 @@
 #ifndef CHAOS_STORE_H
 #define CHAOS_STORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -3,7 +3,6 @@
 #ifndef CHAOS_HISTORY_H
 #define CHAOS_HISTORY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

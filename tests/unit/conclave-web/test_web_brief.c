@@ -11,7 +11,7 @@
 
 #define PEOPLE 1000u
 
-_Static_assert(PEOPLE > LONG_LIST_IN_MEMORY, "the list must move to a spill");
+static_assert(PEOPLE > LONG_LIST_IN_MEMORY, "the list must move to a spill");
 
 static struct answer empty_report(struct scope *scope)
 {

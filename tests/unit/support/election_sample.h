@@ -8,7 +8,6 @@
 #ifndef TESTS_UNIT_SUPPORT_ELECTION_SAMPLE_H
 #define TESTS_UNIT_SUPPORT_ELECTION_SAMPLE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -5,7 +5,6 @@
 #ifndef SUPPORT_FAKE_HTTP_H
 #define SUPPORT_FAKE_HTTP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "common/base/slice.h"

@@ -18,7 +18,7 @@
 /* The size of all requests that may be sent at once. */
 #define OUTPUT_BYTES (LIMIT_WEB_PIPELINE_BALLOTS * (LIMIT_WEB_PIPELINE_BALLOT_BYTES + 64u))
 
-_Static_assert(OUTPUT_BYTES <= LIMIT_FRAME_BYTES, "the output must fit into a connection's buffer");
+static_assert(OUTPUT_BYTES <= LIMIT_FRAME_BYTES, "the output must fit into a connection's buffer");
 
 enum pipeline_state {
     PIPELINE_CLOSED,

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_MINUTES_ID_H
 #define CONCLAVE_MINUTES_ID_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "common/base/assert.h"

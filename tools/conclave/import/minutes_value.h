@@ -7,7 +7,6 @@
 #define CONCLAVE_MINUTES_VALUE_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

@@ -5,7 +5,6 @@
  * and `NAME: end`. Exit status: 0 if all are up to date, 1 if not, 2 for wrong use and for a file
  * that cannot be read or written. */
 #include <errno.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

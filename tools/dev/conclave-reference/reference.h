@@ -5,7 +5,6 @@
 #define REFERENCE_REFERENCE_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 #define TYPES_NAME_BYTES 128u

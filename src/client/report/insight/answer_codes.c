@@ -9,7 +9,7 @@
 #include "common/json/convert.h"
 #include "client/answer/builder.h"
 
-_Static_assert(ANSWER_SCORE + LIMIT_SCORE < ANSWER_OPTIONS, "every score has a code");
+static_assert(ANSWER_SCORE + LIMIT_SCORE < ANSWER_OPTIONS, "every score has a code");
 
 /* Sets `options` to the ids of the question's options, with `none` if it can be ranked. */
 static bool copy_options(struct answer_codes *codes, const json_t *tally)

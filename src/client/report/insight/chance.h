@@ -11,7 +11,6 @@
 #ifndef REPORT_INSIGHT_CHANCE_H
 #define REPORT_INSIGHT_CHANCE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,7 @@
 #include "client/report/insight/pickup.h"
 #include "client/report/compose.h"
 
-_Static_assert(PICKUP_POLLS_MAX == PAST_POLLS_MAX + 1, "pickup.h takes all polls of past.h");
+static_assert(PICKUP_POLLS_MAX == PAST_POLLS_MAX + 1, "pickup.h takes all polls of past.h");
 
 /* The comparable polls. The first one is the open poll. */
 struct polls {

@@ -27,7 +27,6 @@
 #ifndef REPORT_INSIGHT_PICKUP_H
 #define REPORT_INSIGHT_PICKUP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef REPORT_OUTAGES_H
 #define REPORT_OUTAGES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,8 +4,6 @@
 #ifndef REPORT_COMMON_WORDS_H
 #define REPORT_COMMON_WORDS_H
 
-#include <stdbool.h>
-
 #include "common/base/slice.h"
 
 enum language {

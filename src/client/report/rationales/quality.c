@@ -17,7 +17,7 @@
  * longer text, only the first SET_MAX hashes count. */
 #define SET_SLOTS 8192u
 #define SET_MAX   6144u
-_Static_assert(LIMIT_RATIONALE_BYTES / 2 < SET_MAX, "a word takes two bytes at least");
+static_assert(LIMIT_RATIONALE_BYTES / 2 < SET_MAX, "a word takes two bytes at least");
 
 struct set {
     uint64_t slots[SET_SLOTS]; /* 0: free */

@@ -6,7 +6,6 @@
 #ifndef REPORT_QUALITY_H
 #define REPORT_QUALITY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

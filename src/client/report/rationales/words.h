@@ -7,8 +7,6 @@
 #ifndef REPORT_WORDS_H
 #define REPORT_WORDS_H
 
-#include <stdbool.h>
-
 #include "common/base/slice.h"
 
 enum word_script {

@@ -243,8 +243,8 @@ static enum conclave_code describe(struct kv_transaction *transaction,
     option->proposal = proposal.id;
     option->proposal_revision = proposal.revision;
     if (!is_casting && !MUTANT(option_conditions_dropped)) {
-        _Static_assert(sizeof option->conditions.texts == sizeof track->conditions,
-                       "a track has as many conditions as an option");
+        static_assert(sizeof option->conditions.texts == sizeof track->conditions,
+                      "a track has as many conditions as an option");
         option->conditions.count = track->condition_count;
         memcpy(option->conditions.texts, track->conditions, sizeof track->conditions);
     }

@@ -17,7 +17,7 @@
     FIELD(U8, verdict)
 RECORD_FUNCTIONS(review_row, ROW_FIELDS)
 
-_Static_assert(REVIEW_RULE_GROUPS <= 64, "each group has a bit in review_row.groups");
+static_assert(REVIEW_RULE_GROUPS <= 64, "each group has a bit in review_row.groups");
 
 void review_roll_begin(const struct machine_context *context, bool is_frozen,
                        struct review_roll *roll)

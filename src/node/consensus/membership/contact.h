@@ -2,7 +2,6 @@
 #ifndef CONSENSUS_CONTACT_H
 #define CONSENSUS_CONTACT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct replica;

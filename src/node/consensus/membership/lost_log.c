@@ -7,7 +7,7 @@
 #include "node/consensus/propose/batch.h"
 #include "governance/cluster/node_lost.h"
 
-_Static_assert(NODE_TOKEN_BYTES == MESSAGE_TOKEN_HASH_BYTES, "as the state has it");
+static_assert(NODE_TOKEN_BYTES == MESSAGE_TOKEN_HASH_BYTES, "as the state has it");
 
 /* How long a report of a lost log stays valid. */
 #define REPORT_MS 3000u

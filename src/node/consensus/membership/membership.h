@@ -3,7 +3,6 @@
 #define CONSENSUS_MEMBERSHIP_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

@@ -21,7 +21,6 @@
 #define CONSENSUS_CLOCKS_H
 
 #include <conclave/limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct replica;

@@ -9,7 +9,6 @@
 #define CONSENSUS_PENDING_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 
 #include "common/base/assert.h"
 #include "common/base/slice.h"

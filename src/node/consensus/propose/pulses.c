@@ -7,7 +7,7 @@
 #include "governance/state/period.h"
 #include "node/consensus/core.h"
 
-_Static_assert(2 * PULSES_STALL_MS <= GAP_LEAST_MS, "a quiet time and a failover are no outage");
+static_assert(2 * PULSES_STALL_MS <= GAP_LEAST_MS, "a quiet time and a failover are no outage");
 
 void pulses_run(struct replica *replica)
 {

@@ -11,7 +11,6 @@
 #ifndef CONSENSUS_PULSES_H
 #define CONSENSUS_PULSES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct replica;

@@ -17,7 +17,7 @@
 static struct keyholders holders;
 static struct secret_election election;
 static const struct secret_choices choices = {.ranks = {3, 1, 4, 2}};
-static _Alignas(4096) uint8_t stack[512 * 1024];
+static alignas(4096) uint8_t stack[512 * 1024];
 
 /* The results are not on the stack. */
 static struct scalar share;

@@ -2,7 +2,6 @@
 #ifndef WEB_HTTP_ADDRESS_H
 #define WEB_HTTP_ADDRESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/socket.h>

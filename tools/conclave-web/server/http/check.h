@@ -3,7 +3,6 @@
 #define WEB_HTTP_CHECK_H
 
 #include <event2/http.h>
-#include <stdbool.h>
 
 #include "common/base/assert.h"
 

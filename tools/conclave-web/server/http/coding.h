@@ -2,8 +2,6 @@
 #ifndef WEB_HTTP_CODING_H
 #define WEB_HTTP_CODING_H
 
-#include <stdbool.h>
-
 enum coding {
     CODING_IDENTITY,
     CODING_GZIP,

@@ -11,7 +11,7 @@
 
 struct quota *quota_open(unsigned connections_max, const struct rate_limit *requests)
 {
-    _Static_assert(sizeof((struct quota){0}.key) == crypto_shorthash_KEYBYTES, "the hash's key");
+    static_assert(sizeof((struct quota){0}.key) == crypto_shorthash_KEYBYTES, "the hash's key");
     struct quota *quota = memory_allocate_zeroed(1, sizeof *quota);
     if (quota != NULL) {
         quota->connections_max = connections_max;

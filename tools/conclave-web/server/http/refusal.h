@@ -7,7 +7,6 @@
 #define WEB_HTTP_REFUSAL_H
 
 #include <event2/buffer.h>
-#include <stdbool.h>
 
 /* Returns the status if the bytes of `output` from `offset` on are the status line of an error.
  * Returns 0 otherwise. */

@@ -28,8 +28,8 @@ struct mark {
     bool imported, hidden;
     uint32_t vetoes;
 };
-_Static_assert(sizeof(struct mark) == sizeof(uint64_t), "a mark is a value of repeats.h");
-_Static_assert(BACKUP_KINDS_MAX <= UINT8_MAX + 1u, "a mark can name each kind");
+static_assert(sizeof(struct mark) == sizeof(uint64_t), "a mark is a value of repeats.h");
+static_assert(BACKUP_KINDS_MAX <= UINT8_MAX + 1u, "a mark can name each kind");
 
 struct counting {
     struct backup_counts *counts;

@@ -11,7 +11,7 @@
 #include "shared/session/session.h"
 #include "shell/files/kept_file.h"
 
-_Static_assert(LIMIT_NODES <= LIMIT_TRUSTEES, "every node has a trustee");
+static_assert(LIMIT_NODES <= LIMIT_TRUSTEES, "every node has a trustee");
 
 size_t init_trustees_count(const struct init *init)
 {

@@ -46,8 +46,8 @@ static char **clean_environment(struct cli *cli)
 }
 
 /* A change of user clears the signal for the parent's death (prctl(2)), so that is set last. */
-static _Noreturn void execute(const struct host *host, const char *const *words, char **environment,
-                              bool reads_all, pid_t parent)
+[[noreturn]] static void execute(const struct host *host, const char *const *words,
+                                 char **environment, bool reads_all, pid_t parent)
 {
     if ((host->layout->become_node == NULL || host->layout->become_node(reads_all)) &&
         portable_end_with_parent() && getppid() == parent &&

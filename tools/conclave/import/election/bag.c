@@ -1,6 +1,8 @@
 /* See bag.h. */
 #include "import/election/bag.h"
 
+#include <stdckdint.h>
+
 #include "common/base/memory.h"
 
 #define SLOTS_MIN 1024u
@@ -100,7 +102,7 @@ void bag_add(struct bag *bag, struct slice key, const struct bag_item *item)
     uint32_t *slot = slot_of(bag, key);
     if (*slot != 0) {
         uint64_t *weight = &item_at(bag, *slot - 1)->weight;
-        ASSERT(!__builtin_add_overflow(*weight, item->weight, weight));
+        ASSERT(!ckd_add(weight, *weight, item->weight));
         return;
     }
     struct bag_item added = *item;

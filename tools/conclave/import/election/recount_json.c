@@ -6,7 +6,7 @@
 #include "common/json/convert.h"
 #include "import/election/recount.h"
 
-_Static_assert(CONTEST_PLACES <= RESULT_IDS_MAX, "the report shows every candidate");
+static_assert(CONTEST_PLACES <= RESULT_IDS_MAX, "the report shows every candidate");
 
 struct writing {
     const struct recount *recount;

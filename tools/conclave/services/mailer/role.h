@@ -7,7 +7,6 @@
 #ifndef MAILER_ROLE_H
 #define MAILER_ROLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

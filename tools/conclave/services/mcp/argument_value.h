@@ -4,7 +4,6 @@
 #define CONCLAVE_MCP_ARGUMENT_VALUE_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "common/base/assert.h"
 

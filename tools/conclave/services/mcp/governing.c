@@ -199,7 +199,7 @@ static void add_comment_argument(json_t *properties, json_t *required)
 static void run_withhold(struct agent *agent, const struct agent_tool *tool,
                          const struct mcp_call *call, struct mcp_result *result)
 {
-    _Static_assert(LIMIT_COMMENT_VERSIONS <= LIMIT_WITHHELD_TEXTS, "one command is enough");
+    static_assert(LIMIT_COMMENT_VERSIONS <= LIMIT_WITHHELD_TEXTS, "one command is enough");
     uint8_t digests[LIMIT_COMMENT_VERSIONS][SHA256_BYTES];
     size_t count = 0;
     struct answer comment =

@@ -3,7 +3,6 @@
 #ifndef NOTIFY_HOURS_H
 #define NOTIFY_HOURS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

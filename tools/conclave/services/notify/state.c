@@ -20,8 +20,8 @@
 #define FILE_BYTES_MAX  (16u * 1024u * 1024u)
 #define FILE_VALUES_MAX 1000000u
 
-_Static_assert(MESSAGE_ID_BYTES <= LIMIT_ID_BYTES + 1,
-               "ids of messages fit where ids of members do");
+static_assert(MESSAGE_ID_BYTES <= LIMIT_ID_BYTES + 1,
+              "ids of messages fit where ids of members do");
 
 #define DAMAGE_HINT "delete the file; some items may then count as new again"
 

@@ -34,8 +34,8 @@ struct stored_notes {
     struct home_notes poll;
     uint8_t checksum[AUTH_SHA256_BYTES];
 };
-_Static_assert(sizeof(struct stored_notes) == 232 && sizeof(struct stored_notes) <= SECTOR_BYTES,
-               "the stored form has no padding, and one write cannot tear it");
+static_assert(sizeof(struct stored_notes) == 232 && sizeof(struct stored_notes) <= SECTOR_BYTES,
+              "the stored form has no padding, and one write cannot tear it");
 
 static const char *path_of(struct cli *cli, const char *directory, const char *name)
 {

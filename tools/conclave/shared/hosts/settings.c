@@ -39,7 +39,7 @@ const char *host_setting(const struct host *host, enum host_setting setting)
 const char *host_port(const struct host *host, enum host_setting port)
 {
     ASSERT(port == HOST_PEER || port == HOST_CLIENT);
-    _Static_assert(HOST_PEER_PORT == 7101 && HOST_CLIENT_PORT == 7201, "the texts below");
+    static_assert(HOST_PEER_PORT == 7101 && HOST_CLIENT_PORT == 7201, "the texts below");
     return host->settings[port] != NULL ? host->settings[port]
            : port == HOST_PEER          ? "7101"
                                         : "7201";

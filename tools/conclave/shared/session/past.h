@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_PAST_H
 #define CONCLAVE_PAST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "shell/frame/cli.h"

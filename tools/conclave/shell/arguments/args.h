@@ -5,7 +5,6 @@
 #ifndef CONCLAVE_ARGS_H
 #define CONCLAVE_ARGS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_UNTIL_H
 #define CONCLAVE_UNTIL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "common/base/assert.h"

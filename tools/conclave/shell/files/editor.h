@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_EDITOR_H
 #define CONCLAVE_EDITOR_H
 
-#include <stdbool.h>
-
 #include "client/answer/scope.h"
 #include "shell/terminal/output.h"
 

@@ -4,7 +4,6 @@
 #define CONCLAVE_KEPT_FILE_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 
 #include "client/answer/scope.h"
 

@@ -1,7 +1,6 @@
 /* See message_times.h. */
 #include "shell/frame/message_times.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "common/base/decimal.h"

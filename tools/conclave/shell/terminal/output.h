@@ -10,7 +10,6 @@
 #define CONCLAVE_OUTPUT_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -10,7 +10,6 @@
 #define CONCLAVE_PROMPT_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "common/base/buffer.h"

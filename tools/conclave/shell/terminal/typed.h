@@ -10,7 +10,6 @@
 #define CONCLAVE_TYPED_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <termios.h>
 

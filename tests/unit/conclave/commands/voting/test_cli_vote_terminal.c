@@ -56,7 +56,7 @@ static void go_on(int terminal)
 }
 
 /* Types the replies into the terminal. Ends the process, with status 0 if every prompt appeared. */
-static _Noreturn void type_steps(int terminal, const struct step *steps, size_t count)
+[[noreturn]] static void type_steps(int terminal, const struct step *steps, size_t count)
 {
     static char seen[65536];
     size_t size = 0;

@@ -13,7 +13,7 @@ struct header {
     char name[100], mode[8], owner[8], group[8], size[12], time[12], checksum[8], type;
     char unused[355];
 };
-_Static_assert(sizeof(struct header) == BLOCK_BYTES, "one block");
+static_assert(sizeof(struct header) == BLOCK_BYTES, "one block");
 
 /* Fills a field with octal digits and a NUL. */
 static void set_octal(char *field, size_t size, uint64_t number)
