@@ -36,7 +36,7 @@ function skip(reason) {
   return 77;
 }
 
-// Returns the name of a build's budgets, such as GNU-12/Release, and whether it has sanitizers.
+// Returns the name of a build's budgets, such as GNU-16/Release, and whether it has sanitizers.
 function describeBuild(directory) {
   const read = (...names) => fs.readFileSync(path.join(directory, ...names), 'utf8');
   if (!fs.existsSync(path.join(directory, 'CMakeCache.txt'))) {
