@@ -6,7 +6,7 @@
 # The compiler and the libraries stay in the cache when the sources change.
 FROM debian:trixie-slim AS tools
 WORKDIR /src
-COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY tools/toolchain tools/
 COPY tools/dev/conda-tools tools/dev/
 RUN apt-get update \

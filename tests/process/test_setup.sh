@@ -64,7 +64,7 @@ script sudo 'while [[ $1 = -* ]]; do shift; done; "$@"'
 check 'setup stops if the packages of apt are too old' ends_with 1 setup --build
 check 'it names only what apt cannot bring' said \
     'lacks: the program cmake, version 4.4 or later; apt has 3.22.1 the library libcurl, version 7.87 or later; 7.81.0 is installed If'
-check 'it says where CMake comes from' grep -q '^  PATH=.*tools/toolchain' "$work/output"
+check 'it says where CMake comes from' grep -q '^  programs=.*tools/toolchain' "$work/output"
 check 'it has installed nothing' test "$(<"$work/apt-calls")" = update
 
 rm "$work/bin/gcc"

@@ -62,7 +62,7 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 
 if(CONCLAVE_FUZZ)
     if(NOT CMAKE_C_COMPILER_ID MATCHES "Clang")
-        message(FATAL_ERROR "The fuzz harnesses need clang (libFuzzer); use the preset `fuzz`, or set CMAKE_C_COMPILER=clang.")
+        message(FATAL_ERROR "The fuzz harnesses need clang (libFuzzer); use the preset `fuzz`, or set CMAKE_C_COMPILER=clang-22.")
     endif()
     add_compile_options(-fsanitize=fuzzer-no-link)
     # A debug build also runs the unit tests (preset `clang`). It only counts edges, because the other hooks of libFuzzer would slow them down.
