@@ -347,6 +347,7 @@ static enum conclave_code sweep_proposal(struct machine_context *context, struct
 /* Advances the sweep to the next proposal. Returns NOT_FOUND when it is over. */
 static enum conclave_code sweep_next(struct kv_transaction *transaction, struct sweep *sweep)
 {
+    // NOLINTNEXTLINE(bugprone-too-small-loop-variable): there are only a few stages
     for (; sweep->stage < SWEPT_STAGES; sweep->stage++, sweep->after_size = 0) {
         struct key key;
         struct scan scan;

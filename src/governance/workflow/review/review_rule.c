@@ -96,6 +96,7 @@ void review_rule_test(const struct review_rule *rule, const struct review_counts
         if (counts->roll != NULL || !needs_roll(condition)) {
             condition_test(condition, measure, &measuring, figures);
         }
+        // NOLINTNEXTLINE(clang-analyzer-deadcode.DeadStores): only the seeded bug reads it
         bool is_last = rule->written && i > 0 && i + 1 == rule->count;
         if (!figures->met && !(MUTANT(review_condition_skipped) && is_last)) {
             result->met = false;

@@ -105,6 +105,7 @@ static bool skip_value(struct report *report)
 /* Notes where the value of a member begins, and skips it. */
 static bool locate_member(struct report *report, const char *name)
 {
+    ASSERT(report != NULL);
     size_t *place = strcmp(name, "CVR") == 0        ? &report->records
                     : strcmp(name, "Election") == 0 ? &report->elections
                                                     : NULL;
