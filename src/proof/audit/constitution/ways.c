@@ -153,6 +153,7 @@ static bool skips(const struct graph *graph, uint32_t from, uint32_t to, uint32_
 
 static const char *object_to_takes(const struct graph *graph, uint32_t place, uint32_t enact)
 {
+    ASSERT(enact <= LIMIT_STEPS);
     const msgpack_object *takes = value_get(graph->steps->all[place].map, "takes");
     uint32_t checked = 0;
     for (uint32_t i = 0; i < value_names(takes); i++) {
