@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/state_version.h"
 #include "governance/state/timer.h"
 #include "unit/support/bound_votes.h"
 #include "proof/audit/core.h"
@@ -16,7 +17,7 @@ struct machine_fixture assembly;
 void assembly_open_in(const char *directory)
 {
     static const char *const members[] = {"ada", "bob", "cy", "dee"};
-    machine_open_rules(&assembly, directory, 6);
+    machine_open_rules(&assembly, directory, STATE_VERSION_MAX);
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
         machine_ok(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
                    machine_key(members[i]));

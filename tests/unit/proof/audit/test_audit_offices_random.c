@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/state_version.h"
 #include "support/constitution.h"
 #include "unit/support/machine_audit.h"
 #include "unit/support/random_rule.h"
@@ -362,7 +363,8 @@ static void the_auditor_accepts_random_histories(void **state)
         constitution_put(&fixture, "chair", random_file(true));
         for (unsigned i = 0; i < ACTS; i++) {
             if (i == seed % 4 * ACTS / 3) { /* every fourth history stays at version 5 */
-                machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules':6}");
+                machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules':%u}",
+                           seed / 4 % 2 == 0 ? STATE_VERSION_MAX : STATE_VERSION_6);
                 is_upgraded = true;
             }
             if (seed % 3 == 0 && i % 40 == 0) {
