@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import * as secondClient from '../../process/second-client/client.mjs';
 import { sealed } from '../../process/support/changes.mjs';
+import { Clock } from '../../process/support/clock.mjs';
 import { Cluster, sourceDirectory, until } from '../../process/support/cluster.mjs';
 import { runAssembly } from '../../process/support/release_assembly.mjs';
 import { refuseAll } from '../../process/support/release_refusals.mjs';
@@ -75,11 +76,29 @@ async function fill(cluster, { version, seed, polls }) {
   await conclave('backup', 'save', 'backup');
 }
 
+// Founds the cluster an hour ago, and lets it be down since then, past the deadline of a poll.
+async function beginWithOutage(cluster) {
+  const { programs } = cluster;
+  const clock = new Clock(path.join(scratch(), 'clock'));
+  const { environment } = clock;
+  const poll = 'poll open paused --title Paused --for 30m --time-back --question q,title=Resume?';
+  clock.set(-3_600_000);
+  cluster.environment = environment;
+  await cluster.local('up');
+  await cluster.json(poll.split(' '), { programs, environment });
+  await cluster.local('down');
+  cluster.environment = {};
+  await cluster.local('up');
+  await cluster.json(['vote', 'paused', 'yes'], { programs });
+  await cluster.json(['poll', 'close', 'paused', '--yes'], { programs });
+}
+
 // `version` is the latest state machine version of `programs`. One node is killed at the end.
 export async function writeHistory(directory, { programs, portBase, ...options }) {
   const cluster = clusterIn(directory, { programs, portBase });
   try {
-    await cluster.local('up');
+    if (options.version >= 7) await beginWithOutage(cluster);
+    else await cluster.local('up');
     await fill(cluster, options);
     await cluster.local('kill', '1');
   } finally {
@@ -208,6 +227,13 @@ export async function checkHistory(t, directory, version) {
     );
     t.diagnostic(`${decisions.length} decisions`);
   });
+  if (version >= 7) {
+    await t.test('a decision has got back the time of an outage', () => {
+      const decisions = linesOf(file('export')).filter(isDecision);
+      const { outcome, outages } = decisions.find(({ id }) => id === 'paused/q');
+      assert.deepEqual([outcome, outages.count], ['passed', '1']);
+    });
+  }
   await t.test('the receipts and the export verify', async () => {
     for (const receipt of receipts) await offline(['verify', receipt]);
     await offline(['verify', '--export', file('export'), ...receipts]);
