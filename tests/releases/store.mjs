@@ -29,9 +29,11 @@ if (version >= 5) {
   store('deployment', (t, directory) =>
     writeDeployment(t, directory, { programs, portBase: 10_700 }),
   );
-  // Both seeds have a constitution and hidden polls. Seed 24 begins under version 5.
+  // Each release's generator has other seeds with a constitution and a counted hidden poll. The
+  // last seed begins under version 5.
+  const seeds = { 5: [24], 6: [1, 24], 7: [55, 42] };
   store('generated', (t, directory) => {
-    for (const seed of version >= 6 ? [1, 24] : [24])
+    for (const seed of seeds[version])
       generate(directory, programs, `--seed=${seed}`, '--commands=500');
   });
 }
