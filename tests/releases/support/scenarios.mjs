@@ -21,10 +21,13 @@ function findDiffering(directory, programs) {
   return names.filter((name, i) => path.extname(name) !== `.${digests[i]}`);
 }
 
+let recorded; // the lines that the script `record` prints, which takes minutes
+
 // Writes the logs with hidden polls, or all others. Together they are too large for one archive.
 export function writeScenarios(t, directory, { programs, hidden }) {
+  recorded ??= outputOf(fileURLToPath(new URL('record', import.meta.url)), [programs]);
   let file, test;
-  for (const line of outputOf(fileURLToPath(new URL('record', import.meta.url)), [programs])) {
+  for (const line of recorded) {
     const words = line.split(/ +/);
     if (words[0] === 'file') file = words[1];
     if (words[1] === 'RUN') test = words[3];
