@@ -38,7 +38,6 @@ set(MUTANTS
     "ack_of_overwritten|node/consensus/raft/writer.c+node/consensus/invariants.c|acknowledges entries that were overwritten meanwhile"
     "suspended_on_roll|governance/poll/roll_draft.c|who is suspended gets on the roll"
     "veto_unjustified|common/ballot/answers.c|a veto needs no justification"
-    "log_time_goes_back|governance/machine.c|log time may go back"
     "uncommitted_unbounded|node/consensus/propose/batch.c|M8 off: entries wait for a majority without bound"
     "signature_ignored|node/rpc/author.c|signatures are not looked at"
     "foreign_cluster_admitted|common/net/peers_in.c|nodes of other clusters are let in"
@@ -217,6 +216,7 @@ endforeach()
 #
 # name | file | test | what the bug is
 set(UNIT_MUTANTS
+    "log_time_goes_back|governance/machine.c|test_machine_poll|log time may go back"
     "lost_log_keeps_vote|node/consensus/membership/lost_log.c|test_replica_lost|a node whose log is lost keeps its vote"
     "new_disk_votes_early|node/consensus/membership/lost_log.c|test_replica_lost|a new disk votes before its log is complete"
     "leader_trusts_own_clock|node/consensus/propose/clocks.c|test_clocks|a leader stamps entries with its own clock, however wrong"
