@@ -129,6 +129,13 @@ static void keep_settings(struct access *access, const struct signer_hello *hell
     access->settings.has_leader = hello->has_leader;
     access->settings.clock_ms = (int64_t)(clock - monotonic_now_ms());
     memcpy(access->settings.cluster_id, hello->cluster_id, sizeof hello->cluster_id);
+
+    /* An answer of an earlier generation may be older than the event that has closed reads. */
+    if (!hello->reads_public) {
+        access->openness = OPENNESS_CLOSED;
+    } else if (access->openness != OPENNESS_CLOSED || generation == access->generation) {
+        access->openness = OPENNESS_PUBLIC;
+    }
 }
 
 /* Caches the member with its latest keys. An unknown member is cached without keys. */
@@ -169,6 +176,7 @@ void access_prepare(const struct access *access, struct slice id, struct signer 
     *signer =
         (struct signer){.code = CONCLAVE_SHUTTING_DOWN, /* the result if the check never runs */
                         .result = SIGNER_NOT_TOLD,
+                        .openness = access->openness,
                         .hidden = access->settings.since_ms == 0 || !access->settings.reads_public};
     memcpy(signer->member, id.data, id.size);
     const struct access_member *member = find_member(access, signer->member);

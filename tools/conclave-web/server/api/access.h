@@ -7,6 +7,9 @@
  * `generation`, and data from an earlier generation is queried again. So a suspended member is
  * refused as soon as the event arrives.
  *
+ * One node's word is enough to close reads. To open them takes a quorum (openness.h), except that a
+ * gateway which starts without one goes by its node.
+ *
  * Calendar programs cannot sign. Their address has a secret instead, which opens only the calendar
  * of its member (governance/member/subscription.h). A new secret sends no event, so other gateways
  * accept the old one for up to LIMIT_WEB_ACCESS_MS.
@@ -19,6 +22,7 @@
 #include "common/auth/auth.h"
 #include "common/auth/roles.h"
 #include "common/auth/voter_reads.h"
+#include "server/api/openness.h"
 #include "server/gateway.h"
 
 #define ACCESS_MEMBERS 16384u /* most members in the cache */
@@ -35,6 +39,7 @@ struct access_token {
 
 struct access {
     uint64_t generation;
+    enum openness openness; /* what the gateway has learned last, by an event or a query */
     struct {
         uint64_t generation, since_ms; /* when the settings were queried; 0: never */
         bool reads_public, has_leader;

@@ -81,8 +81,9 @@ static bool contains(struct slice message, const char *text)
     return memmem(message.data, message.size, text, strlen(text)) != NULL;
 }
 
-/* Ends the streams of readers who may have lost the right to read because of this message. */
-static void end_streams(struct slice message)
+/* Ends the streams of readers who may have lost the right to read because of this message, and
+ * notes if it closes reads. */
+static void end_access(struct access *access, struct slice message)
 {
     static const char head[] = "\ndata: ";
     const char *end = (const char *)message.data + message.size;
@@ -97,10 +98,12 @@ static void end_streams(struct slice message)
             stream_end_of(answer_text(event, "member"));
         } else if (answer_is(event, "type", "cluster.changed") &&
                    answer_is(event, "reads", "members")) {
+            access->openness = OPENNESS_CLOSED;
             stream_end_of("");
         }
     }
     if (scope.failed) { /* the events are unknown, so reads may now need a token */
+        access->openness = OPENNESS_CLOSED;
         stream_end_of("");
     }
     scope_clear(&scope);
@@ -118,7 +121,7 @@ void api_event(struct gateway *gateway, uint64_t index, struct slice message)
     } else if (contains(message, "{\"type\":\"member.changed\"") ||
                contains(message, "{\"type\":\"cluster.changed\"")) {
         access_changed(&api->access);
-        end_streams(message);
+        end_access(&api->access, message);
     }
     cache_know(api->cache, index);
 }

@@ -14,6 +14,7 @@
 #include "server/api/documents.h"
 #include "server/api/fields.h"
 #include "server/api/job.h"
+#include "server/api/openness.h"
 #include "server/api/paging.h"
 #include "server/api/routes.h"
 #include "server/api/words.h"
@@ -66,6 +67,19 @@ static bool is_current(struct read *read, struct conclave_client *client)
            read->job.index == read->answer->index;
 }
 
+/* Corrects the `hello` of a node that has not applied the closing of reads yet. While there is no
+ * leader, pages get it unchecked, so that they can report the outage without delay. */
+static void correct_hello(struct answer hello, struct conclave_client *client)
+{
+    if (!answer_is(hello, "reads", "public") || answer_u64(hello, "leader") == 0) {
+        return;
+    }
+    if (openness_ask(client) == OPENNESS_CLOSED &&
+        json_object_set_new(hello.json, "reads", json_string("members")) != 0) {
+        scope_fail(hello.scope);
+    }
+}
+
 /* Sends the query, and writes its answer without the field that contains the state's log index.
  * Returns the name of this field, or NULL if there is none. The field is `applied` in answers that
  * have an `index` with another meaning. */
@@ -85,6 +99,7 @@ static const char *ask_query(struct read *read, struct conclave_client *client, 
     *link = paging_link(query, read->target, answer);
     bool has_index = json_object_del(answer.json, name) == 0;
     if (json_object_del(answer.json, "challenge") == 0) { /* of hello, only for the gateway */
+        correct_hello(answer, client);
         bool has_key = job->gateway->cluster->identify != NULL;
         (void)json_object_set_new(answer.json, "gateway_key", json_boolean(has_key));
     }

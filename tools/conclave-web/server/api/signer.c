@@ -117,13 +117,30 @@ static bool ask_keys(struct signer *signer, struct conclave_client *client)
     return signer->code == CONCLAVE_OK;
 }
 
+/* Returns whether reads are public. Asks a quorum if that would be news. */
+static bool are_reads_public(const struct signer *signer, struct conclave_client *client,
+                             struct answer hello)
+{
+    if (!answer_is(hello, "reads", "public")) {
+        return false;
+    }
+    if (signer->openness == OPENNESS_PUBLIC) {
+        return true;
+    }
+    const enum openness current = openness_ask(client);
+    if (current == OPENNESS_UNKNOWN) {
+        return signer->openness != OPENNESS_CLOSED;
+    }
+    return current == OPENNESS_PUBLIC;
+}
+
 static bool ask_hello(struct signer *signer, struct conclave_client *client)
 {
     struct scope scope = {0};
     struct answer answer = ask(signer, client_source(client, &scope), "hello", NULL);
     struct signer_hello *hello = &signer->hello;
     *hello = (struct signer_hello){.is_known = answer.json != NULL,
-                                   .reads_public = answer_is(answer, "reads", "public"),
+                                   .reads_public = are_reads_public(signer, client, answer),
                                    .has_leader = answer_u64(answer, "leader") != 0,
                                    .clock_ms = answer_u64(answer, "clock")};
     hello->has_cluster_id = convert_hex_parse(answer_text(answer, "cluster"), hello->cluster_id,

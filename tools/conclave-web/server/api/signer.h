@@ -17,6 +17,7 @@
 #include "common/auth/auth.h"
 #include "common/auth/roles.h"
 #include "common/auth/voter_reads.h"
+#include "server/api/openness.h"
 
 /* A node tries a member's keys in force, and also the 8 keys that ended most recently, so that a
  * resent command gets its first reply even if its key has ended. */
@@ -54,6 +55,7 @@ struct signer {
     char member[CONCLAVE_MEMBER_BYTES];
     char subject[VOTER_SUBJECT_BYTES]; /* of a suspended member's read, or "" */
     bool hidden;                       /* strangers must not learn who is a member */
+    enum openness openness;            /* as the gateway knew it before the queries */
     bool known;                        /* `keys` are from the cache */
     bool is_stale;                     /* a query of the keys need not be linearizable */
     struct signer_keys keys;           /* signer_check replaces them if it queries the cluster */
