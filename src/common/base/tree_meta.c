@@ -120,7 +120,9 @@ static enum conclave_code check_lists(int file, const struct tree_meta *before,
     }
     enum conclave_code code = find_last_list(file, after, page, &last_after);
     /* After a failed write of a meta page, LMDB restores only its transaction number and last page,
-     * not its roots. So the older meta page's list is not read if the file has grown since. */
+     * not its roots. So the older meta page's list is not read if the file has grown since.
+     * Otherwise the file has the same bytes as one in which a flipped bit has undone the last
+     * commit, and must count as damaged. */
     bool taken_back = before->last_page < after->last_page;
     if (code == CONCLAVE_OK && !taken_back) {
         code = find_last_list(file, before, page, &last_before);
