@@ -38,6 +38,7 @@
 #define FLIPS_MAX         100000u
 #define CLOSE_TRIES       200u
 #define CLOSE_WAIT_MS     10
+#define STATE_FILE        "/data/state/data.mdb"
 
 static struct {
     struct store store;
@@ -45,6 +46,7 @@ static struct {
     struct fuse *fuse;
     struct fuse_session *session;
     unsigned sync_delay_ms;
+    uint64_t state_metas_failed; /* failed writes of a meta page of the state's LMDB */
     char line[LINE_BYTES];
     size_t line_size;
 } disk;
@@ -221,6 +223,10 @@ static int disk_write(const char *path, const char *bytes, size_t size, off_t of
     if (written >= 0 && (info->flags & O_DSYNC) != 0) {
         sync_delay();
         int rv = store_sync(&disk.store, file);
+        /* LMDB writes only its meta pages with O_DSYNC. */
+        if (rv < 0 && file == store_find(&disk.store, STATE_FILE)) {
+            disk.state_metas_failed++;
+        }
         return rv < 0 ? rv : (int)written;
     }
     return (int)written;
@@ -398,9 +404,9 @@ static void answer(const char *line)
         printf("error %s: %s\n", line, strerror(-rv));
     } else {
         printf("ok used=%" PRIu64 " syncs=%" PRIu64 " failed=%" PRIu64 " lied=%" PRIu64
-               " lost=%" PRIu64 "\n",
+               " lost=%" PRIu64 " metas=%" PRIu64 "\n",
                store->used_bytes, store->syncs, store->syncs_failed, store->syncs_lied,
-               store->sectors_lost);
+               store->sectors_lost, disk.state_metas_failed);
     }
     (void)fflush(stdout);
 }

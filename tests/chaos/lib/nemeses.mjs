@@ -196,22 +196,32 @@ const fullDisk = {
   },
 };
 
+const failedMetasOf = async (node) => Number(/metas=(\d+)/.exec(await node.disk.tell('stats'))[1]);
+
 // After a failed sync, the content of the disk is unknown. The machine is restarted to show it.
+// A failed write of a meta page can leave the same bytes as damage does (src/common/base/tree_meta.c).
 const failedSync = {
   name: 'failed-sync',
   async begin(world, { random }) {
     const node = await victim(world, random);
+    const failedMetas = await failedMetasOf(node);
     node.mayStop = true;
     await node.disk.tell(`fail-syncs ${random.between(1, 3)} ${random.pick([0, 30, 70])} ${random.between(1, 2 ** 31)}`);
-    return { node, text: label(node) };
+    return { node, failedMetas, text: label(node) };
   },
   async end(world, { random }, what) {
     const { node } = what;
     what.text += (await stopsItself(world, node)) ? ', it stopped itself' : ', it synced nothing';
     await node.disk.tell('fail-syncs 0 0 0');
+    const hitsMeta = (await failedMetasOf(node)) > what.failedMetas;
+    const rebuilds = world.rebuilds(node);
     await world.cutPower(node, random.pick([0, 50, 100]), random.between(1, 2 ** 31));
     node.mayStop = false;
     await startAll(world);
+    if (hitsMeta && world.rebuilds(node) > rebuilds) {
+      node.rebuildsAllowed++;
+      what.text += ', and rebuilt its state, whose meta page had failed';
+    }
   },
 };
 
