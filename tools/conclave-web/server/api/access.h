@@ -7,8 +7,9 @@
  * `generation`, and data from an earlier generation is queried again. So a suspended member is
  * refused as soon as the event arrives.
  *
- * One node's word is enough to close reads. To open them takes a quorum (openness.h), except that a
- * gateway which starts without one goes by its node.
+ * If any node reports that reads are for members, the gateway refuses strangers. It admits them
+ * again only after a quorum confirms that reads are public (openness.h). A gateway that starts
+ * without a quorum trusts the answer of one node.
  *
  * Calendar programs cannot sign. Their address has a secret instead, which opens only the calendar
  * of its member (governance/member/subscription.h). A new secret sends no event, so other gateways

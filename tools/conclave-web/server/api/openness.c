@@ -19,7 +19,7 @@ enum openness openness_ask(struct conclave_client *client)
     if (is_public) {
         return OPENNESS_PUBLIC;
     }
-    /* A gateway without a member's key learns of closed reads by a refusal. */
+    /* If reads are for members, nodes refuse the query of a gateway without a member's key. */
     if (source.code == CONCLAVE_OK || source.code == CONCLAVE_PROOF_NEEDED) {
         return OPENNESS_CLOSED;
     }

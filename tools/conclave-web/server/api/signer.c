@@ -117,7 +117,7 @@ static bool ask_keys(struct signer *signer, struct conclave_client *client)
     return signer->code == CONCLAVE_OK;
 }
 
-/* Returns whether reads are public. Asks a quorum if that would be news. */
+/* Returns whether reads are public. Asks a quorum unless they were public at the last check. */
 static bool are_reads_public(const struct signer *signer, struct conclave_client *client,
                              struct answer hello)
 {
