@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "budget/count.h"
+#include "client/library/client.h"
 #include "server/api/api.h"
 #include "server/forks.h"
 #include "server/limits.h"
@@ -23,7 +24,8 @@
 
 static struct machine_fixture *model;
 static struct gateway gateway;
-static struct upstream_job *waiting_job; /* there is one request at a time, so one job at most */
+static struct conclave_client job_client; /* never connects: see __wrap_conclave_query */
+static struct upstream_job *waiting_job;  /* there is one request at a time, so one job at most */
 static struct pipeline_ballot *waiting_ballot;
 static struct slice ballot_reply;
 static int browser = -1; /* the client's socket */
@@ -125,7 +127,7 @@ static void run(void)
     while (waiting_job != NULL) {
         struct upstream_job *job = waiting_job;
         waiting_job = NULL;
-        job->run(job, NULL);
+        job->run(job, &job_client);
         job->done(job);
         must(event_base_loop(gateway.base, EVLOOP_NONBLOCK) >= 0, "the event loop failed");
     }
