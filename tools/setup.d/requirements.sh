@@ -27,6 +27,7 @@ requirements_of() { # PURPOSE
     fi
     if [[ $1 = tests || $1 = long || $1 = checks ]]; then
         package_rows clang-22 libclang-rt-22-dev lld make valgrind lmdb-utils time mandoc tmux curl strace
+        package_rows llvm-22 # its symbolizer: without names of functions, no suppression of a leak matches
         package_rows chromium chromium-headless-shell firefox-esr
         package_rows dbus-x11 # without it, the browsers bring the system's D-Bus, which is a service
         package_rows golang-go golang-golang-x-mod-dev python3-nacl python3-cffi python3-msgpack python3-pip python3-venv mypy
