@@ -46,6 +46,15 @@ test('a group closes its reads', async (t) => {
     assert.equal(await whoReads(api), 'members');
   });
 
+  await t.test('one that starts without a quorum follows when there is one', async (t) => {
+    const node = await startLaggingNode(t, cluster);
+    node.fail = (method) => method === 'cluster.get' && ['no_leader', 'No leader', {}];
+    const api = await startApi(t, cluster, node);
+    assert.equal(await statusOf(`${api}/health`), 200);
+    node.fail = () => false;
+    await until('strangers are refused', async () => (await statusOf(`${api}/polls`)) === 401);
+  });
+
   await t.test('reads open again only when a quorum says so', async (t) => {
     const node = await startLaggingNode(t, cluster);
     const api = await startApi(t, cluster, node);

@@ -123,19 +123,19 @@ static void keep_settings(struct access *access, const struct signer_hello *hell
                           uint64_t generation)
 {
     uint64_t clock = hello->clock_ms == 0 ? clock_wall_ms(&clock_system) : hello->clock_ms;
+
+    /* An answer of an earlier generation may be older than the event that has closed reads. */
+    if (hello->learned == OPENNESS_CLOSED ||
+        (hello->learned == OPENNESS_PUBLIC && generation == access->generation)) {
+        access->openness = hello->learned;
+    }
+
     access->settings.generation = generation;
     access->settings.since_ms = hello->has_cluster_id ? monotonic_now_ms() : 0;
-    access->settings.reads_public = hello->reads_public;
+    access->settings.reads_public = access->openness != OPENNESS_CLOSED;
     access->settings.has_leader = hello->has_leader;
     access->settings.clock_ms = (int64_t)(clock - monotonic_now_ms());
     memcpy(access->settings.cluster_id, hello->cluster_id, sizeof hello->cluster_id);
-
-    /* An answer of an earlier generation may be older than the event that has closed reads. */
-    if (!hello->reads_public) {
-        access->openness = OPENNESS_CLOSED;
-    } else if (access->openness != OPENNESS_CLOSED || generation == access->generation) {
-        access->openness = OPENNESS_PUBLIC;
-    }
 }
 
 /* Caches the member with its latest keys. An unknown member is cached without keys. */

@@ -8,8 +8,8 @@
  * refused as soon as the event arrives.
  *
  * If any node reports that reads are for members, the gateway refuses strangers. It admits them
- * again only after a quorum confirms that reads are public (openness.h). A gateway that starts
- * without a quorum trusts the answer of one node.
+ * again only after a quorum confirms that reads are public (openness.h). A gateway that has
+ * not reached a quorum yet trusts one node, and asks the quorum again at every check.
  *
  * Calendar programs cannot sign. Their address has a secret instead, which opens only the calendar
  * of its member (governance/member/subscription.h). A new secret sends no event, so other gateways

@@ -117,6 +117,9 @@ void api_event(struct gateway *gateway, uint64_t index, struct slice message)
     if (contains(message, "\nevent: reset\n")) {
         cache_forget(api->cache);
         api->resets++;
+        if (api->access.openness == OPENNESS_PUBLIC) { /* a lost event may have closed reads */
+            api->access.openness = OPENNESS_UNKNOWN;
+        }
         access_changed(&api->access);
     } else if (contains(message, "{\"type\":\"member.changed\"") ||
                contains(message, "{\"type\":\"cluster.changed\"")) {

@@ -117,30 +117,30 @@ static bool ask_keys(struct signer *signer, struct conclave_client *client)
     return signer->code == CONCLAVE_OK;
 }
 
-/* Returns whether reads are public. Asks a quorum unless they were public at the last check. */
-static bool are_reads_public(const struct signer *signer, struct conclave_client *client,
-                             struct answer hello)
+/* One node is enough to close reads, but only a quorum opens them. Returns OPENNESS_UNKNOWN if
+ * there is nothing new. */
+static enum openness learn_openness(const struct signer *signer, struct conclave_client *client,
+                                    struct answer hello)
 {
     if (!answer_is(hello, "reads", "public")) {
-        return false;
+        return OPENNESS_CLOSED;
     }
-    if (signer->openness == OPENNESS_PUBLIC) {
-        return true;
+    if (signer->openness == OPENNESS_PUBLIC) { /* not asked again, so an outage causes no wait */
+        return OPENNESS_UNKNOWN;
     }
-    const enum openness current = openness_ask(client);
-    if (current == OPENNESS_UNKNOWN) {
-        return signer->openness != OPENNESS_CLOSED;
-    }
-    return current == OPENNESS_PUBLIC;
+    return openness_ask(client);
 }
 
 static bool ask_hello(struct signer *signer, struct conclave_client *client)
 {
     struct scope scope = {0};
     struct answer answer = ask(signer, client_source(client, &scope), "hello", NULL);
+    const enum openness learned = learn_openness(signer, client, answer);
+    const enum openness latest = learned == OPENNESS_UNKNOWN ? signer->openness : learned;
     struct signer_hello *hello = &signer->hello;
     *hello = (struct signer_hello){.is_known = answer.json != NULL,
-                                   .reads_public = are_reads_public(signer, client, answer),
+                                   .reads_public = latest != OPENNESS_CLOSED,
+                                   .learned = learned,
                                    .has_leader = answer_u64(answer, "leader") != 0,
                                    .clock_ms = answer_u64(answer, "clock")};
     hello->has_cluster_id = convert_hex_parse(answer_text(answer, "cluster"), hello->cluster_id,

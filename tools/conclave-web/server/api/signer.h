@@ -45,6 +45,7 @@ enum signer_result {
 struct signer_hello {
     bool is_known; /* the query has succeeded */
     bool reads_public;
+    enum openness learned; /* OPENNESS_UNKNOWN: `reads_public` only repeats what the gateway knew */
     bool has_leader;
     bool has_cluster_id;
     uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
