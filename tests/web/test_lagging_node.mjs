@@ -7,10 +7,19 @@ import { Cluster, until } from '../process/support/cluster.mjs';
 import { Relay } from '../process/support/relay.mjs';
 import { startGateway } from './support/gateway.mjs';
 
+const WAIT_MS = 60_000;
+
+function sayInHello(relay, reads) {
+  relay.change = (method, result) => (method === 'hello' ? { ...result, reads } : result);
+}
+
+// For a relay's `fail`: refuses the query with which the gateway asks a quorum.
+const withoutQuorum = (method) => method === 'cluster.get' && ['no_leader', 'No leader', {}];
+
 // Plays a node whose `hello`, which needs no quorum, always says that reads are public.
 async function startLaggingNode(t, cluster) {
   const relay = await Relay.start(t, cluster.endpoint(1));
-  relay.change = (method, result) => (method === 'hello' ? { ...result, reads: 'public' } : result);
+  sayInHello(relay, 'public');
   return relay;
 }
 
@@ -48,7 +57,7 @@ test('a group closes its reads', async (t) => {
 
   await t.test('one that starts without a quorum follows when there is one', async (t) => {
     const node = await startLaggingNode(t, cluster);
-    node.fail = (method) => method === 'cluster.get' && ['no_leader', 'No leader', {}];
+    node.fail = withoutQuorum;
     const api = await startApi(t, cluster, node);
     assert.equal(await statusOf(`${api}/health`), 200);
     node.fail = () => false;
@@ -59,16 +68,38 @@ test('a group closes its reads', async (t) => {
     const node = await startLaggingNode(t, cluster);
     const api = await startApi(t, cluster, node);
     assert.equal(await statusOf(`${api}/polls`), 401);
-    const isRefused = (method) => method === 'cluster.get';
-    node.fail = (method) => isRefused(method) && ['no_leader', 'No leader', {}];
+    node.fail = withoutQuorum;
     node.take();
     await cluster.json(['cluster', 'set', '--reads', 'public']);
     await until('the gateway has asked in vain', async () => {
       assert.equal(await statusOf(`${api}/polls`), 401);
-      return node.requests.some(({ method }) => isRefused(method));
+      return node.requests.some(({ method }) => withoutQuorum(method));
     });
     node.fail = () => false;
     await until('strangers can read', async () => (await statusOf(`${api}/polls`)) === 200);
+  });
+
+  await t.test("a stranger's stream ends even if the gateway gets no event", async (t) => {
+    const node = await Relay.start(t, cluster.endpoint(1));
+    const api = await startApi(t, cluster, node);
+    const events = await fetch(`${api}/events`, { signal: AbortSignal.timeout(WAIT_MS) });
+    assert.equal(events.status, 200);
+    sayInHello(node, 'members');
+    await until('strangers are refused', async () => (await statusOf(`${api}/polls`)) === 401);
+    await events.text();
+  });
+
+  await t.test('changes do not make a request wait for a quorum again and again', async (t) => {
+    const node = await startLaggingNode(t, cluster);
+    const api = await startApi(t, cluster, node);
+    const isReady = async () => (await statusOf(new URL('/readyz', api))) === 200;
+    await until('the gateway receives events', isReady);
+    node.fail = withoutQuorum;
+    let status;
+    const health = statusOf(`${api}/health`).then((answer) => (status = answer));
+    const changeSettings = () => cluster.json(['cluster', 'set', '--reads', 'public']);
+    await until('health is answered', () => changeSettings().then(() => status), WAIT_MS);
+    assert.equal(await health, 200);
   });
 });
 

@@ -18,6 +18,7 @@
 #include "server/api/signer.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
+#include "server/live/stream.h"
 
 #define TOKEN_BYTES 512u /* maximum size of a decoded token */
 
@@ -71,6 +72,14 @@ void access_changed(struct access *access)
     access->generation++;
 }
 
+void access_close_reads(struct access *access)
+{
+    if (access->openness != OPENNESS_CLOSED) {
+        access->openness = OPENNESS_CLOSED;
+        stream_end_of("");
+    }
+}
+
 const struct role_rule *access_readers(void)
 {
     return &schema_find_query(slice_of_text("watch"))->rule;
@@ -119,17 +128,41 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     }
 }
 
+/* The quorum is not asked while reads stay public, nor soon after it has failed to answer.
+ * Otherwise an outage would delay every check. */
+static bool needs_quorum(const struct access *access)
+{
+    if (access->openness == OPENNESS_PUBLIC) {
+        return false;
+    }
+    return access->no_quorum_ms == 0 ||
+           monotonic_now_ms() - access->no_quorum_ms >= LIMIT_WEB_ACCESS_MS;
+}
+
+static void keep_openness(struct access *access, const struct signer *signer, uint64_t generation)
+{
+    switch (signer->hello.learned) {
+    case OPENNESS_CLOSED:
+        access_close_reads(access);
+        break;
+    case OPENNESS_PUBLIC:
+        /* An answer of an earlier generation may be older than the event that has closed reads. */
+        if (generation == access->generation) {
+            access->openness = OPENNESS_PUBLIC;
+        }
+        break;
+    case OPENNESS_UNKNOWN:
+        if (signer->asks_quorum) {
+            access->no_quorum_ms = monotonic_now_ms();
+        }
+        break;
+    }
+}
+
 static void keep_settings(struct access *access, const struct signer_hello *hello,
                           uint64_t generation)
 {
     uint64_t clock = hello->clock_ms == 0 ? clock_wall_ms(&clock_system) : hello->clock_ms;
-
-    /* An answer of an earlier generation may be older than the event that has closed reads. */
-    if (hello->learned == OPENNESS_CLOSED ||
-        (hello->learned == OPENNESS_PUBLIC && generation == access->generation)) {
-        access->openness = hello->learned;
-    }
-
     access->settings.generation = generation;
     access->settings.since_ms = hello->has_cluster_id ? monotonic_now_ms() : 0;
     access->settings.reads_public = access->openness != OPENNESS_CLOSED;
@@ -177,6 +210,7 @@ void access_prepare(const struct access *access, struct slice id, struct signer 
         (struct signer){.code = CONCLAVE_SHUTTING_DOWN, /* the result if the check never runs */
                         .result = SIGNER_NOT_TOLD,
                         .openness = access->openness,
+                        .asks_quorum = needs_quorum(access),
                         .hidden = access->settings.since_ms == 0 || !access->settings.reads_public};
     memcpy(signer->member, id.data, id.size);
     const struct access_member *member = find_member(access, signer->member);
@@ -193,6 +227,7 @@ void access_prepare(const struct access *access, struct slice id, struct signer 
 bool access_learn(struct access *access, const struct signer *signer, uint64_t generation)
 {
     if (signer->hello.is_known) {
+        keep_openness(access, signer, generation);
         keep_settings(access, &signer->hello, generation);
     }
     if (signer->asked && !keep_member(access, signer, generation)) {

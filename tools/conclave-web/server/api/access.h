@@ -9,7 +9,7 @@
  *
  * If any node reports that reads are for members, the gateway refuses strangers. It admits them
  * again only after a quorum confirms that reads are public (openness.h). A gateway that has
- * not reached a quorum yet trusts one node, and asks the quorum again at every check.
+ * not reached a quorum yet trusts one node, and asks the quorum again after LIMIT_WEB_ACCESS_MS.
  *
  * Calendar programs cannot sign. Their address has a secret instead, which opens only the calendar
  * of its member (governance/member/subscription.h). A new secret sends no event, so other gateways
@@ -41,6 +41,7 @@ struct access_token {
 struct access {
     uint64_t generation;
     enum openness openness; /* what the gateway has learned last, by an event or a query */
+    uint64_t no_quorum_ms;  /* when a quorum was last asked about it in vain; 0: never */
     struct {
         uint64_t generation, since_ms; /* when the settings were queried; 0: never */
         bool reads_public, has_leader;
@@ -82,6 +83,9 @@ bool access_learn(struct access *access, const struct signer *signer, uint64_t g
 
 /* Notes that a member or the settings may have changed. */
 void access_changed(struct access *access);
+
+/* Notes that only members may read, and ends the streams of strangers. */
+void access_close_reads(struct access *access);
 
 void access_close(struct access *access);
 

@@ -98,13 +98,11 @@ static void end_access(struct access *access, struct slice message)
             stream_end_of(answer_text(event, "member"));
         } else if (answer_is(event, "type", "cluster.changed") &&
                    answer_is(event, "reads", "members")) {
-            access->openness = OPENNESS_CLOSED;
-            stream_end_of("");
+            access_close_reads(access);
         }
     }
     if (scope.failed) { /* the events are unknown, so reads may now need a token */
-        access->openness = OPENNESS_CLOSED;
-        stream_end_of("");
+        access_close_reads(access);
     }
     scope_clear(&scope);
 }

@@ -125,10 +125,7 @@ static enum openness learn_openness(const struct signer *signer, struct conclave
     if (!answer_is(hello, "reads", "public")) {
         return OPENNESS_CLOSED;
     }
-    if (signer->openness == OPENNESS_PUBLIC) { /* not asked again, so an outage causes no wait */
-        return OPENNESS_UNKNOWN;
-    }
-    return openness_ask(client);
+    return signer->asks_quorum ? openness_ask(client) : OPENNESS_UNKNOWN;
 }
 
 static bool ask_hello(struct signer *signer, struct conclave_client *client)

@@ -57,10 +57,11 @@ struct signer {
     char subject[VOTER_SUBJECT_BYTES]; /* of a suspended member's read, or "" */
     bool hidden;                       /* strangers must not learn who is a member */
     enum openness openness;            /* as the gateway knew it before the queries */
-    bool known;                        /* `keys` are from the cache */
-    bool is_stale;                     /* a query of the keys need not be linearizable */
-    struct signer_keys keys;           /* signer_check replaces them if it queries the cluster */
-    unsigned first; /* index of the key to try first: the one that signed last time */
+    bool asks_quorum;        /* a quorum must confirm a node's answer that reads are public */
+    bool known;              /* `keys` are from the cache */
+    bool is_stale;           /* a query of the keys need not be linearizable */
+    struct signer_keys keys; /* signer_check replaces them if it queries the cluster */
+    unsigned first;          /* index of the key to try first: the one that signed last time */
 
     enum signer_result result;
     unsigned place; /* index in `keys` of the key that verifies the signature */
