@@ -10,6 +10,7 @@ import test from 'node:test';
 import tls from 'node:tls';
 import { makeCertificate } from './support/certificate.mjs';
 import { Cluster, binaryDirectory, run, until } from './support/cluster.mjs';
+import { Relay } from './support/relay.mjs';
 
 const program = path.join(binaryDirectory, 'conclave-web');
 const GET = 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n';
@@ -263,7 +264,8 @@ test('the web server', { timeout: 600_000 }, async (t) => {
   });
 
   await t.test('monitoring and stopping', async (t) => {
-    const gateway = await Gateway.start(t, cluster);
+    const relay = await Relay.start(t, cluster.endpoint(1));
+    const gateway = await Gateway.start(t, { portBase: cluster.portBase, endpoint: () => relay.endpoint });
     const ready = () => fetch(`http://127.0.0.1:${gateway.metricsPort}/readyz`);
     await until('ready', async () => (await ready()).status === 200);
     assert.equal((await fetch(`http://127.0.0.1:${gateway.metricsPort}/livez`)).status, 200);
@@ -284,10 +286,15 @@ test('the web server', { timeout: 600_000 }, async (t) => {
     const heads = await Promise.all(streams.map((stream) => new Promise((resolve) => { stream.once('data', (data) => resolve(data.toString())); })));
     assert.ok(heads.every((head) => !/Content-Length/i.test(head)), 'a stream has no length');
     const streamsEnd = Promise.all(streams.map((stream) => new Promise((resolve) => { stream.on('close', resolve); stream.resume(); })));
-    // The node pauses, so an answer is pending when the gateway is told to stop.
-    process.kill(cluster.pid(1), 'SIGSTOP');
+    // The node pauses just before it gets the query, so an answer is pending when the gateway is told to stop.
+    let isPaused = false;
+    relay.drop = ({ method }) => {
+      if (method === 'poll.list' && !isPaused) isPaused = process.kill(cluster.pid(1), 'SIGSTOP');
+      return false;
+    };
     const pending = gateway.exchange('GET /api/v1/polls HTTP/1.1\r\nHost: localhost\r\n\r\n');
-    await until('the request waits', async () => await gateway.metric('conclave_web_connections') === 2); // the other connection is idle
+    await until('the request waits', () => isPaused);
+    assert.equal(await gateway.metric('conclave_web_connections'), 2); // the other connection is idle
     gateway.child.kill('SIGTERM');
     await until('stopping', () => gateway.log.includes('msg="stopping"'));
     await idleEnds;
