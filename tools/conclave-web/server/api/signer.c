@@ -117,8 +117,8 @@ static bool ask_keys(struct signer *signer, struct conclave_client *client)
     return signer->code == CONCLAVE_OK;
 }
 
-/* One node is enough to close reads, but only a quorum opens them. Returns OPENNESS_UNKNOWN if
- * there is nothing new. */
+/* Trusts a single node that reports "members", but needs a quorum to confirm "public". Returns
+ * OPENNESS_UNKNOWN if the quorum was not asked, or did not answer. */
 static enum openness learn_openness(const struct signer *signer, struct conclave_client *client,
                                     struct answer hello)
 {
