@@ -3,7 +3,7 @@
 #ifndef BASE_VERSION_H
 #define BASE_VERSION_H
 
-extern const char version_number[];       /* "1.0.20270130094037" */
+extern const char version_number[];       /* "1.1.20270130094037" */
 extern const char version_commit[];       /* 12 hex digits, or "unknown" */
 extern const char version_user_agent[];   /* for HTTP requests */
 extern const char version_metric_label[]; /* version="NUMBER" */

@@ -15,7 +15,7 @@ def find_version() -> str:
         return str(message_from_bytes((here / "PKG-INFO").read_bytes())["Version"])
     if script.is_file() and shutil.which("sh"):
         return subprocess.check_output(["sh", script.as_posix()], text=True).split()[0]
-    return "1.0.0"  # as tools/version calls sources of an unknown commit
+    return "1.1.0"  # as tools/version calls sources of an unknown commit
 
 
 setup(version=find_version())
