@@ -14,7 +14,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { availableParallelism, homedir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 
-const lastRelease = '681e00bf5';
+const lastRelease = '9aec42d1f';
 const monthMs = 30 * 24 * 3600 * 1000;
 const top = resolve(import.meta.dirname, '..');
 process.chdir(top);
