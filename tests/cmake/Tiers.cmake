@@ -18,8 +18,8 @@ set(LONG_TESTS
     "hosts/test_(old_cluster|queues|systems_.*|terraform|upgrade_settings)"
     "journeys/test_(lose_a_host_.|move_hosts|quarter|restore_release|upgrade)"
     "containers/test_.*" agents/test_real_clients chaos/test_ends clients/test_lost_host
-    "process/test_(acme_orders|auto_replace|hive|release_client_[36]|sim_seeds.*|trustee_chaos_5|upgrade_release_[345])"
-    "releases/test_(browser_storage_6|new_histories_.*)"
+    "process/test_(acme_orders|auto_replace|hive|release_client_[367]|sim_seeds.*|trustee_chaos_5|upgrade_release_[345])"
+    "releases/test_(browser_storage_[67]|new_histories_.*)"
     "(process|web)/test_trouble" hosts/test_backup_trouble bench/hidden generator-all-kinds life-table)
 # The slowest unit tests, which only the long tier repeats under sanitizers.
 if(CONCLAVE_SANITIZE)

@@ -4,9 +4,12 @@ import { checkDeployment } from './support/deployment.mjs';
 import { unpack } from './support/files.mjs';
 import { checkServices } from './support/services.mjs';
 
-for (const version of [5, 6]) {
+for (const version of [5, 6, 7]) {
   test(`the hosts and members of release ${version}`, (t) =>
     checkDeployment(t, unpack(`deployment-${version}`)));
 }
 
-test('the services of release 6', (t) => checkServices(t, unpack('services-6')));
+for (const version of [6, 7]) {
+  test(`the services of release ${version}`, (t) =>
+    checkServices(t, unpack(`services-${version}`)));
+}

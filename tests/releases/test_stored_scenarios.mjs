@@ -3,6 +3,9 @@ import test from 'node:test';
 import { unpack } from './support/files.mjs';
 import { checkScenarios } from './support/scenarios.mjs';
 
-for (const kind of ['scenarios', 'hidden-scenarios']) {
-  test(`the ${kind} of release 6`, (t) => checkScenarios(t, unpack(`${kind}-6`)));
+for (const version of [6, 7]) {
+  for (const kind of ['scenarios', 'hidden-scenarios']) {
+    test(`the ${kind} of release ${version}`, (t) =>
+      checkScenarios(t, unpack(`${kind}-${version}`)));
+  }
 }
