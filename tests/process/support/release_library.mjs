@@ -54,11 +54,12 @@ export async function runUnitTests(directory, flags) {
   const support = ['unit/support/client_calls.c', 'unit/support/fake_node.c', 'support/loop.c'].map((file) => path.join(tests, file));
   const internal = [version >= 6 ? 'library' : 'client', 'net', 'tls', 'auth', 'codec', 'base'].map((layer) => path.join(release, `libconclave_${layer}.a`));
   const others = await pkgConfig(['cmocka', 'libuv']);
+  const standard = version >= 7 ? '-std=c23' : '-std=c17';
   await Promise.all(['test_client', 'test_client_commands'].map(async (name) => {
     const program = path.join(directory, name);
     const read = (folder) => fs.readFileSync(path.join(tests, folder, `${name}.c`), 'utf8');
     fs.writeFileSync(`${program}.c`, version >= 6 ? withoutGuard(read('unit/client/library')) : allowProbe(read('unit')));
-    await succeed(compiler, ['-std=c17', '-D_GNU_SOURCE', '-w', '-o', program, `${program}.c`, ...support, ...flags, ...internal,
+    await succeed(compiler, [standard, '-D_GNU_SOURCE', '-w', '-o', program, `${program}.c`, ...support, ...flags, ...internal,
       ...flags, ...others, '-I', path.join(releaseSource, 'src'), '-I', tests, '-I', path.join(tests, 'unit')]);
     await succeed(program, []);
   }));
