@@ -68,6 +68,7 @@ set_property(TEST ${LONE_TESTS} APPEND PROPERTY LABELS alone)
 set_property(TEST chaos/test_chaos chaos/test_effects APPEND PROPERTY LABELS sanitized) # the long tier repeats them in build/asan
 set_property(TEST process/test_flood APPEND PROPERTY LABELS quiet) # it bounds the latency, so nothing may be installed meanwhile
 set_tests_properties(${LONG_TESTS} PROPERTIES TIMEOUT 3600)
+set_tests_properties(test_machine_conditions_random PROPERTIES TIMEOUT 3600) # the long tier gives it 400 seeds, also under sanitizers
 set_tests_properties(${SLOW_BROWSER_TESTS} PROPERTIES PROCESSORS 2)
 set_tests_properties(${SLOW_TESTS} PROPERTIES COST 1000)
 set_tests_properties(${WAITING_TESTS} PROPERTIES COST 100 PROCESSORS 1)
