@@ -8,7 +8,7 @@
 
 #include "sim/sim.h"
 
-#define SIM_LATEST 7u /* the latest state machine version that the model knows */
+#define SIM_LATEST 8u /* the latest state machine version that the model knows */
 
 #include <msgpack.h>
 

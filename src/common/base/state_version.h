@@ -94,6 +94,10 @@
  *    imports:
  *    - imported polls and proposals keep their own dates and authors
  *      (governance/proposal/proposal.h)
+ * 8  - the leader raises the version by itself, every node then checks signatures, and members get a
+ *      notice (governance/cluster/raise.h)
+ *    - every poll gets back the time of an outage, also of one of all gateways
+ *      (governance/cluster/pulse.h)
  *
  * A command that is new in a version says so in its description (src/common/schema).
  *
@@ -109,11 +113,12 @@
 #define STATE_VERSION_5 5u
 #define STATE_VERSION_6 6u
 #define STATE_VERSION_7 7u
+#define STATE_VERSION_8 8u
 
 /* The latest version that this program supports. -DCONCLAVE_STATE_VERSION_MAX=2 builds a program
  * like an old release (conclaved-rules-2), to test upgrades. */
 #ifndef CONCLAVE_STATE_VERSION_MAX
-#define CONCLAVE_STATE_VERSION_MAX 7
+#define CONCLAVE_STATE_VERSION_MAX 8
 #endif
 #define STATE_VERSION_MAX ((uint32_t)CONCLAVE_STATE_VERSION_MAX)
 
