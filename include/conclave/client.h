@@ -24,15 +24,12 @@
 #define CONCLAVE_CLIENT_H
 
 #include <conclave/codes.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #ifdef __cplusplus
 extern "C" {
 #endif
-
-#define CONCLAVE_MUST_USE __attribute__((warn_unused_result))
 
 #define CONCLAVE_CLUSTER_ID_BYTES 16u
 #define CONCLAVE_NONCE_BYTES      16u
@@ -79,9 +76,9 @@ struct conclave_key {
  *   KEY_LOCKED       the file is locked, and `passphrase` is NULL or empty
  *   BAD_PASSPHRASE   the passphrase is wrong, or the file was changed
  *   NO_MEMORY, IO, INTERNAL (libsodium does not start) */
-enum conclave_code conclave_read_key(const char *path, const char *passphrase,
-                                     struct conclave_key *key,
-                                     struct conclave_failure *failure) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_read_key(const char *path, const char *passphrase,
+                                                   struct conclave_key *key,
+                                                   struct conclave_failure *failure);
 
 /* Overwrites the key with zeros. The compiler cannot optimise this away. */
 void conclave_wipe_key(struct conclave_key *key);
@@ -131,8 +128,8 @@ struct conclave_bytes {
 /* Creates a client. Reads the TLS files once, and does not connect yet. On failure `*client` is
  * NULL, and the code is USAGE (an invalid endpoint, none, or too many), CONFIG (an invalid TLS
  * file, or a URL without libcurl), NO_MEMORY or INTERNAL (libsodium does not start). */
-enum conclave_code conclave_open(const struct conclave_options *options,
-                                 struct conclave_client **client) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_open(const struct conclave_options *options,
+                                               struct conclave_client **client);
 void conclave_close(struct conclave_client *client);
 const struct conclave_failure *conclave_last_failure(const struct conclave_client *client);
 
@@ -146,9 +143,8 @@ void conclave_set_timeout(struct conclave_client *client, uint64_t timeout_ms);
 
 /* Returns the cluster's id. The first call asks a node (`hello`) and may fail as conclave_query
  * does; later calls use the stored id. */
-enum conclave_code conclave_cluster_id(struct conclave_client *client,
-                                       uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES])
-    CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_cluster_id(struct conclave_client *client,
+                                                     uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES]);
 
 /* The cluster's time, by which commands expire and polls close, and the offset of the machine's
  * clock. */
@@ -169,7 +165,7 @@ void conclave_time(const struct conclave_client *client, struct conclave_time *t
  * PROOF_NEEDED: `identify` is not set or returned false. Otherwise the last node's reason, such as
  * BAD_SIGNATURE, KEY_REVOKED, NOT_ACTIVE or UNKNOWN_AUTHOR. A gateway gets a token, which the
  * client renews by itself. It answers BAD_SIGNATURE for a revoked key and an unknown member too. */
-enum conclave_code conclave_prove(struct conclave_client *client) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_prove(struct conclave_client *client);
 
 /* Sends a read request and returns its answer. Tries other endpoints until the timeout while nodes
  * fail or know no leader. `params` is a packed map, NULL for an empty one, without the key
@@ -184,17 +180,18 @@ enum conclave_code conclave_prove(struct conclave_client *client) CONCLAVE_MUST_
  *   BAD_REQUEST   `params` is not a map
  *   INTERNAL      the answer was not understood
  *   any other     the code in the node's answer */
-enum conclave_code conclave_query(struct conclave_client *client, const char *method,
-                                  const void *params, size_t params_size,
-                                  struct conclave_bytes *result) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_query(struct conclave_client *client, const char *method,
+                                                const void *params, size_t params_size,
+                                                struct conclave_bytes *result);
 
 /* Sends one request to one endpoint, given by its index in the options, without retries.
  * UNREACHABLE: the endpoint could not be asked, and the failure's message has the reason
  * ("connection refused", "timed out", ...). UNKNOWN_OUTCOME: the request was sent, and no answer
  * came in time. BAD_REQUEST: `params` is not a map. Otherwise the node's code. */
-enum conclave_code conclave_ask(struct conclave_client *client, size_t endpoint, const char *method,
-                                const void *params, size_t params_size, uint64_t timeout_ms,
-                                struct conclave_bytes *result) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_ask(struct conclave_client *client, size_t endpoint,
+                                              const char *method, const void *params,
+                                              size_t params_size, uint64_t timeout_ms,
+                                              struct conclave_bytes *result);
 
 /* Signs a command of `kind` with `body` (a packed map) as `author`, and submits it until an answer
  * arrives or the timeout ends. The command has a new nonce, and expires after one hour or after the
@@ -213,11 +210,10 @@ enum conclave_code conclave_ask(struct conclave_client *client, size_t endpoint,
  *
  * A proxy may repeat a request at another gateway. So if a gateway has received the command, its
  * temporary refusals (NO_LEADER, BUSY, RATE_LIMITED and so on) end as UNKNOWN_OUTCOME. */
-enum conclave_code conclave_submit(struct conclave_client *client, const char *author,
-                                   const uint8_t secret_key[CONCLAVE_SECRET_KEY_BYTES],
-                                   const char *kind, const void *body, size_t body_size,
-                                   uint8_t nonce[CONCLAVE_NONCE_BYTES],
-                                   struct conclave_bytes *reply) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_submit(
+    struct conclave_client *client, const char *author,
+    const uint8_t secret_key[CONCLAVE_SECRET_KEY_BYTES], const char *kind, const void *body,
+    size_t body_size, uint8_t nonce[CONCLAVE_NONCE_BYTES], struct conclave_bytes *reply);
 
 /* Signs a command as conclave_submit does, but does not send it. So a program can store the signed
  * command, send it with conclave_submit_signed, and send the same bytes again after a crash.
@@ -225,17 +221,17 @@ enum conclave_code conclave_submit(struct conclave_client *client, const char *a
  * OK: `command` has the signed bytes, [envelope, signature], valid until the client signs another
  * command. TOO_LARGE: the command exceeds 96 KiB. If no node reports the cluster's id, the code is
  * that of conclave_submit. After a failure `command` is empty, and `nonce` may be all zeros. */
-enum conclave_code conclave_sign(struct conclave_client *client, const char *author,
-                                 const uint8_t secret_key[CONCLAVE_SECRET_KEY_BYTES],
-                                 const char *kind, const void *body, size_t body_size,
-                                 uint8_t nonce[CONCLAVE_NONCE_BYTES],
-                                 struct conclave_bytes *command) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_sign(struct conclave_client *client, const char *author,
+                                               const uint8_t secret_key[CONCLAVE_SECRET_KEY_BYTES],
+                                               const char *kind, const void *body, size_t body_size,
+                                               uint8_t nonce[CONCLAVE_NONCE_BYTES],
+                                               struct conclave_bytes *command);
 
 /* Submits a command that is already signed (the bytes of [envelope, signature]), as conclave_submit
  * does. */
-enum conclave_code conclave_submit_signed(struct conclave_client *client, const void *command,
-                                          size_t command_size,
-                                          struct conclave_bytes *reply) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_submit_signed(struct conclave_client *client,
+                                                        const void *command, size_t command_size,
+                                                        struct conclave_bytes *reply);
 
 /* Returns the bytes of the last command that conclave_submit or conclave_sign signed (size 0:
  * none), for conclave_submit_signed. Valid until the next command is signed. */
@@ -244,16 +240,16 @@ struct conclave_bytes conclave_last_command(const struct conclave_client *client
 /* Starts `watch` on a separate connection, and ends an earlier watch. Sets `index` to the log index
  * after which the events begin. Fails as conclave_query does. A gateway answers NOT_FOUND if the
  * cluster stores no events, which it does from state machine version 4 on. */
-enum conclave_code conclave_watch(struct conclave_client *client,
-                                  uint64_t *index) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_watch(struct conclave_client *client, uint64_t *index);
 
 /* Waits up to `timeout_ms` for an event, a packed map. UNKNOWN_OUTCOME: no event came. UNREACHABLE:
  * the connection is lost; call conclave_watch again, which misses the events in between
  * (conclave_follow does not). Other calls on the client are allowed between two events. The client
  * looks for a better host only while it waits, so with a timeout of 0 it leaves a lost host late,
  * and stays with a node that has no quorum. */
-enum conclave_code conclave_next_event(struct conclave_client *client, uint64_t timeout_ms,
-                                       struct conclave_bytes *event) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_next_event(struct conclave_client *client,
+                                                     uint64_t timeout_ms,
+                                                     struct conclave_bytes *event);
 
 /* --- Events without gap or repetition --- */
 
@@ -298,9 +294,9 @@ struct conclave_event {
  *   BAD_REQUEST   `from` is after the end of the log, such as after a restore from a backup
  *   WRONG_CLUSTER only another cluster answers than the one that this client met first. After
  *                 a restore, the message has the lost period and the new id: open a new client. */
-enum conclave_code conclave_follow(struct conclave_client *client,
-                                   const struct conclave_place *from,
-                                   bool leader_changes) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_follow(struct conclave_client *client,
+                                                 const struct conclave_place *from,
+                                                 bool leader_changes);
 
 /* Waits up to `timeout_ms` for the next event. If the connection is lost, this call and later ones
  * try to continue, each for at least a second. After an error the place stays the same.
@@ -309,8 +305,9 @@ enum conclave_code conclave_follow(struct conclave_client *client,
  *   UNREACHABLE, NO_LEADER, BUSY, ...   (exit status 5) no node could continue yet; call again
  *   NOT_FOUND         missed events are not stored, see conclave_follow
  *   any other         as conclave_follow */
-enum conclave_code conclave_follow_next(struct conclave_client *client, uint64_t timeout_ms,
-                                        struct conclave_event *event) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_follow_next(struct conclave_client *client,
+                                                      uint64_t timeout_ms,
+                                                      struct conclave_event *event);
 
 /* Returns the place after the last event that conclave_follow_next returned. A program that stores
  * it continues there with conclave_follow. */

@@ -53,9 +53,10 @@ struct conclave_answer {
  * afterwards. The new ballot then counts, or the earlier one if the policy makes ballots final.
  * Another client does not know the earlier ballot, which could then arrive last and replace the new
  * one. */
-enum conclave_code conclave_vote(struct conclave_client *client, const struct conclave_key *key,
-                                 const char *poll, const struct conclave_answer *answers,
-                                 size_t answer_count) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_vote(struct conclave_client *client,
+                                               const struct conclave_key *key, const char *poll,
+                                               const struct conclave_answer *answers,
+                                               size_t answer_count);
 
 #define CONCLAVE_TRUSTEES_BYTES 33u /* a fingerprint of 32 hexadecimal digits, and its NUL */
 
@@ -91,9 +92,9 @@ struct conclave_tally {
  * OK: `tally` is filled in. Otherwise it is all zeros, and the code is UNKNOWN_POLL, NOT_FOUND (the
  * poll has no such question) or a code of conclave_query. If only members may read, set `identify`
  * in the options of conclave_open. */
-enum conclave_code conclave_read_tally(struct conclave_client *client, const char *poll,
-                                       const char *question,
-                                       struct conclave_tally *tally) CONCLAVE_MUST_USE;
+[[nodiscard]] enum conclave_code conclave_read_tally(struct conclave_client *client,
+                                                     const char *poll, const char *question,
+                                                     struct conclave_tally *tally);
 
 #ifdef __cplusplus
 }

@@ -93,7 +93,7 @@ by_cmake() { # NAME SETTING...: with the default generator of cmake, because Con
 pc_dir=$(dirname "$(find "$prefix" -name conclave.pc)")
 read -ra flags <<<"$(PKG_CONFIG_PATH=$pc_dir pkg-config --cflags --libs conclave)"
 mkdir "$work/pkg-config"
-"${CC:-gcc}" -std=c17 -Wall -Wextra -Werror -o "$work/pkg-config/vote" "$work/vote.c" "${flags[@]}" ||
+"${CC:-gcc}" -std=c23 -Wall -Wextra -Werror -o "$work/pkg-config/vote" "$work/vote.c" "${flags[@]}" ||
     fail "the example does not build with: ${flags[*]}"
 by_cmake find_package -D CMAKE_PREFIX_PATH="$prefix"
 

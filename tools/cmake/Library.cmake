@@ -20,5 +20,6 @@ add_dependencies(libconclave ${CLIENT_LAYERS}) # make needs this dependency to b
 
 # The same target name as with find_package(conclave), see conclaveConfig.cmake.
 target_include_directories(libconclave INTERFACE "${PROJECT_SOURCE_DIR}/include")
+target_compile_features(libconclave INTERFACE c_std_23)
 target_link_libraries(libconclave INTERFACE PkgConfig::SODIUM PkgConfig::SSL PkgConfig::MSGPACK)
 add_library(conclave::conclave ALIAS libconclave)

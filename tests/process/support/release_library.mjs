@@ -69,7 +69,7 @@ export async function runUnitTests(directory, flags) {
 export async function runProgram(directory, flags, { endpoint, poll, member, key }) {
   const source = path.join(sourceDirectory, 'tests/process/support/release_library.c');
   const program = path.join(directory, 'release_library');
-  const strict = ['-std=c17', '-Wall', '-Wextra', '-Werror'];
+  const strict = ['-std=c23', '-Wall', '-Wextra', '-Werror'];
   await succeed(compiler, [...strict, '-fsyntax-only', '-I', path.join(releaseSource, 'include'), source]); // it uses nothing newer
   await succeed(compiler, [...strict, '-o', program, source, ...flags]);
   const seed = Buffer.from(fs.readFileSync(key, 'utf8').split('\n')[1], 'base64url').toString('hex');
