@@ -2,6 +2,7 @@
 #include "client/library/connection.h"
 #include "client/trouble/trouble.h"
 #include "client/view/cluster_json.h"
+#include "common/json/convert.h"
 
 #define FOLLOW_UP_MS 500u /* for a further request to a node that has just answered */
 #define FOUNDING_MS  (UINT64_C(24) * 3600 * 1000)
@@ -32,6 +33,54 @@ static json_t *ask_trustees(struct scope *scope, const struct cluster_view *view
         }
     }
     return trustees;
+}
+
+/* Returns the open hidden polls that a node lists, or NULL after a failure. */
+static json_t *ask_hidden_polls(struct scope *scope, const struct cluster_node *node)
+{
+    json_t *polls = scope_json(scope, json_array());
+    json_t *params = scope_json(scope, json_pack("{s:s, s:b}", "state", "open", "stale", true));
+    json_t *after = nullptr;
+    do {
+        struct buffer *packed = scope_buffer(scope, LIMIT_FRAME_BYTES);
+        const char *problem;
+        if (packed == nullptr || !convert_to_msgpack(packed, params, &problem)) {
+            return nullptr;
+        }
+        struct answer page = cluster_view_ask_node_with(node, scope, "poll.list",
+                                                        buffer_slice(packed), FOLLOW_UP_MS);
+        if (page.json == nullptr) {
+            return nullptr;
+        }
+        answer_foreach (poll, page, "items") {
+            if (answer_has(poll, "hidden") &&
+                json_array_append_new(polls,
+                                      json_pack("{s:s, s:O, s:b}", "id", answer_text(poll, "id"),
+                                                "hidden", answer_at(poll, "hidden").json,
+                                                "restored", answer_has(poll, "restored"))) != 0) {
+                return nullptr;
+            }
+        }
+        after = convert_next_page(page.json, "id");
+    } while (after != nullptr && json_object_set(params, "after", after) == 0);
+    return after == nullptr ? json_incref(polls) : nullptr;
+}
+
+/* Returns the polls that may have lost a trustee with its host, or NULL if no node lists them. */
+static json_t *ask_polls(struct answer health, const struct cluster_view *view)
+{
+    bool has_former = false;
+    answer_foreach (trustee, health, "trustees") {
+        has_former = has_former || trouble_trustee_is_former(trustee);
+    }
+    if (!has_former) {
+        return json_array();
+    }
+    size_t informant = cluster_view_informant(view);
+    if (informant == SIZE_MAX || !view->nodes[informant].up) {
+        return nullptr;
+    }
+    return ask_hidden_polls(health.scope, &view->nodes[informant]);
 }
 
 /* As for the to-do item `restorer`, a person's device key does not count, because it may be in a
@@ -91,6 +140,7 @@ struct answer trouble_health(struct scope *scope, struct cluster_view *view)
     struct answer health = answer_own(scope, cluster_json(view));
     (void)json_object_set_new(health.json, "trustees", ask_trustees(scope, view));
     if (answer_has(health, "trustees")) { /* otherwise this request would fail too */
+        (void)json_object_set_new(health.json, "polls", ask_polls(health, view));
         struct answer tokens = ask_list(scope, view, "node.tokens");
         (void)json_object_set(health.json, "tokens", answer_at(tokens, "items").json);
         (void)json_object_set_new(health.json, "lacks_code", ask_lacks_code(scope, view));

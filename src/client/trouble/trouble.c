@@ -219,6 +219,20 @@ const char *trouble_trustee_state(struct answer health, const char *id)
     return is_known ? "silent" : "unknown";
 }
 
+bool trouble_trustee_is_former(struct answer trustee)
+{
+    /* Only a host's trustee has an id that follows from its key (common/auth/node_trustee.h). */
+    const char *id = scope_format(trustee.scope, "trustee-%.8s", answer_text(trustee, "key"));
+    return !answer_has(trustee, "node") && answer_is(trustee, "id", id);
+}
+
+/* Returns whether the trustee is gone with its host, so that nobody can start it. */
+static bool is_lost(struct answer health, const char *id)
+{
+    return trouble_trustee_is_former(find_item(answer_at(health, "trustees"), "id", id)) &&
+           strcmp(trouble_trustee_state(health, id), "silent") == 0;
+}
+
 static void check_trustee(struct search *search, struct answer trustee)
 {
     const char *id = answer_text(trustee, "id");
@@ -226,12 +240,55 @@ static void check_trustee(struct search *search, struct answer trustee)
     const char *state = trouble_trustee_state(search->health, id);
     struct answer node =
         find_item(answer_at(search->health, "nodes"), "node", answer_text(trustee, "node"));
-    if (strcmp(state, "silent") == 0 && !is_down(search->health, node)) {
+    if (is_lost(search->health, id)) {
+        if (answer_has(trustee, "named")) {
+            set_text(add(search, key, "trustee_gone", node), "trustee", id);
+        }
+    } else if (strcmp(state, "silent") == 0 && !is_down(search->health, node)) {
         json_t *trouble = add(search, key, node.json != NULL ? "trustee_of_host" : "trustee", node);
         set_text(trouble, "trustee", id);
         set_text(trouble, "operator", answer_text(trustee, "operator"));
     } else if (strcmp(state, "running") != 0) {
         mark_unknown(search, key);
+    }
+}
+
+static uint64_t latest_clock_ms(struct answer health)
+{
+    uint64_t now_ms = 0;
+    answer_foreach (node, health, "nodes") {
+        uint64_t clock_ms = answer_u64(node, "status.clock");
+        now_ms = clock_ms > now_ms ? clock_ms : now_ms;
+    }
+    return now_ms;
+}
+
+/* Finds a hidden poll that has lost too many trustees with their hosts. */
+static void check_poll(struct search *search, struct answer poll)
+{
+    struct answer hidden = answer_at(poll, "hidden");
+    bool has_key_shares = !answer_is(hidden, "phase", "preparing");
+    bool has_closed = answer_is(hidden, "phase", "opening");
+    uint64_t left = 0;
+    answer_foreach (trustee, hidden, "trustees") {
+        if (has_closed && answer_has(trustee, "answered")) {
+            left++;
+        } else if (!has_key_shares || answer_has(trustee, "seated")) {
+            left += !is_lost(search->health, answer_text(trustee, "id"));
+        }
+    }
+    /* The log does not show whether a restore has brought the key shares back. Only their absence
+     * after the close does. */
+    bool may_have_shares =
+        answer_has(poll, "restored") && has_key_shares &&
+        (!has_closed ||
+         latest_clock_ms(search->health) < answer_u64(hidden, "closed_at") + TROUBLE_PATIENCE_MS);
+    /* If a second round cannot be opened, the first one counts. */
+    if (left < answer_u64(hidden, "need") && !may_have_shares && answer_u64(hidden, "round") == 1) {
+        const char *id = answer_text(poll, "id");
+        set_text(add(search, key_of(search, "poll", id), "poll_lost",
+                     answer_borrow(poll.scope, nullptr)),
+                 "poll", id);
     }
 }
 
@@ -243,11 +300,7 @@ static void check_trustee(struct search *search, struct answer trustee)
 static void check_tokens(struct search *search)
 {
     struct answer health = search->health;
-    uint64_t now_ms = 0;
-    answer_foreach (node, health, "nodes") {
-        uint64_t clock_ms = answer_u64(node, "status.clock");
-        now_ms = clock_ms > now_ms ? clock_ms : now_ms;
-    }
+    uint64_t now_ms = latest_clock_ms(health);
     answer_foreach (token, health, "tokens") {
         if (answer_is(token, "state", "powerless") && answer_u64(token, "nodes") > 0 &&
             answer_u64(token, "expires") > now_ms + TOKEN_LASTING_MS) {
@@ -316,6 +369,9 @@ static struct search search_all(struct answer health, const json_t *alarms)
     answer_foreach (trustee, health, "trustees") {
         check_trustee(&search, trustee);
     }
+    answer_foreach (poll, health, "polls") {
+        check_poll(&search, poll);
+    }
     answer_foreach (node, health, "nodes") {
         check_disk(&search, node);
         check_tls(&search, node);
@@ -363,6 +419,7 @@ static bool is_unknown(const struct search *search, const char *key, struct answ
     return json_object_get(search->unknown, key) != NULL ||
            !answer_has(search->health, "cluster") ||
            (answer_has(alarm, "trouble.token") && !answer_has(search->health, "tokens")) ||
+           (answer_has(alarm, "trouble.poll") && !answer_has(search->health, "polls")) ||
            (answer_has(alarm, "trouble.trustee") && !answer_has(search->health, "trustees"));
 }
 

@@ -1,16 +1,16 @@
-/* Finds what an operator must mend: dead hosts and trustees, failed backups, filling disks,
- * certificates that are not renewed, stuck mail, a join token that has ended, log time that is
- * ahead, and backups that nobody could restore. It needs no quorum.
+/* Finds what an operator must mend: dead hosts and trustees, polls that have lost their trustees,
+ * failed backups, filling disks, certificates that are not renewed, stuck mail, a join token that
+ * has ended, log time that is ahead, and backups that nobody could restore. It needs no quorum.
  *
  *     struct answer health = trouble_fetch(scope, client, options, 3000);
  *     answer_foreach (trouble, trouble_list(health), "") {
  *         puts(trouble_words(trouble));
  *     }
  *
- * `health` is the object of cluster_json.h with the fields `trustees`, `tokens` and `lacks_code`. A
- * trouble is an object of texts: `key`, which stays the same while it lasts, `kind`, and the values
- * of its sentence, such as `node`, `host`, `trustee` and `detail`. The details come from other
- * machines, so escape them.
+ * `health` is the object of cluster_json.h with the fields `trustees`, `polls`, `tokens` and
+ * `lacks_code`. A trouble is an object of texts: `key`, which stays the same while it lasts,
+ * `kind`, and the values of its sentence, such as `node`, `host`, `trustee` and `detail`. The
+ * details come from other machines, so escape them.
  */
 #ifndef TROUBLE_TROUBLE_H
 #define TROUBLE_TROUBLE_H
@@ -49,6 +49,9 @@ struct answer trouble_follow(json_t *alarms, struct answer health, uint64_t now_
 
 /* Returns "running", "silent" or "unknown" for the trustee with this id. */
 const char *trouble_trustee_state(struct answer health, const char *id);
+
+/* Returns whether an item of trustee.list was a host's trustee, and no present host has it. */
+bool trouble_trustee_is_former(struct answer trustee);
 
 /* Returns whether a trouble makes `status --check` fail. Scripts of earlier releases rely on its
  * exit status, so a later kind does that only after the state machine was upgraded. */

@@ -20,7 +20,8 @@ static const char *say(struct answer trouble, const char *id)
                                    words_label(answer_text(trouble, "token")));
     return id == NULL ? ""
                       : words_say(scope, id, "host", host, "trustee",
-                                  words_label(answer_text(trouble, "trustee")), "member",
+                                  words_label(answer_text(trouble, "trustee")), "poll",
+                                  words_label(answer_text(trouble, "poll")), "member",
                                   words_label(answer_text(trouble, "operator")), "megabytes",
                                   words_number(trouble, "megabytes"), "date",
                                   words_date(scope, answer_u64(trouble, "time")), "compose",

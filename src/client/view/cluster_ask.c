@@ -440,6 +440,14 @@ struct answer cluster_view_ask_node(const struct cluster_node *node, struct scop
     return ask_with(scope, node->route, method, slice_of_text("\x81\xa5stale\xc3"), timeout_ms);
 }
 
+struct answer cluster_view_ask_node_with(const struct cluster_node *node, struct scope *scope,
+                                         const char *method, struct slice params,
+                                         uint64_t timeout_ms)
+{
+    ASSERT(node->up);
+    return ask_with(scope, node->route, method, params, timeout_ms);
+}
+
 enum conclave_code cluster_view_open(struct cluster_view *view, struct conclave_client *client,
                                      const struct conclave_options *options)
 {

@@ -114,6 +114,11 @@ struct answer cluster_view_ask_leader(struct cluster_view *view, struct scope *s
 struct answer cluster_view_ask_node(const struct cluster_node *node, struct scope *scope,
                                     const char *method, uint64_t timeout_ms);
 
+/* Likewise, with these packed params. */
+struct answer cluster_view_ask_node_with(const struct cluster_node *node, struct scope *scope,
+                                         const char *method, struct slice params,
+                                         uint64_t timeout_ms);
+
 /* Returns the informant's status, which is missing if there is no informant. */
 struct answer cluster_view_leader_status(const struct cluster_view *view);
 

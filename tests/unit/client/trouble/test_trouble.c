@@ -181,6 +181,66 @@ static void one_cause_is_one_trouble(void **state)
     assert_string_equal(kinds(health), "gateway_stopped:1 certificate_failed:2");
 }
 
+/* Returns three hosts, and an open poll whose trustees are `t1` and those of two former hosts. The
+ * last one still runs. */
+static struct answer after_replacements(void)
+{
+    struct answer health = three_hosts();
+    json_array_extend(answer_at(health, "trustees").json,
+                      parse("[{'id': 'trustee-aaaaaaaa', 'key': 'aaaaaaaa01', 'operator': 'alice'},"
+                            "{'id': 'trustee-bbbbbbbb', 'key': 'bbbbbbbb01', 'operator': 'alice'}]")
+                          .json);
+    json_array_append(answer_at(health, "nodes.0.status.trustees").json,
+                      parse("{'key': 'bbbbbbbb01', 'age_ms': '2000'}").json);
+    set(health, "", "polls",
+        "[{'id': 'roof', 'hidden': {'phase': 'open', 'round': '1', 'need': '2', 'trustees': ["
+        "{'id': 't1', 'seated': true, 'answered': true},"
+        "{'id': 'trustee-aaaaaaaa', 'seated': true, 'answered': true},"
+        "{'id': 'trustee-bbbbbbbb', 'seated': true, 'answered': true}]}}]");
+    return health;
+}
+
+static void nobody_is_asked_to_start_the_trustee_of_a_former_host(void **)
+{
+    struct answer health = after_replacements();
+    assert_string_equal(kinds(health), "");
+    set(health, "trustees.3", "named", "true");
+    assert_string_equal(kinds(health), "trustee_gone");
+    set(health, "trustees.3", "id", "'trustee-of-bob'");
+    assert_string_equal(kinds(health), "trustee");
+}
+
+static void a_poll_that_has_lost_too_many_trustees_is_a_trouble(void **)
+{
+    struct answer health = after_replacements();
+    set(health, "polls.0.hidden.trustees.0", "seated", "false");
+    assert_string_equal(kinds(health), "poll_lost");
+
+    health = after_replacements();
+    set(health, "nodes.0.status.trustees.1", "age_ms", "'21000'");
+    assert_string_equal(
+        trouble_words(answer_at(trouble_list(health), "0")),
+        "The poll roof cannot be counted, because too many of its trustees are gone "
+        "with their hosts. Tell the members, and hold the vote again.");
+    set(health, "polls.0.hidden", "phase", "'opening'");
+    assert_string_equal(kinds(health), ""); /* all have published their key shares */
+}
+
+static void a_restored_poll_is_a_trouble_only_if_no_key_shares_come(void **)
+{
+    struct answer health = after_replacements();
+    set(health, "nodes.0.status.trustees.1", "age_ms", "'21000'");
+    set(health, "polls.0", "restored", "true");
+    assert_string_equal(kinds(health), "");
+    set(health, "polls.0.hidden", "phase", "'opening'");
+    set(health, "polls.0.hidden.trustees.1", "answered", "false");
+    set(health, "polls.0.hidden.trustees.2", "answered", "false");
+    set(health, "polls.0.hidden", "closed_at", "'1799999990000'");
+    assert_string_equal(kinds(health), "");
+    set(health, "polls.0.hidden", "closed_at", "'1799999000000'");
+    assert_string_equal(kinds(health), "poll_lost");
+}
+
 static void a_reboot_tells_nobody(void **state)
 {
     (void)state;
@@ -353,6 +413,9 @@ int main(void)
         cmocka_unit_test_teardown(what_cannot_be_known_is_no_trouble, clear),
         cmocka_unit_test_teardown(each_part_of_a_host_can_fail, clear),
         cmocka_unit_test_teardown(one_cause_is_one_trouble, clear),
+        cmocka_unit_test_teardown(nobody_is_asked_to_start_the_trustee_of_a_former_host, clear),
+        cmocka_unit_test_teardown(a_poll_that_has_lost_too_many_trustees_is_a_trouble, clear),
+        cmocka_unit_test_teardown(a_restored_poll_is_a_trouble_only_if_no_key_shares_come, clear),
         cmocka_unit_test_teardown(a_reboot_tells_nobody, clear),
         cmocka_unit_test_teardown(a_lasting_trouble_begins_once_and_ends_once, clear),
         cmocka_unit_test_teardown(removing_a_node_ends_its_troubles, clear),
