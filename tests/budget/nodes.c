@@ -582,7 +582,7 @@ void nodes_open(const char *directory, struct actor *chair, unsigned count)
 {
     struct buffer genesis;
     buffer_init(&genesis, LIMIT_FRAME_BYTES);
-    actor_genesis_of(chair, &genesis, count, BEGIN_MS, CONCLAVE_STATE_VERSION_MAX);
+    actor_genesis_of(chair, &genesis, count, BEGIN_MS, STATE_VERSION_MAX);
     for (unsigned id = 1; id <= NODES; id++) {
         open_node(id, directory, buffer_slice(&genesis));
     }

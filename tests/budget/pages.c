@@ -21,7 +21,7 @@ static struct machine_fixture cluster;
 static void fill(void)
 {
     char id[32];
-    machine_open_rules(&cluster, NULL, CONCLAVE_STATE_VERSION_MAX);
+    machine_open_rules(&cluster, NULL, STATE_VERSION_MAX);
     for (unsigned i = 0; i < MEMBERS; i++) {
         (void)snprintf(id, sizeof id, "member-%u", i);
         machine_ok(&cluster, "chair", "member.admit",

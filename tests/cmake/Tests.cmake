@@ -111,26 +111,6 @@ target_link_libraries(test-cut-off PRIVATE ${CMAKE_DL_LIBS})
 add_library(test-lenient-lib25519 MODULE "${TEST_DIR}/process/support/lenient_lib25519.c")
 set_target_properties(test-lenient-lib25519 PROPERTIES OUTPUT_NAME 25519 SUFFIX .so.1 LIBRARY_OUTPUT_DIRECTORY lenient)
 
-# conclaved-rules-2 and conclave-rules-2 support only state machine versions up to 2 (src/common/base/state_version.h). test_upgrade.mjs founds a cluster with
-# them, upgrades it and rolls it back. Every source file that uses STATE_VERSION_MAX is compiled again with the value 2. These objects are linked
-# before the library, which also contains the file, so that the linker takes them.
-file(GLOB_RECURSE DAEMON_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/src/*.c")
-set(RULES_SOURCES "")
-foreach(SOURCE IN LISTS DAEMON_SOURCES)
-    file(STRINGS "${SOURCE}" RULES_LINES REGEX "STATE_VERSION_MAX" LIMIT_COUNT 1)
-    if(RULES_LINES AND NOT SOURCE MATCHES "/src/proof/audit/")
-        list(APPEND RULES_SOURCES "${SOURCE}")
-    endif()
-endforeach()
-add_executable(conclaved-rules-2 "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c" ${RULES_SOURCES})
-target_compile_definitions(conclaved-rules-2 PRIVATE CONCLAVE_STATE_VERSION_MAX=2)
-target_include_directories(conclaved-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
-target_link_libraries(conclaved-rules-2 PRIVATE conclave_daemon)
-add_executable(conclave-rules-2 ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/tools/conclave/commands/cluster/init.c")
-target_compile_definitions(conclave-rules-2 PRIVATE CONCLAVE_STATE_VERSION_MAX=2)
-target_include_directories(conclave-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
-target_link_libraries(conclave-rules-2 PRIVATE conclave_cli)
-
 # The command line with the seeded bug wrong_auditor in its auditor, which forgets added keys and counts each answer twice. For test_disputed.mjs.
 add_executable(conclave-wrong-auditor ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/src/proof/audit/people.c" "${PROJECT_SOURCE_DIR}/src/proof/audit/count.c")
 target_compile_definitions(conclave-wrong-auditor PRIVATE CONCLAVE_MUTANT=wrong_auditor)

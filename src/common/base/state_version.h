@@ -115,11 +115,7 @@
 #define STATE_VERSION_7 7u
 #define STATE_VERSION_8 8u
 
-/* The latest version that this program supports. -DCONCLAVE_STATE_VERSION_MAX=2 builds a program
- * like an old release (conclaved-rules-2), to test upgrades. */
-#ifndef CONCLAVE_STATE_VERSION_MAX
-#define CONCLAVE_STATE_VERSION_MAX 8
-#endif
-#define STATE_VERSION_MAX ((uint32_t)CONCLAVE_STATE_VERSION_MAX)
+/* The latest version that this program supports. */
+#define STATE_VERSION_MAX STATE_VERSION_8
 
 #endif

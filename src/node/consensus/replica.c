@@ -28,14 +28,10 @@
 /* Largest size of a command: an envelope, its signature and their MessagePack headers. */
 #define COMMAND_BYTES_MAX (LIMIT_COMMAND_BYTES + 128u)
 
-#define TEXT_OF_NAME(name_) #name_
-#define TEXT_OF(name_)      TEXT_OF_NAME(name_)
-#define LATEST_VERSION      TEXT_OF(CONCLAVE_STATE_VERSION_MAX)
-
 static const char TOO_OLD[] =
-    "the cluster uses a later state machine version than " LATEST_VERSION
-    ", the latest that this conclaved supports: nothing is damaged. Install a newer conclaved, the "
-    "release that the other nodes run (conclave status), and start the node with it";
+    "the cluster uses a later state machine version than this conclaved supports: nothing is "
+    "damaged. Install a newer conclaved, the release that the other nodes run (conclave status), "
+    "and start the node with it";
 
 /* Delay before an overdue action is tried again. */
 #define BACKOFF_MS 1u
