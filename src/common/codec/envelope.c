@@ -284,10 +284,10 @@ static enum conclave_code decode_batch_elements(struct batch *batch)
         codec_get_u64(&items[0], &version) != CONCLAVE_OK) {
         return CONCLAVE_BAD_REQUEST;
     }
-    if (version != BATCH_FIRST && version != BATCH_WITH_INTERNAL_COMMANDS) {
+    if (version < BATCH_FIRST || version > BATCH_RAISING) {
         return CONCLAVE_BAD_VERSION;
     }
-    bool has_internal = version == BATCH_WITH_INTERNAL_COMMANDS;
+    bool has_internal = version != BATCH_FIRST;
     batch->version = (uint32_t)version;
     if (count != BATCH_ELEMENTS + has_internal ||
         codec_get_u64(&items[1], &batch->time_ms) != CONCLAVE_OK ||
@@ -350,8 +350,8 @@ static void write_bins(struct buffer *buffer, const struct slice *items, uint32_
 
 void batch_write_parts(struct buffer *buffer, const struct batch_parts *parts)
 {
-    bool has_internal = parts->version == BATCH_WITH_INTERNAL_COMMANDS;
-    ASSERT(has_internal || parts->version == BATCH_FIRST);
+    bool has_internal = parts->version != BATCH_FIRST;
+    ASSERT(parts->version >= BATCH_FIRST && parts->version <= BATCH_RAISING);
     ASSERT(parts->closes != NULL || parts->close_count == 0);
     ASSERT(has_internal || parts->internal_count == 0);
     codec_write_array(buffer, BATCH_ELEMENTS + has_internal);

@@ -65,6 +65,10 @@ bool envelope_label_valid(struct slice label);
 
 #define BATCH_FIRST                  1u
 #define BATCH_WITH_INTERNAL_COMMANDS 2u
+/* Means the same as the format before it. The leader uses it to raise the state machine version, so
+ * that a node of 1.1.0 stops there and asks for a newer program, instead of finding a corrupt log.
+ */
+#define BATCH_RAISING 3u
 
 /* A decoded batch. The arrays point into `tree`, and their strings into the log entry. */
 struct batch {

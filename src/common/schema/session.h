@@ -45,7 +45,10 @@
     F(time, TIME, OPTIONAL, 0, 0, "When the backup was saved, or the certificate expires") \
     F(detail, TEXT, OPTIONAL, 0, 0, "The reason of a failure; at most 300 bytes")
 
-#define HOST_REPORTS(F)
+#define HOST_REPORTS(F) \
+    F(rules, NUMBER, OPTIONAL, 0, UINT32_MAX, \
+      "From a trustee: the latest state machine version that it supports")
+
 #define STATUS(F)
 #define NODE_CREDENTIALS(F)
 #define RECORD_CHECKPOINT(F)
