@@ -133,7 +133,7 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
     TRY(set_aside_begin(context, batch));
     TRY(replies_drop_old(context));
     TRY(resume_if_restored(context));
-    pulse_prepare(context, batch);
+    TRY(pulse_prepare(context, batch));
 
     /* Closings come first, so that the entry's commands see the decisions that are due. */
     TRY(apply_closings(context, batch));

@@ -160,13 +160,75 @@ STORY(the_time_before_an_early_close_is_a_period_of_its_own)
     expect_status("recall", "accepted");
 }
 
-STORY(a_poll_by_hand_moves_only_if_its_opener_has_asked)
+/* Opens two polls of a day by hand. Only the second one asks for time back. */
+static void open_by_hand(void)
 {
     static const char poll[] = "{'id':'%s','title':'T','open_for_ms':86400000,'time_back':%s,"
                                "'questions':[{'id':'q','title':'Q','policy':'simple'}]}";
     act("ada", "policy.put", "{'id':'simple','policy':{'method':'yesno','pass':[1,2,'>']}}");
     act("ada", "poll.open", poll, "fixed", "false");
     act("ada", "poll.open", poll, "moving", "true");
+}
+
+static void expect_both_polls_moved(void)
+{
+    outage(3 * DAY);
+    wait_for(DAY - MINUTE);
+    expect_answer("poll.get", "{'id':'fixed'}", "state", "'open'");
+    expect_answer("poll.get", "{'id':'moving'}", "state", "'open'");
+    wait_for(2 * MINUTE);
+    expect_answer("decision.get", "{'poll':'fixed','question':'q'}", "outages",
+                  "{'count':1,'lost_ms':86400000,'added_ms':259200000}");
+}
+
+STORY(a_poll_by_hand_moves_whatever_its_opener_has_asked_and_members_are_told)
+{
+    open_by_hand();
+    expect_both_polls_moved();
+    expect_answer("notice.list", "{}", "items.0.kind", "'outage'");
+}
+
+STORY(a_straw_poll_moves)
+{
+    found();
+    act("ada", "poll.open",
+        "{'id':'straw','title':'T','open_for_ms':86400000,"
+        "'questions':[{'id':'q','title':'Q','policy':'two-thirds'}]}");
+    outage(3 * DAY);
+    expect_answer("poll.get", "{'id':'straw'}", "outages.added_ms", "259200000");
+}
+
+STORY(a_poll_that_was_opened_under_version_7_moves_after_the_raise)
+{
+    stage_restart_at(7);
+    open_by_hand();
+    act("ada", "cluster.upgrade", "{'rules':8}");
+    expect_both_polls_moved();
+}
+
+STORY(a_track_without_a_constitution_gets_back_its_discussion_and_its_vote)
+{
+    admit("bob");
+    act("ada", "policy.put", "{'id':'simple','policy':{'method':'yesno','pass':[1,2,'>']}}");
+    act("ada", "track.put",
+        "{'id':'motions','track':{'title':'M','categories':['motion'],'steps':["
+        "{'name':'talk','kind':'discussion','at_least':172800000,'within':259200000},"
+        "{'name':'vote','kind':'vote','policy':'simple','open_for':172800000}]}}");
+    propose("bob", "fee", CATEGORY("motion"));
+    outage(5 * DAY);
+    wait_for(2 * DAY - MINUTE);
+    expect_status("fee", "submitted at talk");
+    wait_for(2 * MINUTE);
+    expect_status("fee", "voting at vote");
+    outage(5 * DAY);
+    wait_for(DAY);
+    expect_status("fee", "voting at vote");
+}
+
+STORY(version_7_moves_a_poll_by_hand_only_if_its_opener_has_asked)
+{
+    stage_restart_at(7);
+    open_by_hand();
     outage(3 * DAY);
     wait_for(MOMENT);
     expect_answer("poll.get", "{'id':'moving'}", "state", "'open'");

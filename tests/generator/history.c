@@ -212,12 +212,20 @@ static void add_node_report(struct history *history, struct pending *pending)
     }
 }
 
-/* Reports an outage, or only that the cluster is up. Some pulses have an outdated offset. */
+/* Reports an outage of the nodes or the gateways, or only that they are up. Some pulses have an
+ * outdated offset. */
 static void add_pulse(struct history *history, struct pending *pending)
 {
     bool is_resumed = chance(&history->random, 80);
     uint64_t offset_ms = history->times.offset_ms + (chance(&history->random, 5) ? 1 : 0);
-    pulse_write_internal_command(add_internal_command(pending), is_resumed, offset_ms);
+    if (history->version < STATE_VERSION_8 || chance(&history->random, 40)) {
+        pulse_write_internal_command(add_internal_command(pending), is_resumed, offset_ms);
+        return;
+    }
+    const uint64_t silences_ms[] = {0, 0, 1, 30000, 3600000, 86400000, 3456000000, UINT64_MAX};
+    const uint64_t silent_ms =
+        silences_ms[sim_random_below(&history->random, COUNT_OF(silences_ms))];
+    pulse_write_gateways(add_internal_command(pending), offset_ms, silent_ms);
 }
 
 static void begin_batch(struct history *history, struct pending *pending)

@@ -24,6 +24,7 @@
 #include "governance/run/lapse.h"
 #include "governance/run/slate.h"
 #include "governance/state/labels.h"
+#include "governance/state/gateways.h"
 #include "governance/state/period.h"
 #include "governance/state/replies.h"
 #include "governance/state/set_pack.h"
@@ -438,6 +439,10 @@ static enum conclave_code load_lapse(const struct record *record)
 
 static enum conclave_code load_period(const struct record *record)
 {
+    if (record->rest.size == 0) {
+        struct gateways gateways;
+        return gateways_load(record->transaction, &gateways);
+    }
     const struct period period = {.kind = record->rest.data[0],
                                   .number = load_be32(record->rest.data + 1),
                                   .instance = load_be64(record->rest.data + 5)};

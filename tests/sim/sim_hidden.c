@@ -191,6 +191,7 @@ static void follow_ready(struct sim *sim, struct sim_hidden_poll *hidden,
     hidden->ready_ms = sim->now_ms;
     if (hidden->round == 2) {
         hidden->poll.closes_ms = sim->model->time_ms + hidden->second_for_ms;
+        hidden->poll.beyond_ms = 0;
     }
     expect(sim, hidden, unpack_u64(unpack_get(event, "closes_at"), 0) == hidden->poll.closes_ms,
            "H1: a round has another deadline");
@@ -284,7 +285,7 @@ static bool shows_only_turnout(const msgpack_object *event)
 {
     static const char *const names[] = {"type",   "index",     "position", "time",  "poll",
                                         "member", "ballot",    "ballots",  "round", "trustee",
-                                        "kind",   "closes_at", "title"};
+                                        "kind",   "closes_at", "title",    "by"};
     uint32_t known = 0;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         known += unpack_get(event, names[i]) != NULL;
@@ -307,6 +308,9 @@ void sim_hidden_follow(struct sim *sim, const msgpack_object *event)
         follow_revealed(sim, hidden);
     } else if (unpack_is(type, "poll.closed")) {
         follow_end(sim, hidden, unpack_get(event, "by"));
+    } else if (unpack_is(type, "poll.extended")) {
+        expect(sim, hidden, unpack_u64(unpack_get(event, "closes_at"), 0) == hidden->poll.closes_ms,
+               "H1: an outage gives a round another deadline");
     }
     expect(sim, hidden, hidden->phase == SIM_ENDED || shows_only_turnout(event),
            "H3: an event shows more than turnout");
@@ -581,7 +585,10 @@ const struct sim_hidden_poll *sim_hidden_unfinished(const struct sim *sim)
         able &= hidden->phase == SIM_OPENING ? hidden->confirmed : able;
         bool needs_trustees = hidden->phase == SIM_PREPARING || hidden->phase == SIM_OPENING;
         bool gives_up_soon = hidden->open_within_ms < DAY_MS && hidden->closed_rounds > 0;
-        if (hidden->phase != SIM_ENDED &&
+        /* A clock that was an hour behind looks like an outage, and no run lasts so long. */
+        bool is_far = hidden->closed_rounds < hidden->round &&
+                      hidden->poll.closes_ms > sim_wall_ms(sim) + HOUR_MS / 2;
+        if (hidden->phase != SIM_ENDED && !is_far &&
             (!needs_trustees || gives_up_soon || size_of(able) >= all->need)) {
             return hidden;
         }

@@ -330,7 +330,7 @@ static bool settled(const struct sim_poll *poll, uint64_t time_ms)
 {
     for (unsigned i = 0; i < poll->question_count; i++) {
         if (!poll->rules[i].early || !poll->rules[i].final ||
-            time_ms < poll->opened_ms + poll->rules[i].min_open_ms ||
+            time_ms < poll->opened_ms + poll->rules[i].min_open_ms || time_ms < poll->held_ms ||
             !sim_recount_settled(poll, i)) {
             return false;
         }
@@ -637,6 +637,7 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
         sim_membership_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
         sim_tlog_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
         if (!sim_is_bound(sim)) {
+            sim_outage_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
             sim_tracks_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
         }
     }

@@ -168,6 +168,9 @@ struct sim_poll {
     char id[SIM_NAME];
     const char *state; /* "open", "closed", "cancelled" */
     uint64_t opened_ms, closes_ms;
+    /* Without a constitution (sim_outage.h): */
+    uint64_t held_ms; /* an outage keeps it from closing early before this time */
+    uint64_t beyond_ms, held_beyond_ms;
     bool by_cluster;           /* it is the vote of a track */
     bool is_bound;             /* it opened under a constitution */
     bool is_audited;           /* only the auditor knows its outcome, and when it ends early */
@@ -283,8 +286,10 @@ struct sim_run {
     const char *stuck; /* why it waits for a chair; empty: it does not */
     bool late;
     uint64_t since_ms;
-    uint64_t due_ms, timer_ms;   /* 0: none */
-    uint64_t approved, objected; /* bit m stands for the review of member m */
+    uint64_t due_ms, timer_ms;           /* 0: none */
+    uint64_t least_ms;                   /* before which a discussion cannot end */
+    uint64_t beyond_ms, least_beyond_ms; /* see sim_outage.h */
+    uint64_t approved, objected;         /* bit m stands for the review of member m */
 };
 
 /* The reviews of a proposal that outlast its present step. */

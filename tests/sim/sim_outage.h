@@ -1,6 +1,10 @@
 /* Outages under a constitution: all nodes crash during a vote, and their clocks have leapt by hours
  * or days when they are back. The auditor recomputes each extension that a pulse makes. It cannot
- * know when a pulse is missing, so this checks that the first batch afterwards extends the vote. */
+ * know when a pulse is missing, so this checks that the first batch afterwards extends the vote.
+ *
+ * Without a constitution, the model moves its own deadlines, by "Outages" in SEMANTICS. Outages
+ * then come from crashes and wrong clocks. A field `beyond_ms` sums up how much more time a period
+ * has got than it had left. No gateway reports in the simulator. */
 #ifndef TESTS_SIM_OUTAGE_H
 #define TESTS_SIM_OUTAGE_H
 
@@ -17,6 +21,9 @@ struct sim_outage {
 
 /* Lets the outage happen if it is due. Called after each step. */
 void sim_outage_run(struct sim *sim);
+
+/* Follows an internal command of a cluster without a constitution, if it is a pulse. */
+void sim_outage_internal_command(struct sim *sim, struct slice bytes);
 
 /* Checks a batch of this term, after its internal commands. */
 void sim_outage_batch(struct sim *sim, uint64_t term);

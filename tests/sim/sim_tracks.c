@@ -234,14 +234,15 @@ static void begin(struct sim *sim, struct sim_proposal *proposal, unsigned to,
                             .state = SIM_ACTIVE,
                             .stuck = "",
                             .since_ms = now_ms,
-                            .due_ms = now_ms + step->within_ms};
+                            .due_ms = now_ms + step->within_ms,
+                            .least_ms = now_ms + step->at_least_ms};
     if (step->kind == SIM_VOTE) {
         bool waits = poll == NULL && proposal->stage == SIM_VOTING; /* for a chair's poll */
         run->due_ms = poll != NULL ? poll->closes_ms : 0;
         run->stuck = poll != NULL || waits ? "" : "no_poll";
         SOMETIMES(sim, waits, track_waits_for_chair);
     } else {
-        run->timer_ms = step->kind == SIM_DISCUSSION ? now_ms + step->at_least_ms : run->due_ms;
+        run->timer_ms = step->kind == SIM_DISCUSSION ? run->least_ms : run->due_ms;
     }
     if (proposal->past.is_kept && to == proposal->past.reached) {
         run->approved = proposal->past.approved;
@@ -504,8 +505,7 @@ void sim_tracks_transferred(struct sim *sim, struct sim_proposal *proposal)
 /* Ends a discussion if its least time is over and no concern is open. Returns true if it did. */
 static bool end_discussion(struct sim *sim, struct sim_proposal *proposal)
 {
-    bool ends = is_in(proposal, SIM_DISCUSSION) &&
-                sim->model->time_ms >= proposal->run.since_ms + step_of(proposal)->at_least_ms &&
+    bool ends = is_in(proposal, SIM_DISCUSSION) && sim->model->time_ms >= proposal->run.least_ms &&
                 sim_subjects_concerns(sim, proposal) == 0;
     if (ends) {
         go_on(sim, proposal);

@@ -1,8 +1,11 @@
 /* See pulse.h. */
 #include "governance/cluster/pulse.h"
 
+#include "common/base/state_version.h"
 #include "governance/cluster/time_back.h"
 #include "governance/notice/notice_record.h"
+#include "governance/state/gateways.h"
+#include "governance/state/head.h"
 #include "governance/state/timer.h"
 
 #define FOUND_BYTES_MAX (SIZE_MAX / 2) /* the state itself limits the number of timers */
@@ -13,13 +16,18 @@ struct found {
     uint32_t number;
 };
 
-void pulse_prepare(struct machine_context *context, const struct batch *batch)
+enum conclave_code pulse_prepare(struct machine_context *context, const struct batch *batch)
 {
     context->takes_pulse = batch->close_count == 0;
-    /* Otherwise the leader would repeat a pulse that was set aside, and halt the cluster again. */
-    if (parts_is_aside(context->parts, (struct part){.kind = PART_INTERNAL})) {
-        context->head.awaits_pulse = false;
+    if (!parts_is_aside(context->parts, (struct part){.kind = PART_INTERNAL})) {
+        return CONCLAVE_OK;
     }
+    /* Otherwise the leader would repeat a pulse that was set aside, and halt the cluster again. */
+    context->head.awaits_pulse = false;
+    if (context->head.state_version < STATE_VERSION_8) {
+        return CONCLAVE_OK;
+    }
+    return gateways_save(context, &(struct gateways){.state = GATEWAYS_NONE});
 }
 
 /* --- Finding the periods --- */
@@ -70,6 +78,8 @@ static enum conclave_code find_polls(struct kv_transaction *transaction, struct 
 enum conclave_code pulse_next_least(struct kv_transaction *transaction, uint64_t time_ms,
                                     uint64_t *least_ms)
 {
+    uint32_t state_version;
+    TRY(head_state_version(transaction, &state_version));
     struct poll *poll = poll_new();
     enum conclave_code code = poll == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
     struct scan scan;
@@ -79,7 +89,7 @@ enum conclave_code pulse_next_least(struct kv_transaction *transaction, uint64_t
     while (code == CONCLAVE_OK && (code = next_poll(transaction, &scan, &number)) == CONCLAVE_OK &&
            (code = poll_load(transaction, number, poll)) == CONCLAVE_OK) {
         uint64_t end_ms = poll->opened_at_ms + poll->min_open_ms;
-        bool moves = (poll_is_binding(poll) || poll->asks_time_back) && !poll_is_hidden(poll);
+        bool moves = time_back_moves_poll(state_version, poll) && !poll_is_hidden(poll);
         if (moves && end_ms > time_ms && end_ms < *least_ms) {
             *least_ms = end_ms;
         }
@@ -110,17 +120,25 @@ static enum conclave_code find_timers(struct kv_transaction *transaction, struct
 
 /* --- Moving them --- */
 
+/* Before STATE_VERSION_8, only a constitution moves steps and waits, and has members told. */
+static bool covers_all_periods(const struct machine_context *context)
+{
+    return has_constitution(context) || context->head.state_version >= STATE_VERSION_8;
+}
+
 /* Lists the periods before it moves any, because a moved one comes again in its index. */
-static enum conclave_code move_periods(struct time_back *time_back, struct buffer *list)
+static enum conclave_code move_periods(struct time_back *time_back)
 {
     struct machine_context *context = time_back->context;
-    TRY(find_polls(context->transaction, list));
-    if (has_constitution(context)) {
-        TRY(find_timers(context->transaction, list));
+    [[gnu::cleanup(buffer_close)]] struct buffer list;
+    buffer_init(&list, FOUND_BYTES_MAX);
+    TRY(find_polls(context->transaction, &list));
+    if (covers_all_periods(context)) {
+        TRY(find_timers(context->transaction, &list));
     }
-    for (size_t offset = 0; offset < list->size; offset += sizeof(struct found)) {
+    for (size_t offset = 0; offset < list.size; offset += sizeof(struct found)) {
         struct found found;
-        memcpy(&found, list->data + offset, sizeof found);
+        memcpy(&found, list.data + offset, sizeof found);
         TRY(found.follow(time_back, found.number));
     }
     return poll_flush(context);
@@ -129,51 +147,123 @@ static enum conclave_code move_periods(struct time_back *time_back, struct buffe
 static enum conclave_code tell_members(struct machine_context *context, const struct gap *gap)
 {
     struct period period = {.kind = PERIOD_NOTICE};
-    const struct period_record record = {.outages = 1, .lost_ms = gap->until_ms - gap->from_ms};
+    const uint64_t length_ms = gap->until_ms - gap->from_ms;
+    const struct period_record record = {
+        .outages = 1, .lost_ms = length_ms, .gateways_ms = gap->of_gateways ? length_ms : 0};
     TRY(notice_add(context, &(struct notice){.kind = NOTICE_OUTAGE}));
     TRY(notice_latest(context->transaction, &period.number));
     return period_save(context, &period, &record);
 }
 
-static enum conclave_code follow_gap(struct machine_context *context, struct gap gap)
+/* Makes up for the time since the previous entry, in which the nodes were down. */
+static enum conclave_code follow_nodes(struct machine_context *context,
+                                       const struct gateways *gateways)
 {
-    struct time_back time_back = {.context = context, .gap = gap};
-    struct buffer list;
-    buffer_init(&list, FOUND_BYTES_MAX);
-    enum conclave_code code = move_periods(&time_back, &list);
-    buffer_close(&list);
-    TRY(code);
-    if (time_back.has_moved && !gap.is_correction && has_constitution(context)) {
-        return tell_members(context, &gap);
+    struct time_back time_back = {.context = context,
+                                  .gap = {.from_ms = context->gap_from_ms,
+                                          .until_ms = context->head.time_ms,
+                                          .gateways_down_ms = gateways->down_since_ms}};
+    TRY(move_periods(&time_back));
+    if (time_back.has_moved && covers_all_periods(context)) {
+        return tell_members(context, &time_back.gap);
     }
     return CONCLAVE_OK;
 }
 
+/* Takes away the time that periods got while log time was ahead. */
+static enum conclave_code follow_correction(struct machine_context *context,
+                                            struct gateways *gateways)
+{
+    const uint64_t now_ms = context->head.time_ms;
+    struct time_back time_back = {
+        .context = context, .gap = {.from_ms = now_ms, .until_ms = now_ms, .is_correction = true}};
+    if (gateways->down_since_ms > now_ms) {
+        gateways->down_since_ms = now_ms;
+        TRY(gateways_save(context, gateways));
+    }
+    return move_periods(&time_back);
+}
+
+/* Begins, continues or ends an outage of the gateways. */
+static enum conclave_code follow_gateways(struct machine_context *context,
+                                          struct gateways *gateways, uint64_t silent_ms)
+{
+    const uint64_t now_ms = context->head.time_ms;
+    if (gateways->state != GATEWAYS_DOWN && silent_ms == 0) {
+        return gateways_save(context, &(struct gateways){.state = GATEWAYS_UP});
+    }
+    if (gateways->state == GATEWAYS_NONE) {
+        return CONCLAVE_WRONG_STAGE;
+    }
+    if (gateways->state == GATEWAYS_UP) {
+        if (silent_ms >= now_ms) {
+            return CONCLAVE_BAD_VALUE;
+        }
+        *gateways = (struct gateways){.state = GATEWAYS_DOWN, .down_since_ms = now_ms - silent_ms};
+    }
+    ASSERT(gateways->down_since_ms <= now_ms); /* follow_correction ensures it */
+    struct time_back time_back = {
+        .context = context,
+        .gap = {.from_ms = gateways->down_since_ms, .until_ms = now_ms, .of_gateways = true},
+        .has_moved = gateways->has_moved != 0};
+    TRY(move_periods(&time_back));
+    if (silent_ms != 0 && now_ms - time_back.gap.from_ms < GATEWAYS_FORGET_MS) {
+        gateways->has_moved = time_back.has_moved ? 1 : 0;
+        return gateways_save(context, gateways);
+    }
+    if (time_back.has_moved) {
+        TRY(tell_members(context, &time_back.gap));
+    }
+    return gateways_save(context,
+                         &(struct gateways){.state = silent_ms == 0 ? GATEWAYS_UP : GATEWAYS_NONE});
+}
+
 /* --- The command --- */
+
+struct pulse {
+    bool is_resumed;
+    bool is_of_gateways;
+    uint64_t offset_ms, silent_ms;
+};
+
+static bool decode_pulse(const struct machine_context *context,
+                         const struct internal_command *internal_command, struct pulse *pulse)
+{
+    const msgpack_object *items = internal_command->items;
+    *pulse = (struct pulse){.is_of_gateways = internal_command->item_count == 3 &&
+                                              context->head.state_version >= STATE_VERSION_8};
+    if ((internal_command->item_count != 2 && !pulse->is_of_gateways) ||
+        codec_get_bool(&items[0], &pulse->is_resumed) != CONCLAVE_OK ||
+        codec_get_u64(&items[1], &pulse->offset_ms) != CONCLAVE_OK) {
+        return false;
+    }
+    return !pulse->is_of_gateways ||
+           (!pulse->is_resumed && codec_get_u64(&items[2], &pulse->silent_ms) == CONCLAVE_OK);
+}
 
 enum conclave_code pulse_apply(struct machine_context *context,
                                const struct internal_command *internal_command)
 {
     struct machine_head *head = &context->head;
-    bool is_resumed = false;
-    uint64_t offset_ms = 0;
-    if (internal_command->item_count != 2 ||
-        codec_get_bool(&internal_command->items[0], &is_resumed) != CONCLAVE_OK ||
-        codec_get_u64(&internal_command->items[1], &offset_ms) != CONCLAVE_OK) {
+    struct pulse pulse;
+    struct gateways gateways;
+    if (!decode_pulse(context, internal_command, &pulse)) {
         return CONCLAVE_BAD_VALUE;
     }
     if (!context->takes_pulse || context->parts->current.number != 0 ||
-        offset_ms != head->offset_ms) {
+        pulse.offset_ms != head->offset_ms) {
         return CONCLAVE_WRONG_STAGE;
     }
+    TRY(gateways_load(context->transaction, &gateways));
     /* If log time was set back without need, it has now jumped forward again. That is no outage. */
     if (head->awaits_pulse) {
         head->awaits_pulse = false;
-        return follow_gap(context, (struct gap){head->time_ms, head->time_ms, true});
+        return follow_correction(context, &gateways);
     }
-    return is_resumed
-               ? follow_gap(context, (struct gap){context->gap_from_ms, head->time_ms, false})
-               : CONCLAVE_OK;
+    if (pulse.is_of_gateways) {
+        return follow_gateways(context, &gateways, pulse.silent_ms);
+    }
+    return pulse.is_resumed ? follow_nodes(context, &gateways) : CONCLAVE_OK;
 }
 
 void pulse_write_internal_command(struct buffer *buffer, bool is_resumed, uint64_t offset_ms)
@@ -182,4 +272,13 @@ void pulse_write_internal_command(struct buffer *buffer, bool is_resumed, uint64
     codec_write_u64(buffer, PULSE_INTERNAL_TYPE);
     codec_write_bool(buffer, is_resumed);
     codec_write_u64(buffer, offset_ms);
+}
+
+void pulse_write_gateways(struct buffer *buffer, uint64_t offset_ms, uint64_t silent_ms)
+{
+    codec_write_array(buffer, 4);
+    codec_write_u64(buffer, PULSE_INTERNAL_TYPE);
+    codec_write_bool(buffer, false);
+    codec_write_u64(buffer, offset_ms);
+    codec_write_u64(buffer, silent_ms);
 }

@@ -11,6 +11,10 @@
  *   periods got while a clock was wrong. cluster.time cannot do that itself, because its author
  *   could then shorten a vote by naming a time in the past.
  *
+ * From STATE_VERSION_8 on, it is also an outage if all web gateways have stopped. The log goes on
+ * then, so a pulse with `silent_ms` tells of them (node/consensus/propose/gateway_watch.h). Each
+ * such pulse makes up for the outage so far. Members get one notice, when they can read it again.
+ *
  * One entry changes all periods, as after a restore (resume.h), because nothing may be decided by a
  * deadline that is about to move. It reads no ballots.
  */
@@ -19,11 +23,13 @@
 
 #include "governance/state/context.h"
 
-/* [7, resumed: bool, offset_ms: the amount by which the leader knows log time to be set back] */
+/* [7, resumed: bool, offset_ms: the amount by which the leader knows log time to be set back], or
+ * [7, false, offset_ms, silent_ms: for how long no gateway has reported; 0: one has] */
 #define PULSE_INTERNAL_TYPE 7u
 
 /* Call it in every entry, before the first of its parts. */
-void pulse_prepare(struct machine_context *context, const struct batch *batch);
+[[nodiscard]] enum conclave_code pulse_prepare(struct machine_context *context,
+                                               const struct batch *batch);
 
 /* A pulse is ignored unless it is the first part of its entry, and has the present offset. */
 enum conclave_code pulse_apply(struct machine_context *context,
@@ -36,5 +42,6 @@ enum conclave_code pulse_next_least(struct kv_transaction *transaction, uint64_t
                                     uint64_t *least_ms) MUST_USE;
 
 void pulse_write_internal_command(struct buffer *buffer, bool is_resumed, uint64_t offset_ms);
+void pulse_write_gateways(struct buffer *buffer, uint64_t offset_ms, uint64_t silent_ms);
 
 #endif

@@ -1,6 +1,7 @@
 /* See time_back.h. */
 #include "governance/cluster/time_back.h"
 
+#include "common/base/state_version.h"
 #include "common/schema/poll.h"
 #include "governance/recovery/departure.h"
 #include "governance/state/events.h"
@@ -34,6 +35,11 @@ static enum conclave_code find_notice(struct workflow *workflow, uint64_t length
 
 /* --- Polls --- */
 
+bool time_back_moves_poll(uint32_t state_version, const struct poll *poll)
+{
+    return state_version >= STATE_VERSION_8 || poll_is_binding(poll) || poll->asks_time_back;
+}
+
 static enum conclave_code find_vote_notice(struct machine_context *context, const struct poll *poll,
                                            uint64_t *notice_ms)
 {
@@ -63,7 +69,8 @@ static enum conclave_code follow_count(struct time_back *time_back, struct poll 
     const struct period period = {.kind = PERIOD_COUNT,
                                   .number = poll->number,
                                   .instance = (uint64_t)hidden->round << 8 | hidden->phase,
-                                  .notice_ms = PERIOD_NOTICE_MS};
+                                  .notice_ms = PERIOD_NOTICE_MS,
+                                  .length_ms = hidden->hiding.open_within_ms};
     bool is_hit = false;
     if (!poll_hidden_has_secret(hidden)) {
         TRY(period_follow(time_back->context, &time_back->gap, &period, &hidden->open_by_ms,
@@ -119,7 +126,12 @@ enum conclave_code time_back_to_poll(struct time_back *time_back, uint32_t numbe
     struct period period = {.kind = PERIOD_VOTE,
                             .number = number,
                             .instance = poll->hidden.round,
-                            .stays = !poll_is_binding(poll) && !poll->asks_time_back};
+                            .stays = !time_back_moves_poll(context->head.state_version, poll)};
+    if (poll->hidden.round > 1) {
+        period.length_ms = poll->hidden.hiding.second_for_ms;
+    } else {
+        period.since_ms = poll->opened_at_ms;
+    }
     const uint64_t was_ms = poll->closes_at_ms;
     bool is_least_hit = false;
     bool is_hit = false;
@@ -143,8 +155,10 @@ static enum conclave_code follow_step_least(struct time_back *time_back, struct 
 {
     struct workflow_run *run = &workflow->run;
     const struct track_step *step = &workflow->version.track.steps[run->step];
-    struct period period = {
-        .kind = PERIOD_STEP_LEAST, .number = run->number, .instance = run->steps};
+    struct period period = {.kind = PERIOD_STEP_LEAST,
+                            .number = run->number,
+                            .instance = run->steps,
+                            .since_ms = run->since_ms};
     struct period_record record;
     TRY(period_load(workflow->context->transaction, &period, &record));
     /* The `least_ms` of a review has no time if that has passed, or if nobody may review. */
@@ -164,17 +178,23 @@ static enum conclave_code follow_step_least(struct time_back *time_back, struct 
 static enum conclave_code follow_step(struct time_back *time_back, struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
-    if (run->constitution == 0 || run->state != RUN_ACTIVE || run->late != 0 ||
-        run->kind == STEP_WORK || option_is_qualified(run)) {
+    const bool moves = run->constitution != 0 ||
+                       workflow->context->head.state_version >= STATE_VERSION_8;
+    if (!moves || run->state != RUN_ACTIVE || run->late != 0 || run->kind == STEP_WORK ||
+        option_is_qualified(run)) {
         return CONCLAVE_OK;
     }
     const struct track_step *step = &workflow->version.track.steps[run->step];
-    struct period period = {.kind = PERIOD_STEP, .number = run->number, .instance = run->steps};
+    struct period period = {.kind = PERIOD_STEP,
+                            .number = run->number,
+                            .instance = run->steps,
+                            .since_ms = run->since_ms};
     uint64_t least_ms = 0;
     bool is_hit = false;
     if (run->kind != STEP_ENACT) {
         TRY(follow_step_least(time_back, workflow, &least_ms, &is_hit));
     }
+    period.must_follow = is_hit;
     TRY(find_notice(workflow, run->kind == STEP_ENACT ? step->at_least_ms : step->within_ms,
                     &period.notice_ms));
     TRY(follow(time_back, &period, &run->due_ms, &is_hit));
@@ -184,7 +204,15 @@ static enum conclave_code follow_step(struct time_back *time_back, struct workfl
     if (run->due_ms < least_ms) { /* or the step would be late before it can be done */
         run->due_ms = least_ms;
     }
-    TRY(workflow_set_timer(workflow));
+    /* A discussion whose least time is over may still await its timer, which would not be set
+     * again. */
+    const struct machine_head *head = &workflow->context->head;
+    const bool keeps_timer = head->state_version >= STATE_VERSION_8 &&
+                             run->kind == STEP_DISCUSSION && run->timer_ms != 0 &&
+                             run->timer_ms <= least_ms && least_ms < head->time_ms;
+    if (!keeps_timer) {
+        TRY(workflow_set_timer(workflow));
+    }
     return workflow_run_save(workflow->context, run);
 }
 
@@ -213,7 +241,8 @@ static enum conclave_code follow_recovery(struct time_back *time_back, const str
     const struct period period = {.kind = PERIOD_RECOVERY,
                                   .number = member->number,
                                   .instance = recovery.index,
-                                  .notice_ms = PERIOD_NOTICE_MS};
+                                  .notice_ms = PERIOD_NOTICE_MS,
+                                  .since_ms = recovery.since_ms};
     const uint64_t was_ms = recovery.until_ms;
     bool is_hit = false;
     TRY(follow(time_back, &period, &recovery.until_ms, &is_hit));
@@ -236,7 +265,8 @@ static enum conclave_code follow_departure(struct time_back *time_back, const st
     const struct period period = {.kind = PERIOD_DEPARTURE,
                                   .number = member->number,
                                   .instance = departure.index,
-                                  .notice_ms = PERIOD_NOTICE_MS};
+                                  .notice_ms = PERIOD_NOTICE_MS,
+                                  .since_ms = departure.since_ms};
     const uint64_t was_ms = departure.until_ms;
     bool is_hit = false;
     TRY(follow(time_back, &period, &departure.until_ms, &is_hit));

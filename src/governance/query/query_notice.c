@@ -54,7 +54,7 @@ static void write_notice(struct buffer *item, uint32_t number, const struct noti
     pair_u64(item, "time", notice->time_ms);
 }
 
-/* Writes the pair `restored` or `down_ms` if the notice has an outage. */
+/* Writes the pair `restored`, or `down_ms` and `gateways`, if the notice has an outage. */
 static enum conclave_code write_outage(const struct query *query, uint32_t number,
                                        const struct notice_record *notice, struct buffer *item)
 {
@@ -64,6 +64,9 @@ static enum conclave_code write_outage(const struct query *query, uint32_t numbe
         struct period_record record;
         TRY(period_load(query->transaction, &period, &record));
         pair_u64(item, "down_ms", record.lost_ms);
+        if (record.gateways_ms > 0) {
+            pair_bool(item, "gateways", true);
+        }
     }
     if (notice->kind == NOTICE_RESTORE) {
         TRY(outage_after(query->transaction, notice->index - 1, &outage));

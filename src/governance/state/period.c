@@ -5,6 +5,9 @@
 
 #define PERIOD_VERSION 1u
 
+/* A record that an outage of the gateways has touched, and which has the fields for that. */
+constexpr uint8_t PERIOD_VERSION_GATEWAYS = 2;
+
 /* Whoever can stop the servers can prolong a period. So in all, it gets at most BEYOND_MAX_MS more
  * than it had left, and ends at most ADDED_MAX_MS later. The number of outages has no limit,
  * because the first outage past such a limit would decide the vote. */
@@ -42,7 +45,16 @@ enum conclave_code period_load(struct kv_transaction *transaction, const struct 
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    return period_record_unpack(value, PERIOD_VERSION, record);
+    struct decoder decoder = decoder_of(value);
+    const uint8_t version = decode_u8(&decoder);
+    period_record_decode(&decoder, record);
+    if (version == PERIOD_VERSION_GATEWAYS) {
+        record->gateways_ms = decode_u64(&decoder);
+        record->counted_ms = decode_u64(&decoder);
+    } else if (version != PERIOD_VERSION) {
+        return CONCLAVE_CORRUPT;
+    }
+    return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code period_save(struct machine_context *context, const struct period *period,
@@ -50,8 +62,15 @@ enum conclave_code period_save(struct machine_context *context, const struct per
 {
     struct key key;
     period_key(&key, period);
-    period_record_encode(record_begin(context, PERIOD_VERSION), record);
-    return store_put(context->transaction, &key, &context->record);
+    const bool has_gateways = record->gateways_ms != 0 || record->counted_ms != 0;
+    struct buffer *value =
+        record_begin(context, has_gateways ? PERIOD_VERSION_GATEWAYS : PERIOD_VERSION);
+    period_record_encode(value, record);
+    if (has_gateways) {
+        encode_u64(value, record->gateways_ms);
+        encode_u64(value, record->counted_ms);
+    }
+    return store_put(context->transaction, &key, value);
 }
 
 void period_write(struct buffer *buffer, const struct period_record *record)
@@ -64,6 +83,9 @@ void period_write(struct buffer *buffer, const struct period_record *record)
     pair_u64(buffer, "count", record->outages);
     pair_u64(buffer, "lost_ms", record->lost_ms);
     pair_u64(buffer, "added_ms", record->added_ms);
+    if (record->gateways_ms > 0) {
+        pair_u64(buffer, "gateways_ms", record->gateways_ms);
+    }
     codec_map_end(map);
 }
 
@@ -81,7 +103,75 @@ bool gap_reaches(const struct gap *gap, uint64_t end_ms)
            (end_ms <= gap->from_ms || (end_ms - gap->from_ms - 1) / GAP_PART < length_ms);
 }
 
-/* Records an outage, and returns the period's new end. */
+static uint64_t minus_or_zero(uint64_t value, uint64_t less)
+{
+    return value > less ? value - less : 0;
+}
+
+/* Returns the length that the period would have without outages. */
+static uint64_t own_length_ms(const struct period *period, const struct period_record *record,
+                              uint64_t end_ms)
+{
+    if (period->length_ms != 0) {
+        return period->length_ms;
+    }
+    return minus_or_zero(end_ms, period->since_ms + record->added_ms);
+}
+
+/* Returns from when the period has lost time that it has not got back, if the gateways are down
+ * since `down_ms`. */
+static uint64_t uncounted_since_ms(uint64_t down_ms, const struct period *period,
+                                   const struct period_record *record, uint64_t end_ms)
+{
+    uint64_t since_ms = period->since_ms;
+    if (period->length_ms != 0) {
+        since_ms = minus_or_zero(end_ms, period->length_ms + record->added_ms);
+    }
+    return max_u64(down_ms, max_u64(since_ms, record->counted_ms));
+}
+
+/* Returns whether the uncounted part of an outage of the gateways is material for the period. */
+static bool gateways_reach(const struct gap *gap, const struct period *period,
+                           const struct period_record *record, uint64_t end_ms)
+{
+    const uint64_t from_ms = uncounted_since_ms(gap->from_ms, period, record, end_ms);
+    if (gap->until_ms - gap->from_ms < GAP_LEAST_MS || from_ms >= min_u64(gap->until_ms, end_ms)) {
+        return false;
+    }
+    return period->must_follow || (end_ms - from_ms - 1) / GAP_PART < gap->until_ms - from_ms;
+}
+
+/* Records the uncounted part of an outage of the gateways, and returns the period's new end. */
+static uint64_t make_up_for_gateways(const struct gap *gap, const struct period *period,
+                                     uint64_t end_ms, struct period_record *record)
+{
+    const uint64_t from_ms = uncounted_since_ms(gap->from_ms, period, record, end_ms);
+    ASSERT(from_ms < end_ms && from_ms < gap->until_ms && record->added_ms <= ADDED_MAX_MS);
+    const uint64_t left_ms = end_ms - from_ms;
+    if (record->counted_ms <= gap->from_ms) {
+        record->outages++;
+    }
+    record->lost_ms += min_u64(gap->until_ms - from_ms, left_ms);
+    record->counted_ms = gap->until_ms;
+
+    /* The notice grows with the outage, so a deadline that was near moves only a few times. */
+    const uint64_t notice_ms = min_u64(gap->until_ms - gap->from_ms, period->notice_ms);
+    const uint64_t wanted_ms = gap->until_ms + max_u64(left_ms, notice_ms) - end_ms;
+    /* One host is enough to stop the gateways, and the other members can still vote meanwhile. So
+     * all such outages together may only double a period. */
+    const uint64_t allowed_ms =
+        min_u64(minus_or_zero(own_length_ms(period, record, end_ms), record->gateways_ms),
+                ADDED_MAX_MS - record->added_ms);
+    const uint64_t added_ms = min_u64(wanted_ms, allowed_ms);
+    if (end_ms + added_ms <= gap->until_ms) {
+        return end_ms; /* even the latest end that it may get has passed */
+    }
+    record->gateways_ms += added_ms;
+    record->added_ms += added_ms;
+    return end_ms + added_ms;
+}
+
+/* Records an outage of the nodes, and returns the period's new end. */
 static uint64_t give_back(const struct gap *gap, const struct period *period, uint64_t end_ms,
                           struct period_record *record)
 {
@@ -103,6 +193,10 @@ static uint64_t give_back(const struct gap *gap, const struct period *period, ui
     if (end_ms + added_ms <= gap->until_ms) {
         return end_ms; /* even the latest end that it may get has passed */
     }
+    if (gap->gateways_down_ms != 0) { /* or the gateways' outage would give this time again */
+        record->counted_ms = length_ms +
+                             uncounted_since_ms(gap->gateways_down_ms, period, record, end_ms);
+    }
     record->beyond_ms += beyond_ms;
     record->added_ms += added_ms;
     return end_ms + added_ms;
@@ -116,6 +210,8 @@ static uint64_t take_back(const struct gap *gap, uint64_t end_ms, struct period_
     ahead_ms = min_u64(ahead_ms, end_ms - gap->until_ms);
     record->added_ms -= ahead_ms;
     record->lost_ms = min_u64(record->lost_ms, record->added_ms);
+    record->gateways_ms = min_u64(record->gateways_ms, record->added_ms);
+    record->counted_ms = min_u64(record->counted_ms, gap->until_ms);
     return end_ms - ahead_ms;
 }
 
@@ -123,17 +219,26 @@ enum conclave_code period_follow(struct machine_context *context, const struct g
                                  const struct period *period, uint64_t *end_ms, bool *is_hit)
 {
     struct period_record record;
-    if (*end_ms <= gap->from_ms || !gap_reaches(gap, *end_ms)) {
+    /* A period that an earlier entry has seen end stays over. */
+    if (gap->of_gateways ? *end_ms <= context->gap_from_ms
+                         : *end_ms <= gap->from_ms || !gap_reaches(gap, *end_ms)) {
         return CONCLAVE_OK;
     }
     TRY(period_load(context->transaction, period, &record));
     /* After a timer was set aside, a period can have two timers, and so be found twice. */
     if (record.index == context->index ||
-        (gap->is_correction && record.moved_ms <= gap->until_ms)) {
+        (gap->is_correction && record.moved_ms <= gap->until_ms) ||
+        (gap->of_gateways && !gateways_reach(gap, period, &record, *end_ms))) {
         return CONCLAVE_OK;
     }
-    uint64_t new_end_ms = gap->is_correction ? take_back(gap, *end_ms, &record)
-                                             : give_back(gap, period, *end_ms, &record);
+    uint64_t new_end_ms;
+    if (gap->is_correction) {
+        new_end_ms = take_back(gap, *end_ms, &record);
+    } else if (gap->of_gateways) {
+        new_end_ms = make_up_for_gateways(gap, period, *end_ms, &record);
+    } else {
+        new_end_ms = give_back(gap, period, *end_ms, &record);
+    }
     if (new_end_ms != *end_ms) {
         record.moves++;
         record.moved_ms = gap->until_ms;

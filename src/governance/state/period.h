@@ -18,6 +18,10 @@
 /* The log time between an entry and the previous one, in which the cluster took no commands. */
 struct gap {
     uint64_t from_ms, until_ms;
+    /* The cluster took commands, but all gateways were down. Such a gap spans entries, and may be
+     * applied several times while it grows. */
+    bool of_gateways;
+    uint64_t gateways_down_ms; /* in any other gap: since when they are down as well; 0: not */
     /* There was no outage. Instead, cluster.time has set log time back, and it is now `until_ms`.
      * Time that periods got after that came from a wrong clock, and is taken away again. */
     bool is_correction;
@@ -40,7 +44,10 @@ struct period {
     uint32_t number;    /* of the poll, proposal or member */
     uint64_t instance;  /* tells the periods of one kind and number apart */
     uint64_t notice_ms; /* PERIOD_NOTICE_MS, or less if the members are waiting in a room */
-    bool stays;         /* it records the outage, but keeps its end */
+    bool stays;         /* before STATE_VERSION_8: it records the outage, but keeps its end */
+    /* Its start, or else the length that it had at its start. The other one is 0. */
+    uint64_t since_ms, length_ms;
+    bool must_follow; /* an outage of the gateways has moved a period that lies within this one */
 };
 
 /* What outages have done to a period. */
@@ -52,6 +59,9 @@ struct period_record {
     uint64_t beyond_ms; /* how much more time it got than it had left */
     uint64_t moved_ms;  /* when its end last changed */
     uint64_t index;     /* the log entry that last changed this record */
+    /* From STATE_VERSION_8 on, for outages of the gateways: */
+    uint64_t gateways_ms; /* their part of `added_ms` */
+    uint64_t counted_ms;  /* they are made up for until this time */
 };
 
 /* Returns whether the gap is a material part of a period that ends at `end_ms`, or of an earlier

@@ -36,7 +36,7 @@ static void begin_wait(const struct audit *audit, struct audit_departure *depart
 {
     departure->index = audit->summary.last_index;
     departure->until_ms = audit->times.now_ms + WAIT_MS;
-    departure->period = (struct audit_period){0};
+    departure->period = (struct audit_period){.since_ms = audit->times.now_ms};
 }
 
 /* Counts a record towards its author's quota: in 60 days a fifth of the active members, or 3. */

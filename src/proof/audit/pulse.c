@@ -1,6 +1,7 @@
 /* See pulse.h. */
 #include "proof/audit/pulse.h"
 
+#include "common/base/numbers.h"
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/floor.h"
 #include "proof/audit/hidden/hidden.h"
@@ -8,6 +9,9 @@
 #include "proof/audit/value.h"
 
 #define PULSE 7u /* the type of the internal command, and its first state machine version */
+
+/* The first state machine version in which every period moves, also for the gateways. */
+constexpr uint64_t RULES_ALL_PERIODS = 8;
 
 struct moving {
     struct audit *audit;
@@ -59,13 +63,20 @@ static void move_poll(struct moving *moving, struct audit_poll *poll)
     if (audit_poll_is_paused(poll)) {
         struct audit_hidden *hidden = poll->hidden;
         const uint64_t within_ms = hidden->settings.open_within_ms;
+        hidden->period.since_ms = hidden->since_ms - hidden->period.added_ms;
         hidden->since_ms = audit_period_move(&hidden->period, &moving->gap,
                                              hidden->since_ms + within_ms, AUDIT_NOTICE_MS) -
                            within_ms;
         return;
     }
-    poll->outages += audit_gap_is_material(&moving->gap, poll->closes_ms) ? 1 : 0;
-    if (poll->proposal == NULL && !poll->asks_time_back) {
+    poll->period.since_ms = poll->least_period.since_ms = poll->opened_ms;
+    if (poll->hidden != nullptr && poll->hidden->round > 1) {
+        poll->period.since_ms = poll->closes_ms - poll->period.added_ms -
+                                poll->hidden->settings.second_ms;
+    }
+    poll->outages += audit_gap_is_new(&moving->gap, &poll->period, poll->closes_ms) ? 1 : 0;
+    if (poll->proposal == NULL && !poll->asks_time_back &&
+        moving->audit->links.rules < RULES_ALL_PERIODS) {
         return;
     }
     const msgpack_object *step = poll->proposal == NULL ? NULL : poll->proposal->run.step.map;
@@ -85,11 +96,12 @@ static void move_poll(struct moving *moving, struct audit_poll *poll)
 /* --- Steps and public waits --- */
 
 /* Returns whether the proposal is in a discussion, a review or a wait whose time is running. */
-static bool has_period(const struct audit_authorship *proposal)
+static bool has_period(const struct audit *audit, const struct audit_authorship *proposal)
 {
     const struct audit_workflow_run *run = &proposal->run;
-    return run->file != NULL && run->state == AUDIT_RUN_ACTIVE && !run->late &&
-           run->step.kind != AUDIT_STEP_WORK && run->timer.place != 0;
+    return (run->file != NULL || audit->links.rules >= RULES_ALL_PERIODS) &&
+           run->state == AUDIT_RUN_ACTIVE && !run->late && run->step.kind != AUDIT_STEP_WORK &&
+           run->timer.place != 0;
 }
 
 static void move_step(struct moving *moving, struct audit_authorship *proposal)
@@ -97,6 +109,8 @@ static void move_step(struct moving *moving, struct audit_authorship *proposal)
     struct audit_workflow_run *run = &proposal->run;
     const bool is_discussion = run->step.kind == AUDIT_STEP_DISCUSSION;
     const uint64_t was_ms = is_discussion ? audit_step_least_ms(run) : audit_step_wait_ms(run);
+    run->period.since_ms = run->least_period.since_ms = run->since_ms;
+    const bool is_least_hit = audit_gap_is_material(&moving->gap, &run->least_period, was_ms);
     const uint64_t least_ms = move(moving, &run->least_period, was_ms,
                                    notice_for(moving->audit, proposal, run->step.at_least_ms));
     if (least_ms != was_ms) {
@@ -104,8 +118,10 @@ static void move_step(struct moving *moving, struct audit_authorship *proposal)
         run->quiet_ms = 0;
     }
     if (run->step.kind != AUDIT_STEP_ENACT) {
+        moving->gap.any_part = moving->gap.of_gateways && is_least_hit;
         uint64_t due_ms = move(moving, &run->period, audit_step_due_ms(run),
                                notice_for(moving->audit, proposal, run->step.within_ms));
+        moving->gap.any_part = false;
         run->moved_due_ms = least_ms != was_ms && least_ms > due_ms ? least_ms : due_ms;
     }
     audit_run_set_timer(moving->audit, proposal);
@@ -126,7 +142,8 @@ static void move_waits(struct moving *moving, struct audit_person *person)
 
 /* --- The pulse --- */
 
-static enum conclave_code move_all(struct audit *audit, struct audit_gap gap)
+/* Returns whether a deadline of members has moved. */
+static bool move_all(struct audit *audit, struct audit_gap gap)
 {
     struct moving moving = {.audit = audit, .gap = gap};
     audit->times.checks_deadlines = true;
@@ -136,13 +153,13 @@ static enum conclave_code move_all(struct audit *audit, struct audit_gap gap)
             move_poll(&moving, poll);
         }
     }
-    if (audit->constitution.file == NULL) {
-        return CONCLAVE_OK;
+    if (audit->constitution.file == NULL && audit->links.rules < RULES_ALL_PERIODS) {
+        return moving.has_moved;
     }
     for (struct audit_authorship *proposal = audit->rights.first_proposal; proposal != NULL;
          proposal = proposal->next) {
         paged_enforce_limit(audit->rights.heap);
-        if (has_period(proposal)) {
+        if (has_period(audit, proposal)) {
             move_step(&moving, proposal);
         }
     }
@@ -150,24 +167,70 @@ static enum conclave_code move_all(struct audit *audit, struct audit_gap gap)
         paged_enforce_limit(audit->people.heap);
         move_waits(&moving, audit->people.all[i]);
     }
+    return moving.has_moved;
+}
+
+/* Checks the events of the pulse. The auditor follows notices only under a constitution. */
+static enum conclave_code end_pulse(struct audit *audit, bool tells_members)
+{
+    if (audit->constitution.file == nullptr) {
+        return CONCLAVE_OK;
+    }
     audit_part_begin(audit, PART_INTERNAL, 0);
-    if (moving.has_moved && !gap.corrects) {
+    if (tells_members) {
         TRY(audit_expect_notice(audit, (struct audit_notice){.kind = "outage"}));
     }
     return audit_part_end(audit);
 }
 
-/* Sets `is_pulse` if the internal command is a valid pulse for this offset of log time. */
-static enum conclave_code read_pulse(struct slice bytes, uint64_t offset_ms, bool *is_pulse,
-                                     bool *is_resumed)
+static enum conclave_code follow_gateways(struct audit *audit, uint64_t previous_ms,
+                                          uint64_t silent_ms)
+{
+    struct audit_gateways *gateways = &audit->times.gateways;
+    const uint64_t now_ms = audit->times.now_ms;
+    audit->times.checks_deadlines = true; /* also that none has moved without an outage */
+    if (gateways->down_ms == 0) {
+        gateways->exist = gateways->exist || silent_ms == 0;
+        if (!gateways->exist || silent_ms == 0 || silent_ms >= now_ms) {
+            return CONCLAVE_OK;
+        }
+        gateways->down_ms = now_ms - silent_ms;
+    }
+    const struct audit_gap gap = {.from_ms = gateways->down_ms,
+                                  .now_ms = now_ms,
+                                  .of_gateways = true,
+                                  .previous_ms = previous_ms};
+    const bool has_moved = move_all(audit, gap) || gateways->has_moved;
+    if (silent_ms != 0 && now_ms < gateways->down_ms + 30 * DAY_MS) {
+        gateways->has_moved = has_moved;
+        return end_pulse(audit, false);
+    }
+    *gateways = (struct audit_gateways){.exist = silent_ms == 0};
+    return end_pulse(audit, has_moved);
+}
+
+struct pulse {
+    bool is_valid, is_resumed, of_gateways;
+    uint64_t silent_ms;
+};
+
+/* Reads an internal command, which is a valid pulse only with the present offset of log time. */
+static enum conclave_code read_pulse(const struct audit *audit, struct slice bytes,
+                                     struct pulse *pulse)
 {
     struct codec_tree tree;
     TRY(codec_parse(&tree, bytes));
     const msgpack_object *flag = value_item(&tree.root, 1);
-    *is_pulse = value_count(&tree.root) == 3 && value_u64(value_item(&tree.root, 0), 0) == PULSE &&
-                flag != NULL && flag->type == MSGPACK_OBJECT_BOOLEAN &&
-                value_u64(value_item(&tree.root, 2), UINT64_MAX) == offset_ms;
-    *is_resumed = value_true(flag);
+    const msgpack_object *silence = value_item(&tree.root, 3);
+    pulse->is_resumed = value_true(flag);
+    pulse->silent_ms = value_u64(silence, 0);
+    pulse->of_gateways = audit->links.rules >= RULES_ALL_PERIODS && value_count(&tree.root) == 4 &&
+                         silence->type == MSGPACK_OBJECT_POSITIVE_INTEGER && !pulse->is_resumed;
+    pulse->is_valid = (value_count(&tree.root) == 3 || pulse->of_gateways) &&
+                      value_u64(value_item(&tree.root, 0), 0) == PULSE && flag != NULL &&
+                      flag->type == MSGPACK_OBJECT_BOOLEAN &&
+                      value_u64(value_item(&tree.root, 2), UINT64_MAX) ==
+                          audit->times.latest_ms - audit->times.now_ms;
     codec_tree_close(&tree);
     return CONCLAVE_OK;
 }
@@ -177,28 +240,38 @@ enum conclave_code audit_pulse_follow(struct audit *audit, const struct audit_en
 {
     struct audit_times *times = &audit->times;
     const uint64_t now_ms = times->now_ms;
-    bool is_pulse = false;
-    bool is_resumed = false;
+    struct pulse pulse;
     if (parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, 0})) {
         times->awaits_pulse = false;
+        times->gateways = (struct audit_gateways){};
         return CONCLAVE_OK;
     }
     if (audit->links.rules < PULSE || entry->close_count > 0 || entry->internal_count == 0) {
         return CONCLAVE_OK;
     }
-    TRY(read_pulse(entry->internal_commands[0], times->latest_ms - now_ms, &is_pulse, &is_resumed));
-    if (is_pulse && times->awaits_pulse) {
-        times->awaits_pulse = false;
-        return move_all(audit, (struct audit_gap){now_ms, now_ms, true});
+    TRY(read_pulse(audit, entry->internal_commands[0], &pulse));
+    if (!pulse.is_valid) {
+        return CONCLAVE_OK;
     }
-    const struct audit_gap gap = {from_ms, now_ms, false};
-    if (!is_pulse || !is_resumed || !audit_gap_is_material(&gap, from_ms + 1)) {
+    if (times->awaits_pulse) {
+        times->awaits_pulse = false;
+        times->gateways.down_ms = min_u64(times->gateways.down_ms, now_ms);
+        (void)move_all(audit,
+                       (struct audit_gap){.from_ms = now_ms, .now_ms = now_ms, .corrects = true});
+        return end_pulse(audit, false);
+    }
+    if (pulse.of_gateways) {
+        return follow_gateways(audit, from_ms, pulse.silent_ms);
+    }
+    const struct audit_gap gap = {
+        .from_ms = from_ms, .now_ms = now_ms, .gateways_down_ms = times->gateways.down_ms};
+    if (!pulse.is_resumed || !audit_gap_is_material(&gap, &(struct audit_period){}, from_ms + 1)) {
         return CONCLAVE_OK;
     }
     if (from_ms == times->before_ms) { /* waits get their time back, and need not begin again */
         times->woke_ms = times->woke_before_ms;
     }
-    return move_all(audit, gap);
+    return end_pulse(audit, move_all(audit, gap));
 }
 
 /* --- Comparing --- */
@@ -250,7 +323,7 @@ enum conclave_code audit_pulse_check(struct audit *audit)
     for (const struct audit_authorship *proposal = audit->rights.first_proposal; proposal != NULL;
          proposal = proposal->next) {
         paged_enforce_limit(audit->rights.heap);
-        if (has_period(proposal)) {
+        if (has_period(audit, proposal)) {
             TRY(check_step(audit, proposal));
         }
     }

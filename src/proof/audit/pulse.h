@@ -1,5 +1,5 @@
 /* Recomputes the deadlines that a pulse moves, and compares them with the state machine's. The
- * auditor cannot know whether the hosts were really down. */
+ * auditor cannot know whether the nodes or the gateways were really down. */
 #ifndef AUDIT_PULSE_H
 #define AUDIT_PULSE_H
 

@@ -18,7 +18,7 @@ static void enter(const struct audit *audit, struct audit_recovery *recovery, un
     recovery->state = state;
     recovery->index = audit->summary.last_index;
     recovery->until_ms = audit->times.now_ms + length_ms;
-    recovery->period = (struct audit_period){0};
+    recovery->period = (struct audit_period){.since_ms = audit->times.now_ms};
     recovery->count = state == AUDIT_WAITING ? recovery->count : 0;
 }
 

@@ -9,6 +9,13 @@
 
 #define AUDIT_EPOCH_BYTES 6u
 
+/* What pulses have said of the gateways (pulse.h). */
+struct audit_gateways {
+    bool exist;
+    uint64_t down_ms; /* since when all are down; 0: they are not */
+    bool has_moved;   /* that outage has moved a deadline of members */
+};
+
 struct audit_times {
     uint64_t before_ms;    /* log time after the previous entry */
     uint64_t lost_from_ms; /* until the entry after a restore: when the backup ends; otherwise 0 */
@@ -27,6 +34,7 @@ struct audit_times {
     /* A command that expires by this time needs a nonce that ends with `epoch`, to prove that it
      * was signed after log time was set back. */
     uint64_t closed_ms;
+    struct audit_gateways gateways;
 };
 
 /* Begins an entry with this timestamp. */

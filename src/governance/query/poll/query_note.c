@@ -64,6 +64,7 @@ enum conclave_code poll_outages_load(struct kv_transaction *transaction, const s
         sum->moves += record.moves;
         sum->lost_ms += record.lost_ms;
         sum->added_ms += record.added_ms;
+        sum->gateways_ms += record.gateways_ms;
     }
     return CONCLAVE_OK;
 }
