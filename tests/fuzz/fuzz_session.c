@@ -204,6 +204,10 @@ static enum conclave_code fake_await_receipt(struct replica *replica, const msgp
     return fake_read(replica, token, timeout_ms);
 }
 
+static void fake_gateway_reported(struct replica *)
+{
+}
+
 static const struct rpc_replica_operations operations = {.status = fake_status,
                                                          .submit = fake_submit,
                                                          .read = fake_read,
@@ -212,6 +216,7 @@ static const struct rpc_replica_operations operations = {.status = fake_status,
                                                          .reply = fake_reply,
                                                          .screen_hidden = fake_screen_hidden,
                                                          .reads_public = fake_reads_public,
+                                                         .gateway_reported = fake_gateway_reported,
                                                          .await_receipt = fake_await_receipt};
 
 void fuzz_open(void)

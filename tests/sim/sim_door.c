@@ -247,6 +247,7 @@ static const struct rpc_replica_operations operations = {
     .screen = replica_screen,
     .screen_hidden = replica_screen_hidden,
     .reads_public = replica_reads_public,
+    .gateway_reported = replica_gateway_reported,
 };
 
 static struct caller *caller_of(const struct sim_door *door, uint64_t id)

@@ -160,6 +160,11 @@ static enum conclave_code fake_await_receipt(struct replica *replica, const msgp
     return fake_read(replica, token, timeout_ms);
 }
 
+static void fake_gateway_reported(struct replica *replica)
+{
+    fake_of(replica)->gateway_reports++;
+}
+
 const struct rpc_replica_operations fake_replica_operations = {
     .status = fake_status,
     .submit = fake_submit,
@@ -171,4 +176,5 @@ const struct rpc_replica_operations fake_replica_operations = {
     .screen = fake_screen,
     .screen_hidden = fake_screen_hidden,
     .reads_public = fake_reads_public,
+    .gateway_reported = fake_gateway_reported,
 };

@@ -52,6 +52,8 @@ struct fake_replica {
     char query_method[64];      /* of the last query, without the RPC server's own cluster.get */
     uint32_t query_param_count; /* number of its params */
     unsigned query_count;
+
+    unsigned gateway_reports;
 };
 
 extern const struct rpc_replica_operations fake_replica_operations;

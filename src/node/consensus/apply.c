@@ -402,6 +402,7 @@ enum conclave_code apply_refresh(struct replica *replica, struct kv_transaction 
     if (replica->state_version > upgrade_runs(replica, replica->config.node_id)) {
         return CONCLAVE_BAD_VERSION;
     }
+    TRY(gateways_load(transaction, &replica->gateway_watch.applied));
     uint64_t signers;
     TRY(signers_number(transaction, &signers));
     if (signers != replica->signing.number) {

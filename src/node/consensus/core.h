@@ -27,6 +27,7 @@
 #include "node/consensus/membership/replacement.h"
 #include "node/consensus/phase.h"
 #include "node/consensus/propose/clocks.h"
+#include "node/consensus/propose/gateway_watch.h"
 #include "node/consensus/propose/pending.h"
 #include "node/consensus/propose/pulses.h"
 #include "node/consensus/raft/cache.h"
@@ -129,6 +130,7 @@ struct replica {
 
     struct clocks clocks;
     struct pulses pulses;
+    struct gateway_watch gateway_watch;
 
     /* --- Batches of this node as leader (batch.c) --- */
     uint64_t stamp_ms;       /* timestamp of the last batch that this node proposed in this term */

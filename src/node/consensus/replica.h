@@ -306,6 +306,9 @@ void replica_peer_lost(struct replica *replica, uint64_t node_id);
  * replica remembers it until the connection is lost. */
 void replica_peer_runs(struct replica *replica, uint64_t node_id, uint32_t version);
 
+/* Reports that a web gateway runs. If all stop, votes get that time back (gateway_watch.h). */
+void replica_gateway_reported(struct replica *replica);
+
 /* Returns true if the node has recently reported that its log is lost. It takes no part in the
  * cluster until it has been removed from the configuration. */
 bool replica_peer_repairs(const struct replica *replica, uint64_t node_id);

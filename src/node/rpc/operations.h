@@ -25,6 +25,7 @@ struct rpc_replica_operations {
     enum conclave_code (*screen_hidden)(struct replica *replica, struct slice command,
                                         struct machine_screening *screening);
     enum conclave_code (*reads_public)(struct replica *replica, bool *reads_public);
+    void (*gateway_reported)(struct replica *replica);
 };
 
 #endif

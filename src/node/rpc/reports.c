@@ -123,6 +123,10 @@ void reports_handle_report(struct rpc_request *request)
     struct codec_error error = {.text = ""};
     uint64_t host = 0;
     enum conclave_code rv = check_report(request, &params, &host, &error);
+    /* A gateway whose own node is down still serves members, and tries to report to the others. */
+    if (host != 0 && slice_is_text(params.service, "gateway")) {
+        request->rpc->operations->gateway_reported(request->rpc->replica);
+    }
     if (rv != CONCLAVE_OK) {
         answer_refuse_code(request, rv, error.text);
         return;

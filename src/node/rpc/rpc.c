@@ -21,6 +21,7 @@ static const struct rpc_replica_operations replica_operations = {
     .screen = replica_screen,
     .screen_hidden = replica_screen_hidden,
     .reads_public = replica_reads_public,
+    .gateway_reported = replica_gateway_reported,
 };
 
 enum conclave_code rpc_open(const struct rpc_config *config, struct rpc **rpc)

@@ -249,7 +249,7 @@ static enum conclave_code pack_batch(struct replica *replica, struct batch_parts
     struct slice internal_commands[2];
     buffer_init(&own, LIMIT_NOTICE_BYTES);
     if (pulse != PULSE_NONE) {
-        pulse_write_internal_command(&own, pulse == PULSE_RESUMED, replica->times.offset_ms);
+        pulses_write(replica, pulse, &own);
         internal_commands[parts->internal_count++] = buffer_slice(&own);
     }
     if (replica->internal_command.size > 0) {
@@ -319,7 +319,7 @@ static bool plan_entry(struct replica *replica, struct plan *plan)
         return false;
     }
     /* No poll may close until the deadlines have moved, or an outage could end a vote. */
-    plan->moves_deadlines = plan->pulse == PULSE_PLAIN || plan->pulse == PULSE_RESUMED;
+    plan->moves_deadlines = plan->pulse != PULSE_NONE && plan->pulse != PULSE_IF_IDLE;
     plan->with_due = !plan->moves_deadlines && anything_due(replica, plan->stamp_ms);
     plan->commands = collect(replica);
     const bool has_work = plan->commands.count > 0 || plan->with_internal || plan->with_due;
@@ -340,7 +340,7 @@ static void note_proposed(struct replica *replica, const struct plan *plan, uint
         replica->due_index = index;
     }
     if (plan->moves_deadlines) {
-        pulses_proposed(replica);
+        pulses_proposed(replica, plan->pulse);
     }
     note_work(replica, index,
               plan->commands.work_us + timers * work_timer_us(&replica->times) +

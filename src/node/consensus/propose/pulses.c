@@ -9,6 +9,9 @@
 
 static_assert(2 * PULSES_STALL_MS <= GAP_LEAST_MS, "a quiet time and a failover are no outage");
 
+/* While the gateways are down, a busy leader reads the open polls at most this often. */
+constexpr uint64_t END_READ_EVERY_MS = 1000;
+
 void pulses_run(struct replica *replica)
 {
     struct pulses *pulses = &replica->pulses;
@@ -19,6 +22,7 @@ void pulses_run(struct replica *replica)
         halt_refusal(replica) != CONCLAVE_OK || has_stalled ||
         now_ms - pulses->event_ms > PULSES_STALL_MS) {
         pulses->is_present = false;
+        replica->gateway_watch.away_ms = replica->now_ms;
     }
     if (!was_waiting || replica->commit_index > pulses->commit_index) {
         pulses->progress_ms = now_ms;
@@ -41,7 +45,7 @@ static bool knows_next_end(const struct replica *replica)
     return replica->pulses.end_index == replica->state.applied_index;
 }
 
-/* Finds when the next period ends. That reads all open polls, so a busy leader never does it.
+/* Finds when the next period ends. That reads all open polls, so a busy leader rarely does it.
  * Returns false if the replica has failed. */
 static bool find_next_end(struct replica *replica)
 {
@@ -59,6 +63,7 @@ static bool find_next_end(struct replica *replica)
     }
     pulses->end_ms = least_ms < replica->next_due_ms - 1 ? least_ms : replica->next_due_ms - 1;
     pulses->end_index = replica->state.applied_index;
+    pulses->end_read_ms = pulses->event_ms;
     return true;
 }
 
@@ -94,7 +99,9 @@ enum pulse_need pulses_need(struct replica *replica, uint64_t time_ms)
     }
     const bool is_quiet = replica->next_due_ms != UINT64_MAX &&
                           time_ms >= last_batch_ms(replica) + PULSES_STALL_MS;
-    if (is_quiet && !knows_next_end(replica) && !find_next_end(replica)) {
+    const bool watches_ends = gateway_watch_is_down(replica) &&
+                              pulses->event_ms >= pulses->end_read_ms + END_READ_EVERY_MS;
+    if ((is_quiet || watches_ends) && !knows_next_end(replica) && !find_next_end(replica)) {
         return PULSE_LATER;
     }
     if (!pulses->is_present) {
@@ -104,10 +111,26 @@ enum pulse_need pulses_need(struct replica *replica, uint64_t time_ms)
         }
         pulses->is_present = true;
     }
+    if (gateway_watch_needs_pulse(replica, time_ms,
+                                  min_u64(pulses->end_ms, replica->next_due_ms))) {
+        return PULSE_GATEWAYS;
+    }
     return time_ms >= pulses_due_ms(replica) ? PULSE_IF_IDLE : PULSE_NONE;
 }
 
-void pulses_proposed(struct replica *replica)
+void pulses_write(const struct replica *replica, enum pulse_need need, struct buffer *buffer)
+{
+    if (need == PULSE_GATEWAYS) {
+        pulse_write_gateways(buffer, replica->times.offset_ms, gateway_watch_silent_ms(replica));
+    } else {
+        pulse_write_internal_command(buffer, need == PULSE_RESUMED, replica->times.offset_ms);
+    }
+}
+
+void pulses_proposed(struct replica *replica, enum pulse_need need)
 {
     replica->pulses.is_present = true;
+    if (need == PULSE_GATEWAYS) {
+        replica->gateway_watch.pulse_ms = last_batch_ms(replica);
+    }
 }

@@ -13,6 +13,7 @@
 
 #include <stdint.h>
 
+struct buffer;
 struct replica;
 
 #define PULSES_STALL_MS 15000u
@@ -25,14 +26,16 @@ struct pulses {
     uint64_t progress_ms; /* when the commit index last advanced, or nothing was uncommitted */
     /* The log time at which the next period ends, in the state with this applied index. */
     uint64_t end_ms, end_index;
+    uint64_t end_read_ms; /* when that was last read */
 };
 
 enum pulse_need {
     PULSE_NONE,
     PULSE_IF_IDLE, /* any batch will do, or else a pulse */
-    PULSE_PLAIN,   /* this and the next must begin the next batch, which may close nothing */
+    PULSE_PLAIN,   /* this and the next two must begin the next batch, which may close nothing */
     PULSE_RESUMED,
-    PULSE_LATER /* no batch may be proposed yet */
+    PULSE_GATEWAYS, /* gateway_watch.h */
+    PULSE_LATER     /* no batch may be proposed yet */
 };
 
 /* Notices whether the node is away. Call it for each event, before any batch is proposed. */
@@ -41,8 +44,11 @@ void pulses_run(struct replica *replica);
 /* Returns what a batch with this log time needs. The node must lead. */
 enum pulse_need pulses_need(struct replica *replica, uint64_t time_ms);
 
-/* Records that the leader has proposed a pulse that was needed. */
-void pulses_proposed(struct replica *replica);
+/* Appends the internal command for this need. */
+void pulses_write(const struct replica *replica, enum pulse_need need, struct buffer *buffer);
+
+/* Records that the leader's last batch has a pulse that was needed. */
+void pulses_proposed(struct replica *replica, enum pulse_need need);
 
 /* Returns the log time at which the next pulse is due, or UINT64_MAX. */
 uint64_t pulses_due_ms(const struct replica *replica);

@@ -451,6 +451,8 @@ static enum conclave_code decode_body(struct message *message, struct elements *
         message->endorsement.command = next_bytes(elements, 1, SET_ASIDE_COMMAND_BYTES);
         message->endorsement.signature = next_optional_signature(elements);
         break;
+    case MESSAGE_GATEWAY_REPORTED:
+        break;
     default:
         rv = CONCLAVE_BAD_REQUEST;
         break;
@@ -479,7 +481,7 @@ enum conclave_code message_decode(struct message *message, uint64_t sender, stru
     }
     uint64_t version = next_u64(&elements);
     uint64_t type = next_u64(&elements);
-    if (elements.bad || type > MESSAGE_ENDORSEMENT) {
+    if (elements.bad || type > MESSAGE_GATEWAY_REPORTED) {
         rv = CONCLAVE_BAD_REQUEST;
         goto err_after_parse;
     }

@@ -38,9 +38,11 @@
  *  30 halted                 [1, 30, entry, scanned index] (halt.h)
  *  31 endorsement            [1, 31, command: bin, signature: bin 64]; an empty signature requests
  *                             one (endorse.h)
+ *  32 gateway reported       [1, 32]: a web gateway runs (gateway_watch.h)
  *
- * Messages 24 to 29 are sent only to nodes that support state machine version 4, and 30 and 31 to
- * those that support version 5. Earlier releases do not know them and count them as malformed.
+ * Messages 24 to 29 are sent only to nodes that support state machine version 4, 30 and 31 to those
+ * that support version 5, and 32 to those that support version 8. Earlier releases do not know them
+ * and count them as malformed.
  *
  * Messages 1 to 6 are those of Raft (Ongaro, "Consensus: Bridging Theory and Practice", figure
  * 3.1); 9 and 10 are its ReadIndex round (section 6.4). The sender is known from the connection.
@@ -93,7 +95,8 @@ enum message_type {
     MESSAGE_LOG_HELD = 28,
     MESSAGE_CHECKPOINT_WANTED = 29,
     MESSAGE_HALTED = 30,
-    MESSAGE_ENDORSEMENT = 31
+    MESSAGE_ENDORSEMENT = 31,
+    MESSAGE_GATEWAY_REPORTED = 32
 };
 
 struct message_forward {
@@ -266,6 +269,7 @@ void message_write_signers(struct buffer *buffer, const struct message_signers *
 void message_write_halted(struct buffer *buffer, const struct message_halted *halted);
 void message_write_endorsement(struct buffer *buffer,
                                const struct message_endorsement *endorsement);
+void message_write_gateway_reported(struct buffer *buffer);
 void message_write_log_held(struct buffer *buffer, const struct message_log_held *held);
 
 /* Write a chunk in two steps: first its body, with entries packed as for an append, then the

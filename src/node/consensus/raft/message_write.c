@@ -166,6 +166,11 @@ void message_write_catchup_hold(struct buffer *buffer, uint64_t hold_ms)
     codec_write_u64(buffer, hold_ms);
 }
 
+void message_write_gateway_reported(struct buffer *buffer)
+{
+    write_head(buffer, MESSAGE_GATEWAY_REPORTED, 0);
+}
+
 void message_write_log_held(struct buffer *buffer, const struct message_log_held *held)
 {
     ASSERT(held != NULL && held->term >= 1);
