@@ -1,5 +1,5 @@
 // Runs the playbook of cluster/ansible over ssh against bare hosts, and checks the results with `conclave` and a real
-// Prometheus. The hosts begin with the package of the release that `run --release` names, and are upgraded to today's.
+// Prometheus. The hosts begin with the package of the last release (`run --release`), and are upgraded to today's.
 // The long tier adds a second assembly, check mode, a changed setting, and an upgrade that fails.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -8,6 +8,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { binaryDirectory, run, sourceDirectory, until } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
+import { awaitRaise, RELEASE_VERSION, versionOf } from '../process/support/versions.mjs';
 import { Relay, SENDER } from '../web/support/mail.mjs';
 import { Assembly, home, keyFile, newKey } from './support/assembly.mjs';
 import { Host, packageVersions, SSH_CONFIG } from './support/hosts.mjs';
@@ -110,12 +111,23 @@ async function brokenPackage() {
 
 async function repairAndUpgrade(t, world) {
   const before = await Promise.all(world.hosts.slice(1).map(startOfNode));
-  Object.assign(world.variables, { conclave_package: process.env.CONCLAVE_PACKAGE, conclave_operator_key: keyFile('olga') });
+  Object.assign(world.variables, { conclave_package: process.env.CONCLAVE_PACKAGE, conclave_operator_key: keyFile('olga'), conclave_hold_raise: true });
   await succeed(world);
   for (const assembly of world.assemblies) await assembly.hasVoters([2, 3, 4]);
   for (const assembly of world.assemblies) assert.deepEqual(await assembly.versions(), [NEW, NEW, NEW]);
   const after = await Promise.all(world.hosts.slice(1).map(startOfNode));
   assert.ok(Math.max(...before) < after[0] && after[0] < after[1], `the nodes started at ${before}, and then at ${after}`);
+}
+
+// The operator's key was needed only for the token of the wiped host.
+async function endHold(t, world) {
+  for (const assembly of world.assemblies) {
+    await until('status names the hold', async () => /CONCLAVE_HOLD_RAISE/.test(await assembly.run(['status'])));
+    assert.equal(await versionOf(assembly), RELEASE_VERSION);
+  }
+  delete world.variables.conclave_hold_raise;
+  await succeed(world, '--extra-vars', JSON.stringify({ conclave_operator_key: '' }));
+  for (const assembly of world.assemblies) await awaitRaise(assembly);
 }
 
 async function predictChange(t, world) {
@@ -194,6 +206,7 @@ test('the Ansible roles', { timeout: 1_700_000 }, async (t) => {
     ...byTier([], [['an upgrade ends at the first host that fails', stopAtFailure]]),
     ['a wiped first host does not found the assembly again', refuseSecondFounding],
     ['one run lets that host join again, and upgrades the others in turn', repairAndUpgrade],
+    ['without the hold, the state machine version rises, and that needs no key', endHold],
     ...byTier([], [['the hosts change from addresses to names', useNames]]),
     ["today's package founds another assembly, with mail", foundAnother],
     ["the operator's key changes its site and mail", changeSettings],

@@ -9,4 +9,5 @@ conclave_tokens: {}
 conclave_relay_logins: {}
 conclave_operator_key: ""
 conclave_output_directory: "{{ inventory_dir }}"
+conclave_hold_raise: false
 conclave_timeout: 5m

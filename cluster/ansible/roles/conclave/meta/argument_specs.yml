@@ -99,6 +99,12 @@ argument_specs:
         description: >-
           Where the control machine stores the first officer's invitation (NAME.invitation) and the
           certificate of the cluster's CA (NAME.ca.pem). By default beside the inventory.
+      conclave_hold_raise:
+        description: >-
+          Keeps the state machine version of all assemblies, so that the hosts can go back to the
+          previous release after an upgrade.
+        type: bool
+        default: false
       conclave_timeout:
         description: How long a host waits for the cluster when it joins or restarts.
         default: 5m

@@ -14,6 +14,9 @@
     get_checksum: false
   register: conclave_program
 
+- name: Set or end the hold, before any node starts
+  ansible.builtin.import_tasks: hold.yml
+
 - name: Copy the package
   ansible.builtin.copy:
     src: "{{ conclave_package }}"

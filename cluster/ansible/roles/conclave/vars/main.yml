@@ -1,6 +1,7 @@
 ---
 # Values that the tasks derive. Most are about `conclave_assembly`, the item of the present loop.
 conclave_package_copy: /var/cache/conclave.deb
+conclave_hold_file: /etc/systemd/system/conclave-node@.service.d/ansible-hold.conf
 conclave_directory: /etc/conclave/assemblies/{{ conclave_assembly.name }}
 conclave_offset: "{{ conclave_assembly.port_offset | default(0) }}"
 

@@ -1,0 +1,23 @@
+// State machine versions, for the tests of upgrades and of stored data.
+import assert from 'node:assert/strict';
+import { until } from './cluster.mjs';
+
+export const RELEASE_VERSION = 7; // the latest one of the last release, which `release` builds
+export const LATEST_VERSION = 8; // the latest one of today's programs
+
+// A cluster keeps its version while one of its nodes has this environment.
+export const HOLD = { CONCLAVE_HOLD_RAISE: '1' };
+
+// Returns the version in force. `group` is anything whose `json` runs the command line.
+export async function versionOf(group) {
+  return Number((await group.json(['status'])).rules.in_force);
+}
+
+// Waits until every node has applied the raise. A failure shows what the cluster waits for.
+export async function awaitRaise(group) {
+  let seen;
+  await until(`state machine version ${LATEST_VERSION}`, async () => {
+    seen = await group.json(['status']).catch((error) => ({ error: error.message })); // an election
+    return seen.nodes?.every(({ status }) => Number(status?.rules) === LATEST_VERSION);
+  }).catch((error) => assert.fail(`${error.message}\n${JSON.stringify(seen)}`));
+}
