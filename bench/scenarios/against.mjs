@@ -1,7 +1,7 @@
 // This version against another one, in turn, under the loads of `throughput`.
 //
 // Each measurement has a new cluster. `--programs DIR` is required, and names the other version.
-// tests/process/support/release builds earlier releases. The parts are those of `throughput`:
+// tests/process/support/release builds the last release. The parts are those of `throughput`:
 //
 //   ballots    at the leader
 //   failover   kill -9 of the leader

@@ -22,7 +22,7 @@
 //
 // It needs Debian's packages etcd-server, golang-go and golang-etcd-server-dev. The published figures
 // are for etcd 3.5, which Debian 13 has. Its program also runs on Debian 12, and the variable ETCD
-// can name it. tests/process/support/release builds earlier releases.
+// can name it. tests/process/support/release builds the last release.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

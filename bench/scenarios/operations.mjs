@@ -16,7 +16,7 @@
 //   grow_and_shrink  grow from 3 to 5, shrink to 3 others
 //   kill             kill -9 of the leader, until another one leads
 //   rolling_restart  rolling restart of all three
-//   rolling_upgrade  rolling upgrade from programs with state machine version 2, then to the latest version
+//   rolling_upgrade  rolling upgrade from the last release, until the cluster has raised its version
 //   catch_up         a new node catches up with a log of 24 MB
 //   disk_full        the disk of a follower is full, and then has space again
 //   repair           a damaged log entry is restored from another node

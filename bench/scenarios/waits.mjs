@@ -1,6 +1,6 @@
 // What people wait for, in this version and in another one, in turn.
 //
-// `--programs DIR` names the other version. tests/process/support/release builds earlier releases.
+// `--programs DIR` names the other version. tests/process/support/release builds the last release.
 // Each poll has a new cluster of three nodes and three trustees, and is closed as soon as its last
 // ballot is in. An election has 400 voters, who each choose 3 among 10. `bench/run reports` and
 // `bench/run phone` measure two more waits. It installs the npm packages of tests/process/second-client.

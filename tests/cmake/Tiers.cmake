@@ -14,12 +14,12 @@ set(LONG_TESTS
     "web/test_(association|chair|changes|club|constitution|hidden_votes|ids|languages|lost_access|mail_pages|meetings|names|nodes|options)"
     "web/test_(moving|overview|page_bytes|pages|people|plain_words|proxies|rules|rules_kept|sitting|veto|webkit|withheld)"
     "web/test_mailers.*"
-    "hosts/test_(acme|alerts|ansible|apt_upgrade_5|archive.*|arm64.*|assemblies|host_advice|last_copy|mail_programs|move_server|offsite)"
+    "hosts/test_(acme|alerts|ansible|apt_hold|archive.*|arm64.*|assemblies|host_advice|last_copy|mail_programs|move_server|offsite)"
     "hosts/test_(old_cluster|queues|systems_.*|terraform|upgrade_settings)"
     "journeys/test_(lose_a_host_.|move_hosts|quarter|restore_release|upgrade)"
     "containers/test_.*" agents/test_real_clients chaos/test_ends clients/test_lost_host
-    "process/test_(acme_orders|auto_replace|hive|release_client_[367]|sim_seeds.*|trustee_chaos_5|upgrade_release_[345])"
-    "releases/test_(browser_storage_[67]|new_histories_.*)"
+    "process/test_(acme_orders|auto_replace|hive|sim_seeds.*|trustee_chaos_5)"
+    releases/test_new_histories
     "(process|web)/test_trouble" hosts/test_backup_trouble bench/hidden generator-all-kinds life-table)
 # The slowest unit tests, which only the long tier repeats under sanitizers.
 if(CONCLAVE_SANITIZE)

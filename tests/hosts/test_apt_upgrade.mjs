@@ -1,50 +1,64 @@
-// Founds an assembly with the package of a release. While members vote, it upgrades the hosts with
-// apt, and raises the state machine version. `run --release` names the release.
+// Three hosts go from the package of the last release to today's, during a secret election and
+// while members vote in another poll. `host upgrade` alone brings the latest state machine version.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
+import path from 'node:path';
 import test from 'node:test';
-import { Assembly, keyFile } from './support/assembly.mjs';
-import { Host, packageVersions } from './support/hosts.mjs';
+import { until } from '../process/support/cluster.mjs';
+import { commandsOf } from '../process/support/recount.mjs';
+import { awaitRaise, RELEASE_VERSION, versionOf } from '../process/support/versions.mjs';
+import { home, newKey } from './support/assembly.mjs';
+import { packageVersions } from './support/hosts.mjs';
+import { changeEachHost, foundWithRelease, upgradeHost } from './support/release.mjs';
 import { Voters } from './support/voters.mjs';
 
-test('apt upgrades the hosts of a release', { timeout: 1_500_000 }, async (t) => {
-  const [before, now] = packageVersions();
-  const hosts = await Host.boot(['host1', 'host2', 'host3'], process.env.CONCLAVE_OLD_PACKAGE);
-  const { token, invitation } = await hosts[0].json(
-    'conclave host found --name hive --officer alice --site https://vote.test --json',
-  );
-  for (const host of hosts.slice(1)) await host.run('conclave host join', { input: token });
-  const key = await hosts[0].run('conclave join --key alice.key >&2 && cat alice.key', {
-    input: invitation,
+const ELECTION = 'poll open mascot --title Mascot --for 1h --secret --option fox --option owl';
+
+async function openElection(hive) {
+  for (const id of ['bob', 'cleo'])
+    await hive.run(['member', 'admit', id, '--public-key', await newKey(id)]);
+  await until('three trustees are named', async () => {
+    const { trustees } = await hive.json(['trustee', 'list']);
+    return trustees.filter(({ named }) => named).length === 3;
   });
-  fs.writeFileSync(keyFile('alice'), key, { mode: 0o600 });
-  const hive = await Assembly.on(hosts, 'hive', { member: 'alice' });
-  await hive.hasVoters([1, 2, 3]);
-  await hosts[0].run('conclave host backup');
+  await hive.run([...ELECTION.split(' '), '--question', 'q,policy=ranked,title=Which?']);
+  await until(
+    'the election has its key',
+    async () => (await hive.json(['poll', 'show', 'mascot'])).hidden.phase === 'open',
+  );
+}
+
+async function countElection(hive) {
+  await hive.run(['poll', 'close', 'mascot', '--yes']);
+  await until(
+    'the election is counted',
+    async () => (await hive.json(['poll', 'show', 'mascot'])).state === 'closed',
+  );
+  return (await hive.json(['tally', 'mascot'])).questions[0];
+}
+
+test('hosts of the last release finish their upgrade', { timeout: 1_500_000 }, async (t) => {
+  const [before, now] = packageVersions();
+  const hive = await foundWithRelease();
+  await hive.hosts[0].run('conclave host backup');
+  await openElection(hive);
+  await hive.json(['vote', 'mascot', 'q=owl,fox']);
+  await hive.json(['vote', 'mascot', 'q=owl,fox'], 'bob');
   const voters = await Voters.start(t, hive, 'alice');
 
-  const libraries = async () =>
-    (await hive.json(['status'])).nodes.map(({ status }) => status.signature_library);
-  const expected = { versions: [before, before, before], libraries: await libraries() };
-  for (const [i, host] of hosts.entries()) {
-    await host.install();
-    await host.ssh('sudo conclave host upgrade');
-    expected.versions[i] = now;
-    expected.libraries[i] = 'lib25519';
-    await hive.hasVoters([1, 2, 3]);
-    assert.deepEqual({ versions: await hive.versions(), libraries: await libraries() }, expected);
-    await host.run(
-      'for part in web trustee mail; do systemctl is-active conclave-$part@hive; done',
-    );
-    await voters.goOn();
-  }
-
-  const rulesInForce = async () => (await hive.json(['status'])).rules.in_force;
-  assert.notEqual(await rulesInForce(), '7');
-  await hosts[0].run('conclave host upgrade --raise --key alice.key');
-  assert.equal(await rulesInForce(), '7');
+  await changeEachHost(hive, voters, now, async (host) => {
+    assert.equal(await versionOf(hive), RELEASE_VERSION);
+    await upgradeHost(host);
+  });
+  await awaitRaise(hive);
   await voters.goOn();
 
-  await hosts[0].run('conclave host backup');
+  await hive.json(['vote', 'mascot', 'q=fox,owl'], 'cleo');
+  const { ballots, result } = await countElection(hive);
+  assert.deepEqual([ballots, result.winners], ['3', ['owl']]);
+
+  await hive.hosts[0].run('conclave host backup');
   t.diagnostic(`${before} to ${now}: ${await voters.check()}`);
+  const log = fs.readFileSync(path.join(home, 'export.jsonl'), 'utf8');
+  assert.ok(!commandsOf(log).some(({ kind }) => kind === 'cluster.upgrade'), 'a key has raised it');
 });

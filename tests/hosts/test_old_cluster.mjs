@@ -1,8 +1,9 @@
-// Sets up a cluster with the package of the last release, as that release's guide says. While members vote, the hosts are upgraded one at a time,
-// the state machine version is raised, the nodes get the CA's key, and a new host joins with a token. No ballot may be lost.
+// Sets up a cluster by hand, with `conclave init` and the package of the last release. While members vote, the hosts are upgraded one at a time,
+// the state machine version rises, the nodes get the CA's key, and a new host joins with a token. No ballot may be lost.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import test from 'node:test';
+import { awaitRaise, LATEST_VERSION, RELEASE_VERSION } from '../process/support/versions.mjs';
 import { Assembly, keyFile } from './support/assembly.mjs';
 import { Host } from './support/hosts.mjs';
 import { runSteps } from './support/steps.mjs';
@@ -27,7 +28,7 @@ const USE_CA_KEY = `
   sed -i -e '/^key =/d' -e 's|^certificate =.*|ca_key = /etc/conclave/tls/ca.key|' /etc/conclave/conclaved.ini
   systemctl restart conclaved`;
 
-const rulesOf = async (hive) => (await hive.json(['status'])).nodes.map(({ status }) => status?.rules_max);
+const rulesOf = async (hive) => (await hive.json(['status'])).nodes.map(({ status }) => Number(status?.rules_max));
 
 // The first host is also the chair's machine.
 async function setUp(t, world) {
@@ -42,25 +43,20 @@ async function setUp(t, world) {
   fs.writeFileSync(keyFile('alice'), await hosts[0].run('cat alice.key'), { mode: 0o600 });
   world.hive = new Assembly({ hosts, ca: await hosts[0].run('cat hive/certs/ca.pem'), member: 'alice' });
   await world.hive.hasVoters([1, 2, 3]);
-  assert.deepEqual(await rulesOf(world.hive), ['4', '4', '4']);
+  assert.deepEqual(await rulesOf(world.hive), Array(3).fill(RELEASE_VERSION));
   world.voters = await Voters.start(world.test, world.hive, 'alice');
 }
 
 async function upgradeHosts(t, { hive, voters }) {
-  const expected = ['4', '4', '4'];
+  const expected = Array(3).fill(RELEASE_VERSION);
   for (const [i, host] of hive.hosts.entries()) {
     await host.install();
     await host.ssh('sudo conclave host upgrade');
-    expected[i] = '7';
+    expected[i] = LATEST_VERSION;
     await hive.hasVoters([1, 2, 3]);
     assert.deepEqual(await rulesOf(hive), expected);
     await voters.goOn();
   }
-}
-
-async function raiseVersion(t, { hive }) {
-  await hive.run(['cluster', 'upgrade']);
-  assert.equal((await hive.json(['status'])).rules.in_force, '7');
 }
 
 async function moveToCaKey(t, { hive, voters }) {
@@ -82,9 +78,9 @@ async function joinWithToken(t, { hive }) {
 }
 
 test('a cluster of the last release', { timeout: 1_500_000 }, (t) => runSteps(t, { test: t }, [
-  ['it is set up by its guide, and members begin to vote', setUp],
+  ['it is set up by hand, and members begin to vote', setUp],
   ['its hosts are upgraded one at a time', upgradeHosts],
-  ['the state machine version is raised', raiseVersion],
+  ['the state machine version rises', (subtest, { hive }) => awaitRaise(hive)],
   ['its nodes make their own certificates', moveToCaKey],
   ['a new host joins with a token', joinWithToken],
   ['every ballot is in the log once', async (subtest, { voters }) => subtest.diagnostic(await voters.check())],

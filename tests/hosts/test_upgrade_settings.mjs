@@ -1,12 +1,13 @@
-// Hosts that the release 432eb99b has founded, with --acme on each and a mailer that was set up by hand, get the assembly's settings and the
-// hosts' mailers by an upgrade. The officer has only a browser.
+// Hosts that preview 3 has founded, with --acme on each and a mailer that was set up by hand, get the hosts' mailers by an upgrade.
+// tests/releases/stored has their files.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import test from 'node:test';
 import { Internet, RELAY_PASSWORD, SITE } from '../journeys/support/internet.mjs';
 import { install } from '../journeys/support/manual.mjs';
 import { until } from '../process/support/cluster.mjs';
-import { fillIn, launch, open, press, sees } from '../web/support/browser.mjs';
+import { awaitRaise } from '../process/support/versions.mjs';
+import { unpack } from '../releases/support/files.mjs';
 import { Host, lab } from './support/hosts.mjs';
 import { runSteps } from './support/steps.mjs';
 
@@ -14,23 +15,6 @@ const ALSO = '--also admin@one --also admin@three';
 const ALICE = 'alice@example.org';
 const LOGIN = `vote@example.org:${RELAY_PASSWORD}`;
 const RELAY = '--from vote@example.org --relay smtps://smtp.example.org:465';
-
-// The steps of the release's MAIL.md, with the paths of a host. The path of the relay is the name with which the release greets it.
-const MAILER_BY_HAND = `
-install -m 600 -o conclave-mail /dev/null /etc/conclave/relay.login
-cat >/etc/conclave/relay.login
-install -m 600 -o conclave-mail /etc/conclave/assemblies/hive/web/reader.key /etc/conclave/mail.key
-cat >/etc/conclave/mail.env <<END
-CONCLAVE_ENDPOINTS=127.0.0.1:7201
-CONCLAVE_CA=/etc/conclave/assemblies/hive/ca.pem
-CONCLAVE_KEY=/etc/conclave/mail.key
-OPTIONS=--site ${SITE} ${RELAY}/example.org --relay-login /etc/conclave/relay.login
-END
-mkdir /etc/systemd/system/conclave-web@hive.service.d
-printf '[Service]\\nEnvironment=CONCLAVE_WEB_MAILER=127.0.0.1:8025\\n' >/etc/systemd/system/conclave-web@hive.service.d/override.conf
-systemctl daemon-reload
-systemctl enable --now conclave-mail
-systemctl restart conclave-web@hive`;
 
 const ownSettings = async (host) =>
   (await host.run('cat /etc/conclave/assemblies/hive/web/web.ini')).match(
@@ -54,65 +38,35 @@ async function mailArrives({ internet, hosts }, name) {
   });
 }
 
-// The mailer runs on the second host, whose node does not have the lowest id.
-async function foundWithRelease(t, world) {
-  const { internet, hosts } = world;
-  await Promise.all(
-    hosts.map((host) =>
-      install(host, process.env.CONCLAVE_OLD_PACKAGE).then(() => internet.introduce(host)),
-    ),
-  );
+// The hosts start with today's package and their former files, as after apt and a reboot. The mailer
+// runs on the second host, whose node does not have the lowest id.
+async function bootStoredHosts(t, { internet, hosts }) {
+  const stored = unpack('hosts-5');
   await internet.pointSiteAt(hosts);
-  const { token, invitation } = await hosts[0].json(
-    `conclave host found --name hive --officer alice --site ${SITE} --acme admin@example.org --json`,
-  );
-  for (const host of hosts.slice(1))
-    await host.run('conclave host join --acme admin@example.org', { input: token });
-  await hosts[1].run(MAILER_BY_HAND, { input: LOGIN });
-  await internet.pointSiteAt([hosts[1]]);
-
-  const page = (world.page = await open(
-    await launch(world.test, 'chrome', { acceptInsecureCerts: true }),
-    invitation,
-  ));
-  await press(page, 'Sign in as alice');
-  await sees(page, 'Signed in as alice');
-  await page.goto(`${SITE}/account`);
-  await fillIn(page, 'Your email address', ALICE);
-  await press(page, 'Send me a link to confirm');
-  await page.goto(
-    (await internet.mail.next(ALICE)).links.find((link) => link.includes('/mail/confirm#')),
-  );
-  await press(page, 'Yes, this is my address');
-  await sees(page, 'Your address is confirmed');
-  await internet.pointSiteAt(hosts);
-}
-
-async function saveKeyFile(t, world) {
-  const { page, hosts } = world;
-  await page.goto(`${SITE}/account`);
-  await page.evaluate(() => {
-    URL.createObjectURL = (blob) => {
-      globalThis.saved = blob.text();
-      return '#';
-    };
+  for (const host of hosts) {
+    await install(host, process.env.CONCLAVE_PACKAGE);
+    await internet.introduce(host);
+    await host.run('tar -C / -x', { input: fs.readFileSync(`${stored}/${host.name}.tar`) });
+    await host.run('runuser -u conclave -- conclaved copied stopped /var/lib/conclave-node-hive');
+  }
+  await hosts[1].run('umask 077; cat >alice.key', {
+    input: fs.readFileSync(`${stored}/alice.key`),
   });
-  await press(page, 'For the command line');
-  await press(page, 'Save a new key file');
-  const key = await until('the key file', () => page.evaluate(() => globalThis.saved));
-  await hosts[1].run('cat >alice.key; chmod 600 alice.key; chown admin alice.key', { input: key });
-  await world.internet.mail.next(ALICE, /A new device/);
-  await page.goto('about:blank');
+  await Promise.all(hosts.map((host) => host.reboot()));
+  await until(
+    'the nodes have a leader',
+    async () => (await hosts[1].attempt('conclave status')).status === 0,
+  );
 }
 
 async function upgrade(t, world) {
   const { hosts } = world;
-  await Promise.all(hosts.map((host) => install(host, process.env.CONCLAVE_PACKAGE)));
   await hosts[1].run(
     'umask 077; mkdir -p .ssh; cat >.ssh/id_ed25519; echo StrictHostKeyChecking no >.ssh/config',
     { input: fs.readFileSync('/run/lab/key') },
   );
   await hosts[1].run(`conclave host upgrade ${ALSO}`);
+  await awaitRaise({ json: (words) => hosts[1].json(`conclave ${words.join(' ')} --json`) });
   for (const host of hosts) {
     assert.deepEqual(await ownSettings(host), ['acme']);
     await host.run(
@@ -121,25 +75,11 @@ async function upgrade(t, world) {
     assert.equal((await host.json('conclave host upgrade --json')).changed, false);
   }
   await mailArrives(world, 'second');
-  assert.match(
-    (await hosts[1].attempt(`conclave host mail ${RELAY} --key alice.key`)).error,
-    /version 6[^]*--raise/,
-  );
 }
 
-async function goBackAndForth(t, { hosts: [host] }) {
-  await host.run('cat >old.deb; apt-get install --yes --allow-downgrades ./old.deb', {
-    input: fs.readFileSync(process.env.CONCLAVE_OLD_PACKAGE),
-  });
-  assert.equal((await host.json('conclave host join --name hive --json')).site, SITE);
-  await host.run('conclave host upgrade');
-  await install(host, process.env.CONCLAVE_PACKAGE);
-  await host.run('conclave host upgrade');
-  assert.deepEqual(await ownSettings(host), ['acme']);
-}
-
-async function raise(t, world) {
-  await world.hosts[1].run(`conclave host upgrade ${ALSO} --raise --key alice.key`);
+async function shareAcme(t, world) {
+  await world.hosts[1].run('conclave cluster describe --acme admin@example.org --key alice.key');
+  await world.hosts[1].run(`conclave host upgrade ${ALSO}`);
   assert.equal(
     (await world.hosts[0].json('conclave cluster show --json')).acme,
     'admin@example.org',
@@ -228,18 +168,16 @@ async function renameSite(t, { hosts }) {
   }
 }
 
-test('hosts of the release get the settings of the assembly', { timeout: 1_700_000 }, async (t) => {
+test('hosts of preview 3 get the settings of the assembly', { timeout: 1_700_000 }, async (t) => {
   const world = {
     test: t,
     internet: await Internet.start(t),
     hosts: await Host.boot(['one', 'two', 'three'], null),
   };
   await runSteps(t, world, [
-    ['the release founds the assembly, and gets a mailer by hand', foundWithRelease],
-    ['the officer saves a key file in her browser', saveKeyFile],
+    ['the stored hosts start', bootStoredHosts],
     ['an upgrade adds the mailers, and the former mailer goes on', upgrade],
-    ['a host goes back to the release, and is upgraded again', goBackAndForth],
-    ['raising the version gives --acme to the assembly', raise],
+    ['the hosts drop their own --acme when the assembly has it', shareAcme],
     ['one command sets up mail, and takes over the addresses', takeOverMail],
     ['root follows no link of the mailer', ignoreLink],
     ['a new host needs certbot, and no option', addHost],

@@ -1,4 +1,5 @@
 // A club with browsers only loses all hosts during a vote. The off-site copy and one recovery code bring it back.
+// With `run --release`, the lost hosts had the last release, and the new ones have today's package.
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { runSteps } from '../hosts/support/steps.mjs';
@@ -51,7 +52,7 @@ async function goOn(_, club) {
 }
 
 test('a club loses all its hosts', async (t) => {
-  const club = await BrowserClub.prepare(t);
+  const club = await BrowserClub.prepare(t, process.env.CONCLAVE_OLD_PACKAGE);
   await story.rentStore(t, club);
   await runSteps(t, club, [
     ['three hosts, with mail and an off-site copy', setUp],

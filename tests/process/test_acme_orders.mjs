@@ -1,5 +1,5 @@
 // Tests that the gateways of an assembly order each certificate once, with certbot and Pebble, the test server of Let's Encrypt. Let's Encrypt
-// issues five certificates for a name in a week. CONCLAVE_OLD_BIN_DIR has a release whose gateways each order their own.
+// issues five certificates for a name in a week.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -210,20 +210,18 @@ test("a refused order is reported with the server's reason", async (t) => {
   assert.match(failures(site, 1)[0], /reason="[^=]*forbidden by policy/);
 });
 
-test('a rolling upgrade of hosts that have a certificate each orders none', async (t) => {
-  const site = Site.open(t, { binaries: process.env.CONCLAVE_OLD_BIN_DIR });
-  const { ca, orders } = await startPebble(t, site);
-  for (const n of [1, 2, 3]) {
-    resolveTo([n]); // another gateway may not know this host yet, and would fail the validation
-    await site.add(n, ...ACME);
-    await site.agree([n], undefined, { ca });
-  }
-  const newest = await shown(3);
+test('hosts of preview 3, which have a certificate each, order none', async (t) => {
+  const site = await Site.reopen(t, 'acme-5');
+  const { ca, newest } = site.made;
+  const { orders } = await startPebble(t, site);
+  site.environment = { ...site.environment, ...site.clock.environment };
+  fs.appendFileSync(site.file('root.pem'), ca);
+  resolveTo([1, 2, 3]);
   for (const n of [1, 2, 3]) {
     await site.upgrade(n);
-    assert.notEqual(await shown(n, { ca }), null);
+    assert.match((await shown(n)).issuer, /Pebble/);
   }
-  assert.equal((await site.agree([1, 2, 3])).fingerprint256, newest.fingerprint256);
-  assert.equal((await site.add(4)).fingerprint256, newest.fingerprint256);
-  assert.equal(orders(), 3);
+  await site.agree([1, 2, 3], ({ fingerprint256 }) => fingerprint256 === newest);
+  assert.equal((await site.add(4)).fingerprint256, newest);
+  assert.equal(orders(), 0);
 });

@@ -1,11 +1,10 @@
-// One host of `conclave host found` has sealed and secret polls. Its only trustee gives way to three when hosts join. With `run --release 5`, that
-// release founds the host, and the upgrade brings the trustee and the hosts' settings.
+// One host of `conclave host found` has sealed and secret polls. Its only trustee gives way to three when hosts join.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { askAgent, call } from '../mcp/support/ask.mjs';
-import { binaryDirectory, run, sourceDirectory } from './support/cluster.mjs';
+import { run, sourceDirectory } from './support/cluster.mjs';
 import { Hosts } from './support/hosts.mjs';
 
 const PARTS = ['node', 'trustee'];
@@ -19,12 +18,10 @@ const RANKING = [
   '--option',
   'owl',
 ];
-const release = process.env.CONCLAVE_OLD_BIN_DIR;
 
 // Founds a host with three voters. Returns it, its token, and functions that act on it.
 async function found(t) {
   const hosts = await Hosts.open(t);
-  hosts.binaries = release ?? binaryDirectory;
   const { token, invitation } = await hosts.found(1);
   hosts.start(1, PARTS);
   await hosts.json(['join'], { input: invitation });
@@ -77,23 +74,6 @@ async function found(t) {
 
 test('one host has sealed and secret polls, and three have three trustees', async (t) => {
   const { hosts, token, text, named, open, decide, counts, verify } = await found(t);
-  if (release) {
-    await t.test('a host of the release gets its trustee by the upgrade', async () => {
-      await hosts.until(
-        'the trustee is announced',
-        async () => (await hosts.json(['trustee', 'list'])).trustees.length === 1,
-      );
-      await hosts.stop(1);
-      hosts.binaries = binaryDirectory;
-      hosts.start(1, PARTS);
-      assert.equal(await named(), 0);
-      await hosts.refused(
-        ['cluster', 'describe', '--acme', 'it@example.org'],
-        /--acme needs state machine version 6.*\nhint: .*conclave cluster upgrade/,
-      );
-      await hosts.json(['cluster', 'upgrade']);
-    });
-  }
   await hosts.until('the trustee is named', async () => (await named()) === 1);
 
   await t.test('voters are told who could read their ballots', async () => {
@@ -179,27 +159,25 @@ test('one host has sealed and secret polls, and three have three trustees', asyn
   await t.test('the auditor accepts all of it', verify);
 });
 
-if (!release) {
-  test('one host adopts a template with secret elections', async (t) => {
-    const { hosts, text, named, open, counts, verify } = await found(t);
-    const file = hosts.file('rules.yaml');
-    await text(['constitution', 'new', file, '--template', 'steering-council']);
-    fs.writeFileSync(
-      file,
-      fs
-        .readFileSync(file, 'utf8')
-        .replace('election: {method', 'election: {hidden: secret, method')
-        .replace('pause: true, initial: []', `pause: true, initial: [${VOTERS}]`)
-        .replaceAll('initial: []', 'initial: [alice]'),
-    );
-    await hosts.until('the trustee is named', async () => (await named()) === 1);
-    assert.match(
-      await text(['constitution', 'plan', file]),
-      /The only trustee could read sealed and secret ballots/,
-    );
-    await hosts.json(['constitution', 'apply', file, '--yes']);
-    await open('straw', '--secret', '--question', 'q,policy=two-thirds,title=Shall we?');
-    await counts('straw');
-    await verify();
-  });
-}
+test('one host adopts a template with secret elections', async (t) => {
+  const { hosts, text, named, open, counts, verify } = await found(t);
+  const file = hosts.file('rules.yaml');
+  await text(['constitution', 'new', file, '--template', 'steering-council']);
+  fs.writeFileSync(
+    file,
+    fs
+      .readFileSync(file, 'utf8')
+      .replace('election: {method', 'election: {hidden: secret, method')
+      .replace('pause: true, initial: []', `pause: true, initial: [${VOTERS}]`)
+      .replaceAll('initial: []', 'initial: [alice]'),
+  );
+  await hosts.until('the trustee is named', async () => (await named()) === 1);
+  assert.match(
+    await text(['constitution', 'plan', file]),
+    /The only trustee could read sealed and secret ballots/,
+  );
+  await hosts.json(['constitution', 'apply', file, '--yes']);
+  await open('straw', '--secret', '--question', 'q,policy=two-thirds,title=Shall we?');
+  await counts('straw');
+  await verify();
+});

@@ -85,17 +85,3 @@ test('the plan of a first constitution names the operators who lose the power', 
   assert.match(await plan('chair'), /- bob and ops stop being operators/);
   assert.match(await plan('operator'), /- ops stops being an operator/);
 });
-
-test('the restore of an old backup names those who become operators', async (t) => {
-  const old = fs.mkdtempSync('/tmp/conclave-old-');
-  t.after(() => fs.rmSync(old, { recursive: true }));
-  for (const program of ['conclaved', 'conclave']) fs.symlinkSync(path.join(binaryDirectory, `${program}-rules-2`), path.join(old, program));
-  const cluster = await Cluster.start(t, 3, { programs: old });
-  const file = (name) => path.join(cluster.directory, name);
-  await cluster.admit('bob');
-  await cluster.json(['key', 'new', 'crane', '--key', file('crane.key')]);
-  await cluster.json(['member', 'admit', 'crane', '--public-key', file('crane.key'), '--role', 'operator']);
-  await cluster.json(['backup', 'save', file('backup')]);
-  const { warnings } = await cluster.json(['restore', file('backup'), '--out', file('new'), '--node', '1=127.0.0.1:1,127.0.0.1:2'], { programs: binaryDirectory });
-  assert.match(String(warnings), /gives the power nodes to crane\. .*--remove-role operator/);
-});

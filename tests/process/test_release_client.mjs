@@ -1,6 +1,6 @@
 // Tests that programs written against a release work with new nodes, the new conclave and the new libconclave. support/release_scenario.mjs
 // runs with the release's conclave on a cluster of the release, with the release's conclave on new nodes, and with the new conclave. Whatever the
-// first run printed must be in the output of the others. `run --release` names the release.
+// first run printed must be in the output of the others. It needs `run --release`.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -9,14 +9,13 @@ import test from 'node:test';
 import { binaryDirectory, Cluster, run, sourceDirectory, until } from './support/cluster.mjs';
 import { differences } from './support/release_compare.mjs';
 import { askAgentServer, askGateway } from './support/release_doors.mjs';
-import { voteOpenly } from './support/release_hidden.mjs';
 import { installLibrary, runProgram, runUnitTests, testHeaders } from './support/release_library.mjs';
 import { refuseAll } from './support/release_refusals.mjs';
 import { changeNodes, runScenario, verified } from './support/release_scenario.mjs';
 import { releaseSource, secondClient } from './support/release_second_client.mjs';
+import { awaitRaise, HOLD, RELEASE_VERSION, versionOf } from './support/versions.mjs';
 
 const release = process.env.CONCLAVE_OLD_BIN_DIR;
-const version = Number(process.env.CONCLAVE_OLD_VERSION);
 const support = path.join(sourceDirectory, 'tests/process/support');
 
 // Fails if `now` lacks something that `before` has. Both are lists of [step, output]. Ignores steps that `now` left out.
@@ -77,21 +76,16 @@ const paramsOf = (scenario, index) => ({
   request: { author: scenario.id('ada'), nonce: Buffer.alloc(16, 1) },
   'log.read': { from: index, limit: 1 },
   'record.checkpoint': {}, 'record.receipt': { index, position: 0 }, 'record.proof': { leaf: 1, to: 5 }, 'record.leaves': { from: 1, limit: 1 },
-  ...(version >= 4 && paramsSince4(scenario, index)),
-  ...(version >= 6 && paramsSince6(scenario)),
+  ...paramsSince4(scenario, index),
+  ...paramsSince6(scenario),
 });
 
 // These methods write, or need a session, a signature, a constitution or a hidden poll, which the scenario lacks.
 const NOT_CALLED = /^(submit|prove|key\.whose|node\.credentials|host\..*|.*\.original|constitution\.(check|get)|poll\.(box|ceremony|key|rankings|steps)|trustee\.work)$/;
 
 function documentedMethods() {
-  if (version >= 6) {
-    const page = fs.readFileSync(path.join(releaseSource, 'docs/reference/PROTOCOL.md'), 'utf8');
-    return page.split('<!-- methods: ')[1].match(/(?<=^#### `)[a-z.]+/gm);
-  }
-  const page = fs.readFileSync(path.join(releaseSource, 'docs/PROTOCOL.md'), 'utf8');
-  const table = /<!-- (?:roles: printed|methods: written by tools\/(?:dev\/)?reference) -->([^]*?)\n\n/.exec(page)[1];
-  return table.match(/(?<=^\| `)[a-z.]+(?=`)/gm);
+  const page = fs.readFileSync(path.join(releaseSource, 'docs/reference/PROTOCOL.md'), 'utf8');
+  return page.split('<!-- methods: ')[1].match(/(?<=^#### `)[a-z.]+/gm);
 }
 
 // Calls each method in the release's PROTOCOL.md that reads. Returns a list of [method, answer].
@@ -147,7 +141,7 @@ let nodesAdded = 0; // the id of a node is never used again
 
 // Runs scenarios at the same time. Returns a function for each, which returns the scenario or throws its error.
 async function runScenarios(...scenarios) {
-  const ends = await Promise.allSettled(scenarios.map((options) => runScenario(version, options)));
+  const ends = await Promise.allSettled(scenarios.map((options) => runScenario(options)));
   for (const { value: scenario } of ends) {
     if (scenario) await changeNodes(scenario, String(20 + nodesAdded++));
   }
@@ -164,7 +158,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
   process.once('exit', () => fs.rmSync(mixed, { recursive: true })); // stopping the cluster needs these programs
   fs.symlinkSync(path.join(release, 'conclave'), path.join(mixed, 'conclave'));
   fs.symlinkSync(path.join(binaryDirectory, 'conclaved'), path.join(mixed, 'conclaved'));
-  const [former, cluster] = await Promise.all([release, mixed].map((programs) => Cluster.start(t, 3, { programs })));
+  const [former, cluster] = await Promise.all([release, mixed].map((programs) => Cluster.start(t, 3, { programs, environment: HOLD })));
 
   // The release's unit tests of libconclave mostly wait, so they run beside the others.
   const cache = fs.readFileSync(path.join(binaryDirectory, 'CMakeCache.txt'), 'utf8');
@@ -177,12 +171,12 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
 
   const [promised, underOldVersion] = await runScenarios(
     { cluster: former, programs: release, tag: 'tag-a', name: "the release's conclave and nodes" },
-    { cluster, programs: release, tag: 'tag-b', name: `the release's conclave, new nodes, state machine version ${version}` },
+    { cluster, programs: release, tag: 'tag-b', name: `the release's conclave, new nodes, state machine version ${RELEASE_VERSION}` },
   );
   const model = promised();
 
-  await t.test(`the release's conclave works under state machine version ${version}`, () => {
-    assertKept(`the JSON output of the release, under state machine version ${version}`, outputsOf(model), outputsOf(underOldVersion()));
+  await t.test(`the release's conclave works under state machine version ${RELEASE_VERSION}`, () => {
+    assertKept(`the JSON output of the release, under state machine version ${RELEASE_VERSION}`, outputsOf(model), outputsOf(underOldVersion()));
   });
 
   await t.test("receipts, exports and backups of the release's nodes verify with the new conclave", async () => {
@@ -195,15 +189,27 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     }
   });
 
-  const raises = Number((await cluster.json(['status'])).nodes[0].status.rules_max) > version;
-  if (raises) {
-    const upgraded = await cluster.json(['cluster', 'upgrade'], { programs: release });
-    assert.ok(Number(upgraded.result.rules) > version);
-  }
+  assert.equal(await versionOf(cluster), RELEASE_VERSION);
+  await cluster.local('down');
+  cluster.environment = {};
+  await cluster.local('up');
+  await awaitRaise(cluster);
+
+  await t.test("the release's auditor and gate fail, and ask for a newer program", async () => {
+    const exported = path.join(cluster.directory, 'raised.jsonl');
+    const gate = ['decision', 'check', `${underOldVersion().id('lunch')}/taste`, '--timeout', '60s'];
+    await cluster.json(['export', '--out', exported]);
+    await cluster.json(gate);
+    for (const words of [['verify', '--export', exported], gate]) {
+      const { status, out, error } = await cluster.conclave(words, { programs: release });
+      assert.equal(status, 1, `${out}${error}`);
+      assert.match(error, /which this program does not know: verify it with a newer one/);
+    }
+  });
 
   await t.test("the release's second client passes the release's test", async () => {
     const { status, out, error } = await run(process.execPath,
-      ['--import', path.join(support, 'release_second_client.mjs'), path.join(releaseSource, 'tests/process', version >= 6 ? 'test_second_client.mjs' : 'second_client.mjs')],
+      ['--import', path.join(support, 'release_second_client.mjs'), path.join(releaseSource, 'tests/process/test_second_client.mjs')],
       { environment: { CONCLAVE_SOURCE_DIR: releaseSource, CONCLAVE_BIN_DIR: binaryDirectory, CONCLAVE_RUNNING: JSON.stringify(cluster), NODE_TEST_CONTEXT: '' } });
     assert.equal(status, 0, `broken promise: clients written from the PROTOCOL.md of the release\n${out}${error}`);
   });
@@ -214,7 +220,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
   });
 
   const [underLatest, byNew] = await runScenarios(
-    { cluster, programs: release, tag: 'tag-c', name: "the release's conclave, new nodes", canReplay: !raises },
+    { cluster, programs: release, tag: 'tag-c', name: "the release's conclave, new nodes", canReplay: false },
     { cluster, programs: binaryDirectory, tag: 'tag-d', name: 'the new conclave' },
   );
 
@@ -223,9 +229,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
   });
 
   await t.test('the new conclave has the flags, JSON output and exit statuses of the release', () => {
-    // The warning about a role without powers lists the roles that have some, and version 5 adds one.
-    const expected = JSON.parse(JSON.stringify(outputsOf(model)).replaceAll('powers are chair and', 'powers are chair, operator and'));
-    assertKept('the flags and the JSON output of the release', expected, outputsOf(byNew()));
+    assertKept('the flags and the JSON output of the release', outputsOf(model), outputsOf(byNew()));
   });
 
   await t.test("receipts that the new conclave saved verify with the release's", async () => {
@@ -237,17 +241,15 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     assertKept('the answers in the PROTOCOL.md of the release', before, now);
   });
 
-  if (version >= 4) {
-    await t.test('the HTTP routes and MCP tools of the release have the same answers', async () => {
-      const sentencesOfTools = { todo: ['.items[].do'], poll_get: ['.questions[].rule'] }; // they come from the catalogue
-      for (const [ask, reworded] of [[askGateway, {}], [askAgentServer, sentencesOfTools]]) {
-        const before = neutral(model, await ask(release, model));
-        for (const programs of [release, binaryDirectory]) {
-          assertKept(`${ask.name}, with the programs in ${programs}`, before, neutral(underLatest(), await ask(programs, underLatest())), reworded);
-        }
+  await t.test('the HTTP routes and MCP tools of the release have the same answers', async () => {
+    const sentencesOfTools = { todo: ['.items[].do'], poll_get: ['.questions[].rule'] }; // they come from the catalogue
+    for (const [ask, reworded] of [[askGateway, {}], [askAgentServer, sentencesOfTools]]) {
+      const before = neutral(model, await ask(release, model));
+      for (const programs of [release, binaryDirectory]) {
+        assertKept(`${ask.name}, with the programs in ${programs}`, before, neutral(underLatest(), await ask(programs, underLatest())), reworded);
       }
-    });
-  }
+    }
+  });
 
   await t.test('the record has the hash of a reply', async () => {
     await testReplyHash(former, model);
@@ -271,6 +273,5 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     await runProgram(cluster.directory, flags, { endpoint: cluster.endpoint(2), poll: 'library', member: scenario.id('ada'), key: scenario.key('ada') });
   });
 
-  if (version < 5) await t.test("the release's open ballots for a sealed poll stay out of the log", () => voteOpenly(cluster, release, secondClient));
   t.diagnostic(`${Math.round((Date.now() - started) / 1000)} s`);
 });

@@ -1,5 +1,4 @@
-// Tests that the gateways of an assembly show one certificate, and that a pinned self-signed one leads to its successors. CONCLAVE_OLD_BIN_DIR has a
-// release whose gateways each make their own.
+// Tests that the gateways of an assembly show one certificate, and that a pinned self-signed one leads to its successors.
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import fs from 'node:fs';
@@ -10,7 +9,6 @@ import { run } from './support/cluster.mjs';
 import { address, NAME, resolveTo, shown, SITE, Site } from './support/site.mjs';
 
 const DAY_MS = 86_400_000;
-const OLD = process.env.CONCLAVE_OLD_BIN_DIR;
 const NOTICE = /has a new certificate, which its former one vouches for/;
 const ALL = [1, 2, 3];
 
@@ -110,20 +108,11 @@ test("new hosts show the first one's certificate, and an operator's files reach 
   });
 });
 
-test('contexts of the former release reach every gateway', async (t) => {
-  const site = Site.open(t, { binaries: OLD });
-  for (const n of ALL) {
-    await site.add(n);
-    const second = Math.floor(Date.now() / 1000); // certificates tell their age in whole seconds
-    await site.until('the next second', () => Math.floor(Date.now() / 1000) > second);
-  }
-  await site.voters(ALL);
-  const founders = await shown(1);
-  for (const n of ALL) await pin(site, `at${n}`, n);
-  await pin(site, 'by-address', 2, { url: `https://${address(2)}`, name: '' });
+// The gateways of preview 3 have made a certificate each. The contexts at1, at2 and at3 pin these.
+test('contexts of preview 3 reach every gateway', async (t) => {
+  const site = await Site.reopen(t, 'contexts-5');
+  const { founders } = site.made;
   for (const [home, from] of [
-    ['old1', 'at1'],
-    ['old2', 'at2'],
     ['idle', 'at3'],
     ['waiting', 'at2'],
     ['cheated', 'at2'],
@@ -132,11 +121,9 @@ test('contexts of the former release reach every gateway', async (t) => {
     fs.cpSync(site.file(from), site.file(home), { recursive: true });
   }
 
-  await t.test('during the upgrade', async () => {
-    await site.upgrade(1);
-    await reaches(site, 'at3', [1, 2, 3]);
-    for (const n of [2, 3]) await site.upgrade(n);
-    assert.equal((await site.agree(ALL)).fingerprint256, founders.fingerprint256);
+  await t.test('the gateways agree on one certificate', async () => {
+    for (const n of ALL) await site.upgrade(n);
+    await site.agree(ALL, ({ fingerprint256 }) => fingerprint256 === founders);
     await site.until('all have the three keys', () =>
       ALL.every(
         (n) => JSON.parse(fs.readFileSync(site.state(n, 'certificates.json'))).length === 3,
@@ -150,21 +137,9 @@ test('contexts of the former release reach every gateway', async (t) => {
     await site.boot(2);
     for (const n of ALL) assert.equal(await reaches(site, 'at2', [n]), '');
     for (const n of ALL) assert.equal(await reaches(site, 'at1', [n]), '');
+    await reaches(site, 'at3', ALL);
     assert.equal(await reaches(site, 'by-address', []), '');
   });
-
-  await t.test(
-    "a former command line works with the first host's pin, and with another one after a login",
-    async () => {
-      await reaches(site, 'old1', [3], { binaries: OLD });
-      assert.match(
-        (await site.member('old2', ['poll', 'list'], { binaries: OLD })).error,
-        /certificate is not trusted/,
-      );
-      await pin(site, 'old2', 2, { binaries: OLD });
-      await reaches(site, 'old2', [3], { binaries: OLD });
-    },
-  );
 
   await t.test('a server without the keys gets no secret and no trust', async () => {
     await site.certificate('other');
@@ -215,17 +190,15 @@ test('contexts of the former release reach every gateway', async (t) => {
     assert.match(await reaches(site, 'slow', [1, 6], { started }), NOTICE);
   });
 
-  const clock = new Clock(site.file('clock'));
   const travel = async (days) => {
-    site.environment = clock.environment;
     await Promise.all(ALL.map((n) => site.stop(n)));
-    clock.set(days * DAY_MS);
+    site.clock.set(site.offsetMs + days * DAY_MS);
     await Promise.all(ALL.map((n) => site.boot(n)));
   };
 
   await t.test('after the renewal, also a pin that has expired meanwhile', async () => {
     await travel(750);
-    await site.agree(ALL, (certificate) => certificate.fingerprint256 !== founders.fingerprint256);
+    await site.agree(ALL, (certificate) => certificate.fingerprint256 !== founders);
     assert.match(await reaches(site, 'at1', [2]), NOTICE);
     await travel(900);
     assert.match(await reaches(site, 'idle', [1]), NOTICE);

@@ -6,9 +6,11 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
+import { StoredCluster } from '../releases/support/reopen.mjs';
 import { changeAll } from './support/changes.mjs';
 import { binaryDirectory, Cluster, run, sourceDirectory, until } from './support/cluster.mjs';
 import { Drill, JoiningNode } from './support/drill.mjs';
+import { HOLD, versionOf } from './support/versions.mjs';
 
 class Record {
   constructor(t, cluster) {
@@ -153,28 +155,23 @@ test('all founding nodes are replaced', { timeout: 600_000 }, async (t) => {
 // Starts a cluster whose founding nodes were replaced under an earlier version. It cannot make
 // receipts and waits for a chair's signature.
 async function withoutReceipts(t) {
-  const old = fs.mkdtempSync('/tmp/conclave-old-');
-  t.after(() => fs.rmSync(old, { recursive: true }));
-  for (const program of ['conclaved', 'conclave']) fs.symlinkSync(path.join(binaryDirectory, `${program}-rules-2`), path.join(old, program));
-  const cluster = await Cluster.start(t, 3, { programs: old });
+  const cluster = new StoredCluster(t, 'signers-3');
   const record = new Record(t, cluster);
-  record.id = (await cluster.json(['cluster', 'show'])).cluster;
-  await record.vote('before');
-  const before = await record.prove('before', 'before');
-  cluster.programs = binaryDirectory;
-  for (const node of [1, 2, 3]) {
-    await cluster.local('stop', String(node));
-    await cluster.local('restart', String(node));
+  const nodes = [4, 5, 6].map((id) => new JoiningNode(t, cluster, id));
+  for (const node of nodes) {
+    node.environment = { ...cluster.environment, ...HOLD };
+    node.start();
   }
-  await record.replaceAll();
-  await record.vote('after');
+  record.drill.endpoints = nodes.map(({ client }) => client);
+  cluster.endpoints = () => record.drill.endpoints.join();
+  await record.drill.seated('4:voter 5:voter 6:voter');
+  assert.equal(await versionOf(cluster), 3);
+  record.id = (await cluster.json(['status'])).cluster;
+  const before = { file: cluster.file('before.tlog-proof') };
   await until('the nodes say that nothing becomes final', async () => /no checkpoint becomes final/.test(await record.ok('status')));
-  await record.drill.refused(6, /needs state machine version 4/, 'cluster', 'signers', '--renew');
 
   // Under this version `operator` is a role like any other word.
-  const operatorKey = path.join(cluster.directory, 'ops.key');
-  await record.ok('key', 'new', 'ops', '--key', operatorKey);
-  await record.ok('member', 'admit', 'ops', '--public-key', operatorKey, '--role', 'operator');
+  const operatorKey = cluster.file('ops.key');
   await record.drill.refused(6, /"ops" has the role operator/, 'cluster', 'upgrade');
   await record.ok('cluster', 'upgrade', '--keep-operators');
   await until('all keys are on the record', async () => {

@@ -1,16 +1,20 @@
 // Tests that data stored by earlier builds can be read. The data directories in stored/*.tar.* are
 // started as they are. stored/make.mjs describes their history: two of three nodes were killed with
-// kill -9. The .json file beside each archive has the expected content, counted by hand. If the
-// archive has the chair's key, the cluster is upgraded to the latest state machine version, and its
-// backup is restored.
+// kill -9. The .json file beside each archive has the expected content, counted by hand. It is
+// checked under the stored state machine version, and again after the cluster has raised that. If the
+// archive has the chair's key, the cluster goes on, and its backup is restored.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
+import net from 'node:net';
 import path from 'node:path';
 import test from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { Connection } from '../chaos/lib/rpc.mjs';
+import { callPatiently } from './support/chair.mjs';
 import { binaryDirectory, Cluster, until } from './support/cluster.mjs';
 import { commandsOf } from './support/recount.mjs';
+import { awaitRaise, HOLD, LATEST_VERSION, versionOf } from './support/versions.mjs';
 
 const stored = fileURLToPath(new URL('stored', import.meta.url));
 const WEEK_MS = 7 * 86_400_000;
@@ -38,11 +42,18 @@ class StoredCluster extends Cluster {
   start(directory = this.data, nodes = this.all, ...more) {
     for (const node of nodes) {
       const log = fs.openSync(path.join(directory, `node${node}.log`), 'a');
-      const started = spawn(path.join(binaryDirectory, 'conclaved'), ['--node-id', String(node), '--data-dir', path.join(directory, `node${node}`), ...more], { stdio: ['ignore', log, log] });
+      const started = spawn(path.join(binaryDirectory, 'conclaved'), ['--node-id', String(node), '--data-dir', path.join(directory, `node${node}`), ...more],
+        { stdio: ['ignore', log, log], env: { ...process.env, ...this.environment } });
       fs.closeSync(log);
       this.processes.push({ started, ended: new Promise((resolve) => started.on('exit', resolve)) });
     }
     return this.is('healthy');
+  }
+
+  // Asks a node itself, because the command line reads no cluster below version 7.
+  async call(method, params = {}) {
+    const connection = new Connection(net.connect({ host: '127.0.0.1', port: this.portBase + 101 }));
+    return callPatiently(connection, method, params).finally(() => connection.close());
   }
 
   async end() {
@@ -63,10 +74,18 @@ async function expectTallies(cluster, { tallies }, without = null) {
   for (const [place, words] of Object.entries(tallies)) {
     const [poll, question] = place.split('/');
     if (poll === without) continue;
-    const { questions } = await cluster.json(['tally', poll, question]);
+    const { questions } = await cluster.call('tally', { poll, question });
     const [{ verdict, ballots, roll }] = questions;
     assert.equal(`${verdict.outcome}: ${verdict.text}; ${ballots} of ${roll.heads} ballots`, words, place);
   }
+}
+
+async function expectContent(cluster, expected) {
+  const items = async (method) => (await cluster.call(method)).items;
+  assert.deepEqual((await items('member.list')).map(({ id, status }) => (status === 'active' ? id : `${id} ${status}`)), expected.members);
+  assert.deepEqual((await items('proposal.list')).map(({ id, stage, revision }) => `${id} ${stage} ${revision}`), expected.proposals);
+  assert.deepEqual((await items('policy.list')).map(({ id, version }) => `${id} ${version}`), expected.policies);
+  await expectTallies(cluster, expected);
 }
 
 // Returns the parts of `now` that `before` has too, because a later release may add fields.
@@ -102,17 +121,11 @@ for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))
   const expected = JSON.parse(fs.readFileSync(archive.replace(ARCHIVE, '.json'), 'utf8'));
   test(`the content of ${file} can be read, and the cluster works`, { timeout: 1_500_000 }, async (t) => {
     const cluster = new StoredCluster(t, archive, expected);
-    const items = async (...words) => (await cluster.json(words)).items;
+    cluster.environment = HOLD;
     await cluster.start();
-    await until('the poll that was open closes', async () => (await cluster.json(['poll', 'show', expected.closesItself])).state === 'closed');
-
-    assert.deepEqual((await items('member', 'list')).map(({ id, status }) => (status === 'active' ? id : `${id} ${status}`)), expected.members);
-    assert.deepEqual((await items('proposal', 'list')).map(({ id, stage, revision }) => `${id} ${stage} ${revision}`), expected.proposals);
-    assert.deepEqual((await items('policy', 'list')).map(({ id, version }) => `${id} ${version}`), expected.policies);
-    await expectTallies(cluster, expected);
-    await expectPrinted(cluster);
-
-    assert.equal(Number((await cluster.json(['cluster', 'show'])).rules), expected.rules ?? 2);
+    await until('the poll that was open closes', async () => (await cluster.call('poll.get', { id: expected.closesItself })).state === 'closed');
+    await expectContent(cluster, expected);
+    assert.equal(await versionOf(cluster), expected.rules ?? 2);
     const seats = (await cluster.json(['cluster', 'status'])).nodes.map(({ node, seat }) => `${node} ${seat}`);
     assert.deepEqual(seats, expected.seats ?? ['1 voter', '2 voter', '3 voter']);
 
@@ -140,11 +153,20 @@ for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))
     }
     assert.deepEqual([kinds, refused], [expected.commands, expected.refused ?? []]);
     assert.equal(new Set(await cluster.digests()).size, 1);
+
+    await cluster.end();
+    cluster.environment = {};
+    await cluster.start();
+    await awaitRaise(cluster);
+    await expectContent(cluster, expected);
+    await expectPrinted(cluster);
+    const raised = path.join(cluster.directory, 'raised');
+    await cluster.json(['export', '--out', raised]);
+    const again = await cluster.json(['verify', '--export', raised, ...receipts], { endpoints: '127.0.0.1:1' });
+    assert.deepEqual([again.receipts, again.decisions], [verified.receipts, verified.decisions]);
+    assert.equal(new Set(await cluster.digests()).size, 1);
     if (!fs.existsSync(path.join(cluster.data, 'chair.key'))) return;
 
-    const { ready } = (await cluster.json(['status'])).rules;
-    if (Number(ready) > expected.rules) await cluster.json(['cluster', 'upgrade']);
-    assert.equal((await cluster.json(['cluster', 'show'])).rules, ready);
     await cluster.json(['poll', 'open', 'after', '--title', 'After', '--for', '1h', '--question', 'q,policy=simple-majority,title=Does it go on?']);
     await cluster.json(['vote', 'after', 'q=yes', '--yes']);
     await cluster.json(['poll', 'close', 'after']);
@@ -161,7 +183,7 @@ for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))
     await cluster.start(restored, [1, 2, 3], '--bootstrap', path.join(restored, 'genesis'), '--restore', backup);
     await expectTallies(cluster, expected, expected.backup.lacksPoll);
     if (expected.rules >= 4) await expectInForce(cluster, expected, expected.backup.lacksPoll);
-    assert.equal(Number((await cluster.json(['cluster', 'show'])).rules), 6);
+    assert.equal(await versionOf(cluster), LATEST_VERSION);
     assert.equal(new Set(await cluster.digests()).size, 1);
   });
 }

@@ -6,10 +6,10 @@ import { checkServices } from './support/services.mjs';
 
 for (const version of [5, 6, 7]) {
   test(`the hosts and members of release ${version}`, (t) =>
-    checkDeployment(t, unpack(`deployment-${version}`)));
+    checkDeployment(t, unpack(`deployment-${version}`), version));
 }
 
 for (const version of [6, 7]) {
   test(`the services of release ${version}`, (t) =>
-    checkServices(t, unpack(`services-${version}`)));
+    checkServices(t, unpack(`services-${version}`), version));
 }

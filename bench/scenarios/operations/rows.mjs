@@ -4,14 +4,17 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { binaryDirectory, inParallel, run as execute, until } from '../../../tests/process/support/cluster.mjs';
+import { binaryDirectory, inParallel, run as execute, sourceDirectory, until } from '../../../tests/process/support/cluster.mjs';
 import { Drill, JoiningNode } from '../../../tests/process/support/drill.mjs';
+import { awaitRaise } from '../../../tests/process/support/versions.mjs';
 import { pause } from '../../lib/cluster.mjs';
-import { programsWith } from '../../lib/programs.mjs';
 import { scope } from '../../lib/scope.mjs';
 
 const patientMs = 120_000;
 const seldomMs = 500; // interval of requests during long operations, because requests affect the voters' latency
+
+// Returns the directory of the last release's programs, which are built without optimization.
+const buildRelease = () => execFileSync(path.join(sourceDirectory, 'tests/process/support/release'), { encoding: 'utf8' }).trim();
 
 // The cluster on which an operation runs while members vote.
 export class Site {
@@ -197,10 +200,10 @@ export const operations = {
 
   rolling_restart: { run: restartAll },
 
-  rolling_upgrade: { programs: () => programsWith({ conclaved: 'conclaved-rules-2', conclave: 'conclave-rules-2' }), async run(site) {
+  rolling_upgrade: { programs: buildRelease, async run(site) {
     site.cluster.programs = binaryDirectory;
     await restartAll(site);
-    await site.drill.ok('cluster', 'upgrade');
+    await awaitRaise(site.cluster);
   } },
 
   catch_up: { prepare: (site) => site.fill(400, 60_000), async run(site) {

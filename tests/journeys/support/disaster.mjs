@@ -34,7 +34,7 @@ export async function getCode(person) {
 }
 
 // Alice signs in, and invites the others. `linkFor` returns the link that an invitee gets.
-export async function gather(club, firstLink, linkFor, { asksForWayBack = true } = {}) {
+export async function gather(club, firstLink, linkFor) {
   const { alice, aria } = club;
   const invitees = [...club.people.slice(1), aria];
   await club.isServedByAll();
@@ -49,7 +49,7 @@ export async function gather(club, firstLink, linkFor, { asksForWayBack = true }
   for (const person of club.people.slice(1)) {
     await press(await club.visit(person, await linkFor(person)), `Join as ${person.name}`);
     await sees(person.page, `Signed in as ${person.name}`);
-    if (asksForWayBack) await declineWayBack(person.page); // the stories decide who has a code
+    await declineWayBack(person.page); // the stories decide who has a code
   }
   await aria.run('login', await linkFor(aria));
 }
@@ -65,13 +65,13 @@ export async function adoptRules(_, club) {
   await sees(page, 'Version 1, in force');
 }
 
-// Bob and Cleo are elected, and Alice resigns. `agree` confirms an action on the pages.
-export async function electBoard(_, club, agree = confirm) {
+// Bob and Cleo are elected, and Alice resigns.
+export async function electBoard(_, club) {
   const { alice, bob, cleo, dan } = club;
   for (const { name } of [bob, cleo]) {
     await fillIn(await club.visit(dan, '/proposals/election.board.1'), 'Candidate', name);
     await press(dan.page, name);
-    await agree(dan.page, 'Nominate', `You nominate ${name} in this election.`);
+    await confirm(dan.page, 'Nominate', `You nominate ${name} in this election.`);
     await until('the nomination', async () =>
       (await club.aria.run('proposal', 'list')).includes(name),
     );
@@ -86,7 +86,7 @@ export async function electBoard(_, club, agree = confirm) {
   }
   await club.pass(7);
   await sees(await club.visit(cleo, '/groups/board'), 'Resign');
-  await agree(await club.visit(alice, '/groups/board'), 'Resign', 'You leave this group at once');
+  await confirm(await club.visit(alice, '/groups/board'), 'Resign', 'You leave this group at once');
   await until(
     'Alice has resigned',
     async () => !(await club.aria.json('member', 'show', 'alice')).powers.includes('nodes'),

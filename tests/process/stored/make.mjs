@@ -14,7 +14,7 @@
 // NAME.json has the expected content, written by hand. When a stored format has changed, make
 // another archive and keep the older ones. An archive with the release's programs is made by:
 //
-//   CONCLAVE_BIN_DIR=$(tests/process/support/release 4) node tests/process/stored/make.mjs NAME
+//   CONCLAVE_BIN_DIR=$(tests/process/support/release) node tests/process/stored/make.mjs NAME
 import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';

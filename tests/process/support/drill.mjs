@@ -10,7 +10,7 @@ import { commandsOf, recountYesNo } from './recount.mjs';
 export const width = 8; // concurrent command lines
 
 // A node that cluster/local does not know. It is started with a ticket, and stopped at the end of
-// the test.
+// the test. A test may set `environment` to further variables.
 export class JoiningNode {
   constructor(t, cluster, id) {
     Object.assign(this, { cluster, id, directory: path.join(cluster.directory, `node${id}`), log: path.join(cluster.directory, `node${id}.log`) });
@@ -25,7 +25,7 @@ export class JoiningNode {
 
   run(...words) {
     const log = fs.openSync(this.log, 'a');
-    this.process = spawn(path.join(binaryDirectory, 'conclaved'), words, { stdio: ['ignore', log, log] });
+    this.process = spawn(path.join(binaryDirectory, 'conclaved'), words, { stdio: ['ignore', log, log], env: { ...process.env, ...this.environment } });
     fs.closeSync(log);
     this.ended = new Promise((resolve) => this.process.on('exit', (status) => resolve(status)));
   }

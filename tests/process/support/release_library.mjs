@@ -6,7 +6,6 @@ import { binaryDirectory, run, sourceDirectory } from './cluster.mjs';
 import { releaseSource } from './release_second_client.mjs';
 
 const release = process.env.CONCLAVE_OLD_BIN_DIR;
-const version = Number(process.env.CONCLAVE_OLD_VERSION);
 const compiler = process.env.CC ?? 'gcc';
 
 async function succeed(file, args, options) {
@@ -41,10 +40,6 @@ export async function installLibrary(directory) {
   return pkgConfig(['conclave'], { PKG_CONFIG_PATH: path.join(prefix, path.dirname(file)) });
 }
 
-// The library asks a second node `hello` while the first is silent. So the command is the last request that this node gets, not its first.
-const allowProbe = (code) => code.replace(/^static void commands_are_sent_again_byte_for_byte\(.*?^}/ms,
-  (test) => test.replaceAll('(two, 0', '(two, fake_node_request_count(two) - 1'));
-
 // Removes the test of client/library/guard.h, which is no part of the installed library.
 const withoutGuard = (code) => code.replace(/^\/\* A guard that .*?(?=^static void commands_have_a_limit)/ms, '').replace(/.*\(one_forked_node_.*/, '');
 
@@ -52,14 +47,12 @@ const withoutGuard = (code) => code.replace(/^\/\* A guard that .*?(?=^static vo
 export async function runUnitTests(directory, flags) {
   const tests = path.join(releaseSource, 'tests');
   const support = ['unit/support/client_calls.c', 'unit/support/fake_node.c', 'support/loop.c'].map((file) => path.join(tests, file));
-  const internal = [version >= 6 ? 'library' : 'client', 'net', 'tls', 'auth', 'codec', 'base'].map((layer) => path.join(release, `libconclave_${layer}.a`));
+  const internal = ['library', 'net', 'tls', 'auth', 'codec', 'base'].map((layer) => path.join(release, `libconclave_${layer}.a`));
   const others = await pkgConfig(['cmocka', 'libuv']);
-  const standard = version >= 7 ? '-std=c23' : '-std=c17';
   await Promise.all(['test_client', 'test_client_commands'].map(async (name) => {
     const program = path.join(directory, name);
-    const read = (folder) => fs.readFileSync(path.join(tests, folder, `${name}.c`), 'utf8');
-    fs.writeFileSync(`${program}.c`, version >= 6 ? withoutGuard(read('unit/client/library')) : allowProbe(read('unit')));
-    await succeed(compiler, [standard, '-D_GNU_SOURCE', '-w', '-o', program, `${program}.c`, ...support, ...flags, ...internal,
+    fs.writeFileSync(`${program}.c`, withoutGuard(fs.readFileSync(path.join(tests, 'unit/client/library', `${name}.c`), 'utf8')));
+    await succeed(compiler, ['-std=c23', '-D_GNU_SOURCE', '-w', '-o', program, `${program}.c`, ...support, ...flags, ...internal,
       ...flags, ...others, '-I', path.join(releaseSource, 'src'), '-I', tests, '-I', path.join(tests, 'unit')]);
     await succeed(program, []);
   }));

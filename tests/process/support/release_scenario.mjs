@@ -330,8 +330,8 @@ export async function changeNodes(scenario, node) {
   await scenario.change('cluster remove', ['cluster', 'remove', node]);
 }
 
-// Runs the whole scenario of the release whose latest state machine version is `version`. Returns it with the output of each step.
-export async function runScenario(version, options) {
+// Runs the whole scenario of the release. Returns it with the output of each step.
+export async function runScenario(options) {
   const scenario = new Scenario(options);
   await members(scenario);
   await policies(scenario);
@@ -340,7 +340,7 @@ export async function runScenario(version, options) {
   await refusals(scenario);
   await decisions(scenario);
   await proofs(scenario, voted);
-  if (version >= 4) await runAssembly(scenario);
+  await runAssembly(scenario);
   await records(scenario, voted);
   await nodes(scenario);
   await files(scenario);

@@ -7,8 +7,11 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import tls from 'node:tls';
-import { binaryDirectory, run } from './cluster.mjs';
+import { unpack } from '../../releases/support/files.mjs';
+import { resume } from '../../releases/support/reopen.mjs';
+import { run } from './cluster.mjs';
 import { Hosts } from './hosts.mjs';
+import { awaitRaise } from './versions.mjs';
 
 export const NAME = 'vote.test';
 export const SITE = `https://${NAME}`;
@@ -68,13 +71,24 @@ export class Site extends Hosts {
   static open(t, options = {}) {
     const site = new Site({
       base: 0,
-      directory: fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-test-')),
       ...options,
+      directory: options.directory ?? fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-test-')),
     });
     t.after(async () => {
       await Promise.all([1, 2, 3, 4, 5, 6, 7].map((n) => site.stop(n)));
       fs.rmSync(site.directory, { recursive: true, force: true });
     });
+    return site;
+  }
+
+  // Starts the nodes of three stored hosts, and waits until they have raised their version.
+  static async reopen(t, name) {
+    const directory = unpack(name);
+    const { made, clock, offsetMs } = resume(directory);
+    const site = Site.open(t, { directory, environment: clock.environment });
+    Object.assign(site, { made, clock, offsetMs, founding: { token: made.token } });
+    for (const n of [1, 2, 3]) site.start(n);
+    await awaitRaise(site);
     return site;
   }
 
@@ -134,9 +148,8 @@ export class Site extends Hosts {
     return this.until(`gateway ${n} listens`, () => shown(n));
   }
 
-  // Gives a host the programs under test, and the files that they write.
+  // Gives a stored host the files that today's programs write, and starts it anew.
   async upgrade(n) {
-    this.binaries = binaryDirectory;
     await (n === 1 ? this.found(n) : this.join(n, ''));
     await this.stop(n);
     await this.boot(n);
@@ -180,8 +193,8 @@ export class Site extends Hosts {
   }
 
   // Runs the command line of a member who has only the contexts in the directory `home`.
-  member(home, args, { binaries = this.binaries, environment = {}, ...options } = {}) {
-    return run(path.join(binaries, 'conclave'), args, {
+  member(home, args, { environment = {}, ...options } = {}) {
+    return run(path.join(this.binaries, 'conclave'), args, {
       ...options,
       environment: {
         ...this.environment,

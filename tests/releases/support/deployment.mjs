@@ -2,13 +2,13 @@
 // the hosts' settings, trustees in the middle of hidden polls, a context, receipts, the mailer, and
 // the state of `agent` and `notify`.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import path from 'node:path';
-import { Clock } from '../../process/support/clock.mjs';
 import { Hosts } from '../../process/support/hosts.mjs';
+import { awaitRaise, HOLD, versionOf } from '../../process/support/versions.mjs';
 import { Relay, signMail } from '../../web/support/mail.mjs';
 import { Team } from '../../web/support/world.mjs';
+import { offline } from './files.mjs';
+import { noteMade, resume } from './reopen.mjs';
 
 const PARTS = ['node', 'web', 'trustee'];
 const NUMBERS = [1, 2, 3];
@@ -113,6 +113,27 @@ class Deployment extends Hosts {
     return answer.json();
   }
 
+  // Checks that the auditor accepts the log.
+  async verify(name) {
+    await this.json(['export', '--out', this.file(name)]);
+    await offline(['verify', '--export', this.file(name)]);
+  }
+
+  // Verifies the cluster under its stored version. Then starts these parts, and waits for the raise.
+  async upgradeFrom(version, parts) {
+    const { environment } = this;
+    this.environment = { ...environment, ...HOLD };
+    for (const n of NUMBERS) this.start(n);
+    await this.voters(NUMBERS);
+    await this.verify('held.jsonl');
+    assert.equal(await versionOf(this), version);
+    await this.end();
+    this.environment = environment;
+    for (const n of NUMBERS) this.start(n, parts);
+    await this.voters(NUMBERS);
+    await awaitRaise(this);
+  }
+
   end() {
     return Promise.all(NUMBERS.map((n) => this.stop(n, ['mailer', ...PARTS])));
   }
@@ -178,37 +199,23 @@ export async function writeDeployment(t, directory, { programs, portBase }) {
 
   await backUp(hosts);
   await hosts.end();
-  fs.writeFileSync(
-    hosts.file('made.json'),
-    JSON.stringify({ directory, portBase, timeMs: Date.now(), relay: relay.files }),
-  );
+  noteMade(directory, { portBase, relay: relay.files });
 }
 
-// Returns the hosts an hour after they were stored, so that no poll or certificate has ended.
-// Settings have absolute paths, which must follow the files into their new directory.
+// Returns the stored hosts, which are stopped, and the facts that were noted about them.
 export function reopen(directory) {
-  const read = () => JSON.parse(fs.readFileSync(path.join(directory, 'made.json'), 'utf8'));
-  const before = read().directory;
-  for (const file of execFileSync('grep', ['-rlIF', before, directory], { encoding: 'utf8' })
-    .trim()
-    .split('\n')) {
-    execFileSync('sed', ['-i', `s|${before}|${directory}|g`, file]);
-  }
-  const made = read();
-  const clock = new Clock(path.join(directory, 'clock'));
+  const { made, clock, offsetMs } = resume(directory);
   const hosts = new Deployment({ directory, base: made.portBase, environment: clock.environment });
-  hosts.offsetMs = made.timeMs + 3_600_000 - Date.now();
-  clock.set(hosts.offsetMs);
+  hosts.offsetMs = offsetMs;
   return { hosts, made };
 }
 
-export async function checkDeployment(t, directory) {
+export async function checkDeployment(t, directory, version) {
   const { hosts, made } = reopen(directory);
   t.after(() => hosts.end());
 
-  await t.test("the hosts' settings start every service", async () => {
-    for (const n of NUMBERS) hosts.start(n, PARTS);
-    await hosts.voters(NUMBERS);
+  await t.test("the hosts' settings start every service, and the version rises", async () => {
+    await hosts.upgradeFrom(version, PARTS);
     for (const n of NUMBERS)
       await hosts.until(`gateway ${n} answers`, () => hosts.web(n, '/api/v1/'));
     const { node, name } = await hosts.json(['host', 'join', '--dir', hosts.of(2)]);
@@ -256,4 +263,5 @@ export async function checkDeployment(t, directory) {
       '2',
     );
   });
+  await t.test('the whole log verifies', () => hosts.verify('raised.jsonl'));
 }

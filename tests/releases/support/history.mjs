@@ -9,6 +9,7 @@ import { Cluster, sourceDirectory, until } from '../../process/support/cluster.m
 import { runAssembly } from '../../process/support/release_assembly.mjs';
 import { refuseAll } from '../../process/support/release_refusals.mjs';
 import { Scenario } from '../../process/support/release_scenario.mjs';
+import { awaitRaise, HOLD, versionOf } from '../../process/support/versions.mjs';
 import { Team } from '../../web/support/world.mjs';
 import { assertContinues, isDecision, linesOf, offline, scratch } from './files.mjs';
 import { holdPolls, methodsOf, outcomesOf } from './polls.mjs';
@@ -56,13 +57,11 @@ async function fill(cluster, { version, seed, polls }) {
     '--keys',
     scratch(),
   );
-  if (version >= 4) {
-    await conclave('backup', 'save', '--incremental', 'parts');
-    await runAssembly(new Scenario({ cluster, programs, tag: 'a', name: 'the assembly' }));
-    for (const [name, text, ...options] of TABLES) {
-      fs.writeFileSync(path.join(directory, name), text);
-      await conclave('import', 'election', name, ...options);
-    }
+  await conclave('backup', 'save', '--incremental', 'parts');
+  await runAssembly(new Scenario({ cluster, programs, tag: 'a', name: 'the assembly' }));
+  for (const [name, text, ...options] of TABLES) {
+    fs.writeFileSync(path.join(directory, name), text);
+    await conclave('import', 'election', name, ...options);
   }
   for (const voter of ['ada', 'eve'])
     await conclave('receipt', 'poll-6', voter, '--out', `${voter}.tlog-proof`);
@@ -97,8 +96,7 @@ async function beginWithOutage(cluster) {
 export async function writeHistory(directory, { programs, portBase, ...options }) {
   const cluster = clusterIn(directory, { programs, portBase });
   try {
-    if (options.version >= 7) await beginWithOutage(cluster);
-    else await cluster.local('up');
+    await beginWithOutage(cluster);
     await fill(cluster, options);
     await cluster.local('kill', '1');
   } finally {
@@ -209,6 +207,11 @@ export async function checkHistory(t, directory, version) {
     await offline(['verify', '--export', exported, ...receipts]);
     assertContinues(file('export'), exported);
   };
+  const expectContinued = async (name) => {
+    await cluster.json(['export', '--out', file(name)]);
+    await expectWhole(file(name));
+    assert.equal(new Set(await cluster.digests()).size, 1);
+  };
   const restores = async (name) => {
     await offline(['backup', 'verify', file(name), ...receipts]);
     await expectWhole(await restoreAndExport(file(name), file('cluster/chair.key')));
@@ -246,11 +249,18 @@ export async function checkHistory(t, directory, version) {
     );
   }
   await t.test('the backup restores', () => restores('backup'));
-  await t.test('the data directories open, and the witness goes on', async () => {
+  await t.test('the data directories open under their own version', async () => {
+    cluster.environment = HOLD;
     await cluster.local('up');
-    await cluster.json(['export', '--out', file('continued')]);
-    await expectWhole(file('continued'));
-    assert.equal(new Set(await cluster.digests()).size, 1);
+    await expectContinued('held');
+    assert.equal(await versionOf(cluster), version);
+  });
+  await t.test('the cluster raises its version, and the witness goes on', async () => {
+    await cluster.local('down');
+    cluster.environment = {};
+    await cluster.local('up');
+    await awaitRaise(cluster);
+    await expectContinued('raised');
     await cluster.json(['witness', file('witness'), '--once']);
   });
   if (version >= 6) await t.test('no node has rebuilt its state', () => expectKeptStates(cluster));
@@ -258,7 +268,6 @@ export async function checkHistory(t, directory, version) {
   await t.test('a repeated import finds its poll', () => importAgain(cluster));
   await t.test('Anna is no old name of Ann', () => refuseSimilarName(cluster));
   await t.test('an incremental backup is continued, and restores', async () => {
-    if (version === 4) await cluster.json(['cluster', 'upgrade']);
     await cluster.json(['backup', 'save', '--incremental', file('parts')]);
     await restores('parts');
   });

@@ -1,9 +1,11 @@
 // Restores a backup on one node, and exports that node's log.
+import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { binaryDirectory, Cluster, takePortBase } from '../../process/support/cluster.mjs';
+import { LATEST_VERSION } from '../../process/support/versions.mjs';
 import { scratch } from './files.mjs';
 
 let portBase; // restores run one after the other
@@ -49,7 +51,10 @@ export async function restoreAndExport(backup, key, programs = binaryDirectory) 
     cluster,
     programs,
     ['--bootstrap', path.join(data, 'genesis'), '--restore', backup],
-    () => cluster.json(['cluster', 'show'], { key }),
+    async () => {
+      const { rules } = await cluster.json(['cluster', 'show'], { key, programs });
+      if (programs === binaryDirectory) assert.equal(Number(rules), LATEST_VERSION);
+    },
   );
   await withNode(cluster, binaryDirectory, [], () =>
     cluster.json(['export', '--out', exported], { key }),

@@ -8,6 +8,7 @@ import { Hosts } from '../../process/support/hosts.mjs';
 import { Relay } from '../../web/support/mail.mjs';
 import { Assembly, LOGIN, PARTS } from '../../web/support/mailers.mjs';
 import { reopen } from './deployment.mjs';
+import { noteMade } from './reopen.mjs';
 
 const NUMBERS = [1, 2, 3];
 const ADA = 'ada@example.org';
@@ -115,8 +116,7 @@ export async function writeServices(t, directory, { programs, portBase }) {
   const token = await fillMailboxes(assembly);
   await backUp(hosts);
   await cutPower(assembly);
-  const made = { directory, portBase, timeMs: Date.now(), relay: relay.files };
-  fs.writeFileSync(hosts.file('made.json'), JSON.stringify({ ...made, fingerprint, code, token }));
+  noteMade(directory, { portBase, relay: relay.files, fingerprint, code, token });
 }
 
 async function restorePrivatePart(hosts, code) {
@@ -129,7 +129,7 @@ async function restorePrivatePart(hosts, code) {
   assert.equal(read('relay').login, LOGIN);
 }
 
-export async function checkServices(t, directory) {
+export async function checkServices(t, directory, version) {
   const { hosts, made } = reopen(directory);
   const settings = { tls: 'smtps', login: LOGIN, address: '127.0.0.1', files: made.relay };
   const relay = Object.assign(new Relay(), settings);
@@ -140,8 +140,7 @@ export async function checkServices(t, directory) {
     restorePrivatePart(hosts, made.code),
   );
   await t.test('the nodes keep their states, and the gateways their certificate', async () => {
-    for (const n of NUMBERS) hosts.start(n, PARTS);
-    await hosts.voters(NUMBERS);
+    await hosts.upgradeFrom(version, PARTS);
     for (const n of NUMBERS) assert.doesNotMatch(logOf(`node${n}`), /rebuil[dt]/);
     assert.equal(await sharedFingerprint(hosts), made.fingerprint);
   });
