@@ -1,6 +1,8 @@
 /* See gateways.h. The record has the key PERIOD without further parts. */
 #include "governance/state/gateways.h"
 
+#include "governance/state/context.h"
+
 constexpr uint8_t GATEWAYS_VERSION = 1;
 
 #define GATEWAYS_RECORD(FIELD) \

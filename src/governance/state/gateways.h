@@ -4,7 +4,9 @@
 #ifndef GOVERNANCE_GATEWAYS_H
 #define GOVERNANCE_GATEWAYS_H
 
-#include "governance/state/context.h"
+#include "common/kv/kv.h"
+
+struct machine_context;
 
 /* After an outage of this length, the group counts as one without a gateway. Otherwise removing the
  * last gateway for good would double the length of every later vote. */
