@@ -29,15 +29,15 @@ jobs:
           apt-get update
           apt-get install --yes --no-install-recommends ca-certificates git zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tests build earlier releases
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: ${{ env.CACHED }}
           key: checks-${{ github.sha }}
@@ -47,12 +47,12 @@ jobs:
       - run: .ci/run ${PART:+--part "$PART"}
         env:
           PART: ${{ inputs.part }}
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: inputs.part == '' # a cache for each part would exceed the repository's quota
         with:
           path: ${{ env.CACHED }}
           key: checks-${{ github.sha }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: failure-${{ inputs.part || 'checks' }}-${{ github.run_attempt }}

@@ -29,11 +29,11 @@ jobs:
           apt-get upgrade --yes
           apt-get install --yes --no-install-recommends ca-certificates git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # for tools/version
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -46,7 +46,7 @@ jobs:
           tar -xf build/artifacts/conclave-*-linux-*.tar.gz -C /opt --strip-components=1
           /opt/bin/conclave-local up
           /opt/bin/conclave-local down
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: conclave-debian-${{ matrix.debian }}-${{ runner.arch }}
           path: build/artifacts

@@ -22,11 +22,11 @@ jobs:
     environment: production
     steps:
       - name: Check out the gate, which must not come from the commit that it judges
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           path: gate
       - name: Check out the commit
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           ref: ${{ inputs.commit }}
           path: release
