@@ -14,12 +14,8 @@ set(CLI_DEPENDS conclave_trouble conclave_intercom conclave_history conclave_con
     conclave_base PkgConfig::JANSSON PkgConfig::NCURSES PkgConfig::SODIUM
     PkgConfig::YAML PkgConfig::EXPAT PkgConfig::CMARK PkgConfig::INIH conclave_net PkgConfig::EVENT Iconv::Iconv Threads::Threads conclave_list)
 if(CLI_SOURCES)
-    set(TEMPLATES_DIR "${PROJECT_SOURCE_DIR}/tools/conclave/commands/constitution/templates")
-    file(GLOB TEMPLATES CONFIGURE_DEPENDS "${TEMPLATES_DIR}/*.yaml")
-    add_custom_command(OUTPUT templates.c
-        COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${TEMPLATES_DIR}" -DOUTPUT=templates.c -P "${PROJECT_SOURCE_DIR}/tools/cmake/Templates.cmake"
-        DEPENDS ${TEMPLATES} tools/cmake/Templates.cmake)
-    add_library(conclave_cli STATIC ${CLI_SOURCES} templates.c)
+    include(Templates)
+    add_library(conclave_cli STATIC ${CLI_SOURCES} "${PROJECT_BINARY_DIR}/templates.c")
     target_include_directories(conclave_cli PUBLIC "${PROJECT_SOURCE_DIR}/tools/conclave")
     target_link_libraries(conclave_cli PUBLIC ${CLI_DEPENDS})
 else()

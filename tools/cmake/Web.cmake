@@ -1,14 +1,16 @@
-# Builds the web gateway (conclave-web). Its pages are compiled into it: esbuild bundles them, and pages/build.mjs writes them into a C file.
+# Builds the web gateway (conclave-web). Its pages are compiled into it: esbuild bundles them, and pages/build.mjs writes a C file that embeds them.
 #
 # npm installs esbuild and the libraries of the pages in pages/node_modules, as listed in package-lock.json, and likewise those of the client
-# package, whose sources the pages import. A source archive contains the generated file (page_files.c), so it builds without a network and
-# without Node.js.
+# package, whose sources the pages import. A source archive contains the generated files (page_files.c and .bin), so it builds without a
+# network and without Node.js.
 set(WEB_DIR "${PROJECT_SOURCE_DIR}/tools/conclave-web")
 set(PAGES_DIR "${WEB_DIR}/pages")
 set(CLIENT_DIR "${PROJECT_SOURCE_DIR}/tools/clients/typescript")
 set(PAGES_FILE "${PAGES_DIR}/page_files.c")
+set(PAGES_CONTENTS "${PAGES_DIR}/page_files.bin")
 if(NOT EXISTS "${PAGES_FILE}")
     set(PAGES_FILE "${PROJECT_BINARY_DIR}/page_files.c")
+    set(PAGES_CONTENTS "${PROJECT_BINARY_DIR}/page_files.bin")
     set(PAGES_INSTALLED "${PROJECT_BINARY_DIR}/pages-installed")
     file(GLOB_RECURSE PAGES_SOURCES CONFIGURE_DEPENDS "${PAGES_DIR}/*.ts" "${PAGES_DIR}/*.tsx" "${PAGES_DIR}/*.mjs"
         "${PAGES_DIR}/*.css" "${PAGES_DIR}/*.html" "${PAGES_DIR}/lib/*.json" "${PAGES_DIR}/languages/*.json" "${CLIENT_DIR}/src/*.ts")
@@ -19,8 +21,8 @@ if(NOT EXISTS "${PAGES_FILE}")
         COMMAND "${CMAKE_COMMAND}" -E touch "${PAGES_INSTALLED}"
         DEPENDS "${PAGES_DIR}/package-lock.json" "${CLIENT_DIR}/package-lock.json"
         COMMENT "Installing what the web pages are built with")
-    add_custom_command(OUTPUT "${PAGES_FILE}"
-        COMMAND node "${PAGES_DIR}/build.mjs" "${PAGES_FILE}"
+    add_custom_command(OUTPUT "${PAGES_FILE}" "${PAGES_CONTENTS}"
+        COMMAND node "${PAGES_DIR}/build.mjs" "${PAGES_FILE}" "${PAGES_CONTENTS}"
         DEPENDS ${PAGES_SOURCES} "${PAGES_INSTALLED}"
         COMMENT "Building the web pages")
 endif()

@@ -1,6 +1,7 @@
-// Bundles the web pages, and writes them to a C file as the table that server/pages.h declares:
+// Bundles the web pages. Writes the table that server/pages.h declares to a C file, and the bytes of
+// all pages to a second file, which the C file embeds:
 //
-//   node build.mjs FILE.c
+//   node build.mjs FILE.c FILE.bin
 //
 // Each file is there twice, plain and compressed, so the gateway does no such work. The names of
 // scripts and styles contain a hash of their contents, so browsers can cache them for ever.
@@ -170,31 +171,33 @@ files.push({
   constant: false,
 });
 
-const bytes = (data) => {
-  const lines = [];
-  for (let at = 0; at < data.length; at += 24)
-    lines.push([...data.subarray(at, at + 24)].join(','));
-  return lines.join(',\n');
-};
-const tables = [];
-const table = (name, data) => {
-  tables.push(`static const unsigned char ${name}[] = {\n${bytes(data)}};\n`);
-  return `{${name}, sizeof ${name}}`;
-};
-const rows = files.map(
-  ({ path: name, type = types[path.extname(name)], contents, constant }, i) => {
-    const hash = createHash('sha256').update(contents).digest('hex').slice(0, 16);
-    const plain = table(`plain_${i}`, contents);
-    const gzip = table(`gzip_${i}`, zlib.gzipSync(contents, { level: 9 }));
-    return `    {"${name}", "${type}", "${hash}", ${plain}, ${gzip}, ${constant}},\n`;
-  },
-);
+// The rows have the hashes of the contents. So the C file changes with the embedded file, whose
+// changes ccache 4.7 overlooks.
+const pieces = [];
+let size = 0;
+function append(data) {
+  const offset = size;
+  pieces.push(data);
+  size += data.length;
+  return `{contents + ${offset}, ${data.length}}`;
+}
+const rows = files.map(({ path: name, type = types[path.extname(name)], contents, constant }) => {
+  const hash = createHash('sha256').update(contents).digest('hex').slice(0, 16);
+  const plain = append(contents);
+  const gzip = append(zlib.gzipSync(contents, { level: 9 }));
+  return `    {"${name}", "${type}", "${hash}", ${plain}, ${gzip}, ${constant}},\n`;
+});
+const [tableFile, contentsFile] = process.argv.slice(2);
+fs.writeFileSync(contentsFile, Buffer.concat(pieces));
 fs.writeFileSync(
-  process.argv[2],
+  tableFile,
   `/* Written by tools/conclave-web/pages/build.mjs. */
 #include "server/pages.h"
 
-${tables.join('\n')}
+static const unsigned char contents[] = {
+#embed "${path.relative(path.dirname(tableFile), contentsFile)}"
+};
+
 const struct page_file page_files[] = {
 ${rows.join('')}};
 const size_t page_file_count = sizeof page_files / sizeof page_files[0];
