@@ -10,7 +10,9 @@ import { binaryDirectory, Cluster, sourceDirectory, until } from './support/clus
 
 const example = path.join(sourceDirectory, 'docs/examples/nats');
 execFileSync(path.join(sourceDirectory, 'tools/dev/node-packages'), [example]);
-const { connect } = createRequire(path.join(example, 'feed.mjs'))('nats');
+const require = createRequire(path.join(example, 'feed.mjs'));
+const { jetstreamManager } = require('@nats-io/jetstream');
+const { connect } = require('@nats-io/transport-node');
 
 const KILLS = 5;
 
@@ -39,7 +41,7 @@ test('a message queue gets each event exactly once', { timeout: 300_000 }, async
   const queue = new Service(t, 'nats-server', ['-js', '-sd', path.join(cluster.directory, 'nats'), '-a', '127.0.0.1', '-p', String(cluster.portBase + 260)]);
   const connection = await until('the queue answers', () => connect({ servers: server, maxReconnectAttempts: -1, reconnectTimeWait: 50 }).catch(() => null));
   t.after(() => connection.close());
-  const manager = await connection.jetstreamManager();
+  const manager = await jetstreamManager(connection);
   const stored = () => manager.streams.info('conclave').then(({ state }) => state.last_seq, () => 0);
   const feeder = new Service(t, 'node', [path.join(example, 'feed.mjs'), server],
     { PATH: `${binaryDirectory}:${process.env.PATH}`, CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_KEY: path.join(cluster.data, 'chair.key') });

@@ -6,7 +6,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { connect } from 'nats';
+import { jetstreamManager } from '@nats-io/jetstream';
+import { connect } from '@nats-io/transport-node';
 
 const STREAM = 'conclave';
 
@@ -21,9 +22,9 @@ async function findPlace(manager) {
 }
 
 const connection = await connect({ servers: process.argv[2] ?? '127.0.0.1:4222' });
-const manager = await connection.jetstreamManager();
+const manager = await jetstreamManager(connection);
 await manager.streams.add({ name: STREAM, subjects: [`${STREAM}.>`] }); // has no effect if the stream exists
-const queue = connection.jetstream();
+const queue = manager.jetstream();
 const place = await findPlace(manager);
 let { sequence } = place;
 
