@@ -350,10 +350,6 @@ test('the TypeScript package', { timeout: 1_200_000 }, async (t) => {
   await t.test('they vote with the package from a git URL', async () => {
     for (const project of await world.workspace.fromGit()) await voteBy(world, project, FIVE_LINES);
   });
-  await t.test('they vote with Node.js 20, as with the first release', { skip: byTier('only in the long tests', false) }, async () => {
-    const programs = await succeed(world.project, [inCheckout('tools/dev/conda-tools'), 'node-20', 'nodejs=20']);
-    await voteBy(world, world.project, FIVE_LINES, { NODE_EXTRA_CA_CERTS: world.ca, PATH: programs.trim() });
-  });
   await t.test('they vote through a proxy', (own) => useProxy(own, world));
   await t.test('wrong gateways are refused', () => refuseGateways(world));
   await t.test('commands are sent again safely', (own) => sendAgain(own, world));

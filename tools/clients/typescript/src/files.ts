@@ -3,7 +3,7 @@
 
 function fileSystem() {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs/promises');
-  if (!fs) throw new Error('files need Node.js 20.19 or later');
+  if (!fs) throw new Error('files need Node.js');
   return fs;
 }
 

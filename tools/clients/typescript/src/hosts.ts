@@ -19,12 +19,11 @@ type Dispatcher = { dispatch(request: { headers: object }, handler: unknown): bo
 
 /**
  * Returns what Node.js's `fetch` sends its requests with, unless that is a proxy or a mock. Its
- * library undici keeps that under a global symbol, whose number changed with version 8.
+ * library undici keeps that under a global symbol.
  */
 function directDispatcher() {
   void new Headers(); // loads undici
-  const major = parseInt(globalThis.process.versions.undici ?? '0');
-  const symbol = Symbol.for(`undici.globalDispatcher.${major < 8 ? 1 : 2}`);
+  const symbol = Symbol.for('undici.globalDispatcher.2');
   const found = Reflect.get(globalThis, symbol) as Dispatcher | undefined;
   return found?.constructor.name === 'Agent' ? found : undefined;
 }
