@@ -14,9 +14,9 @@ enum conclave_code opening_refuse(struct machine_context *context, const struct 
                   .poll = opening->poll->id, .got = size);
 }
 
-enum conclave_code opening_begin(struct machine_context *context, const struct command *command,
-                                 struct slice poll, enum hiding_mode mode, uint64_t round,
-                                 struct opening *opening)
+enum conclave_code opening_load(struct machine_context *context, const struct command *command,
+                                struct slice poll, enum hiding_mode mode, uint64_t round,
+                                struct opening *opening)
 {
     *opening = (struct opening){.command = command};
     TRY(poll_hold(context, poll, &opening->poll));
@@ -32,10 +32,22 @@ enum conclave_code opening_begin(struct machine_context *context, const struct c
         return opening_refuse(context, opening, REFUSAL_OPENING_EARLY, 0);
     }
     opening->need = trustees_need(hidden->trustees.count);
-    TRY(hidden_load_ceremony(context->transaction, opening->poll->number, &opening->ceremony));
-    return ceremony_find_seated(&opening->ceremony, command->author, &opening->place)
+    return hidden_load_ceremony(context->transaction, opening->poll->number, &opening->ceremony);
+}
+
+enum conclave_code opening_find_author(struct machine_context *context, struct opening *opening)
+{
+    return ceremony_find_seated(&opening->ceremony, opening->command->author, &opening->place)
                ? CONCLAVE_OK
                : opening_refuse(context, opening, REFUSAL_OPENING_NO_SEAT, 0);
+}
+
+enum conclave_code opening_begin(struct machine_context *context, const struct command *command,
+                                 struct slice poll, enum hiding_mode mode, uint64_t round,
+                                 struct opening *opening)
+{
+    TRY(opening_load(context, command, poll, mode, round, opening));
+    return opening_find_author(context, opening);
 }
 
 enum conclave_code opening_check_once(struct machine_context *context,

@@ -9,12 +9,21 @@ struct opening {
     const struct command *command;
     struct poll *poll; /* the current poll */
     struct ceremony ceremony;
-    uint32_t place; /* of the command's author among the poll's trustees */
+    uint32_t place; /* of the trustee whose step it is, among the poll's trustees */
     uint32_t need;
 };
 
-/* Refuses the command unless the poll has this mode, this round of it waits to be opened, and the
- * author has a share of its key. */
+/* Refuses the command unless the poll has this mode, and this round of it waits to be opened. */
+[[nodiscard]] enum conclave_code opening_load(struct machine_context *context,
+                                              const struct command *command, struct slice poll,
+                                              enum hiding_mode mode, uint64_t round,
+                                              struct opening *opening);
+
+/* Sets the place to the author's. Refuses the command if the author has no share of the key. */
+[[nodiscard]] enum conclave_code opening_find_author(struct machine_context *context,
+                                                     struct opening *opening);
+
+/* Calls both. */
 enum conclave_code opening_begin(struct machine_context *context, const struct command *command,
                                  struct slice poll, enum hiding_mode mode, uint64_t round,
                                  struct opening *opening) MUST_USE;

@@ -2,6 +2,7 @@
 #include "governance/hidden/unseal.h"
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "common/schema/hidden.h"
 #include "governance/hidden/box.h"
 #include "governance/hidden/opening.h"
@@ -82,6 +83,39 @@ static void combine_shares(const struct opening *opening, struct poll_hidden *hi
     memcpy(hidden->secrets[hidden->secret_count++], secret.bytes, HIDDEN_WORD_BYTES);
 }
 
+/* Finds the trustee whose share this is. That is the author, unless a restore has come after the
+ * key. The poll's trustees may then be lost, so from STATE_VERSION_8 on any trustee in service can
+ * publish their shares from a backup. A share proves itself, whoever sends it. */
+static enum conclave_code find_owner(struct machine_context *context, struct opening *opening,
+                                     struct slice bytes)
+{
+    const struct ceremony *ceremony = &opening->ceremony;
+    if (context->head.state_version < STATE_VERSION_8) {
+        return opening_find_author(context, opening);
+    }
+    struct slice packed;
+    struct terms terms;
+    TRY(ceremony_terms(context->transaction, ceremony, &packed));
+    enum conclave_code code = terms_read(&terms, packed);
+    if (code != CONCLAVE_OK) {
+        return store_failed(code) ? code : CONCLAVE_CORRUPT;
+    }
+    if (memcmp(terms.cluster, context->cluster_id, sizeof terms.cluster) == 0) {
+        return opening_find_author(context, opening);
+    }
+    struct pedersen words;
+    struct scalar share;
+    memcpy(share.bytes, bytes.data, sizeof share.bytes);
+    TRY(ceremony_load_words(context->transaction, ceremony, &words));
+    for (uint32_t seat = 0; seat < terms.seat_count; seat++) {
+        if (pedersen_share_valid(&words, seat, &share)) {
+            opening->place = terms.seats[seat];
+            return CONCLAVE_OK;
+        }
+    }
+    return opening_find_author(context, opening);
+}
+
 static enum conclave_code check_share(struct machine_context *context,
                                       const struct opening *opening, struct slice bytes)
 {
@@ -103,7 +137,8 @@ enum conclave_code unseal_apply_share(struct machine_context *context,
     struct trustee_share_body body = {0};
     struct opening opening = {0};
     TRY(body_decode(context, command, &body));
-    TRY(opening_begin(context, command, body.poll, HIDING_SEALED, body.round, &opening));
+    TRY(opening_load(context, command, body.poll, HIDING_SEALED, body.round, &opening));
+    TRY(find_owner(context, &opening, body.share));
     TRY(check_share(context, &opening, body.share));
     struct poll_hidden *hidden = &opening.poll->hidden;
     memcpy(hidden->shares[opening.place], body.share.data, HIDDEN_WORD_BYTES);

@@ -188,6 +188,11 @@ static inline uint32_t audit_ceremony_seat(const struct audit_hidden *hidden, ui
 
 /* --- sealed.c --- */
 
+/* Finds the trustee whose key share the command publishes, if it may do that for another one: from
+ * version 8 on, for a key that was made before a restore. Otherwise leaves `trustee` as it is. */
+void audit_sealed_find_owner(struct audit_case *command, const struct audit_poll *poll,
+                             uint32_t *trustee);
+
 /* Checks and records a trustee.share. */
 enum conclave_code audit_sealed_share(struct audit_case *command, const struct audit_poll *poll,
                                       uint32_t trustee) MUST_USE;

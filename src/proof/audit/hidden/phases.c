@@ -473,6 +473,7 @@ enum conclave_code audit_hidden_trustee(struct audit_case *command)
     while (trustee < hidden->trustees.count && hidden->trustees.all[trustee] != command->author) {
         trustee++;
     }
+    audit_sealed_find_owner(command, poll, &trustee);
     if (trustee == hidden->trustees.count) {
         return audit_action_wrong(&action, "the author was no trustee of this poll");
     }

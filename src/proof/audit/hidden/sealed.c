@@ -9,6 +9,30 @@
 #include "proof/audit/roll.h"
 #include "common/codec/writer.h"
 
+constexpr uint32_t RULES_RESTORED_SHARES = 8;
+
+void audit_sealed_find_owner(struct audit_case *command, const struct audit_poll *poll,
+                             uint32_t *trustee)
+{
+    const struct audit_action action = audit_case_action(command);
+    const struct audit_hidden *hidden = poll->hidden;
+    struct slice bytes = value_bytes(value_get(action.body, "share"));
+    struct scalar share;
+    if (command->audit->links.rules < RULES_RESTORED_SHARES || !hidden->work->restored ||
+        hidden->phase != AUDIT_PHASE_OPENING || !audit_action_is(&action, "trustee.share") ||
+        bytes.size != sizeof share.bytes) {
+        return;
+    }
+    memcpy(share.bytes, bytes.data, bytes.size);
+    for (uint32_t i = 0; i < hidden->trustees.count; i++) {
+        if (audit_set_has(hidden->work->seated, i) &&
+            pedersen_share_valid(&hidden->work->ceremony, audit_ceremony_seat(hidden, i), &share)) {
+            *trustee = i;
+            return;
+        }
+    }
+}
+
 enum conclave_code audit_sealed_share(struct audit_case *command, const struct audit_poll *poll,
                                       uint32_t trustee)
 {
