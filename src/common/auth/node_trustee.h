@@ -12,6 +12,9 @@
 /* The only item of the list `trustees` if the trustees of later polls are those of the nodes. */
 #define TRUSTEES_OF_NODES "nodes"
 
+/* The only service that a host's trustee offers by host.serve: its key shares, for backups. */
+#define TRUSTEE_SHARES_SERVICE "shares"
+
 /* Writes an id such as "trustee-1a2b3c4d", which ends with the first four bytes of the key. */
 void trustee_id_of_key(const uint8_t key[AUTH_PUBLIC_KEY_BYTES], char id[LIMIT_ID_BYTES + 1]);
 

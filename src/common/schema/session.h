@@ -6,6 +6,8 @@
 
 #include "common/schema/search.h"
 
+#define ROLES_SERVICES (ROLES_HOSTS | ROLES_TRUSTEES)
+
 #define HELLO(F) \
     F(cluster, BYTES, OPTIONAL, 16, 16, "The id of the expected cluster") \
     F(client, TEXT, OPTIONAL, 0, 0, "Name and version of the program")
@@ -86,10 +88,10 @@
                  "its reply. Nothing enters the log, and no quorum is needed. `not_found` if no " \
                  "such service is connected. 16 calls of one host may wait.", \
       .example = "{'node': 1, 'service': 'mail', 'body': 'hex:00'}") \
-    M(host_serve, HOST_SERVE, "host.serve", HOSTS, \
-      .details = "Waits for the next `host.call`. Only for the reader of the answering node. The " \
-                 "service counts as connected until the connection closes, or another one " \
-                 "takes its name.", \
+    M(host_serve, HOST_SERVE, "host.serve", SERVICES, \
+      .details = "Waits for the next `host.call`. Only for the reader of the answering node, but " \
+                 "the service `shares` only for its trustee. The service counts as connected " \
+                 "until the connection closes, or another one takes its name.", \
       .example = "{'service': 'mail'}") \
     M(host_report, HOST_REPORT, "host.report", HOSTS, \
       .details = "Tells a node how a service of its own host is, for `status`. The node keeps " \

@@ -194,9 +194,11 @@ bool access_check(struct rpc_request *request)
     struct rpc_connection *connection = request->connection;
     bool allowed;
     enum conclave_code rv = decide(rpc, connection, request->method, &allowed);
-    /* Only a request shows that a trustee runs, because one that hangs keeps its watch open. */
+    /* Only a request shows that a trustee runs, because one that hangs keeps its watch open, and
+     * the thread that serves its host's backup. */
     if (connection->member_size > 0 && connection->roles_known &&
-        (connection->roles & ROLES_TRUSTEES) != 0) {
+        (connection->roles & ROLES_TRUSTEES) != 0 &&
+        strcmp(request->method->name, "host.serve") != 0) {
         reports_hear_trustee(&rpc->reports, connection->member_key, rpc_now_ms(rpc));
     }
     if (rv != CONCLAVE_OK) {

@@ -2,6 +2,7 @@
 #include "node/rpc/intercom.h"
 
 #include "common/auth/node_author.h"
+#include "common/auth/node_trustee.h"
 #include "common/codec/writer.h"
 #include "common/schema/session.h"
 #include "node/rpc/answer.h"
@@ -51,19 +52,25 @@ static void answer(struct rpc_request *request, uint64_t caller, const struct sl
 
 /* --- Requests --- */
 
-/* Decodes the params, and finds the sender's host. Otherwise refuses the request, and returns 0. */
-static uint64_t begin(struct rpc_request *request, void *params, bool *is_own)
+/* Decodes the params. Otherwise refuses the request, and returns false. */
+static bool decode(struct rpc_request *request, void *params)
 {
     const struct schema_query *schema = schema_find_query(slice_of_text(request->method->name));
     struct codec_error error;
-    uint64_t host = 0;
     if (!request_decode_wait(request, NULL)) {
-        return 0;
+        return false;
     }
     if (schema_decode(schema->fields(), request->params, false, params, &error) != CONCLAVE_OK) {
         answer_refuse_code(request, CONCLAVE_BAD_REQUEST, error.text);
-        return 0;
+        return false;
     }
+    return true;
+}
+
+/* Returns the sender's host. Otherwise refuses the request, and returns 0. */
+static uint64_t find_host(struct rpc_request *request, bool *is_own)
+{
+    uint64_t host = 0;
     enum conclave_code rv =
         listed_nodes_find_host(request->rpc, request->connection, &host, is_own);
     if (rv != CONCLAVE_OK || host == 0) {
@@ -88,7 +95,7 @@ void intercom_handle_call(struct rpc_request *request)
     struct host_call_params params = {.node = 0};
     struct replica_status status;
     bool is_own;
-    uint64_t caller = begin(request, &params, &is_own);
+    uint64_t caller = decode(request, &params) ? find_host(request, &is_own) : 0;
     if (caller == 0) {
         return;
     }
@@ -151,7 +158,18 @@ void intercom_handle_serve(struct rpc_request *request)
 {
     struct host_serve_params params = {.timeout_ms = 0};
     bool is_own;
-    if (begin(request, &params, &is_own) == 0) {
+    if (!decode(request, &params)) {
+        return;
+    }
+    /* A trustee has only this service, and nobody else may pose as it. */
+    if (slice_is_text(params.service, TRUSTEE_SHARES_SERVICE)) {
+        enum conclave_code rv =
+            listed_nodes_find_trustee(request->rpc, request->connection, &is_own);
+        if (rv != CONCLAVE_OK) {
+            answer_refuse_code(request, rv, "");
+            return;
+        }
+    } else if (find_host(request, &is_own) == 0) {
         return;
     }
     if (!is_own) {

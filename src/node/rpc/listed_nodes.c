@@ -11,6 +11,7 @@ static enum conclave_code decode_nodes(struct listed_nodes *list)
         {"client", CODEC_STRING, true, offsetof(struct listed_node, client), 0, 0},
         {"key", CODEC_BYTES, false, offsetof(struct listed_node, key), 0, 0},
         {"reader", CODEC_BYTES, false, offsetof(struct listed_node, reader), 0, 0},
+        {"trustee", CODEC_BYTES, false, offsetof(struct listed_node, trustee), 0, 0},
     };
     struct codec_error error;
     const msgpack_object *items = NULL;
@@ -64,5 +65,22 @@ enum conclave_code listed_nodes_find_host(struct rpc *rpc, const struct rpc_conn
     }
     *is_own = *host != 0 && *host == status.node_id;
     listed_nodes_close(&list);
+    return rv;
+}
+
+enum conclave_code listed_nodes_find_trustee(struct rpc *rpc,
+                                             const struct rpc_connection *connection, bool *is_own)
+{
+    const struct slice key = slice_of(connection->member_key, sizeof connection->member_key);
+    struct replica_status status;
+    [[gnu::cleanup(listed_nodes_close)]] struct listed_nodes list;
+    rpc->operations->status(rpc->replica, &status);
+    enum conclave_code rv = listed_nodes_open(rpc, &list);
+    *is_own = false;
+    for (uint32_t i = 0; i < list.count; i++) {
+        if (list.nodes[i].id == status.node_id) {
+            *is_own = slice_equal(list.nodes[i].trustee, key);
+        }
+    }
     return rv;
 }

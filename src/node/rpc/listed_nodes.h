@@ -4,10 +4,11 @@
 
 #include "node/rpc/state.h"
 
-/* An item of `node.list`. Only a pinned node has a key there, and only a host's node a reader. */
+/* An item of `node.list`. Only a pinned node has a key there, and only a host's node a reader and a
+ * trustee. */
 struct listed_node {
     uint64_t id;
-    struct slice role, peer, client, key, reader;
+    struct slice role, peer, client, key, reader, trustee;
 };
 
 /* The slices point into `answer`. */
@@ -26,5 +27,10 @@ void listed_nodes_close(struct listed_nodes *list);
  * it is this node, which counts first if several have announced the key. */
 enum conclave_code listed_nodes_find_host(struct rpc *rpc, const struct rpc_connection *connection,
                                           uint64_t *host, bool *is_own) MUST_USE;
+
+/* Sets `is_own` to whether the session is that of the trustee of this node's host. */
+[[nodiscard]] enum conclave_code listed_nodes_find_trustee(struct rpc *rpc,
+                                                           const struct rpc_connection *connection,
+                                                           bool *is_own);
 
 #endif

@@ -211,6 +211,7 @@ static const struct {
     {ROLES_INSIDERS, "members, trustees, nodes and their readers"},
     {ROLES_NODES, "nodes"},
     {ROLES_HOSTS, "the readers of nodes"},
+    {ROLES_HOSTS | ROLES_TRUSTEES, "the readers of nodes, and trustees"},
     {ROLES_NODE_KEY, "the node or token whose key is `by`"},
     {ROLES_NAMED_KEY, "the holder of the key `by`"},
 };
