@@ -56,10 +56,11 @@ x-node: &node
     test: [CMD, curl, --silent, --fail, 'http://127.0.0.1:7301/readyz']
 
 # Anybody who controls this machine controls all trustees, and can read sealed and secret ballots (docs/guides/HIDDEN_VOTES.md).
+# So CONCLAVE_ONE_PLATFORM lets the only backup take the key shares of all trustees.
 x-trustee: &trustee
   <<: *container
   entrypoint: [conclave, trustee, run, /data/trustee]
-  environment: *endpoints
+  environment: {<<: *endpoints, CONCLAVE_ONE_PLATFORM: 'yes'}
 
 services:
   setup1:
@@ -171,7 +172,7 @@ services:
   backup:
     <<: *container
     entrypoint: [conclave-container, backups]
-    environment: {<<: [*endpoints, *offsite], CONCLAVE_HAS_MAIL: '${RELAY:-}'}
+    environment: {<<: [*endpoints, *offsite], CONCLAVE_HAS_MAIL: '${RELAY:-}', CONCLAVE_ONE_PLATFORM: 'yes'}
     volumes: ['backup:/data/backup:ro', 'backups:/backups', 'tmp:/var/tmp']
     depends_on: *after-setup1
 

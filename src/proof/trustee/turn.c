@@ -89,6 +89,8 @@ static bool read_task(const msgpack_object *item, struct trustee_task *task)
         value_is(value_get(item, "phase"), "open") && value_true(value_get(item, "seated"))) {
         task->due = TRUSTEE_DUE_CHECK;
     }
+    task->has_sealed_share = !task->secret && value_true(value_get(item, "seated")) &&
+                             !value_is(value_get(item, "phase"), "preparing");
     return value_copy_id(task->poll, bytes_of(item, "poll"));
 }
 
@@ -142,11 +144,12 @@ static enum conclave_code read_attempt(const struct trustee_turn *turn, struct a
                  value_u64(value_get(answer, "round"), 0) == turn->task->round &&
                  pedersen_init(&attempt->ceremony, value_count(seats),
                                (uint32_t)value_u64(value_get(answer, "need"), 0));
+    const char *owner = turn->task->former[0] != '\0' ? turn->task->former : turn->trustee;
     attempt->seat = UINT32_MAX;
     attempt->terms = bytes_of(answer, "terms");
     for (uint32_t i = 0; valid && i < value_count(seats); i++) {
         const msgpack_object *seat = value_item(seats, i);
-        if (value_is(value_get(seat, "trustee"), turn->trustee)) {
+        if (value_is(value_get(seat, "trustee"), owner)) {
             attempt->seat = i;
             attempt->salt = bytes_of(seat, "salt");
         }
@@ -272,25 +275,55 @@ static enum conclave_code make_stage(struct trustee_turn *turn, const struct att
 /* --- Opening a sealed poll --- */
 
 /* Needs no notes, so that a copy of the secret brings a lost trustee back. */
-static enum conclave_code make_share(struct trustee_turn *turn, const struct attempt *attempt)
+static enum conclave_code find_share(const struct trustee_turn *turn, const struct attempt *attempt,
+                                     struct scalar *share)
 {
-    uint8_t seed[PEDERSEN_SEED_BYTES];
-    struct scalar share;
     if (turn->task->secret || attempt->salt.size != PEDERSEN_SEED_BYTES) {
         return CONCLAVE_BAD_VALUE;
     }
+    if (turn->task->former[0] != '\0') {
+        *share = turn->task->share;
+        return pedersen_share_valid(&attempt->ceremony, attempt->seat, share) ? CONCLAVE_OK
+                                                                              : CONCLAVE_NOT_FOUND;
+    }
+    uint8_t seed[PEDERSEN_SEED_BYTES];
     pedersen_seed(seed, turn->secret, attempt->salt.data);
-    if (pedersen_share(&attempt->ceremony, attempt->seat, seed, &share) == CONCLAVE_OK) {
+    enum conclave_code code = pedersen_share(&attempt->ceremony, attempt->seat, seed, share);
+    sodium_memzero(seed, sizeof seed);
+    return code == CONCLAVE_OK ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
+}
+
+enum conclave_code trustee_sealed_share(const struct trustee_state *state, const char *trustee,
+                                        const uint8_t *secret, const struct trustee_task *task,
+                                        struct scalar *share)
+{
+    ASSERT(secret != nullptr || task->former[0] != '\0');
+    const struct trustee_turn turn = {
+        .state = state, .trustee = trustee, .secret = secret, .task = task};
+    struct attempt attempt = {.seat = 0};
+    enum conclave_code code = read_attempt(&turn, &attempt);
+    if (code == CONCLAVE_OK) {
+        code = find_share(&turn, &attempt, share);
+    }
+    reply_close(&attempt.reply);
+    return code;
+}
+
+static enum conclave_code make_share(struct trustee_turn *turn, const struct attempt *attempt)
+{
+    struct scalar share;
+    enum conclave_code code = find_share(turn, attempt, &share);
+    if (code == CONCLAVE_OK) {
         struct codec_map map = begin_command(turn, "trustee.share");
         write_number(turn, "round", turn->task->round);
         write_bytes(turn, "share", share.bytes, sizeof share.bytes);
         codec_map_end(map);
-    } else {
+    } else if (code == CONCLAVE_NOT_FOUND) {
         turn->outcome = TRUSTEE_HAS_NO_SEED;
+        code = CONCLAVE_OK;
     }
-    sodium_memzero(seed, sizeof seed);
     sodium_memzero(&share, sizeof share);
-    return CONCLAVE_OK;
+    return code;
 }
 
 /* --- Checking secret ballots --- */

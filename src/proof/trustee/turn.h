@@ -42,6 +42,11 @@ struct trustee_task {
     enum trustee_due due;
     uint64_t round, attempt;
     uint64_t closes_at_ms;
+    bool has_sealed_share; /* the round is sealed and has its key, and the trustee has a seat */
+
+    /* The caller sets these for the task of another trustee, whose share a restore has brought. */
+    char former[LIMIT_ID_BYTES + 1]; /* that trustee; "": the task is the trustee's own */
+    struct scalar share;
 };
 
 /* Calls `each` for every task of the trustee. Returns the first error of a query or of `each`. */
@@ -49,6 +54,14 @@ enum conclave_code trustee_tasks(const struct trustee_state *state, const char *
                                  enum conclave_code (*each)(void *context,
                                                             const struct trustee_task *task),
                                  void *context) MUST_USE;
+
+/* Finds the key share of a sealed poll's task, whether or not the poll has closed: from `secret`,
+ * or else the task's own, if that is valid. Returns NOT_FOUND if neither gives it, and otherwise
+ * fails as trustee_take_turn does. The caller wipes the share. */
+[[nodiscard]] enum conclave_code trustee_sealed_share(const struct trustee_state *state,
+                                                      const char *trustee, const uint8_t *secret,
+                                                      const struct trustee_task *task,
+                                                      struct scalar *share);
 
 /* What a trustee must remember of one poll. It begins as zeros, and is stored as it is. A hash of
  * zeros means that the step has not been taken. */

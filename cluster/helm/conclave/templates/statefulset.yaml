@@ -138,12 +138,16 @@ spec:
             - {name: data, mountPath: /data/mail, subPath: mail}
         - {{- include "conclave.container" (list . "trustee") | nindent 10 }}
           command: [conclave, trustee, run, /data/trustee]
+          env:
+            # Every pod's backup takes the key shares of all trustees, because a restore reads only the first pod's volume.
+            - {name: CONCLAVE_ONE_PLATFORM, value: "yes"}
           volumeMounts:
             - {name: data, mountPath: /data/trustee, subPath: trustee}
         - {{- include "conclave.container" (list . "backup") | nindent 10 }}
           command: [conclave-container, backups]
           env:
             - {name: CONCLAVE_BACKUP_HOURS, value: "{{ .Values.backupHours }}"}
+            - {name: CONCLAVE_ONE_PLATFORM, value: "yes"}
             {{- if $mail.relay }}
             - {name: CONCLAVE_HAS_MAIL, value: "yes"}
             {{- end }}

@@ -75,7 +75,7 @@ static int write_metrics(struct cli *cli, const char *path, const struct result 
               "When the verified backup was saved; 0 if it is not proven.");
     if (result->lacks_private) {
         add_gauge(cli, &text, "conclave_backup_private_outdated", 1,
-                  "The mail addresses were not saved.");
+                  "The mail addresses or key shares were not saved.");
     }
     if (result->copy_problem != NULL) {
         add_gauge(cli, &text, "conclave_backup_copy_failed", has_copy_failed(result),
@@ -225,21 +225,23 @@ static const struct command backup_commands[] = {
     {.verb = "save",
      .summary = "Save the cluster's whole log and state digest to a file, read from a follower",
      .usage = "(FILE [--force] | --incremental DIR) [--fast] [--metrics FILE]",
-     .details = "The backup has every log entry up to the last one at the start of the command, "
-                "the decisions, the state's digest at that entry, the newest checkpoint signed by "
-                "a majority of the nodes, the proof that this checkpoint covers the log, and a "
-                "checksum. It is read from a follower, and slowly while members vote, so that they "
-                "do not notice it. If only the leader answers, it is read from the leader, and the "
-                "command reports this. The file gets its name only when it is complete, so an "
-                "interrupted backup leaves nothing. With --stale the command needs no quorum, and "
-                "saves what the asked node has.\n\n"
-                "With --incremental, each run adds one file to the directory: a part with the "
-                "entries since the last run. The first part has the whole log. `backup verify`, "
-                "`backup inspect` and `restore` take the directory, or a part to use the backup as "
-                "it was then. The command refuses to continue if a part is missing, or if the "
-                "cluster has another id or another history than the backup. With a host's reader "
-                "key it also replaces DIR/private: the mail addresses and logins, encrypted to "
-                "those who may restore. If no mailer answers, it warns, and keeps the old file.",
+     .details =
+         "The backup has every log entry up to the last one at the start of the command, "
+         "the decisions, the state's digest at that entry, the newest checkpoint signed by "
+         "a majority of the nodes, the proof that this checkpoint covers the log, and a "
+         "checksum. It is read from a follower, and slowly while members vote, so that they "
+         "do not notice it. If only the leader answers, it is read from the leader, and the "
+         "command reports this. The file gets its name only when it is complete, so an "
+         "interrupted backup leaves nothing. With --stale the command needs no quorum, and "
+         "saves what the asked node has.\n\n"
+         "With --incremental, each run adds one file to the directory: a part with the "
+         "entries since the last run. The first part has the whole log. `backup verify`, "
+         "`backup inspect` and `restore` take the directory, or a part to use the backup as "
+         "it was then. The command refuses to continue if a part is missing, or if the "
+         "cluster has another id or another history than the backup. With a host's reader "
+         "key it also replaces DIR/private: the mail addresses, logins and the host's key shares "
+         "of open sealed polls, encrypted to "
+         "those who may restore. If it cannot get them all, it warns, and keeps the old file.",
      .manual = "Exit status: 1 if nothing was written, a part is missing, or the cluster has "
                "another history; 2 if the file exists; 4 if you may not read, or the directory "
                "belongs to another cluster; 5 without a quorum, or while another backup is "
@@ -293,7 +295,7 @@ static const struct command backup_commands[] = {
      .run = run_verify},
     {.verb = "rehearse",
      .summary = "Fetch, replay and decrypt a backup as a restore would, and change nothing",
-     .usage = "[FILE|DIR|REMOTE:PATH] (--code | --key FILE) [--rclone-config FILE]",
+     .usage = "[FILE|DIR|REMOTE:PATH ...] (--code | --key FILE) [--rclone-config FILE]",
      .details = "Says what would come back, and fails if this code or key could not restore. Of "
                 "the copies at a remote, or in a download of it, takes the newest one of "
                 "the newest cluster, unless you name a folder. On a host, the default is the "
@@ -301,7 +303,7 @@ static const struct command backup_commands[] = {
                 "status is that of `conclave restore`.",
      .examples = "conclave backup rehearse store:backups/hive --code\n",
      .options = rehearse_options,
-     .words_max = 1,
+     .words_max = CLI_WORDS_ANY,
      .run = backup_run_rehearse},
     {.verb = "report",
      .summary = "Tell this host's node whether the last backup has failed or is old",

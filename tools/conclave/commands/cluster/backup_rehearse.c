@@ -1,5 +1,6 @@
 /* conclave backup rehearse: fetches, replays and decrypts a backup as a restore would, and says
  * what would come back. It signs nothing, and the decrypted records stay in memory. */
+#include "client/words/words.h"
 #include "commands/cluster/backup.h"
 #include "commands/cluster/offsite.h"
 #include "commands/cluster/restore.h"
@@ -14,7 +15,7 @@ static void print(struct cli *cli, const struct audit_summary *summary,
         {"addresses", "{addresses}"},
         {"relay", "[the login for {relay}]"},
         {"copies to", "{remote}"},
-        {"lacks", "all that happened later, and the trustees' secrets"},
+        {"lacks", "all that happened later, and the ballots of open secret polls"},
         {"rehearsed", "you could restore this backup. Nothing was signed or started"}};
     struct answer login = answer_field(records, MIRROR_LOGIN);
     struct answer result = offsite_facts(&cli->scope, summary);
@@ -38,14 +39,19 @@ static void print(struct cli *cli, const struct audit_summary *summary,
 
 int backup_run_rehearse(struct cli *cli)
 {
-    const char *source = args_word(&cli->args, 0);
+    struct answer sources = words_list(&cli->scope);
+    for (size_t i = 0; i < cli->args.word_count; i++) {
+        words_add(sources, args_word(&cli->args, i));
+    }
+    struct restore_shares shares = {.refuses_loss = false};
     const char *backup = NULL;
     struct audit_summary summary;
     struct backup_access access;
     struct answer records;
     TRY(restore_load_signer(cli));
-    TRY(source != NULL ? offsite_fetch(cli, source, &backup) : offsite_fetch_own(cli, &backup));
-    TRY(restore_rehearse(cli, backup, &summary, &access, &records));
+    TRY(cli->args.word_count > 0 ? offsite_fetch(cli, sources, &backup, &shares.backups)
+                                 : offsite_fetch_own(cli, &backup, &shares.backups));
+    TRY(restore_rehearse(cli, backup, &summary, &access, &records, &shares));
     if (records.json == NULL && (access.has_mail || access.state != PRIVATE_MISSING)) {
         return cli_error(cli, CONCLAVE_NOT_PROVEN, "back up on a host, and rehearse again",
                          "%s could restore the log, but not the addresses and logins", cli->author);

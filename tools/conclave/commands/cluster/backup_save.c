@@ -25,6 +25,8 @@
 #include "services/mailer/records_fetch.h"
 #include "common/json/convert.h"
 #include "commands/proof/export_decisions.h"
+#include "shared/hidden/key_shares.h"
+#include "shared/keys/restorers.h"
 #include "shared/receipts/tlog_ask.h"
 
 #define CHECKPOINT_LOOK_MS 50
@@ -43,8 +45,8 @@ struct save {
     uint64_t time_ms; /* log time of the last entry */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool covered; /* a checkpoint covers the last entry */
-    bool wants_private, has_private, has_mail;
-    struct answer restorers; /* only with `wants_private` */
+    bool wants_private, has_private;
+    struct private_needs needs; /* only with `wants_private` */
     uint64_t started_ms;
 };
 
@@ -147,8 +149,9 @@ static int write_head(struct save *save)
         return cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
     }
     if (save->wants_private) { /* now, because they may change while the entries are read */
-        save->restorers = backup_access_restorers(cli_source(save->cli));
-        save->has_mail = backup_access_has_mail(cluster);
+        save->needs.restorers = restorers_list(cli_source(save->cli));
+        save->needs.sealed = key_shares_survey(cli_source(save->cli));
+        save->needs.has_mail = backup_access_has_mail(cluster);
     }
     json_t *head = scope_json(cluster.scope, make_head(save, cluster));
     if (save->incremental) {
@@ -302,8 +305,9 @@ static int write_and_commit(struct save *save)
         struct backup_private part = {.time_ms = clock_wall_ms(&clock_system)};
         memcpy(part.cluster_id, save->cluster_id, sizeof part.cluster_id);
         memcpy(part.part_sha256, save->hash.digest, sizeof part.part_sha256);
-        save->has_private = private_part_save(cli, save->next.earlier.directory, &part,
-                                              save->restorers, save->has_mail);
+        save->needs.leaves = save->leaves;
+        save->has_private =
+            private_part_save(cli, save->next.earlier.directory, &part, &save->needs);
     }
     return 0;
 }

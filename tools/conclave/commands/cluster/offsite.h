@@ -32,12 +32,15 @@ struct answer offsite_facts(struct scope *scope, const struct audit_summary *sum
 const char *offsite_copy(struct cli *cli, const struct backup_parts *parts,
                          const struct audit_summary *summary, uint64_t private_ms) MUST_USE;
 
-/* Sets `backup` to a local backup for `source`, which is a backup, a remote, one of its folders, or
- * a download of these. Honours --cluster and --name. Downloads into a directory that ends with
- * cli->scope. Returns 0, or the exit status. */
-int offsite_fetch(struct cli *cli, const char *source, const char **backup) MUST_USE;
+/* Sets `backup` to a local copy of the newest backup among `sources`. Each of these texts names a
+ * backup, a remote, one of its folders, or a download of these. Sets `all` to the local paths of
+ * all the cluster's backups there, of which the others may have only their private parts. Honours
+ * --cluster and --name. Downloads into directories that end with cli->scope. Returns 0, or the exit
+ * status. */
+int offsite_fetch(struct cli *cli, struct answer sources, const char **backup, struct answer *all)
+    MUST_USE;
 
 /* Like offsite_fetch, for the cluster and the remote of this host's assembly. */
-int offsite_fetch_own(struct cli *cli, const char **backup) MUST_USE;
+int offsite_fetch_own(struct cli *cli, const char **backup, struct answer *all) MUST_USE;
 
 #endif

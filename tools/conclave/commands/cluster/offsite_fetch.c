@@ -7,9 +7,12 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "client/words/words.h"
 #include "commands/cluster/backup.h"
 #include "commands/cluster/offsite.h"
 #include "commands/proof/verify_export.h"
+#include "common/base/bounded_file.h"
+#include "proof/backup/backup_source.h"
 #include "services/mailer/mailer.h"
 #include "shared/hosts/assembly.h"
 #include "shared/receipts/tlog_ask.h"
@@ -21,6 +24,7 @@ struct fetch {
     struct rclone rclone; /* its root is NULL for a local source */
     const char *directory;
     struct answer chains; /* their labels, each with its `folder`, and `excluded` */
+    struct answer all;    /* as offsite_fetch sets it */
 };
 
 static const char *describe(const struct fetch *fetch, struct answer chain)
@@ -199,6 +203,21 @@ static int try_chain(struct fetch *fetch, struct answer chain, const char **back
                : 0;
 }
 
+/* Gets the private parts of the cluster's other chains, because each host has saved its own key
+ * shares. */
+static int add_private_parts(struct fetch *fetch, struct answer chosen)
+{
+    answer_foreach (chain, fetch->chains, "") {
+        const char *folder = answer_text(chain, "folder");
+        if (chain.json != chosen.json && answer_u64(chain, "private") != 0 &&
+            answer_is(chain, "cluster", answer_text(chosen, "cluster"))) {
+            TRY(download(fetch, folder, "/" BACKUP_PRIVATE_NAME));
+            words_add(fetch->all, rclone_path(chain.scope, fetch->directory, folder));
+        }
+    }
+    return 0;
+}
+
 static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char **backup)
 {
     struct cli *cli = fetch->cli;
@@ -214,6 +233,7 @@ static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char 
     read_labels(fetch);
     if (answer_count(fetch->chains, "") == 0) { /* an ordinary backup, perhaps copied by hand */
         *backup = fetch->directory;
+        words_add(fetch->all, *backup);
         TRY(download_chain(fetch, ""));
         bool is_empty = fetch->rclone.root != NULL &&
                         access(host_path(cli, *backup, BACKUP_PARTS_LATEST), F_OK) != 0;
@@ -228,7 +248,8 @@ static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char 
         if (try_chain(fetch, chain, backup) == 0) {
             bool is_silent = cli->output.json || cli->output.quiet;
             output_field(&cli->output, "copy", is_silent ? "" : describe(fetch, chain));
-            return 0;
+            words_add(fetch->all, *backup);
+            return add_private_parts(fetch, chain);
         }
         warnings_now(cli, "leaving out the copy %s", describe(fetch, chain));
     }
@@ -238,11 +259,11 @@ static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char 
         "add the file `private` of another if necessary, and name its last good part");
 }
 
-int offsite_fetch(struct cli *cli, const char *source, const char **backup)
+static int fetch_source(struct cli *cli, const char *source, const char **backup, struct answer all)
 {
     uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
     bool is_named;
-    struct fetch fetch = {.cli = cli, .rclone = rclone_open(cli, source)};
+    struct fetch fetch = {.cli = cli, .rclone = rclone_open(cli, source), .all = all};
     if (!rclone_is_remote(source) || access(source, F_OK) == 0) {
         fetch.rclone.root = NULL;
         fetch.directory = source;
@@ -251,9 +272,49 @@ int offsite_fetch(struct cli *cli, const char *source, const char **backup)
     return fetch_newest(&fetch, is_named ? cluster : NULL, backup);
 }
 
-int offsite_fetch_own(struct cli *cli, const char **backup)
+/* Reads the first line of a backup, which has its cluster and its last entry. */
+static int read_head(struct cli *cli, const char *backup, struct answer *head)
 {
-    struct fetch fetch = {.cli = cli};
+    struct backup_source source;
+    struct buffer *line = scope_buffer(&cli->scope, BACKUP_LINE_BYTES_MAX);
+    TRY(line == nullptr ? cli_no_memory(cli) : backup_check(cli, backup));
+    enum conclave_code code = backup_source_open(&source, backup);
+    if (code == CONCLAVE_OK) {
+        code = bounded_file_read_line(source.file, line);
+        (void)fclose(source.file);
+    }
+    *head = mailer_parse(&cli->scope, buffer_slice(line));
+    return code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s cannot be read", backup);
+}
+
+int offsite_fetch(struct cli *cli, struct answer sources, const char **backup, struct answer *all)
+{
+    *all = words_list(&cli->scope);
+    if (answer_count(sources, "") == 1) {
+        return fetch_source(cli, answer_text(sources, "0"), backup, *all);
+    }
+    struct answer newest = answer_borrow(&cli->scope, nullptr);
+    answer_foreach (source, sources, "") {
+        const char *local = nullptr;
+        struct answer head;
+        TRY(fetch_source(cli, answer_text(source, ""), &local, *all));
+        TRY(read_head(cli, local, &head));
+        if (source_index > 0 && !answer_is(head, "cluster", answer_text(newest, "cluster"))) {
+            return cli_usage(cli, "%s and %s are backups of different clusters",
+                             answer_text(sources, "0"), answer_text(source, ""));
+        }
+        if (source_index == 0 || answer_u64(head, "to") > answer_u64(newest, "to")) {
+            newest = head;
+            *backup = local;
+        }
+    }
+    return cli->scope.failed ? cli_no_memory(cli) : 0;
+}
+
+int offsite_fetch_own(struct cli *cli, const char **backup, struct answer *all)
+{
+    *all = words_list(&cli->scope);
+    struct fetch fetch = {.cli = cli, .all = *all};
     struct host host;
     const char *name = args_text(&cli->args, "name");
     if (name == NULL && assembly_names(cli).count != 1) {

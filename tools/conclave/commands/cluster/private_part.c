@@ -4,9 +4,11 @@
 #include <errno.h>
 #include <unistd.h>
 
-#include "common/json/convert.h"
+#include "commands/cluster/backup_shares.h"
 #include "services/mailer/records_fetch.h"
 #include "services/mailer/setup.h"
+#include "shared/hidden/key_shares.h"
+#include "shared/keys/restorers.h"
 #include "shell/files/kept_file.h"
 #include "shell/frame/warnings.h"
 
@@ -15,16 +17,18 @@
     "restored"
 #define DAMAGE_HINT "take that file from another copy. If you delete it instead, " LACKING
 
-static void collect_keys(struct answer restorers, struct buffer *keys)
+/* Returns how many records the present file has, or 0 if it is missing, or UINT64_MAX if it is not
+ * valid. */
+static uint64_t count_old_records(struct scope *scope, const char *path,
+                                  const struct auth_key *signer)
 {
-    answer_foreach (member, restorers, "") {
-        answer_foreach (item, member, "keys") {
-            uint8_t key[AUTH_PUBLIC_KEY_BYTES];
-            if (convert_hex_parse(answer_text(item, "key"), key, sizeof key)) {
-                buffer_append(keys, key, sizeof key);
-            }
-        }
+    struct backup_private old;
+    struct buffer *file = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
+    enum conclave_code code = file == nullptr ? CONCLAVE_NO_MEMORY : kept_file_read(path, file);
+    if (code == CONCLAVE_OK && backup_private_read(buffer_slice(file), signer->public_key, &old)) {
+        return old.record_count;
     }
+    return code == CONCLAVE_NOT_FOUND ? 0 : UINT64_MAX;
 }
 
 /* Returns NULL, or the problem. */
@@ -32,24 +36,13 @@ static const char *replace(const char *path, struct backup_private *part, struct
                            struct answer records, const struct auth_key *signer)
 {
     struct scope *scope = records.scope;
-    struct backup_private old;
     struct buffer *keys = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
     struct buffer *contents = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
     struct buffer *file = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
     if (keys == NULL || contents == NULL || file == NULL) {
         return conclave_code_text(CONCLAVE_NO_MEMORY);
     }
-    /* A deleted address leaves a tombstone, so only a loss of data lowers this number. */
-    part->record_count = answer_count(records, "") -
-                         (answer_field(records, MIRROR_LIMITS).json != NULL);
-    if (kept_file_read(path, file) == CONCLAVE_OK &&
-        backup_private_read(buffer_slice(file), signer->public_key, &old) &&
-        old.record_count > part->record_count) {
-        return "the mailers have lost records that the old file has. To go on without them, move "
-               "that file away";
-    }
-    buffer_clear(file);
-    collect_keys(restorers, keys);
+    restorers_append_keys(restorers, keys);
     mailer_append_json(contents, records);
     if (restorers.json == NULL || keys->size == 0) {
         return "the node names nobody who may restore";
@@ -61,37 +54,66 @@ static const char *replace(const char *path, struct backup_private *part, struct
     return kept_file_write(path, buffer_slice(file)) == CONCLAVE_OK ? NULL : strerror(errno);
 }
 
+/* Returns NULL, or the problem. `records` is missing if no mailer has answered. */
+static const char *add_shares_and_replace(struct cli *cli, const char *path,
+                                          struct backup_private *part,
+                                          const struct private_needs *needs, struct answer records,
+                                          const char *mail_problem)
+{
+    [[gnu::cleanup(conclave_wipe_key)]] struct conclave_key reader = {};
+    if (!setup_read_key(cli, &reader)) {
+        return "the reader key cannot be read";
+    }
+    [[gnu::cleanup(auth_key_wipe)]] struct auth_key signer;
+    auth_key_from_seed(&signer, reader.secret_key);
+    uint64_t old_count = count_old_records(&cli->scope, path, &signer);
+    if (records.json == nullptr && !needs->has_mail && old_count == 0) {
+        records = answer_own(&cli->scope, json_object()); /* the assembly needs no mailer */
+    } else if (mail_problem != nullptr) {
+        return mail_problem;
+    }
+    /* A deleted address leaves a tombstone, so only a loss of data lowers this number. */
+    part->record_count = answer_count(records, "") -
+                         (answer_field(records, MIRROR_LIMITS).json != NULL);
+    if (old_count != UINT64_MAX && old_count > part->record_count) {
+        return "the mailers have lost records that the old file has. To go on without them, move "
+               "that file away";
+    }
+    struct answer parcels;
+    const char *problem = backup_shares_fetch(cli, needs->sealed, needs->leaves, &parcels);
+    if (problem != nullptr) {
+        return problem;
+    }
+    mailer_set(records, KEY_SHARES_RECORD, json_incref(parcels.json));
+    return replace(path, part, needs->restorers, records, &signer);
+}
+
 bool private_part_save(struct cli *cli, const char *directory, struct backup_private *part,
-                       struct answer restorers, bool has_mail)
+                       const struct private_needs *needs)
 {
     const char *path = scope_format(&cli->scope, "%s/" BACKUP_PRIVATE_NAME, directory);
     struct answer records;
     const char *problem = records_fetch(cli, &records);
-    if (records.json == NULL && !has_mail && access(path, F_OK) != 0) {
-        return false; /* the assembly needs no mailer */
+    if (records.json == NULL && !needs->has_mail && access(path, F_OK) != 0 &&
+        !backup_shares_are_due(cli, needs->sealed)) {
+        return false; /* there is nothing to save */
     }
-    if (problem == NULL) {
-        struct conclave_key reader = {0};
-        struct auth_key signer;
-        bool has_key = setup_read_key(cli, &reader);
-        auth_key_from_seed(&signer, reader.secret_key);
-        problem = has_key ? replace(path, part, restorers, records, &signer)
-                          : "the reader key cannot be read";
-        conclave_wipe_key(&reader);
-        auth_key_wipe(&signer);
-    }
+    problem = add_shares_and_replace(cli, path, part, needs, records, problem);
     if (problem != NULL) {
-        warnings_now(cli, "the log is saved, but not the mail addresses and logins (%s): %s", path,
-                     problem);
+        warnings_now(cli,
+                     "the log is saved, but not the mail addresses, logins and key shares (%s): %s",
+                     path, problem);
     }
     return problem == NULL;
 }
 
-bool private_part_is_lacking(const struct cli *cli, const struct backup_access *access)
+bool private_part_is_lacking(struct cli *cli, const struct backup_access *access)
 {
-    return access->state == PRIVATE_MISSING
-               ? access->has_mail && access->path != NULL && records_may_fetch(cli)
-               : access->state != PRIVATE_VALID;
+    if (access->state != PRIVATE_MISSING) {
+        return access->state != PRIVATE_VALID;
+    }
+    return access->path != NULL && records_may_fetch(cli) &&
+           (access->has_mail || backup_shares_are_due(cli, access->sealed));
 }
 
 int private_part_open(struct cli *cli, const struct backup_access *access, struct answer *records)

@@ -40,6 +40,7 @@ struct restoring {
     struct backup_access access;
     struct code_reach reach;
     struct answer records;
+    struct restore_shares *shares; /* NULL: the new cluster has no trustee to take them */
 };
 
 /* Checks that the directory is empty or does not exist. Otherwise files of another cluster could be
@@ -254,6 +255,12 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
                          GENESIS_FORMER_MAX);
     }
     TRY(open_records(cli, restoring));
+    if (restoring->shares != nullptr) {
+        TRY(restore_shares_collect(cli, audit, &restoring->access, restoring->shares));
+    } else if (answer_count(restoring->access.sealed, "polls") > 0) {
+        warnings_now(cli, "the open sealed polls need their trustees. Only `conclave host found "
+                          "--restore` takes the key shares from hosts' backups");
+    }
     if (restoring->access.new_operators[0] != '\0') {
         warnings_now(cli,
                      "a restore raises the state machine version, so the role operator gives the "
@@ -438,7 +445,8 @@ static int restore(struct cli *cli, struct restoring *restoring, const char *pat
     return status;
 }
 
-int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records)
+int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records,
+                 struct restore_shares *shares)
 {
     ASSERT(init->out == NULL);
     struct restoring *restoring = scope_allocate(&cli->scope, 1, sizeof *restoring);
@@ -446,6 +454,7 @@ int restore_sign(struct cli *cli, const char *backup, struct init *init, struct 
         return cli_no_memory(cli);
     }
     restoring->init = *init;
+    restoring->shares = shares;
     int status = restore(cli, restoring, backup);
     *init = restoring->init;
     *records = restoring->records;
@@ -453,9 +462,10 @@ int restore_sign(struct cli *cli, const char *backup, struct init *init, struct 
 }
 
 int restore_rehearse(struct cli *cli, const char *backup, struct audit_summary *summary,
-                     struct backup_access *access, struct answer *records)
+                     struct backup_access *access, struct answer *records,
+                     struct restore_shares *shares)
 {
-    struct restoring restoring = {.is_rehearsal = true};
+    struct restoring restoring = {.is_rehearsal = true, .shares = shares};
     int status = restore(cli, &restoring, backup);
     *summary = restoring.summary;
     *access = restoring.access;

@@ -5,7 +5,7 @@
 #define CONCLAVE_RESTORE_H
 
 #include "commands/cluster/init.h"
-#include "commands/proof/backup_access.h"
+#include "commands/cluster/restore_shares.h"
 
 #define RESTORE_CODE_OPTION                                                                       \
     {                                                                                             \
@@ -24,11 +24,12 @@ int restore_load_signer(struct cli *cli) MUST_USE;
 
 /* Verifies the backup, makes the keys of the nodes in `init`, and signs its command. Writes no
  * other file. */
-int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records)
-    MUST_USE;
+int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records,
+                 struct restore_shares *shares) MUST_USE;
 
 /* Makes the same checks, but signs and writes nothing. */
 int restore_rehearse(struct cli *cli, const char *backup, struct audit_summary *summary,
-                     struct backup_access *access, struct answer *records) MUST_USE;
+                     struct backup_access *access, struct answer *records,
+                     struct restore_shares *shares) MUST_USE;
 
 #endif

@@ -99,8 +99,10 @@ static int back_up(struct cli *cli, const char *name, const char *unit, json_t *
         output_field(&cli->output, "no copy", backup.copy_problem);
     }
     if (is_saved && backup.lacks_private) {
-        warnings_now(cli, "the current mail addresses were not saved: `journalctl -u %s` says why",
-                     unit);
+        warnings_now(
+            cli,
+            "the current key shares and mail addresses were not saved: `journalctl -u %s` says why",
+            unit);
     }
     return status;
 }

@@ -36,6 +36,7 @@ struct founding {
     struct host host;
     const char *name, *officer, *reads;
     const char *backup;      /* NULL: a new assembly */
+    struct answer backups;   /* as offsite_fetch sets `all` */
     const char *operator_id; /* NULL: none */
     uint8_t operator_key[AUTH_PUBLIC_KEY_BYTES];
     struct token_terms terms;
@@ -173,7 +174,7 @@ static int sign_genesis(struct cli *cli, struct founding *founding, struct init 
     }
     /* The former cluster's files stay until the backup is proven. */
     init->nodes[0].key_path = home_path(cli, host, "restored.key");
-    TRY(host_restore_sign(cli, host, founding->backup, init));
+    TRY(host_restore_sign(cli, host, founding->backup, founding->backups, init));
     founding->backup = init->backup;
     TRY(remove_leftovers(cli, host));
     return host_move(cli, init->nodes[0].key_path, node_path(cli, host, "node.key"));
@@ -507,7 +508,7 @@ static int run_found(struct cli *cli, struct founding *founding)
     }
     bool is_same = true; /* an earlier run had the same backup, or there is none */
     if (founding->backup != NULL) {
-        TRY(host_restore_fetch(cli, host, &founding->backup, &is_same));
+        TRY(host_restore_fetch(cli, host, &founding->backup, &founding->backups, &is_same));
     }
     if (host->name == NULL) {
         TRY(host_check_unused(cli, host));

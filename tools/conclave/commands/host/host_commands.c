@@ -101,7 +101,9 @@ static const struct args_option found_options[] = {
     {.name = "restore",
      .argument = "BACKUP",
      .help = "Continue from this backup or off-site copy, with --code or --key of a holder of the "
-             "power nodes"},
+             "power nodes. Name the backups of several hosts if a sealed poll is open",
+     .repeatable = true},
+    {.name = "give-up-polls", .help = "Restore although a sealed poll has too few key shares"},
     RESTORE_CODE_OPTION,
     RESTORE_DESPITE_OPTION,
     OFFSITE_CONFIG_OPTION,

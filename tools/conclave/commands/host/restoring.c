@@ -6,12 +6,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "client/words/words.h"
 #include "commands/cluster/offsite.h"
 #include "commands/cluster/restore.h"
 #include "commands/host/reach.h"
 #include "commands/people/enrol.h"
 #include "proof/backup/backup_source.h"
 #include "services/mailer/records.h"
+#include "services/trustee/shares.h"
 #include "shell/files/directory.h"
 #include "shell/frame/warnings.h"
 
@@ -43,22 +45,28 @@ static int refuse_data(struct cli *cli, const struct host *host)
 }
 
 int host_restore_fetch(struct cli *cli, const struct host *host, const char **backup,
-                       bool *is_repeated)
+                       struct answer *all, bool *is_repeated)
 {
     const char *earlier = host_read(cli, note_path(cli, host));
     bool has_data = host_has_data(cli, host);
     if (has_data && earlier == NULL) {
         return refuse_data(cli, host);
     }
+    struct answer sources = words_list(&cli->scope);
+    bool names_own = false;
+    for (size_t i = 0; i < args_count(&cli->args, "restore"); i++) {
+        const char *source = args_nth(&cli->args, "restore", i);
+        words_add(sources, source);
+        names_own = names_own || strcmp(directory_absolute_path(&cli->scope, source),
+                                        host->places.backup_parts) == 0;
+    }
     /* The first run has moved the host's own backup aside. */
-    *is_repeated =
-        has_data && host->finished && !has_parts(cli, host) &&
-        strcmp(directory_absolute_path(&cli->scope, *backup), host->places.backup_parts) == 0;
+    *is_repeated = has_data && host->finished && !has_parts(cli, host) && names_own;
     if (*is_repeated) {
         return 0;
     }
     TRY(has_data && host->finished ? 0 : restore_load_signer(cli));
-    TRY(offsite_fetch(cli, *backup, backup));
+    TRY(offsite_fetch(cli, sources, backup, all));
     *is_repeated = earlier != NULL && has_checksum(cli, *backup, earlier);
     return has_data && !*is_repeated ? refuse_data(cli, host) : 0;
 }
@@ -74,10 +82,36 @@ static int deliver(struct cli *cli, void *context)
     return records_store(cli, delivery->directory, delivery->records);
 }
 
-int host_restore_sign(struct cli *cli, struct host *host, const char *backup, struct init *init)
+/* Keeps the shares of an earlier restore, which this backup may lack. */
+static int deliver_shares(struct cli *cli, void *context)
 {
+    const struct delivery *delivery = context;
+    struct answer earlier = shares_read_restored(&cli->scope, delivery->directory);
+    struct answer set = json_is_object(earlier.json) ? earlier
+                                                     : answer_own(&cli->scope, json_object());
+    if (json_object_update_recursive(set.json, delivery->records.json) != 0) {
+        return cli_no_memory(cli);
+    }
+    if (!shares_write_restored(delivery->directory, set)) {
+        return cli_error(cli, CONCLAVE_IO, "", "the key shares cannot be written to %s: %s",
+                         delivery->directory, strerror(errno));
+    }
+    return 0;
+}
+
+int host_restore_sign(struct cli *cli, struct host *host, const char *backup, struct answer all,
+                      struct init *init)
+{
+    /* An operator who brings one trustee's secret may bring the others to `host join`. */
+    struct restore_shares shares = {.backups = all,
+                                    .refuses_loss = !args_given(&cli->args, "give-up-polls") &&
+                                                    host->saved_trustee == nullptr};
     struct delivery delivery = {.directory = host->places.mail_state};
-    TRY(restore_sign(cli, backup, init, &delivery.records));
+    TRY(restore_sign(cli, backup, init, &delivery.records, &shares));
+    if (answer_count(shares.found, "") > 0) {
+        struct delivery to_trustee = {host->places.trustee, shares.found};
+        TRY(host_act_as(cli, host, HOST_TRUSTEE_USER, deliver_shares, &to_trustee));
+    }
     if (delivery.records.json != NULL) {
         TRY(host_act_as(cli, host, HOST_MAIL_USER, deliver, &delivery));
     }

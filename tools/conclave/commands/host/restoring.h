@@ -10,14 +10,16 @@
 #include "commands/cluster/init.h"
 #include "shared/hosts/host.h"
 
-/* Replaces the source `backup` by a local path. Sets `is_repeated` if the host was restored from
- * that backup already. Fails if the node has any other data. */
+/* Sets `backup` to a local path for the newest backup that --restore names, and `all` as
+ * offsite_fetch does. Sets `is_repeated` if the host was restored from that backup already. Fails
+ * if the node has any other data. */
 int host_restore_fetch(struct cli *cli, const struct host *host, const char **backup,
-                       bool *is_repeated) MUST_USE;
+                       struct answer *all, bool *is_repeated) MUST_USE;
 
-/* Signs the genesis as restore_sign does, and gives the private part to the host's mailer. */
-int host_restore_sign(struct cli *cli, struct host *host, const char *backup, struct init *init)
-    MUST_USE;
+/* Signs the genesis as restore_sign does, and gives the private part to the host's mailer. The
+ * host's trustee gets the key shares in `all`. */
+int host_restore_sign(struct cli *cli, struct host *host, const char *backup, struct answer all,
+                      struct init *init) MUST_USE;
 
 /* Calls `work` with cli->client acting for the member who restores. A recovery code signs no other
  * commands, so it adds a device key for that time, which is never stored. */

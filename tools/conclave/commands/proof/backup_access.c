@@ -6,37 +6,13 @@
 #include "common/base/state_version.h"
 #include "common/json/convert.h"
 #include "proof/backup/backup_parts.h"
+#include "shared/hidden/key_shares.h"
+#include "shared/keys/restorers.h"
+#include "shared/receipts/audit_source.h"
 #include "shell/files/kept_file.h"
 #include "shell/frame/warnings.h"
 
 #define NAMES_MAX 8u
-
-struct replayed {
-    struct audit *audit;
-    struct buffer *answer;
-};
-
-static enum conclave_code send_query(void *context, const char *method, struct slice params,
-                                     struct slice *answer)
-{
-    const struct replayed *replayed = context;
-    buffer_clear(replayed->answer);
-    enum conclave_code code = audit_query(replayed->audit, method, params, replayed->answer);
-    *answer = buffer_slice(replayed->answer);
-    return code;
-}
-
-struct answer backup_access_restorers(struct source *source)
-{
-    struct answer all = answer_own(source->scope, json_array());
-    struct pager pager = pager_open(source, "id", "cluster.restorers", .is_quiet = true);
-    while (pager_next(&pager)) {
-        if (json_array_extend(all.json, answer_at(pager.page, "items").json) != 0) {
-            pager.code = CONCLAVE_NO_MEMORY;
-        }
-    }
-    return pager.code == CONCLAVE_OK ? all : answer_borrow(all.scope, NULL);
-}
 
 bool backup_access_has_mail(struct answer cluster)
 {
@@ -129,21 +105,21 @@ static const char *list_operators(struct source *source)
 int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
                        struct backup_access *access)
 {
-    struct replayed replayed = {audit, scope_buffer(&cli->scope, LIMIT_FRAME_BYTES)};
-    struct source source = {.context = &replayed, .send = send_query, .scope = &cli->scope};
-    if (replayed.answer == NULL) {
+    struct source *source = audit_source(&cli->scope, audit);
+    if (source == nullptr) {
         return cli_no_memory(cli);
     }
-    struct answer cluster = source_ask(&source, "cluster.get", .is_quiet = true);
-    struct answer nodes = source_ask(&source, "node.list", .is_quiet = true);
-    *access = (struct backup_access){.restorers = backup_access_restorers(&source),
+    struct answer cluster = source_ask(source, "cluster.get", .is_quiet = true);
+    struct answer nodes = source_ask(source, "node.list", .is_quiet = true);
+    *access = (struct backup_access){.restorers = restorers_list(source),
+                                     .sealed = key_shares_survey(source),
                                      .has_mail = backup_access_has_mail(cluster)};
-    access->new_operators = audit_state_version(audit) < STATE_VERSION_5 ? list_operators(&source)
+    access->new_operators = audit_state_version(audit) < STATE_VERSION_5 ? list_operators(source)
                                                                          : "";
     if (cluster.json == NULL || nodes.json == NULL || access->restorers.json == NULL ||
-        access->new_operators == NULL) {
+        access->new_operators == NULL || access->sealed.json == nullptr) {
         return cli_error(cli, CONCLAVE_INTERNAL, "", "cannot read who may restore %s: %s", path,
-                         conclave_code_text(source.code));
+                         conclave_code_text(source->code));
     }
     if (backup_is_incremental(path)) {
         struct backup_parts parts;
@@ -202,6 +178,14 @@ static void warn(struct cli *cli, const struct backup_access *access)
                           "browser is useless without the cluster: keep a key file off the hosts, "
                           "or make a code and back up again");
     }
+    answer_foreach (poll, access->sealed, "polls") {
+        if (access->state != PRIVATE_VALID) {
+            warnings_now(cli,
+                         "the sealed poll %s is open, and this backup has no current private part "
+                         "with its key shares",
+                         answer_text(poll, "id"));
+        }
+    }
     if (access->state == PRIVATE_DAMAGED) {
         warnings_now(cli, "%s %s: back up again, or take it from another copy", access->path,
                      access->damage);
@@ -223,12 +207,13 @@ void backup_access_print(struct cli *cli, const struct backup_access *access, js
                                                        scope_time(scope, access->part.time_ms),
                                                        backup_access_names(access, true))
                                         : "";
-        output_print(&cli->output, OUTPUT_PLAIN,
-                     "  can be restored by %s\n  private part (mail addresses and logins): %s%s\n",
-                     backup_access_names(access, false),
-                     access->state == PRIVATE_DAMAGED && !access->is_read ? access->damage
-                                                                          : states[access->state],
-                     details);
+        output_print(
+            &cli->output, OUTPUT_PLAIN,
+            "  can be restored by %s\n  private part (mail addresses, logins, key shares): %s%s\n",
+            backup_access_names(access, false),
+            access->state == PRIVATE_DAMAGED && !access->is_read ? access->damage
+                                                                 : states[access->state],
+            details);
     }
     warn(cli, access);
 }

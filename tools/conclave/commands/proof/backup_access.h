@@ -20,15 +20,13 @@ struct backup_access {
     struct answer restorers;
     const char *new_operators; /* ids of those whose role gets its power only by a restore */
     bool has_mail;
+    struct answer sealed; /* the result of key_shares_survey */
     enum private_state state;
     const char *path;           /* of the private part; NULL: the backup is one file */
     bool is_read;               /* false if the file is too large, or cannot be opened */
     const char *damage;         /* with PRIVATE_DAMAGED: what is wrong with that file */
     struct backup_private part; /* from PRIVATE_OUTDATED on */
 };
-
-/* Reads all items of cluster.restorers. The result is missing after a failure. */
-struct answer backup_access_restorers(struct source *source) MUST_USE;
 
 /* Returns whether the assembly sends mail, so that its backups need a private part. `cluster` is
  * the answer of cluster.get. CONCLAVE_HAS_MAIL stands for a relay that only the mailers know. */

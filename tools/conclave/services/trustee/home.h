@@ -8,6 +8,7 @@
  *   anchor-ID    its trust anchor for the cluster ID, and the nodes in that log (trust.h)
  *   enrolment    until the first start: the chair's commands that add and name it (enrolment.h)
  *   polls/ID.poll   its notes on a poll that has not ended, with the seed of a secret one
+ *   shares       after a restore: former trustees' key shares of sealed polls (shares.h)
  *   replay/      its replay of the log, which may be removed while it is stopped (replay_cache.h)
  *   fork         evidence of a fork. The trustee does not start while this file exists.
  *   LOCK         locked by the running trustee

@@ -3,9 +3,11 @@
 
 #include <unistd.h>
 
+#include "client/answer/fields.h"
 #include "client/answer/pager.h"
 #include "client/view/client_source.h"
 #include "client/words/words.h"
+#include "services/trustee/shares.h"
 #include "services/trustee/trust.h"
 
 #define ASK_MS 3000u
@@ -65,6 +67,12 @@ int trustee_needed_by(struct cli *cli, const char *directory, struct answer *pol
     const char *notes = scope_format(&cli->scope, "%s/polls", directory);
     struct home home;
     *polls = words_list(&cli->scope);
+    /* The log does not show who has the shares from a restore. Their names are POLL/ROUND. */
+    answer_foreach_field (former, shares, shares_read_restored(&cli->scope, directory), "") {
+        answer_foreach_field (name, share, shares, "") {
+            (void)add_poll(scope_copy(&cli->scope, slice_of(name, strcspn(name, "/"))), polls);
+        }
+    }
     if (access(notes, F_OK) != 0) {
         return 0; /* it has never run */
     }

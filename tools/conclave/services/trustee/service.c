@@ -14,6 +14,7 @@
 #include "shell/files/kept_file.h"
 #include "proof/audit/value.h"
 #include "services/trustee/enrolment.h"
+#include "services/trustee/shares.h"
 #include "services/trustee/survey.h"
 
 #define NICE           5     /* a node on the same machine goes first */
@@ -48,6 +49,7 @@ struct service {
     const struct home *home;
     struct follower follower;
     struct survey survey;
+    struct shares shares;
     struct job *jobs;
     uint64_t listed_leaves; /* size of the replay when the jobs were listed */
     bool is_named;          /* the log has named this trustee, as far as is known */
@@ -75,15 +77,18 @@ static enum conclave_code query_replay(void *context, const char *method, struct
 
 /* --- Jobs --- */
 
-/* Returns the job of a poll, which is added if necessary, or NULL if there is no memory. */
-static struct job *job_of(struct service *service, const char *poll)
+/* Returns the job of a poll, which is added if necessary, or NULL if there is no memory. `former`
+ * is that of struct trustee_task. */
+static struct job *job_of(struct service *service, const char *poll, const char *former)
 {
     struct job **link = &service->jobs;
-    while (*link != NULL && strcmp((*link)->task.poll, poll) != 0) {
+    while (*link != NULL &&
+           (strcmp((*link)->task.poll, poll) != 0 || strcmp((*link)->task.former, former) != 0)) {
         link = &(*link)->next;
     }
     if (*link == NULL && (*link = memory_allocate_zeroed(1, sizeof **link)) != NULL) {
         (void)snprintf((*link)->task.poll, sizeof(*link)->task.poll, "%s", poll);
+        (void)snprintf((*link)->task.former, sizeof(*link)->task.former, "%s", former);
     }
     return *link;
 }
@@ -107,7 +112,7 @@ static void wake_jobs(const struct service *service)
 static enum conclave_code list_task(void *context, const struct trustee_task *task)
 {
     struct service *service = context;
-    struct job *job = job_of(service, task->poll);
+    struct job *job = job_of(service, task->poll, task->former);
     if (job == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -164,7 +169,7 @@ static bool list_jobs(struct service *service)
         job->listed = false;
     }
     wake_jobs(service);
-    enum conclave_code code = trustee_tasks(&state, service->home->id, list_task, service);
+    enum conclave_code code = shares_each_task(&service->shares, &state, list_task, service);
     if (code != CONCLAVE_OK && code != CONCLAVE_UNKNOWN_MEMBER) { /* it is not added yet */
         LOG_ERROR("the polls cannot be listed", FIELD_TEXT("code", conclave_code_name(code)));
         return false;
@@ -452,6 +457,10 @@ static uint64_t run_jobs(struct service *service)
         /* If this poll was due, the caller returns here at once, because others may be due too. */
         next_ms = open_ms < next_ms ? open_ms : next_ms;
     }
+    if (may_act(service)) {
+        const struct trustee_state state = {&service->follower.replay, query_replay};
+        shares_tend(&service->shares, &service->follower, &state);
+    }
     uint64_t survey_ms = service->survey.count > 0 ? monotonic_now_ms() + SURVEY_LOOK_MS : NEVER;
     return survey_ms < next_ms ? survey_ms : next_ms;
 }
@@ -460,7 +469,7 @@ static uint64_t run_jobs(struct service *service)
 
 static bool add_noted_job(const char *poll, void *context)
 {
-    return job_of(context, poll) != NULL;
+    return job_of(context, poll, "") != NULL;
 }
 
 static int report_fork(struct cli *cli, const char *path)
@@ -521,6 +530,7 @@ int trustee_serve(struct cli *cli, const struct home *home)
                      cli->output.json ? LOGGER_JSON : LOGGER_LOGFMT, 0);
     service->home = home;
     follower_open(&service->follower, home);
+    shares_open(&service->shares, home);
     running_follower = &service->follower;
     (void)sigaction(SIGTERM, &stop, NULL);
     (void)sigaction(SIGINT, &stop, NULL);
@@ -542,6 +552,7 @@ int trustee_serve(struct cli *cli, const struct home *home)
         status = report_fork(cli, fork_path);
     }
     running_follower = NULL;
+    shares_close(&service->shares);
     survey_close(&service->survey);
     follower_close(&service->follower);
     while (service->jobs != NULL) {
