@@ -76,6 +76,7 @@ services:
   node1:
     <<: *node
     environment:
+      CONCLAVE_HOLD_RAISE: ${CONCLAVE_HOLD_RAISE:-0}  # one node holds it for the whole cluster
       CONCLAVE_NODE_SERVICES: gateway,mailer,backup  # they have the first host's key, and so report to this node
     volumes: ['node1:/data/node']
     depends_on: &after-setup1 {setup1: {condition: service_completed_successfully}}

@@ -89,6 +89,8 @@ podAnnotations: {}
 minReadySeconds: 10
 # A node that is told to stop goes on for at most this long if the quorum depends on it.
 holdSeconds: 300
+# Keeps the state machine version after an upgrade, so that `helm rollback` remains possible.
+holdRaise: false
 
 # Set this to null where the platform assigns the ids, as OpenShift does.
 userId: 999

@@ -95,6 +95,9 @@ spec:
           command: [conclaved, --config, /data/node/conclaved.ini]
           env:
             - {name: CONCLAVE_NODE_SERVICES, value: "gateway,mailer,backup"}
+            {{- if .Values.holdRaise }}
+            - {name: CONCLAVE_HOLD_RAISE, value: "1"}
+            {{- end }}
           ports:
             - {name: peer, containerPort: 7101}
             - {name: client, containerPort: 7201}
