@@ -18,6 +18,7 @@ import { awaitRaise, HOLD, LATEST_VERSION, versionOf } from './support/versions.
 
 const stored = fileURLToPath(new URL('stored', import.meta.url));
 const WEEK_MS = 7 * 86_400_000;
+const POLICIES_OF_VERSION_4 = ['approval 1', 'ranked 1', 'ranked-election 1', 'seats 1']; // a raise adds them
 const ARCHIVE = /\.tar\.[gx]z$/;
 
 // The nodes of an archive, with their disks.
@@ -104,6 +105,7 @@ async function expectPrinted(cluster) {
     const now = await cluster.json(words);
     // Releases left a meeting off the to-do list until its last week.
     if (words[0] === 'todo') now.items = now.items.filter(({ kind, due }) => kind !== 'meeting' || Number(due) < Date.now() + WEEK_MS);
+    if (words[0] === 'todo') now.items = now.items.filter(({ kind }) => kind !== 'notices'); // that of the raise
     assert.deepEqual(restrict(now, before), before, `conclave ${words.join(' ')}`);
   }
 }
@@ -158,7 +160,7 @@ for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))
     cluster.environment = {};
     await cluster.start();
     await awaitRaise(cluster);
-    await expectContent(cluster, expected);
+    await expectContent(cluster, { ...expected, policies: [...new Set([...expected.policies, ...POLICIES_OF_VERSION_4])].sort() });
     await expectPrinted(cluster);
     const raised = path.join(cluster.directory, 'raised');
     await cluster.json(['export', '--out', raised]);
