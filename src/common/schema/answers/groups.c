@@ -73,6 +73,7 @@ const struct shape shapes_of_groups[] = {
         F("time", TIME, ""),
         MAY("restored", OBJECT(F("lost_from", TIME, ""), F("lost_until", TIME, "")), ""),
         MAY("down_ms", NUMBER, "For `outage`: its greatest possible length"),
+        MAY("gateways", FLAG, "For `outage`: the nodes ran, but no gateway did"),
         WORDS("notice_words")),
 
     END_OF_SHAPES

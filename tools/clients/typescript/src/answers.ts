@@ -6715,7 +6715,8 @@ export type NoticeAddedEvent = {
     | 'absence'
     | 'election'
     | 'not_enacted'
-    | 'outage';
+    | 'outage'
+    | 'upgrade';
   /** The member who acted, or empty */
   by: string;
   /** The proposal that it is about, or empty */
@@ -8118,7 +8119,8 @@ export type Notice = {
     | 'absence'
     | 'election'
     | 'not_enacted'
-    | 'outage';
+    | 'outage'
+    | 'upgrade';
   /** The member who acted */
   by: string | null;
   /** The power that was used by hand */
@@ -8139,6 +8141,8 @@ export type Notice = {
   };
   /** For `outage`: its greatest possible length */
   down_ms?: Integer;
+  /** For `outage`: the nodes ran, but no gateway did */
+  gateways?: boolean;
   /** With the parameter `words` */
   words?: NoticeWords;
 };
@@ -8583,6 +8587,8 @@ export type Outages = {
   lost_ms: Integer;
   /** How much later it ends because of them */
   added_ms: Integer;
+  /** The part of that for outages of all gateways */
+  gateways_ms?: Integer;
 };
 
 /** What a member says that an outcome means. It binds nobody. */
@@ -8767,7 +8773,7 @@ export type Poll = {
   /** How often `closes_at` was moved */
   extended?: Integer;
   outages?: Outages;
-  /** Its opener has asked that an outage moves the deadline */
+  /** It was opened with `time_back` */
   time_back?: boolean;
   closed_at: Time | null;
   closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
@@ -8844,7 +8850,7 @@ export type PollSummary = {
   /** How often `closes_at` was moved */
   extended?: Integer;
   outages?: Outages;
-  /** Its opener has asked that an outage moves the deadline */
+  /** It was opened with `time_back` */
   time_back?: boolean;
   closed_at: Time | null;
   closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;

@@ -483,8 +483,8 @@ TokenChangedEvent = TypedDict("TokenChangedEvent", {"type": Literal["token.chang
 NoticeAddedEvent = TypedDict("NoticeAddedEvent", {"type": Literal["notice.added"], "index": Integer,
     "time": Time, "position": NotRequired[Integer], "notice": Integer,
     "kind": Literal["constitution", "amendment", "call", "effect", "term", "restore", "act",
-    "manager", "dispute", "renewal", "cap", "absence", "election", "not_enacted", "outage"],
-    "by": str, "proposal": str, "command": str})
+    "manager", "dispute", "renewal", "cap", "absence", "election", "not_enacted", "outage",
+    "upgrade"], "by": str, "proposal": str, "command": str})
 AskChangedEvent = TypedDict("AskChangedEvent", {"type": Literal["ask.changed"], "index": Integer,
     "time": Time, "position": NotRequired[Integer], "ask": str, "state": Literal["waiting",
     "active", "applicant", "refused"], "by": str})
@@ -865,11 +865,11 @@ Notice_Restored = TypedDict("Notice_Restored", {"lost_from": Time, "lost_until":
 NoticeWords = TypedDict("NoticeWords", {"kind": str, "text": str})
 Notice = TypedDict("Notice", {"id": str, "number": Integer, "kind": Literal["constitution",
     "amendment", "call", "effect", "term", "restore", "act", "manager", "dispute", "renewal", "cap",
-    "absence", "election", "not_enacted", "outage"], "by": Optional[str], "power": Optional[str],
-    "proposal": Optional[str], "group": NotRequired[str], "effect": Optional[Act],
-    "version": Optional[Integer], "reason": str, "index": Integer, "time": Time,
-    "restored": NotRequired[Notice_Restored], "down_ms": NotRequired[Integer],
-    "words": NotRequired[NoticeWords]})
+    "absence", "election", "not_enacted", "outage", "upgrade"], "by": Optional[str],
+    "power": Optional[str], "proposal": Optional[str], "group": NotRequired[str],
+    "effect": Optional[Act], "version": Optional[Integer], "reason": str, "index": Integer,
+    "time": Time, "restored": NotRequired[Notice_Restored], "down_ms": NotRequired[Integer],
+    "gateways": NotRequired[bool], "words": NotRequired[NoticeWords]})
 NoticeListAnswer = TypedDict("NoticeListAnswer", {"items": list[Notice], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Ask = TypedDict("Ask", {"id": str, "name": str, "key": Hex, "link": Integer, "time": Time,
@@ -996,7 +996,8 @@ Delegations = TypedDict("Delegations", {"steps": Integer, "quorum": bool,
     "carriers": list[Delegations_Carriers]})
 RestoredPoll = TypedDict("RestoredPoll", {"lost_from": Time, "lost_until": NotRequired[Time],
     "extended_to": NotRequired[Time]})
-Outages = TypedDict("Outages", {"count": Integer, "lost_ms": Integer, "added_ms": Integer})
+Outages = TypedDict("Outages", {"count": Integer, "lost_ms": Integer, "added_ms": Integer,
+    "gateways_ms": NotRequired[Integer]})
 DecisionGetAnswer_RollChanges = TypedDict("DecisionGetAnswer_RollChanges", {"member": str,
     "what": Literal["suspended", "retired", "active", "weight", "classes", "roles", "revoked",
     "applicant", "historic", "joined", "reinvited", "disputed", "recovered"], "index": Integer})
