@@ -212,7 +212,7 @@ STORY(a_track_without_a_constitution_gets_back_its_discussion_and_its_vote)
     act("ada", "policy.put", "{'id':'simple','policy':{'method':'yesno','pass':[1,2,'>']}}");
     act("ada", "track.put",
         "{'id':'motions','track':{'title':'M','categories':['motion'],'steps':["
-        "{'name':'talk','kind':'discussion','at_least':172800000,'within':259200000},"
+        "{'name':'talk','kind':'discussion','at_least':172800000,'at_most':259200000},"
         "{'name':'vote','kind':'vote','policy':'simple','open_for':172800000}]}}");
     propose("bob", "fee", CATEGORY("motion"));
     outage(5 * DAY);
