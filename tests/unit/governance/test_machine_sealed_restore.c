@@ -5,7 +5,7 @@
 #define SEALED "'hidden':'sealed'"
 #define ZEROS  "'hex:0000000000000000000000000000000000000000000000000000000000000000'"
 
-/* Returns the reason of the refusal, or NULL. */
+/* Returns the reason of the refusal, or "" if the share is accepted. */
 static const char *send_share_of(const char *trustee, const char *author)
 {
     const struct hidden_play play = machine_play(&scene, "p");
@@ -16,7 +16,8 @@ static const char *send_share_of(const char *trustee, const char *author)
     machine_play_add(&scene, author, step.kind, buffer_slice(&body));
     buffer_close(&body);
     machine_apply_batch(&scene, NULL);
-    return json_string_value(machine_at(scene.replies, "0.reason"));
+    json_t *reason = json_object_get(machine_at(scene.replies, "0"), "reason");
+    return reason == nullptr ? "" : json_string_value(reason);
 }
 
 /* Opens "p" under these rules, lets the chair vote, and names a further trustee `tr4`. */
@@ -40,10 +41,10 @@ static void another_trustee_publishes_shares_from_before_a_restore(void **)
     machine_ok(&scene, "chair", "poll.close", "{'id':'p'}");
     scene_refused("opening_no_seat", "tr4", "trustee.share",
                   "{'poll':'p','round':1,'share':" ZEROS "}");
-    assert_null(send_share_of("tr3", "tr4"));
+    assert_string_equal(send_share_of("tr3", "tr4"), "");
     assert_string_equal(send_share_of("tr3", "tr4"), "opening_twice");
     assert_string_equal(send_share_of("tr3", "tr3"), "opening_twice");
-    assert_null(send_share_of("tr1", "tr2"));
+    assert_string_equal(send_share_of("tr1", "tr2"), "");
     scene_pass(1, "");
     scene_expect_decision("q", "{'tally.yes':[1,1]}");
 }
