@@ -178,8 +178,13 @@ static void warn(struct cli *cli, const struct backup_access *access)
                           "browser is useless without the cluster: keep a key file off the hosts, "
                           "or make a code and back up again");
     }
+    bool has_host_trustee = false; /* other trustees give no backup their key shares */
+    answer_foreach (trustee, access->sealed, "trustees") {
+        has_host_trustee = has_host_trustee ||
+                           (answer_has(trustee, "node") && answer_has(trustee, "in_service"));
+    }
     answer_foreach (poll, access->sealed, "polls") {
-        if (access->state != PRIVATE_VALID) {
+        if (has_host_trustee && access->state != PRIVATE_VALID) {
             warnings_now(cli,
                          "the sealed poll %s is open, and this backup has no current private part "
                          "with its key shares",
