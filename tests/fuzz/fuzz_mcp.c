@@ -32,13 +32,6 @@ static uint64_t now(void *context)
 
 static void take_message(struct tally *tally, const json_t *message)
 {
-    if (json_is_array(message)) {
-        ASSERT(json_array_size(message) > 0);
-        for (size_t i = 0; i < json_array_size(message); i++) {
-            take_message(tally, json_array_get(message, i));
-        }
-        return;
-    }
     ASSERT(strcmp(json_string_value(json_object_get(message, "jsonrpc")), "2.0") == 0);
     bool is_result = json_object_get(message, "result") != NULL;
     bool is_error = json_object_get(message, "error") != NULL;
@@ -69,11 +62,12 @@ static void take(void *context, const char *line)
 static size_t count_requests(struct slice line, bool *must_react)
 {
     json_t *message = json_loadb((const char *)line.data, line.size, JSON_REJECT_DUPLICATES, NULL);
-    size_t count = json_array_size(message) == 0 ? 1 : json_array_size(message);
+    size_t count = 1;
     const json_t *id = json_object_get(message, "id");
     *must_react = (json_is_string(id) || json_is_number(id)) &&
                   json_is_string(json_object_get(message, "method"));
-    if (message == NULL) { /* may be a batch, or without a request: empty, or only responses */
+    if (message ==
+        NULL) { /* may have several ids, or be without a request: empty, or only responses */
         count += line.size / strlen("\"id\":1");
         *must_react = line.size > 1 && memmem(line.data, line.size, "\"result\"", 8) == NULL &&
                       memmem(line.data, line.size, "\"error\"", 7) == NULL &&

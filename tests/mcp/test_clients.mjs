@@ -1,5 +1,5 @@
-// Tests `conclave mcp` with four versions of the official client libraries of the Model Context Protocol: each reads a poll and votes. Versions that
-// can show a form to the user also do so for conformance_server.c.
+// Tests `conclave mcp` with three versions of the official client libraries of the Model Context Protocol: each reads a poll and votes. Each also
+// shows a form to the user for conformance_server.c.
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
@@ -11,8 +11,6 @@ import { ElicitRequestSchema as Elicit1 } from '@modelcontextprotocol/sdk/types.
 import { Client as Client2025 } from 'mcp-2025-06/client/index.js';
 import { StdioClientTransport as Transport2025 } from 'mcp-2025-06/client/stdio.js';
 import { ElicitRequestSchema as Elicit2025 } from 'mcp-2025-06/types.js';
-import { Client as Client2024 } from 'mcp-2024-11/client/index.js';
-import { StdioClientTransport as Transport2024 } from 'mcp-2024-11/client/stdio.js';
 import { Cluster, binaryDirectory, run } from '../process/support/cluster.mjs';
 
 // The version, client class, transport class and options of each library. The last item identifies `elicitation/create` to the client when the test
@@ -22,11 +20,10 @@ const clients = [
   ['2.6.0 with revision 2026-07-28', Client2, Transport2, { versionNegotiation: { mode: { pin: '2026-07-28' } } }, 'elicitation/create'],
   ['1.32.3', Client1, Transport1, {}, Elicit1],
   ['1.17.5', Client2025, Transport2025, {}, Elicit2025],
-  ['1.0.4', Client2024, Transport2024, { capabilities: {} }],
 ];
 
 test('clients ask a person', { timeout: 120_000 }, async (t) => {
-  for (const [generation, Client, Transport, options, elicit] of clients.filter((client) => client[4])) {
+  for (const [generation, Client, Transport, options, elicit] of clients) {
     await t.test(generation, async () => {
       const client = new Client({ name: 'test', version: '1' }, { ...options, capabilities: { elicitation: {} } });
       const asked = [];
@@ -43,7 +40,7 @@ test('clients ask a person', { timeout: 120_000 }, async (t) => {
   }
 });
 
-test('clients of four generations vote', { timeout: 600_000 }, async (t) => {
+test('clients of three generations vote', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3);
   const key = await cluster.admit('ada');
   await cluster.json(['poll', 'open', 'lunch', '--title', 'Lunch', '--for', '1h', '--question', 'pizza,title=Shall there be pizza?']);

@@ -43,21 +43,16 @@ static json_t *remove_call(struct mcp_server *server, size_t i)
     return waiting;
 }
 
-/* Removes the i-th stored call. Answers it with `problem`, or runs it again if `problem` is NULL.
- * Sends the answer separately, even while a batch is processed, because the call is not part of
- * that batch. */
+/* Removes the i-th stored call. Answers it with `problem`, or runs it again if that is NULL. */
 static void resume_call(struct mcp_server *server, size_t i, const char *problem)
 {
     json_t *waiting = remove_call(server, i);
-    json_t *batch = server->batch;
     const struct mcp_request request = request_of(server, waiting);
-    server->batch = NULL;
     if (problem == NULL) {
         mcp_call(server, &request, waiting);
     } else {
         mcp_answer_problem(server, &request, problem);
     }
-    server->batch = batch;
     json_decref(waiting);
 }
 

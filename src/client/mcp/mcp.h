@@ -40,7 +40,6 @@
 
 #define MCP_LINE_BYTES  (1024u * 1024u) /* the largest message */
 #define MCP_DEPTH_MAX   32u             /* most levels of nested arrays and objects */
-#define MCP_BATCH_MAX   64u             /* most messages in a batch (revision 2025-03-26) */
 #define MCP_ASKING_MAX  16u /* most calls that wait for input (revisions before 2026-07-28) */
 #define MCP_ROUNDS_MAX  8u  /* most requests for input in one call (before 2026-07-28) */
 #define MCP_STATE_MS    (10u * 60u * 1000u) /* how long the client may take to give input */
@@ -149,8 +148,8 @@ struct mcp_service {
     void *context; /* first argument of these functions and the `run` functions */
 };
 
-/* Sends a line of JSON to the client: an object, or an array with the answers to a batch. The line
- * has no line feed. It is NULL if there was no memory for it. */
+/* Sends a line of JSON to the client. The line has no line feed. It is NULL if there was no memory
+ * for it. */
 typedef void mcp_send(void *context, const char *line);
 
 struct mcp_server;

@@ -24,20 +24,13 @@ json_t *mcp_text(const char *text)
     return value == NULL ? json_string("This text is not UTF-8") : value;
 }
 
-void mcp_send_json(struct mcp_server *server, const json_t *message)
-{
-    char *line = json_dumps(message, JSON_COMPACT);
-    server->send(server->send_context, line);
-    memory_free(line);
-}
-
 void mcp_send_message(struct mcp_server *server, json_t *message)
 {
     (void)json_object_set_new(message, "jsonrpc", json_string("2.0"));
-    if (server->batch != NULL && json_object_get(message, "method") == NULL) {
-        (void)json_array_append(server->batch, message);
-    } else if (message != NULL) {
-        mcp_send_json(server, message);
+    if (message != NULL) {
+        char *line = json_dumps(message, JSON_COMPACT);
+        server->send(server->send_context, line);
+        memory_free(line);
     }
     json_decref(message);
 }
@@ -72,22 +65,13 @@ void mcp_refuse(struct mcp_server *server, const json_t *id, int code, const cha
                                        code, "message", mcp_text(message), "data", data));
 }
 
-/* Writes an error for each request of the outline. `error` is a message without an id. jansson
- * cannot hold all ids, so they are copied as text. */
-static void write_errors(struct buffer *line, const struct mcp_outline *outline, const char *error)
+/* Writes an error for the request of the outline. `error` is a message without an id. jansson
+ * cannot hold all ids, so the id is copied as text. */
+static void write_error(struct buffer *line, const struct mcp_outline *outline, const char *error)
 {
-    for (size_t at = 0; at < outline->requests.size;) {
-        const char *id = (const char *)outline->requests.data + at;
-        const char *before = !outline->is_batch ? "" : at == 0 ? "[" : ",";
-        at += strlen(id) + 1;
-        const char *after = outline->is_batch && at == outline->requests.size ? "]" : "";
-        const char *const parts[] = {before, "{\"id\":", id, ",", error + 1, after};
-        for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-            buffer_append(line, parts[i], strlen(parts[i]));
-        }
-        if (!outline->is_batch) {
-            break; /* a line that is no batch has one message, so answer only the first id */
-        }
+    const char *const parts[] = {"{\"id\":", (const char *)outline->requests.data, ",", error + 1};
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        buffer_append(line, parts[i], strlen(parts[i]));
     }
     buffer_append(line, "", 1);
 }
@@ -106,7 +90,7 @@ void mcp_refuse_line(struct mcp_server *server, int code, const char *message)
     struct buffer line;
     buffer_init(&line, SIZE_MAX);
     if (text != NULL) {
-        write_errors(&line, &server->outline, text);
+        write_error(&line, &server->outline, text);
     }
     server->send(server->send_context, line.status == CONCLAVE_OK ? (const char *)line.data : NULL);
     buffer_close(&line);

@@ -109,7 +109,7 @@ static void add_to_message(struct mcp_outline *outline, uint8_t byte)
 
 static void add_byte(struct mcp_outline *outline, uint8_t byte)
 {
-    bool in_message = outline->depth == (outline->is_batch ? 2u : 1u);
+    bool in_message = outline->depth == 1;
     if (outline->in_text) {
         buffer_append(&outline->token, &byte, in_message ? 1 : 0);
         outline->in_text = outline->is_escaped || byte != '"';
@@ -120,7 +120,6 @@ static void add_byte(struct mcp_outline *outline, uint8_t byte)
         add_to_message(outline, byte);
     }
     outline->in_text = byte == '"';
-    outline->is_batch = outline->is_batch || (byte == '[' && outline->deepest == 0);
     outline->depth += byte == '{' || byte == '[';
     outline->depth -= (byte == '}' || byte == ']') && outline->depth > 0;
     outline->deepest = outline->depth > outline->deepest ? outline->depth : outline->deepest;

@@ -12,7 +12,6 @@
 struct mcp_outline {
     size_t size_bytes;
     size_t deepest; /* the most levels of nested arrays and objects */
-    bool is_batch;
     /* The ids of the requests and of the responses, as the client wrote them. Each is a valid
      * string or number of JSON, followed by a NUL. Ids past the first MCP_LINE_BYTES are lost. */
     struct buffer requests, responses;

@@ -316,27 +316,6 @@ static void refuse_line(struct mcp_server *server, int code, const char *message
     }
 }
 
-/* Processes a batch, an array of messages in revision 2025-03-26. Sends the answers as one array.
- * If a tool needs input or waits, its answer is sent separately later. */
-static void handle_batch(struct mcp_server *server, const json_t *messages)
-{
-    size_t count = json_array_size(messages);
-    if (count == 0 || count > MCP_BATCH_MAX) {
-        refuse_line(server, MCP_ERROR_REQUEST, "A batch must have 1 to 64 messages");
-        return;
-    }
-    json_t *answers = json_array();
-    server->batch = answers;
-    for (size_t i = 0; i < count; i++) {
-        handle_message(server, json_array_get(messages, i));
-    }
-    server->batch = NULL;
-    if (json_array_size(answers) > 0) {
-        mcp_send_json(server, answers);
-    }
-    json_decref(answers);
-}
-
 /* Returns the limit that a line exceeds, as an error message, or NULL. Reports a lack of memory for
  * the outline, which ends the server. */
 static const char *exceeded_limit(struct mcp_server *server, const struct mcp_outline *outline)
@@ -379,8 +358,6 @@ static void handle_line(struct mcp_server *server, struct slice line)
         refuse_line(server, MCP_ERROR_REQUEST, unsupported);
     } else if (message == NULL) {
         mcp_refuse(server, NULL, MCP_ERROR_PARSE, "Parse error: Invalid JSON", NULL);
-    } else if (json_is_array(message)) {
-        handle_batch(server, message);
     } else {
         handle_message(server, message);
     }

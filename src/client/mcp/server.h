@@ -10,7 +10,7 @@
 /* The supported revisions of the protocol: the stateless one, and those with `initialize`, newest
  * first. */
 #define MCP_REVISION          "2026-07-28"
-#define MCP_REVISIONS_EARLIER "2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"
+#define MCP_REVISIONS_EARLIER "2025-11-25", "2025-06-18"
 
 /* The error codes of JSON-RPC 2.0, then those of MCP (basic/index, "Error Codes"). */
 enum {
@@ -46,7 +46,6 @@ struct mcp_server {
     json_t *cancelled;
     json_t *waiting;            /* an array of the calls that wait for news (waiting.c) */
     bool has_waiters;           /* a call has waited since the service's last `end_waiting` */
-    json_t *batch;              /* the answers to the batch that is being processed, or NULL */
     struct mcp_outline outline; /* the outline of the line that is being received */
 };
 
@@ -63,15 +62,11 @@ void mcp_answer(struct mcp_server *server, const struct mcp_request *request, js
 void mcp_refuse(struct mcp_server *server, const json_t *id, int code, const char *message,
                 json_t *data);
 
-/* Sends the same error to each request in server->outline, or once without an id if the line has
- * neither requests nor responses. */
+/* Sends an error for the request in server->outline, or without an id if the line has neither a
+ * request nor a response. */
 void mcp_refuse_line(struct mcp_server *server, int code, const char *message);
 
-/* Sends a message, or an array of answers, at once. */
-void mcp_send_json(struct mcp_server *server, const json_t *message);
-
-/* Sends a message, and releases it. While a batch is processed, answers are collected in
- * server->batch instead. */
+/* Sends a message, and releases it. */
 void mcp_send_message(struct mcp_server *server, json_t *message);
 
 /* Returns a text as a JSON string. Drops an incomplete UTF-8 character at the end, which a

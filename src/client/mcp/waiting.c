@@ -51,7 +51,7 @@ static void resume_call(struct mcp_server *server, json_t *stored, bool is_last)
 
 bool mcp_server_tick(struct mcp_server *server, bool is_closing)
 {
-    ASSERT(server != NULL && server->batch == NULL);
+    ASSERT(server != NULL);
     const struct mcp_service *service = server->service;
     size_t count = json_array_size(server->waiting);
     bool has_news = count > 0 && !is_closing && service->has_news(service->context);

@@ -111,9 +111,6 @@ static void unsupported_json_is_refused_with_its_id(void **state)
         {"{\"id\":-3,\"method\":\"a\",\"params\":[1e999]}", REFUSED("-3", TOO_BIG)},
         {"{\"id\":4,\"method\":\"a\",\"method\":\"b\"}",
          REFUSED("4", "An object has the same key twice. Send each key once")},
-        {"[{\"id\":1,\"method\":\"a\"},{\"method\":\"a\"},[1e999],{\"id\":9,\"result\":{}},"
-         "{\"id\":\"b\",\"method\":\"a\"}]",
-         "[" REFUSED("1", TOO_BIG) "," REFUSED("\"b\"", TOO_BIG) "]"},
         {"{\"id\":[5],\"method\":\"\\u0000\"}",
          "{\"error\":{\"code\":-32600,\"message\":\"" HAS_NUL "\"},\"jsonrpc\":\"2.0\"}"}};
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
@@ -252,7 +249,8 @@ static const char conversation[] =
     "{'jsonrpc': '2.0', 'id': 1, 'method': 'initialize', 'params': {'protocolVersion': "
     "'2025-11-25', 'capabilities': {'elicitation': {}}}}\n"
     "{'jsonrpc': '2.0', 'id': 2, 'method': 'tools/list'}\n"
-    "[{'jsonrpc': '2.0', 'id': 3, 'method': 'prompts/list'}, {'jsonrpc': '2.0', 'id': 4}]\n"
+    "{'jsonrpc': '2.0', 'id': 3, 'method': 'prompts/list'}\n"
+    "{'jsonrpc': '2.0', 'id': 4}\n"
     "{'jsonrpc': '2.0', 'id': 5, 'method': 'tools/call', 'params': {'name': 'get_weather', "
     "'arguments': {'location': 'home'}}}\n"
     "{'jsonrpc': '2.0', 'id': 'ask-1', 'result': {'action': 'accept', 'content': {'name': "

@@ -1,5 +1,5 @@
 /* Tests the MCP server with the sessions of revisions up to 2025-11-25, which begin with
- * `initialize`: negotiated revisions, requests to the client, cancelled calls, and batches. */
+ * `initialize`: negotiated revisions, requests to the client, and cancelled calls. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -44,8 +44,8 @@ static void the_version_is_negotiated(void **state)
 {
     struct mcp_talk *talk = *state;
     static const char *const versions[][2] = {
-        {"2025-11-25", "2025-11-25"}, {"2025-06-18", "2025-06-18"}, {"2025-03-26", "2025-03-26"},
-        {"2024-11-05", "2024-11-05"}, {"2026-07-28", "2025-11-25"}, {"1.0.0", "2025-11-25"},
+        {"2025-11-25", "2025-11-25"}, {"2025-06-18", "2025-06-18"}, {"2025-03-26", "2025-11-25"},
+        {"2024-11-05", "2025-11-25"}, {"2026-07-28", "2025-11-25"}, {"1.0.0", "2025-11-25"},
     };
     mcp_say(talk, "{'jsonrpc': '2.0', 'id': 1, 'method': 'tools/list'}");
     mcp_hear_error(talk, "1", -32602);
@@ -157,31 +157,14 @@ static void the_oldest_of_too_many_calls_ends(void **state)
     mcp_silence(talk);
 }
 
-static void a_batch_gets_one_array(void **state)
+/* Revision 2025-06-18 has removed batches. */
+static void a_batch_is_refused(void **state)
 {
     struct mcp_talk *talk = *state;
     begin(talk);
-    mcp_say(talk, "[{'jsonrpc': '2.0', 'id': 1, 'method': 'ping'}, {'jsonrpc': '2.0', 'method': "
-                  "'notifications/initialized'}, 1, " CALL("2") ", {'jsonrpc': '2.0', 'id': 3, "
-                                                                "'method': 'ping'}]");
-    mcp_hear(talk, ASKED("1"));
-    mcp_hear(talk,
-             "[{'jsonrpc': '2.0', 'id': 1, 'result': {}}, {'jsonrpc': '2.0', 'error': {'code': "
-             "-32600, 'message': 'This is not a JSON-RPC request'}}, {'jsonrpc': '2.0', 'id': 3, "
-             "'result': {}}]");
-    mcp_say(talk, "[{'jsonrpc': '2.0', 'id': 4, 'method': 'ping'}, " RESPONSE("1", OCTOCAT) "]");
-    mcp_hear(talk, DONE("2")); /* not in the array, because its request was in an earlier batch */
-    mcp_hear(talk, "[{'jsonrpc': '2.0', 'id': 4, 'result': {}}]");
-    mcp_say(talk, "[{'jsonrpc': '2.0', 'method': 'notifications/initialized'}]");
+    mcp_say(talk, "[{'jsonrpc': '2.0', 'id': 1, 'method': 'ping'}]");
+    mcp_hear_error(talk, NULL, -32600);
     mcp_silence(talk);
-    mcp_say(talk, "[]");
-    mcp_hear_error(talk, NULL, -32600);
-    char many[2 * (MCP_BATCH_MAX + 1) + 2] = "["; /* [1,1, ... 1] */
-    for (size_t i = 0; i <= MCP_BATCH_MAX; i++) {
-        memcpy(many + 1 + 2 * i, i < MCP_BATCH_MAX ? "1," : "1]", 2);
-    }
-    mcp_say(talk, many);
-    mcp_hear_error(talk, NULL, -32600);
 }
 
 static void an_unreadable_response_ends_its_call(void **state)
@@ -213,7 +196,7 @@ int main(void)
                                         mcp_talk_close),
         cmocka_unit_test_setup_teardown(the_oldest_of_too_many_calls_ends, mcp_talk_open,
                                         mcp_talk_close),
-        cmocka_unit_test_setup_teardown(a_batch_gets_one_array, mcp_talk_open, mcp_talk_close),
+        cmocka_unit_test_setup_teardown(a_batch_is_refused, mcp_talk_open, mcp_talk_close),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
