@@ -41,8 +41,6 @@ struct lost {
     struct peers *peers;
     struct monitoring_server *http; /* NULL: no HTTP address is configured */
     struct buffer message;
-    /* nodes whose releases understand MESSAGE_LOST_LOG; 0: free slot */
-    uint64_t receivers[LIMIT_NODES];
     uint8_t token_hash[AUTH_SHA256_BYTES];
     uint64_t logged_ms;
     bool closing;
@@ -170,28 +168,6 @@ static void on_signal(void *context, int number)
 
 /* --- Messages --- */
 
-static uint64_t *receiver_of(struct lost *lost, uint64_t node_id)
-{
-    for (unsigned i = 0; i < LIMIT_NODES; i++) {
-        if (lost->receivers[i] == node_id) {
-            return &lost->receivers[i];
-        }
-    }
-    return NULL;
-}
-
-/* Remembers nodes that know the lost-log message. Releases before state machine version 3 do not
- * know it. */
-static void on_handshake(void *context, uint64_t node_id, uint32_t rules)
-{
-    struct lost *lost = context;
-    uint64_t *place = receiver_of(lost, node_id);
-    place = place == NULL ? receiver_of(lost, 0) : place;
-    if (place != NULL) {
-        *place = rules >= STATE_VERSION_3 ? node_id : 0;
-    }
-}
-
 /* Returns the reason for waiting, for the log and /readyz. */
 static const char *why_waiting(struct lost *lost)
 {
@@ -201,14 +177,11 @@ static const char *why_waiting(struct lost *lost)
         return refusal;
     }
     unsigned count = peers_status(lost->peers, status);
-    unsigned connected = 0, hearing = 0;
+    unsigned connected = 0;
     for (unsigned i = 0; i < count; i++) {
         connected += status[i].connected;
-        hearing += status[i].connected && receiver_of(lost, status[i].node_id) != NULL;
     }
     return connected == 0 ? "no other node is reached"
-           : hearing == 0 ? "the reachable nodes run a release that cannot remove it from the "
-                            "configuration: install this node's release there"
                           : "the other nodes have not removed it from the configuration yet, which "
                             "needs a leader and a majority";
 }
@@ -237,9 +210,11 @@ static void on_timer(uv_timer_t *timer)
     uint64_t now_ms = monotonic_now_ms();
     buffer_clear(&lost->message);
     message_write_lost_log(&lost->message, MESSAGE_LOST_LOG, &report);
-    for (unsigned i = 0; i < LIMIT_NODES && lost->message.status == CONCLAVE_OK; i++) {
-        if (lost->receivers[i] != 0) {
-            peers_send(lost->peers, lost->receivers[i], buffer_slice(&lost->message));
+    struct peers_status status[LIMIT_NODES];
+    unsigned count = peers_status(lost->peers, status);
+    for (unsigned i = 0; i < count && lost->message.status == CONCLAVE_OK; i++) {
+        if (status[i].connected) {
+            peers_send(lost->peers, status[i].node_id, buffer_slice(&lost->message));
         }
     }
     if (now_ms - lost->logged_ms >= LOG_MS) {
@@ -336,7 +311,6 @@ static enum conclave_code open_peers(struct lost *lost)
         .clock = &clock_system,
         .random = &random_system,
         .received = on_message,
-        .greeted = on_handshake,
         .remember = on_remember,
         /* accept any first disk, because the leader may have joined after this node's last
          * contact */

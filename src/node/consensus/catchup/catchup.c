@@ -2,7 +2,6 @@
 #include "node/consensus/catchup/catchup.h"
 
 #include "common/base/log_repeat.h"
-#include "common/base/state_version.h"
 #include "node/consensus/core.h"
 #include "node/consensus/propose/upgrade.h"
 #include "node/consensus/raft/driver.h"
@@ -39,14 +38,6 @@ void catchup_close(struct catchup *catchup)
     buffer_close(&catchup->reading.body);
 }
 
-/* Returns false if the node runs a release with state machine version 2 only. Such a release does
- * not know the messages of catch-up. */
-static bool knows_chunks(const struct replica *replica, uint64_t node_id)
-{
-    uint32_t runs = upgrade_runs(replica, node_id);
-    return runs == 0 || runs >= STATE_VERSION_3;
-}
-
 /* --- The leader's part --- */
 
 bool catchup_holds(const struct replica *replica, uint64_t node_id)
@@ -81,8 +72,7 @@ void catchup_hold(struct replica *replica, uint64_t node_id, uint64_t hold_ms)
 
 static void send_hold(struct replica *replica, uint64_t hold_ms)
 {
-    if (replica->leader_id != 0 && replica->leader_id != replica->config.node_id &&
-        knows_chunks(replica, replica->leader_id)) {
+    if (replica->leader_id != 0 && replica->leader_id != replica->config.node_id) {
         message_write_catchup_hold(&replica->message, hold_ms);
         replica_send(replica, replica->leader_id);
     }
@@ -96,12 +86,12 @@ static uint64_t behind_entries(const struct replica *replica)
                                                        : replica->config.catchup.behind_entries;
 }
 
-static bool any_peer_knows_chunks(const struct replica *replica)
+static bool has_peer(const struct replica *replica)
 {
     const struct raft_configuration *configuration = &replica->raft.configuration;
     for (unsigned i = 0; i < configuration->n; i++) {
         uint64_t node_id = configuration->servers[i].id;
-        if (node_id != replica->config.node_id && knows_chunks(replica, node_id)) {
+        if (node_id != replica->config.node_id) {
             return true;
         }
     }
@@ -120,7 +110,7 @@ void catchup_learn_commit(struct replica *replica, uint64_t commit_index)
         return;
     }
     if (commit_index <= last_index || commit_index - last_index <= behind_entries(replica) ||
-        replica->now_ms < catchup->quiet_ms || !any_peer_knows_chunks(replica)) {
+        replica->now_ms < catchup->quiet_ms || !has_peer(replica)) {
         return;
     }
     LOG_INFO("far behind: fetching the log from other nodes in chunks",
@@ -169,9 +159,6 @@ static bool is_over(const struct replica *replica, const struct catchup_avoided 
 
 static bool is_avoided(const struct replica *replica, uint64_t node_id)
 {
-    if (!knows_chunks(replica, node_id)) {
-        return true;
-    }
     for (size_t i = 0; i < LIMIT_NODES; i++) {
         const struct catchup_avoided *avoided = &replica->catchup.avoided[i];
         if (avoided->node_id == node_id && !is_over(replica, avoided)) {

@@ -1,7 +1,6 @@
 /* See the header. */
 #include "node/consensus/checkpoint/checkpoint_pace.h"
 
-#include "common/base/state_version.h"
 #include "node/consensus/core.h"
 #include "node/consensus/propose/upgrade.h"
 
@@ -41,7 +40,7 @@ static void notify_signers(struct replica *replica, uint64_t size)
         uint64_t node_id = signers->nodes[i].id;
         if (node_id != replica->config.node_id &&
             configuration_find(&replica->raft.configuration, node_id) != NULL &&
-            upgrade_runs(replica, node_id) >= STATE_VERSION_4) {
+            upgrade_runs(replica, node_id) != 0) {
             message_write_checkpoint_size(&replica->message, MESSAGE_CHECKPOINT_WANTED, size);
             replica_send(replica, node_id);
         }

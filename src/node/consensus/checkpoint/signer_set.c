@@ -117,7 +117,7 @@ static void send_key(struct replica *replica, bool on_record)
         }
         for (unsigned i = 0; i < configuration->n; i++) {
             uint64_t node_id = configuration->servers[i].id;
-            if (node_id != self && upgrade_runs(replica, node_id) >= STATE_VERSION_4) {
+            if (node_id != self && upgrade_runs(replica, node_id) != 0) {
                 message_write_node_key(&replica->message, &message);
                 replica_send(replica, node_id);
             }
@@ -286,7 +286,7 @@ static void ask(struct replica *replica, const struct signer_set *in_force, bool
     for (unsigned i = 0; set.status == CONCLAVE_OK && i < in_force->count; i++) {
         uint64_t node_id = in_force->nodes[i].node_id;
         if (node_id != replica->config.node_id && !has_endorsed(signing, node_id) &&
-            upgrade_runs(replica, node_id) >= STATE_VERSION_4) {
+            upgrade_runs(replica, node_id) != 0) {
             const struct message_signers asked = {.set = buffer_slice(&set)};
             message_write_signers(&replica->message, &asked);
             replica_send(replica, node_id);
@@ -478,8 +478,7 @@ static bool has_waited(struct replica *replica)
 bool signing_may_vote(struct replica *replica, uint64_t node_id)
 {
     struct view view;
-    return replica->state_version < STATE_VERSION_4 ||
-           upgrade_runs(replica, node_id) < STATE_VERSION_4 ||
+    return replica->state_version < STATE_VERSION_4 || upgrade_runs(replica, node_id) == 0 ||
            load_view(replica, &view) != CONCLAVE_OK ||
            signers_find(&view.in_force, node_id) != NULL ||
            signing_present(replica) < signers_majority(&view.in_force) || has_waited(replica);

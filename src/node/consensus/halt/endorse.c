@@ -6,7 +6,6 @@
 
 #include "common/base/log_repeat.h"
 #include "common/base/logger.h"
-#include "common/base/state_version.h"
 #include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/halt/lookahead.h"
 #include "node/consensus/propose/batch.h"
@@ -125,8 +124,7 @@ static void ask(struct replica *replica, const struct warrant *warrant)
     }
     for (unsigned i = 0; i < configuration->n; i++) {
         uint64_t node_id = configuration->servers[i].id;
-        if (node_id != replica->config.node_id &&
-            upgrade_runs(replica, node_id) >= STATE_VERSION_5) {
+        if (node_id != replica->config.node_id && upgrade_runs(replica, node_id) != 0) {
             message_write_endorsement(&replica->message, &request);
             replica_send(replica, node_id);
         }

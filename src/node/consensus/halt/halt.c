@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "common/base/logger.h"
-#include "common/base/state_version.h"
 #include "node/consensus/apply.h"
 #include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/halt/lookahead.h"
@@ -48,8 +47,7 @@ static void send_reports(struct replica *replica)
     halt->report_ms = replica->now_ms + replica->config.election_ms / 3u;
     for (unsigned i = 0; i < configuration->n; i++) {
         uint64_t node_id = configuration->servers[i].id;
-        if (node_id != replica->config.node_id &&
-            upgrade_runs(replica, node_id) >= STATE_VERSION_5) {
+        if (node_id != replica->config.node_id && upgrade_runs(replica, node_id) != 0) {
             message_write_halted(&replica->message, &report);
             replica_send(replica, node_id);
         }

@@ -2,7 +2,6 @@
 #include "node/consensus/membership/known_progress.h"
 
 #include "common/base/numbers.h"
-#include "common/base/state_version.h"
 #include "node/consensus/core.h"
 #include "node/consensus/propose/upgrade.h"
 
@@ -38,7 +37,7 @@ void progress_run(struct replica *replica)
         if (replica_acknowledged(replica, node_id, &match_term, &match_index)) {
             report(replica, node_id, match_term, match_index);
         }
-        if (upgrade_runs(replica, node_id) >= STATE_VERSION_4) {
+        if (upgrade_runs(replica, node_id) != 0) {
             message_write_log_held(&replica->message, &held);
             replica_send(replica, node_id);
         }

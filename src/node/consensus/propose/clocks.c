@@ -3,7 +3,6 @@
 
 #include "common/base/logger.h"
 #include "common/base/mutant.h"
-#include "common/base/state_version.h"
 #include "node/consensus/core.h"
 #include "node/consensus/membership/membership.h"
 #include "node/consensus/propose/upgrade.h"
@@ -223,7 +222,7 @@ uint64_t clocks_now(const struct replica *replica)
 
 static bool answers(const struct replica *replica, uint64_t node_id)
 {
-    return node_id != replica->config.node_id && upgrade_runs(replica, node_id) >= STATE_VERSION_4;
+    return node_id != replica->config.node_id && upgrade_runs(replica, node_id) != 0;
 }
 
 void clocks_reset(struct replica *replica)

@@ -2,7 +2,6 @@
 #include "node/consensus/propose/forward.h"
 
 #include "common/base/mutant.h"
-#include "common/base/state_version.h"
 #include "node/consensus/halt/endorse.h"
 #include "node/consensus/propose/batch.h"
 #include "node/consensus/propose/upgrade.h"
@@ -124,15 +123,11 @@ static void refuse(struct replica *replica, uint64_t node_id, const struct messa
 {
     uint8_t id[MESSAGE_COMMAND_ID_BYTES];
     pending_command_id(forward->command, id);
-    /* Releases that support only state machine version 2 drop a message with NOT_SUPPORTED, so they
-     * get BUSY. */
-    bool known = code != CONCLAVE_NOT_SUPPORTED ||
-                 upgrade_runs(replica, node_id) >= STATE_VERSION_3;
     const struct message_forward_result result = {.incarnation = forward->incarnation,
                                                   .attempt = forward->attempt,
                                                   .command_id = slice_of(id, sizeof id),
-                                                  .code = known ? code : CONCLAVE_BUSY,
-                                                  .reply = known ? sentence : slice_of(NULL, 0)};
+                                                  .code = code,
+                                                  .reply = sentence};
     send_result(replica, node_id, &result);
 }
 

@@ -338,8 +338,7 @@ static void test_wrong_minority_answers_first(void **state)
     }
 }
 
-/* Three voters: one is cut off, and another runs a release that does not tell its time. A new
- * leader waits for neither of them. */
+/* Three voters: one is cut off. A new leader does not wait for its time. */
 static void test_new_leader_does_not_wait_for_unreachable_nodes(void **state)
 {
     (void)state;
@@ -347,7 +346,6 @@ static void test_new_leader_does_not_wait_for_unreachable_nodes(void **state)
         struct fixture fixture;
         open_fixture(&fixture, seed, 3);
         struct world *world = fixture.world;
-        world->nodes[3].state_version_max = 3;
         world_start_all(world);
         (void)write_one(&fixture);
         world_run(world, 5000);
@@ -359,26 +357,6 @@ static void test_new_leader_does_not_wait_for_unreachable_nodes(void **state)
         assert_in_range(world->now_ms - from_ms, 0, 500);
         close_fixture(&fixture);
     }
-}
-
-/* The other nodes run a release that does not send its time, so the leader uses its own clock. */
-static void test_others_do_not_answer(void **state)
-{
-    (void)state;
-    struct fixture fixture;
-    open_fixture(&fixture, 37, 3);
-    for (unsigned node = 1; node <= 3; node++) {
-        fixture.world->nodes[node].state_version_max = 3;
-        set_clock(&fixture, node, 3000);
-    }
-    world_start_all(fixture.world);
-    assert_within(write_one(&fixture), 2000, 3000);
-    struct replica_status status;
-    replica_status(fixture.world->nodes[1].replica, &status);
-    assert_false(status.has_clock);
-    assert_int_equal(status.messages_malformed, 0);
-    assert_int_equal(status.clock_ms, world_wall_ms(fixture.world) + 3000);
-    close_fixture(&fixture);
 }
 
 static void test_status(void **state)
@@ -422,7 +400,6 @@ int main(void)
         cmocka_unit_test(test_leads_when_nobody_else_can),
         cmocka_unit_test(test_wrong_minority_answers_first),
         cmocka_unit_test(test_new_leader_does_not_wait_for_unreachable_nodes),
-        cmocka_unit_test(test_others_do_not_answer),
         cmocka_unit_test(test_status),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

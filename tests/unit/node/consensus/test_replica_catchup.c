@@ -115,42 +115,6 @@ static void test_a_follower_sends_the_chunks(void **state)
     close_world(world);
 }
 
-/* Releases with state machine version 2 do not know the messages of catch-up. They are not used as
- * sources, and such a leader is not asked to leave entries out. `old` has the version of each node,
- * 0 for the latest. */
-static void beside_old_programs(const uint32_t old[4], bool in_chunks)
-{
-    struct world *world = world_open(&usual);
-    for (unsigned node = 1; node <= 3; node++) {
-        world->nodes[node].state_version_max = old[node];
-    }
-    world_start_all(world);
-    for (unsigned attempt = 0; world_await_leader(world, 5000) == 3 && attempt < 20; attempt++) {
-        replica_transfer(world->nodes[3].replica);
-        world_run(world, 1000);
-    }
-    unsigned leader = world_await_leader(world, 5000);
-    assert_int_not_equal(leader, 3);
-    world_crash(world, 3);
-    admit(world, 0, MEMBERS);
-    assert_int_equal(world_start(world, 3), CONCLAVE_OK);
-    assert_true(world_await_equal(world, 20000));
-    assert_true((served(world, 1) + served(world, 2) > 0) == in_chunks);
-    assert_true((world_status(world, 3).catchup.counts.begun > 0) == in_chunks);
-    for (unsigned node = 1; node <= 2; node++) {
-        assert_true(old[node] == 0 || served(world, node) == 0);
-    }
-    close_world(world);
-}
-
-static void test_old_programs_are_not_asked(void **state)
-{
-    (void)state;
-    beside_old_programs((const uint32_t[4]){0, 2, 0, 0}, true);
-    beside_old_programs((const uint32_t[4]){0, 0, 2, 0}, true);
-    beside_old_programs((const uint32_t[4]){0, 2, 2, 0}, false);
-}
-
 /* The leader sends a few missing entries itself. */
 static void test_not_for_a_few(void **state)
 {
@@ -669,7 +633,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_a_follower_sends_the_chunks),
-        cmocka_unit_test(test_old_programs_are_not_asked),
         cmocka_unit_test(test_not_for_a_few),
         cmocka_unit_test(test_a_bad_network),
         cmocka_unit_test(test_another_source),
