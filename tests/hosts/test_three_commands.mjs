@@ -2,12 +2,13 @@
 // join while members vote. No ballot may be lost, and an operator's key must be enough for all repairs.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import fs from 'node:fs';
 import test from 'node:test';
 import tls from 'node:tls';
 import { until } from '../process/support/cluster.mjs';
 import { assertShown, untilShown } from '../process/support/manual.mjs';
 import { confirm, fieldOf, fillIn, launch, open, press, sees } from '../web/support/browser.mjs';
-import { Assembly, newKey } from './support/assembly.mjs';
+import { Assembly, keyFile, newKey } from './support/assembly.mjs';
 import { Host, lab } from './support/hosts.mjs';
 import { runSteps } from './support/steps.mjs';
 import { Voters } from './support/voters.mjs';
@@ -59,9 +60,17 @@ async function setUp(t, world) {
 // The officer admits a second chair, who has a key file and admits the operator and the members.
 async function admitMembers(t, world) {
   const { page, hive } = world;
-  await page.goto(`${SITE}/chair/admit?id=bob&name=Bob&key=${await newKey('bob')}`);
-  await confirm(page, 'Admit as a member', 'will take part in votes');
-  await sees(page, 'Bob is admitted.');
+  await page.goto(`${SITE}/account`);
+  await page.evaluate(() => {
+    URL.createObjectURL = (blob) => {
+      globalThis.saved = blob.text();
+      return '#';
+    };
+  });
+  await press(page, 'For the command line');
+  await press(page, 'Save a new key file');
+  fs.writeFileSync(keyFile('alice'), await until('the key file', () => page.evaluate(() => globalThis.saved)), { mode: 0o600 });
+  await hive.run(['member', 'admit', 'bob', '--name', 'Bob', '--public-key', await newKey('bob')], 'alice');
   await page.goto(`${SITE}/members/bob`);
   await press(page, 'A new group');
   await fillIn(page, 'Name of the group', 'Chair');

@@ -159,15 +159,8 @@ async function joinStrictly({ chair, site, team, device, named }) {
   await until('earlier invitations are released', async () => !(await textOf(ben)).includes('People who were invited earlier'));
 }
 
-// Earlier releases gave a newcomer a link with their public key, for a chair to open.
-async function admitByOldLink({ chair, site, member }) {
-  await chair.goto(`${site}/chair/admit?id=kim&name=Kim&key=ed25519:${Buffer.alloc(32, 'kim').toString('base64url')}`);
-  await confirm(chair, 'Admit as a member', 'will take part in votes');
-  await sees(chair, 'Kim is admitted. Please tell them.');
-  assert.equal((await member('kim')).kind, 'person');
-}
-
-async function chooseGroups({ chair, site, member }) {
+async function chooseGroups({ chair, team, site, member }) {
+  await team.submit('chair', 'member.admit', { id: 'kim', name: 'Kim', key: Buffer.alloc(32, 'kim') });
   await chair.goto(`${site}/members/kim`);
   await press(chair, 'A new group');
   for (const name of ['Chair', 'Technical expert']) {
@@ -202,7 +195,6 @@ test('people are invited, and join', { timeout: 900_000 }, async (t) => {
   await t.test('a new link replaces the old one', () => renewLink(group));
   await t.test('a browser without Ed25519 is told which browsers work', () => refuseOldBrowser(group));
   await t.test('a second officer confirms a join', () => joinStrictly(group));
-  await t.test('the admission link of an earlier release admits a person', () => admitByOldLink(group));
   await t.test('typed groups get their meaning', () => chooseGroups(group));
   await t.test('status, kind and lifetime can be chosen', () => inviteProgram(group));
   await t.test('a file invites 300 people once, despite an interruption', () => importFile(group));

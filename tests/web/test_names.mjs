@@ -31,8 +31,8 @@ test('names and days are those that the reader means', { timeout: 300_000 }, asy
     await sees(page, '@all reaches nobody');
   });
 
-  await t.test('a delegate, a page and a new member are found in any case', async () => {
-    await page.goto(`${site}/keys`);
+  await t.test('a delegate and a page are found in any case', async () => {
+    await page.goto(`${site}/account`);
     await press(page, 'Let somebody vote for you');
     await fillIn(page, 'Who votes for you', 'PELL');
     await page.waitForFunction(() => document.querySelectorAll('.picks button').length === 2);
@@ -44,8 +44,6 @@ test('names and days are those that the reader means', { timeout: 300_000 }, asy
     await sees(page, 'Bob votes for you.');
     await page.goto(`${site}/members/bob`);
     await page.waitForFunction(() => location.pathname === '/members/Bob');
-    await page.goto(`${site}/chair/admit?id=BOB&key=ed25519:${'A'.repeat(43)}`);
-    await sees(page, 'There is already another member Bob.');
   });
 
   await t.test('the owner of a task is found in any case', async () => {

@@ -145,10 +145,10 @@ async function keepDraftOfMeeting({ page, site }) {
   assert.equal(await valueOf(page, 'Title'), '');
 }
 
-// Addresses of earlier releases, with the heading that each one has today.
-async function followOldAddresses({ page, site }) {
-  const headings = { 'polls': 'All votes', 'decisions?all&q=bee': 'Decisions', 'keys': 'Your account', 'members?q=Lind': 'People', 'policies': 'How we decide',
-    'chair': 'Start something new', 'chair/polls/p-fee': 'Close or cancel', 'proposals?show=all&search=rain': 'Proposals', 'tasks?show=all': 'Tasks' };
+// Addresses that the navigation does not show, with the heading of each.
+async function followAddresses({ page, site }) {
+  const headings = { 'polls': 'All votes', 'decisions?all&q=bee': 'Decisions', 'people?q=Lind': 'People',
+    'chair/polls/p-fee': 'Close or cancel', 'proposals?show=all&search=rain': 'Proposals', 'tasks?show=all': 'Tasks' };
   for (const [address, heading] of Object.entries(headings)) {
     await page.goto(`${site}/${address}`);
     await waitFor(page, `"${heading}" at /${address}`, (wanted) => document.querySelector('h1')?.innerText === wanted, heading);
@@ -173,6 +173,6 @@ test('overviews', { timeout: 600_000 }, async (t) => {
   await t.test('charts put the events of a night on their own day', () => readReportAtNight(world));
   await t.test('a meeting has results, attendance and minutes, and prints full dates', () => keepMinutes(world));
   await t.test('the form of a meeting survives a reload', () => keepDraftOfMeeting(world));
-  await t.test('old addresses lead to their successors', () => followOldAddresses(world));
+  await t.test('addresses keep their queries', () => followAddresses(world));
   assert.deepEqual(page.faults, []);
 });

@@ -18,10 +18,9 @@ const TABS = process.env.CONCLAVE_SCREENSHOTS ? 1 : 3; // browsers paint only th
 const EXAMPLES = { polls: ['lunch'], proposals: ['H-002'], decisions: ['H-001-vote', 'H-001'], members: ['bob'], meetings: ['weekly'], tasks: ['1'],
   policies: ['simple-majority'], tracks: ['hive'], groups: ['chair'] };
 /** Without a query, these pages say that the link is incomplete. */
-const INCOMPLETE = ['/keys/add', '/chair/admit', '/people/recover'];
+const INCOMPLETE = ['/keys/add', '/people/recover'];
 const MORE = ['/no-such-page', '/search?q=threads', '/polls/H-001-vote', '/polls/retreat', '/polls/autumn', '/proposals/H-001', '/verify?poll=lunch&member=cleo',
-  '/polls/ballot-box', '/polls/twice', '/decisions/revised/q', '/polls/ranking',
-  `/chair/admit?id=kim&name=Kim&key=ed25519:${'A'.repeat(43)}`];
+  '/polls/ballot-box', '/polls/twice', '/decisions/revised/q', '/polls/ranking'];
 
 async function checkAll(browser, site) {
   const left = [...MORE, ...allAddresses(EXAMPLES)];

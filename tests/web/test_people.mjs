@@ -71,13 +71,6 @@ async function useCode({ kim, site, device }) {
   return code;
 }
 
-async function returnToAdmission({ team, device }) {
-  const page = await device(`/chair/admit?id=lea&name=Lea&key=ed25519:${'A'.repeat(43)}`);
-  await press(page, 'Sign in');
-  await chooseFile(page, team.keyFile('chair'));
-  await sees(page, 'Lea wants to join');
-}
-
 async function addByLink({ kim, site, device }) {
   await kim.goto(`${site}/account`);
   await press(kim, 'Add a device');
@@ -89,7 +82,7 @@ async function addByLink({ kim, site, device }) {
 }
 
 async function addByRequest({ kim, device }) {
-  const phone = await device('/keys');
+  const phone = await device('/account');
   await press(phone, 'I’m signed in on another device');
   await press(phone, 'Show a code here instead');
   assert.doesNotMatch(await textOf(phone), /\bid\b/);
@@ -211,7 +204,6 @@ for (const browser of byTier(['chrome'], ['chrome', 'firefox'])) {
     await group.cluster.json(['poll', 'open', 'lunch', '--title', 'Lunch', '--question', 'pizza,title=Shall there be pizza?', '--for', '1h']);
     let code;
     await t.test('the newest code signs in, and returns to the same page', async () => { code = await useCode(group); });
-    await t.test('an officer who signs in returns to an admission', () => returnToAdmission(group));
     await t.test('a link adds a device, once', () => addByLink(group));
     await t.test('a request adds a device without an id, also after a reload', () => addByRequest(group));
     await t.test('a locked key file signs in', () => unlock(group));

@@ -27,7 +27,7 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
     await team.submit('chair', 'policy.put', { id: 'p', policy: { title: '2027', method: 'yesno', pass: [1, 2, '>'] } });
     await team.submit('chair', 'track.put', { id: 'k', track: { title: 'Quick', steps: [{ name: 'vote', kind: 'vote', policy: 'p', open_for: DAY_MS }] } });
     const before = [(await cluster.json(['policy', 'show', 'p'])).policy, (await cluster.json(['track', 'show', 'k'])).track];
-    await ben.goto(`${site}/policies`);
+    await ben.goto(`${site}/rules`);
     await sees(ben, 'our chairs can overrule everything');
     assert.equal(await ben.$('button.value'), null);
     await chair.goto(`${site}/rules`);
@@ -100,7 +100,7 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
 
   await t.test('a member proposes an amendment, which changes only what was edited', async () => {
     const before = await fileInForce();
-    await ben.goto(`${site}/constitution`);
+    await ben.goto(`${site}/rules`);
     await sees(ben, 'If all 3 vote yes or no with equal weight, 2 must say yes.');
     await editRule(ben, 'Majority', '25% of us', () => tick(ben, 'half of us'));
     await press(ben, 'Propose a change');

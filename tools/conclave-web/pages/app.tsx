@@ -9,7 +9,7 @@ import { loadSentences, t } from './lib/language.tsx';
 import { follow, watchState } from './lib/live.ts';
 import { useMailLanguage } from './lib/mail_language.ts';
 import { ROOT } from './lib/root.ts';
-import { followLinks, match, navigate, useLocation } from './lib/router.ts';
+import { followLinks, match, useLocation } from './lib/router.ts';
 import { showInvisible } from './lib/visible.ts';
 import { loadWords, wordsLoaded } from './lib/words.ts';
 import { BackToMeeting } from './parts/back_to_meeting.tsx';
@@ -21,16 +21,6 @@ import { Home } from './views/home.tsx';
 /** The component of a page. It gets the values in its path, and the query of the address. */
 type View = ComponentType<Record<'id' | 'poll' | 'question', string> & { search: URLSearchParams }>;
 type Values = Record<string, string>;
-
-/** Returns the view of an old address. It leads to `pattern`, with the same values and query. */
-const moved = (pattern: string): View =>
-  function Moved({ id }) {
-    useEffect(() => {
-      const path = pattern.replace(':id', encodeURIComponent(id));
-      navigate(path + location.search + location.hash, { replace: true });
-    }, []);
-    return null;
-  };
 
 /** The path of each page, and its component. */
 const VIEWS: [string, () => Promise<View>][] = [
@@ -63,25 +53,19 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/lost', async () => (await import('./views/lost.tsx')).Lost],
   ['/lost/stop', async () => (await import('./views/lost.tsx')).StopRecovery],
   ['/account', async () => (await import('./views/account.tsx')).Account],
-  ['/keys', async () => moved('/account')],
   ['/keys/add', async () => (await import('./views/account_add.tsx')).AddKey],
   ['/people', async () => (await import('./views/people.tsx')).People],
   ['/people/invite', async () => (await import('./views/people_invite.tsx')).Invite],
   ['/people/links', async () => (await import('./views/people_links.tsx')).OpenLinks],
   ['/people/recover', async () => (await import('./views/people_recover.tsx')).Recover],
-  ['/members', async () => moved('/people')],
   ['/members/:id', async () => (await import('./views/member.tsx')).Member],
   ['/groups', async () => (await import('./views/groups.tsx')).Groups],
   ['/groups/:id', async () => (await import('./views/groups.tsx')).Group],
   ['/rules', async () => (await import('./views/rules.tsx')).Rules],
   ['/rules/start', async () => (await import('./views/rules_start.tsx')).RulesStart],
   ['/settings', async () => (await import('./views/settings.tsx')).Settings],
-  ['/constitution', async () => moved('/rules')],
   ['/notices', async () => (await import('./views/notices.tsx')).Notices],
   ['/withheld', async () => (await import('./views/withheld.tsx')).Withheld],
-  ['/policies', async () => moved('/rules')],
-  ['/chair', async () => moved('/new')],
-  ['/chair/admit', async () => (await import('./views/chair_admit.tsx')).AdmitMember],
   ['/chair/open-poll', async () => (await import('./views/chair_open_poll.tsx')).OpenPoll],
   ['/chair/meeting', async () => (await import('./views/chair_meeting.tsx')).NewMeeting],
   ['/chair/meetings/:id', async () => (await import('./views/chair_meeting.tsx')).ChangeMeeting],

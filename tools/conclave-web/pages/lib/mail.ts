@@ -16,8 +16,7 @@ export type When = 'now' | 'digest' | 'off';
 export type Choices = {
   votes: When;
   receipts: When;
-  /** Mailers of earlier releases lack it. */
-  summaries?: 'on' | 'off';
+  summaries: 'on' | 'off';
   results: When;
   questions: When;
   meetings: 'now' | 'off';

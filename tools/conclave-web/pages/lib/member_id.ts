@@ -9,8 +9,7 @@ import { wrongId } from './people.ts';
 /** Returns the members who have this id in any letter case. */
 export async function membersSpelled(id: string): Promise<Api.Member[]> {
   if (wrongId(id)) return [];
-  const { items } = await get('members', { spelled: id }); // older nodes ignore the parameter
-  return items.filter((member) => member.id.toLowerCase() === id.toLowerCase());
+  return (await get('members', { spelled: id })).items;
 }
 
 /**

@@ -92,21 +92,20 @@ function weekdayOfMonth(date: Date, isLast: boolean) {
 /**
  * Returns the repetitions that a meeting can have, with their names.
  * @param local its first day, such as "2027-01-12T19:00"; '' if that is not chosen yet
- * @param rules the state machine version
  */
-export function repetitionsOn(local: string, rules = Infinity) {
+export function repetitionsOn(local: string) {
   const date = new Date(local.slice(0, 10));
   const day = date.getUTCDate();
   const isLast = new Date(date.getTime() + 7000 * DAY_S).getUTCDate() < day;
   const all: [Repetition, string | false][] = [
     ['never', t('never')],
     ['weekly', t('every week')],
-    ['fortnightly', rules >= 6 && t('every two weeks')],
+    ['fortnightly', t('every two weeks')],
     ['monthly', !(day > 28) && t('every month')],
-    ['monthly-weekday', rules >= 6 && day <= 28 && weekdayOfMonth(date, false)],
-    ['monthly-last-weekday', rules >= 6 && isLast && weekdayOfMonth(date, true)],
-    ['quarterly', rules >= 5 && !(day > 28) && t('every three months')],
-    ['yearly', rules >= 5 && !local.includes('-02-29') && t('every year')],
+    ['monthly-weekday', day <= 28 && weekdayOfMonth(date, false)],
+    ['monthly-last-weekday', isLast && weekdayOfMonth(date, true)],
+    ['quarterly', !(day > 28) && t('every three months')],
+    ['yearly', !local.includes('-02-29') && t('every year')],
   ];
   return all.filter((each): each is [Repetition, string] => each[1] !== false);
 }

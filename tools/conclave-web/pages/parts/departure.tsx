@@ -87,16 +87,13 @@ function stateWords({ id, state, officer, second, objector, until }: Api.Departu
   }[state];
 }
 
-/** The first state machine version with departures. */
-const DEPARTURES_FROM = 6;
 const concerns = ({ type }: ClusterEvent) => type === 'departure.changed';
 
 /** Shows the departure of an active member, with what the reader can do about it. */
 export function Departure({ id }: { id: string }) {
   const reader = useReader();
   const cluster = useConstitution().value;
-  const path =
-    cluster?.constitution && Number(cluster.rules) >= DEPARTURES_FROM ? 'departures' : null;
+  const path = cluster?.constitution ? 'departures' : null;
   const departure = useAnswer(path, { member: id }, concerns).value?.items.at(0);
   const isObjected = departure?.state === 'objected';
   const seconds = departure?.state === 'confirming' && departure.officer !== reader.id;

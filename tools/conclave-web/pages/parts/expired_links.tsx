@@ -11,15 +11,9 @@ export const mayInvite = (reader: Reader, { status }: Pick<Api.Member, 'status'>
   (status === 'active' && may(reader, 'membership')) ||
   (status === 'applicant' && (may(reader, 'membership') || may(reader, 'register')));
 
-/** The first state machine version in which an expired link can begin a join. */
-const LATE_JOINS_FROM = 6;
-
 /** Returns true if this invitee's link outlasts its date, and `recover` confirms the join. */
 export const joinsLate = (cluster: Api.ClusterGetAnswer | undefined, { status }: Api.Member) =>
-  status === 'active' &&
-  cluster?.way_back?.renews === false &&
-  cluster.way_back.titles.length > 0 &&
-  Number(cluster.rules) >= LATE_JOINS_FROM;
+  status === 'active' && cluster?.way_back?.renews === false && cluster.way_back.titles.length > 0;
 
 export const hasExpired = ({ invitation }: Api.Member) =>
   Boolean(invitation && !invitation.waiting && Number(invitation.until) < Date.now());

@@ -5,10 +5,9 @@ import { useKept } from '../lib/kept.ts';
 import { t } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { changesMember, onlyOperates } from '../lib/people.ts';
-import { useConstitution, useReader } from '../lib/reader.ts';
+import { useReader } from '../lib/reader.ts';
 import { Icon } from './icon.tsx';
 import { Item, Section } from './parts.tsx';
-import { PRIVACY_FROM } from './privacy.tsx';
 
 const opensPoll = ({ type }: ClusterEvent) => type === 'poll.opened';
 const changesNode = ({ type }: ClusterEvent) => type === 'node.changed';
@@ -39,7 +38,6 @@ export function FirstRun() {
   const members = useAnswer(isShown ? 'members' : null, { limit: 10 }, changesMember).value;
   const polls = useAnswer(isShown ? 'polls' : null, { limit: 1 }, opensPoll).value;
   const nodes = useAnswer(isShown ? 'nodes' : null, {}, changesNode).value;
-  const version = Number(useConstitution().value?.rules);
   if (!isShown || !member || !start || !members) return null;
   const people = members.items.filter((each) => each.kind !== 'service' && !onlyOperates(each));
   const nodeCount = nodes?.items.filter(({ role }) => role === 'voter').length;
@@ -68,15 +66,14 @@ export function FirstRun() {
             ? t('Only members can read.')
             : t('At the moment anybody can read, also who voted how.')}
         </Step>
-        {version >= PRIVACY_FROM && (
-          <Step
-            isDone={Boolean(start.privacy)}
-            href="/settings#privacy"
-            title={t('Link your privacy notice')}
-          >
-            {t('People can then read it before they join.')}
-          </Step>
-        )}
+
+        <Step
+          isDone={Boolean(start.privacy)}
+          href="/settings#privacy"
+          title={t('Link your privacy notice')}
+        >
+          {t('People can then read it before they join.')}
+        </Step>
         <Step
           isDone={(member.spares ?? []).some(({ purpose }) => purpose !== 'link')}
           href="/account"

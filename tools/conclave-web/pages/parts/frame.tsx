@@ -41,7 +41,7 @@ const places = (): [IconName, string, string[]][] => [
   ['calendar', t('Meetings'), ['/meetings']],
   ['decided', t('Decisions'), ['/decisions']],
   ['people', t('People'), ['/people', '/members', '/groups']],
-  ['rules', t('Rules'), ['/rules', '/constitution', '/policies']],
+  ['rules', t('Rules'), ['/rules']],
 ];
 const morePages = () => [
   ['/calendar', t('Calendar')],

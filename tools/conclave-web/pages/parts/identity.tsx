@@ -9,7 +9,6 @@ import { Act } from './act.tsx';
 import { useHello } from './brand.tsx';
 import { IdInput, Input } from './input.tsx';
 import { Field, Section } from './parts.tsx';
-import { PRIVACY_FROM } from './privacy.tsx';
 
 type Props = { cluster: Api.Paths['cluster'] };
 
@@ -180,9 +179,7 @@ export function GroupIdentity() {
         </Section>
       )}
       <Readers cluster={cluster} />
-      {may(reader, 'nodes') && Number(cluster.rules) >= PRIVACY_FROM && (
-        <PrivacyNotice cluster={cluster} />
-      )}
+      {may(reader, 'nodes') && <PrivacyNotice cluster={cluster} />}
     </>
   ) : null;
 }

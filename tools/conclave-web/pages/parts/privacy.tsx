@@ -2,9 +2,6 @@
 import { t } from '../lib/language.tsx';
 import { useHello } from './brand.tsx';
 
-/** The first state machine version in which a group can name its privacy notice. */
-export const PRIVACY_FROM = 7;
-
 /** Links to the group's own notice, if it has one. A new tab keeps an invitation or a form open. */
 export function PrivacyLink() {
   const address = useHello()?.privacy;

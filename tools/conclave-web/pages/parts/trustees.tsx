@@ -4,7 +4,7 @@ import { useAnswer } from '../lib/answer.ts';
 import { tx } from '../lib/language.tsx';
 import { Name } from './person.tsx';
 
-/** Returns the trustees, the named ones first. A cluster of an earlier release has none. */
+/** Returns the trustees, the named ones first. */
 export const useTrustees = () =>
   useAnswer('trustees', {}, ({ type }) => ['trustee.added', 'trustees.changed'].includes(type))
     .value?.trustees ?? [];

@@ -7,7 +7,7 @@ import { get, pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
 import { list } from '../lib/pages.ts';
-import { maySome, useConstitution, useReader } from '../lib/reader.ts';
+import { maySome, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { navigate } from '../lib/router.ts';
 import { saveAnswer } from '../lib/save.ts';
@@ -28,8 +28,6 @@ import {
 
 const EVENTS_STEP = 50;
 const SECRET_BYTES = 16;
-/** The first state machine version with member.subscribe. */
-const SECRETS_FROM = 6;
 /** The page for an event, by the prefix of its id. */
 const PLACES: Record<string, string> = {
   poll: 'polls',
@@ -187,15 +185,14 @@ function SecretAddress({ id }: { id: string }) {
 
 function Subscribe({ id, member }: { id: string; member: string | undefined }) {
   const isPrivate = useAnswer('', {}).value?.reads === 'members';
-  const cluster = useConstitution().value;
   return (
     <Section title={t('In your own calendar')} card>
       {!isPrivate ? (
         <Address path={calendarPath(member)} />
-      ) : id && !isBorrowed() && Number(cluster?.rules) >= SECRETS_FROM ? (
+      ) : id && !isBorrowed() ? (
         <SecretAddress key={id} id={id} />
       ) : (
-        cluster && <p>{t('Save the file from time to time.')}</p>
+        <p>{t('Save the file from time to time.')}</p>
       )}
       <Action run={() => saveAnswer(calendarPath(member), 'conclave.ics')}>
         {t('Save as a file')}

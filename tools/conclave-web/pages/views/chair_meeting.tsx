@@ -21,15 +21,6 @@ import { AgendaInput } from './chair_meeting_agenda.tsx';
 import { ChangeOccurrence, ChangeZone, MakeUp, ShortNotice } from './chair_meeting_series.tsx';
 
 const MINUTE_MS = 60_000;
-/**
- * The first state machine version in which meetings have time zones, and single occurrences can be
- * changed.
- */
-const ZONES_FROM = 5;
-
-const hasZones = (cluster?: Api.Paths['cluster']) => Number(cluster?.rules) >= ZONES_FROM;
-const useCluster = () =>
-  useAnswer('cluster', {}, (event) => event.type === 'cluster.upgraded').value;
 
 /** The values of the form, as they are typed. */
 type Draft = {
@@ -97,10 +88,9 @@ function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt 
  * @param at the meeting's start, as typed
  * @param present the meeting's current zone
  */
-async function zoneFields(at: string, present?: Api.Meeting['zone']) {
+function zoneFields(at: string, present?: Api.Meeting['zone']) {
   const name = timeZone();
-  if (name !== (present?.name ?? name) || name === 'UTC' || !hasZones(await get('cluster', {})))
-    return {};
+  if (name !== (present?.name ?? name) || name === 'UTC') return {};
   const isSkipped = toLocalInput(Date.parse(at)) !== at; // daylight saving time skips this time
   return {
     zone: zoneOf(name, Date.parse(at)),
@@ -140,11 +130,7 @@ function Fields({
   change: (more: Partial<Draft>) => void;
   zone?: string;
 }) {
-  const cluster = useCluster();
-  const repeats = hasZones(cluster)
-    ? t('It keeps its day and time in {zone}.', { zone })
-    : t('It keeps its day and time in UTC, until our servers are upgraded.');
-  const options = repetitionsOn(dayIn(zone, draft.at), Number(cluster?.rules));
+  const options = repetitionsOn(dayIn(zone, draft.at));
   if (!options.some(([repeat]) => repeat === draft.repeat))
     options.push([draft.repeat, t('Choose again for this day')]);
   const field = (name: keyof Draft) => ({
@@ -169,7 +155,7 @@ function Fields({
       />
       <Choice
         label={t('Repeat')}
-        help={cluster && draft.repeat !== 'never' && repeats}
+        help={draft.repeat !== 'never' && t('It keeps its day and time in {zone}.', { zone })}
         options={options}
         value={draft.repeat}
         change={(repeat) => change({ repeat })}
@@ -237,7 +223,7 @@ function Call() {
         ...fields,
         place: fields.place || undefined,
         group: group || undefined,
-        ...(await zoneFields(draft.at)),
+        ...zoneFields(draft.at),
       },
     };
   };
@@ -292,7 +278,6 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
     draft.at !== was.at ||
     draft.repeat !== was.repeat ||
     Number(draft.minutes) > Number(was.minutes);
-  const isSeries = hasZones(useCluster()) && repeat;
   const command = async (): Promise<Command<'meeting.update'>> => {
     if (sequence !== before.sequence)
       throw new Error(t('Another member has changed this meeting meanwhile. Load the page again.'));
@@ -307,7 +292,7 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
       body: {
         id,
         ...Object.fromEntries(changed),
-        ...(names.includes('at') && (await zoneFields(draft.at, meeting.zone))),
+        ...(names.includes('at') && zoneFields(draft.at, meeting.zone)),
       },
     };
   };
@@ -343,7 +328,7 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
         </Act>
         <Discard edits={edits} discard={discard} />
       </Section>
-      {isSeries && (
+      {repeat && (
         <>
           <MakeUp meeting={meeting} onDone={toMeeting} />
           <ChangeOccurrence meeting={meeting} onDone={toMeeting} />
@@ -385,7 +370,7 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
 /** Offers the changes that officers can make if the rules or a vote have fixed a meeting. */
 function ChangeFixed({ meeting }: { meeting: Api.Meeting }) {
   const { id, agenda, repeat, origin, skippable, movable } = meeting;
-  const hasPlace = Number(useCluster()?.rules) >= 6 && origin === 'constitution';
+  const hasPlace = origin === 'constitution';
   const [place, setPlace] = useState<string>(); // undefined: it stays
   const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
   const [typed, setTyped] = useState(agenda.join('\n'));

@@ -451,7 +451,7 @@ function Form({
   );
 }
 
-/** Returns the rules of quick questions, which a cluster before version 6 lacks, and all others. */
+/** Returns the rules of quick questions, and all others. */
 async function loadPolicies(): Promise<Api.Policy[]> {
   const [{ items }, ...quick] = await Promise.all([
     get('policies', { limit: 1000 }),

@@ -73,7 +73,7 @@ function sizeOf(bytes: number) {
   });
 }
 
-/** Shows the free space of the node's disk. Nodes of older releases report only a full disk. */
+/** Shows the free space of the node's disk. */
 function Disk({ node: { up, why, status } }: { node: Api.NodeHealth }) {
   if (!up || !status) return '–';
   const { free, size } = status.disk ?? {};

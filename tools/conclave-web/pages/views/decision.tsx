@@ -110,7 +110,7 @@ function Circumstances({ decision, poll }: Props) {
         ))}
         {version && (
           <small>
-            <a href={`/constitution?version=${version}`}>
+            <a href={`/rules?version=${version}`}>
               {t('Under version {version} of the constitution', { version: Number(version) })}
             </a>
           </small>

@@ -86,11 +86,7 @@ function Decision({ decision }: { decision: Api.Decision }) {
 function useUnvoted(words: string[]) {
   const { value } = useLoaded(
     'unvoted proposals',
-    // Earlier releases have no such proposals, and refuse the parameter.
-    () =>
-      listFields('proposals', { unvoted: true }, ['id', 'title', 'standing', ...NOTED]).catch(
-        () => [],
-      ),
+    () => listFields('proposals', { unvoted: true }, ['id', 'title', 'standing', ...NOTED]),
     (event) => event.type === 'proposal.enacted',
   );
   return (value ?? [])

@@ -62,8 +62,7 @@ async function loadEntries(from: number, to: number) {
   for (let position = 0; ;) {
     const limit = from === to ? ENTRY_PAGE : PAGE;
     const page = await get('log/events', { from, to, position, limit });
-    // Older nodes ignore `to`.
-    events.push(...page.items.filter(({ index }) => Number(index) <= to));
+    events.push(...page.items);
     if (!page.more || Number(page.next[0]) > to) return events.reverse();
     if (from < to) return null;
     position = Number(page.next[1]);

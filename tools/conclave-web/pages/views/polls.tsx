@@ -1,6 +1,5 @@
 // The list of polls. Open polls come first, beginning with those that wait for the member's vote.
 // Then come ended polls, the newest first.
-import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
@@ -73,20 +72,12 @@ export function OpenPolls({ isQuiet = false }: { isQuiet?: boolean }) {
 
 /** Returns the next page of ended polls. */
 async function loadEnded(after?: string) {
-  const items: Api.PollSummary[] = [];
-  for (let cursor = after; ;) {
-    const page = await get('polls', { newest: true, ended: true, after: cursor, limit: PAGE });
-    // Nodes of earlier releases ignore `ended`.
-    items.push(...page.items.filter(({ state }) => state !== 'open'));
-    cursor = page.next ?? page.items.at(-1)?.id;
-    if (!page.more || items.length >= PAGE) {
-      const decisions = await decisionsOf(items);
-      return {
-        items: items.map((poll, i) => ({ poll, decisions: decisions[i] })),
-        next: page.more ? cursor : undefined,
-      };
-    }
-  }
+  const page = await get('polls', { newest: true, ended: true, after, limit: PAGE });
+  const decisions = await decisionsOf(page.items);
+  return {
+    items: page.items.map((poll, i) => ({ poll, decisions: decisions[i] })),
+    next: page.more ? (page.next ?? page.items.at(-1)?.id) : undefined,
+  };
 }
 
 /** Shows a page of ended polls, and the next pages when the reader asks for them. */

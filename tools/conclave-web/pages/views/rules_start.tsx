@@ -1,7 +1,7 @@
 // The first constitution: a chair chooses a template, answers its questions, and adopts it.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { useAnswer, useLoaded } from '../lib/answer.ts';
+import { useLoaded } from '../lib/answer.ts';
 import { language, t } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
@@ -108,22 +108,6 @@ function Templates() {
   );
 }
 
-/** Returns the state machine version that brought the newest keys of a template. */
-function versionFor({ room, leavers_read: leaversRead, powers }: Rules) {
-  if (room || leaversRead !== undefined) return 7;
-  return powers?.depart ? 6 : 0;
-}
-
-function UpgradeFirst({ rules }: { rules: Rules }) {
-  const cluster = useAnswer('cluster', {}, (event) => event.type === 'cluster.upgraded').value;
-  if (!cluster || Number(cluster.rules) >= versionFor(rules)) return null;
-  return (
-    <p class="note bad" role="alert">
-      {t('These rules need newer servers. Ask whoever runs ours for an upgrade.')}
-    </p>
-  );
-}
-
 /** Shows all of the draft, with the gateway's sentences if a node accepts `checked`. */
 function WordedSheet({ checked }: { checked: Rules }) {
   const { id } = useReader();
@@ -181,7 +165,6 @@ function Adapting({ name, search }: { name: string; search: URLSearchParams }) {
         <Heading title={t('Adopt the constitution')}>
           {back} · <a href={`${addressOf(name)}&draft`}>{t('Change other rules')}</a>
         </Heading>
-        <UpgradeFirst rules={rules} />
         <ReviewAdoption rules={rules} done={() => keep(null)}>
           <EditingContext.Provider value={{ rules, base: rules, isFile: true }}>
             <WordedSheet checked={rules} />
@@ -197,7 +180,6 @@ function Adapting({ name, search }: { name: string; search: URLSearchParams }) {
   const editing = { rules, base: possible(start), change, isFile: true, isRestructuring };
   return (
     <EditingContext.Provider value={editing}>
-      <UpgradeFirst rules={rules} />
       {isDated && search.has('draft') ? (
         <>
           <Heading title={t('Make it yours')} actions={more}>

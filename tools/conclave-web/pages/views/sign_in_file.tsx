@@ -1,6 +1,5 @@
 // Signs in with a key file.
 import { keyOfSeed, readKeyFile } from 'conclave-client/key_seed.ts';
-import { Problem } from 'conclave-client/problem.ts';
 import type { TargetedEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { whose } from '../lib/enrol.ts';
@@ -15,27 +14,24 @@ import { Step } from '../parts/step.tsx';
  */
 const FILE_BYTES = 512;
 
-/** Signs in, if the cluster accepts the key. Nodes of earlier releases cannot be asked. */
-async function signInWithSeed(member: string, seed: Uint8Array) {
+/** Signs in, if the cluster accepts the key. */
+async function signInWithSeed(seed: Uint8Array) {
   const pair = await keyOfSeed(seed);
-  const found = await whose(pair).catch((problem: unknown) => {
-    if (problem instanceof Problem && problem.code === 'not_supported') return undefined;
-    throw problem;
-  });
+  const found = await whose(pair);
   if (found === null)
     throw new Error(t('You’re not a member yet, or this file is old. Ask for an invitation.'));
-  if (found?.state === 'waiting') throw new Error(t('An officer must confirm you first.'));
-  if (found && (found.state !== 'valid' || found.purpose !== 'device'))
+  if (found.state === 'waiting') throw new Error(t('An officer must confirm you first.'));
+  if (found.state !== 'valid' || found.purpose !== 'device')
     throw new Error(t('This file no longer works: its key was removed. Sign in another way.'));
-  await signWith(identityOf(found?.member ?? member, pair));
+  await signWith(identityOf(found.member, pair));
 }
 
-function Unlock({ member, text }: { member: string; text: string }) {
+function Unlock({ text }: { text: string }) {
   const input = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => input.current?.focus(), []);
   const unlock = async () => {
     const { unlockKeyFile } = await import('conclave-client/locked_key.ts');
-    await signInWithSeed(member, await unlockKeyFile(text, input.current?.value ?? ''));
+    await signInWithSeed(await unlockKeyFile(text, input.current?.value ?? ''));
   };
   return (
     <Step label={t('Unlock and sign in')} run={unlock}>
@@ -56,7 +52,7 @@ function Unlock({ member, text }: { member: string; text: string }) {
 
 export function ImportKey() {
   const [problem, setProblem] = useProblem();
-  const [locked, setLocked] = useState<{ member: string; text: string } | null>(null);
+  const [locked, setLocked] = useState<string | null>(null);
   const read = async (event: TargetedEvent<HTMLInputElement>) => {
     const [file] = event.currentTarget.files ?? [];
     setProblem(null);
@@ -64,9 +60,9 @@ export function ImportKey() {
     if (!file) return;
     try {
       const text = file.size > FILE_BYTES ? '' : await file.text();
-      const { member, seed } = readKeyFile(text);
-      if (seed) await signInWithSeed(member, seed);
-      else setLocked({ member, text });
+      const { seed } = readKeyFile(text);
+      if (seed) await signInWithSeed(seed);
+      else setLocked(text);
     } catch (error) {
       setProblem(error);
     }
@@ -76,7 +72,7 @@ export function ImportKey() {
       <Field label={t('Key file')} help={t('It stays in this browser, and is never sent.')}>
         {(attributes) => <input type="file" onChange={read} {...attributes} />}
       </Field>
-      {locked && <Unlock key={locked.text} {...locked} />}
+      {locked && <Unlock key={locked} text={locked} />}
       {problem && <Failure problem={problem} />}
     </>
   );

@@ -2,7 +2,7 @@
 import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
 import { useAnswer, useLoaded } from '../../lib/answer.ts';
-import { get, pathOf } from '../../lib/api.ts';
+import { pathOf } from '../../lib/api.ts';
 import { useKept } from '../../lib/kept.ts';
 import { t } from '../../lib/language.tsx';
 import { nextId } from '../../lib/next_id.ts';
@@ -16,8 +16,6 @@ import { Action, Loaded, Section } from '../parts.tsx';
 import { Answers } from './answers.tsx';
 import { Newcomers } from './newcomers.tsx';
 import { refusalWords, titleOf } from './words.ts';
-
-const BASE_FROM = 6; // the first state machine version that carries an amendment over
 
 type Draft = { rules: Rules; inForce?: InForce; done: () => void };
 
@@ -138,11 +136,7 @@ export function ReviewAmendment({ rules, inForce, done }: Draft & { inForce: InF
   const [title, setTitle] = useKept('amendment title', '');
   const [reason, setReason] = useKept('amendment reason', '');
   const [name, track] = amendingTrack(inForce.file) ?? [];
-  const makeBody = async () => ({
-    file: rules,
-    replaces: inForce.sha256,
-    ...(Number((await get('cluster', {})).rules) >= BASE_FROM && { base: inForce.version }),
-  });
+  const body = { file: rules, replaces: inForce.sha256, base: inForce.version };
   const finish = (address: string) => {
     setTitle(null);
     setReason(null);
@@ -158,12 +152,12 @@ export function ReviewAmendment({ rules, inForce, done }: Draft & { inForce: InF
       body: reason,
       track: name,
       ...(category && { category }),
-      effects: [{ 'constitution.apply': await makeBody() }],
+      effects: [{ 'constitution.apply': body }],
     });
     finish(`/${pathOf('proposals', id)}`);
   };
   const apply = async () => {
-    await send('constitution.apply', { ...(await makeBody()), reason: title.trim() });
+    await send('constitution.apply', { ...body, reason: title.trim() });
     finish('/rules');
   };
   const show = (preview: Api.Preview) => (
