@@ -166,12 +166,3 @@ void pager_seek(struct pager *pager, uint64_t from)
     pager->is_last = false;
     pager->page.json = NULL;
 }
-
-void pager_rewind(struct pager *pager)
-{
-    pager->after = NULL;
-    pager->from = 0;
-    pager->wanted = PAGER_ALL;
-    pager->is_last = false;
-    pager->page.json = NULL;
-}

@@ -66,9 +66,6 @@ bool pager_next_item(struct pager *pager, struct answer *item) MUST_USE;
 /* Makes the next page of log.read begin at the log index `from`, also after the end of the list. */
 void pager_seek(struct pager *pager, uint64_t from);
 
-/* Restarts the list at its first item, and resets `wanted` to PAGER_ALL. */
-void pager_rewind(struct pager *pager);
-
 /* Returns whether the param `after` of a query is a number instead of a text. */
 bool pager_is_numbered(const char *method);
 

@@ -208,8 +208,8 @@ static bool can_vote_together(const struct census *census, struct answer names)
 
 bool census_is_pooled(const struct census *census, const char *group, struct answer body)
 {
-    return !census->is_version_5 && answer_contains(body, "", group) &&
-           !answer_contains(body, "", "members") && is_full(census, body);
+    return answer_contains(body, "", group) && !answer_contains(body, "", "members") &&
+           is_full(census, body);
 }
 
 /* --- Sets --- */
@@ -246,7 +246,7 @@ uint64_t *census_group(const struct census *census, struct scope *scope, const c
 uint64_t *census_groups(const struct census *census, struct answer names, enum census_use use)
 {
     uint64_t *set = census_group(census, names.scope, answer_text(names, ""), use);
-    if (use == CENSUS_VOTING && !census->is_version_5) {
+    if (use == CENSUS_VOTING) {
         if (!can_vote_together(census, names)) {
             return set;
         }

@@ -31,7 +31,6 @@ struct census {
     struct buffer *records;     /* holds `members` */
     const struct census_member *members;
     uint32_t count, invitee_count;
-    bool is_version_5; /* of the state machine; the caller sets it */
     uint64_t *holders[LIMIT_CONSTITUTION_ITEMS];
     uint32_t holder_counts[LIMIT_CONSTITUTION_ITEMS];
 };

@@ -352,8 +352,7 @@ static void judge_votes(const struct gates *gates, struct coalition *result)
 {
     bool amends = answer_contains(gates->track, "may", "rules");
     /* In a further call, two thirds can overrule a group that the policy names. */
-    bool may_overrule = amends && !gates->census->is_version_5 &&
-                        3 * ((uint64_t)result->pass - 1) >= 2 * (uint64_t)result->voters;
+    bool may_overrule = amends && 3 * ((uint64_t)result->pass - 1) >= 2 * (uint64_t)result->voters;
     size_t runoff = FLOW_NO_STEP; /* only chooses among options that have passed */
     for (size_t index = 0; index < gates->flow.enact; index++) {
         const struct gates_step *vote = &gates->steps[index];

@@ -77,9 +77,8 @@ static void check_amendment(const struct findings *findings, const struct route 
 {
     const struct coalition *figures = &route->figures;
     struct answer authors = coalition_authors(route->question.track);
-    /* Further calls overcome absence, and from version 6 on a veto that no other voter joins. */
-    bool is_veto_final = findings->census->is_version_5 ||
-                         answer_is(route->question.policy, "veto.class", "members");
+    /* Further calls overcome absence, and a veto that no other voter joins. */
+    bool is_veto_final = answer_is(route->question.policy, "veto.class", "members");
     unsigned overcome = COALITION_QUORUM | (is_veto_final ? 0 : COALITION_VETO);
     uint64_t blockers = (uint64_t)figures->block + ((figures->ways & ~overcome) == 0);
     note(findings, blockers == 1 && figures->voters >= 3, "one-blocks", route->title);
@@ -126,15 +125,15 @@ static void check_membership(const struct findings *findings)
          "expelled-read", "");
 }
 
-/* Returns whether a group's veto stands in every way to remove its holders. From version 6 on, two
- * thirds overrule it in a further call of an amendment. */
+/* Returns whether a group's veto stands in every way to remove its holders. Two thirds overrule
+ * it in a further call of an amendment. */
 static bool vetoes_own_removal(const struct findings *findings, const char *group)
 {
     const struct census *census = findings->census;
     planning_foreach_route (route, findings->planning) {
         struct answer track = route->question.track;
         bool amends = answer_contains(track, "may", "rules");
-        bool is_overruled = amends && !census->is_version_5 &&
+        bool is_overruled = amends &&
                             3 * census_holder_count(census, group) <= route->figures.voters;
         bool vetoes = answer_is(route->question.policy, "veto.class", group) &&
                       !answer_has(track, "recuse") && !is_overruled;
@@ -232,7 +231,6 @@ struct answer dangers_rows(const struct planning *planning)
             check_group(&findings, name, group);
         }
     }
-    note(&findings, planning->census.is_version_5, "old-version", "");
     answer_foreach_field (code, subjects, findings.subjects, "") {
         const char *id = words_id(scope, "plan.danger.", code);
         (void)json_array_append_new(

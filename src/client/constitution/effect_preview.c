@@ -13,7 +13,7 @@ struct answer effect_preview_file(struct source *source)
     struct answer constitution =
         source_ask(source, "constitution.get", .is_fresh = true, .is_quiet = true);
     enum conclave_code code = source->code;
-    bool is_refused = code == CONCLAVE_NOT_FOUND || code == CONCLAVE_UNKNOWN_METHOD ||
+    bool is_refused = code == CONCLAVE_NOT_FOUND ||
                       conclave_code_exit_status(code) ==
                           conclave_code_exit_status(CONCLAVE_PROOF_NEEDED);
     if (is_refused) {

@@ -7,9 +7,8 @@
 
 #include "client/answer/source.h"
 
-/* Returns the file of the constitution in force. It is missing if the cluster has none, or if it
- * refuses the query, as earlier releases do. Then `source->code` is OK. Reports a cluster that does
- * not answer. */
+/* Returns the file of the constitution in force. It is missing if the cluster has none, or if the
+ * user may not read. Then `source->code` is OK. Reports a cluster that does not answer. */
 struct answer effect_preview_file(struct source *source) MUST_USE;
 
 /* Returns the array of effects that `command`, the body of proposal.submit or proposal.revise, will

@@ -6,7 +6,6 @@
 #include "client/words/flow.h"
 #include "client/words/name.h"
 #include "client/words/track.h"
-#include "common/base/state_version.h"
 
 #define SHORT_LINES  12u /* of each part of the analysis, for voters */
 #define FOLDED_LINES 40u /* likewise on pages, which fold the analysis away */
@@ -98,7 +97,6 @@ static json_t *make(struct planning *planning, struct source *source)
 {
     const struct census *census = &planning->census;
     planning->cluster = source_ask(source, "cluster.get");
-    planning->census.is_version_5 = answer_u64(planning->cluster, "rules") == STATE_VERSION_5;
     if (planning->cluster.json == NULL || !read_members(planning, source) ||
         !read_founding(planning, source) || !planning_find_routes(planning) ||
         !planning_read_trustees(planning, source)) {

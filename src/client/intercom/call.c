@@ -186,7 +186,7 @@ static enum conclave_code ask_host(const struct known_host *host, struct slice p
         code = conclave_ask(host->client, endpoint, "host.call", params.data, params.size,
                             timeout_ms, answer);
     }
-    return code == CONCLAVE_UNKNOWN_METHOD ? CONCLAVE_NOT_FOUND : code; /* an older release */
+    return code;
 }
 
 static enum conclave_code append_body(struct conclave_bytes answer, struct buffer *reply)

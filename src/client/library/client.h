@@ -74,6 +74,8 @@ struct conclave_client {
     struct client_identity cluster;
     bool cluster_unconfirmed; /* no node has described the cluster yet: only its id is known */
     bool greets_any_cluster;  /* for client_answering_cluster */
+    uint64_t state_version;   /* as a node reported it last; 0: unknown */
+    bool accepts_old_cluster; /* see old_cluster.h */
     bool has_stranger;        /* another cluster has answered in the current call */
     struct client_identity stranger;
     struct conclave_failure failure;
@@ -148,7 +150,7 @@ void client_sign_statement(const struct conclave_client *client, struct slice te
 /* The answer to `hello`. Missing fields are empty or 0. */
 struct client_hello {
     struct slice cluster, epoch, challenge; /* point into the answer */
-    uint64_t time_ms, clock_ms, node_id;
+    uint64_t time_ms, clock_ms, node_id, state_version;
     struct client_identity identity;
 };
 

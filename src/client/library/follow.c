@@ -37,10 +37,6 @@ static enum conclave_code fetch_page(struct conclave_client *client, uint64_t de
         rv = client_run(client, &call, &answer);
     }
     buffer_close(&params);
-    if (rv == CONCLAVE_UNKNOWN_METHOD) {
-        return client_fail(client, CONCLAVE_NOT_FOUND, client->failure.endpoint,
-                           "the cluster stores no events: its release is too old");
-    }
     TRY(rv);
     rv = client_page_read(&follow->page, answer);
     if (rv != CONCLAVE_OK) {
@@ -53,13 +49,12 @@ static enum conclave_code fetch_page(struct conclave_client *client, uint64_t de
 /* --- Events --- */
 
 /* Reads an event's place. */
-static enum conclave_code read_event(const struct client_follow *follow, struct slice packed,
-                                     struct conclave_event *event)
+static enum conclave_code read_event(struct slice packed, struct conclave_event *event)
 {
     struct event_head {
         struct slice type;
         uint64_t index, position;
-    } head = {.position = UINT64_MAX};
+    } head = {.position = 0};
     static const struct codec_field fields[] = {
         {"type", CODEC_STRING, true, offsetof(struct event_head, type), 0, 0},
         {"index", CODEC_U64, true, offsetof(struct event_head, index), 0, 0},
@@ -73,9 +68,6 @@ static enum conclave_code read_event(const struct client_follow *follow, struct 
     *event = (struct conclave_event){.place = {head.index, head.position},
                                      .logged = !slice_is_text(head.type, "leader.changed"),
                                      .packed = {packed.data, packed.size}};
-    if (head.position == UINT64_MAX) { /* old releases send no position, but send in order */
-        event->place.position = head.index == follow->next.index ? follow->next.position : 0;
-    }
     codec_tree_close(&tree);
     return rv;
 }
@@ -99,7 +91,7 @@ static enum conclave_code take_stored(struct conclave_client *client, struct sli
                                       struct conclave_event *event)
 {
     struct client_follow *follow = &client->follow;
-    enum conclave_code rv = read_event(follow, packed, event);
+    enum conclave_code rv = read_event(packed, event);
     if (rv != CONCLAVE_OK) {
         follow->page.offset -= packed.size;
         return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
@@ -117,8 +109,7 @@ static enum conclave_code next_live(struct conclave_client *client, uint64_t dea
         uint64_t now_ms = client_now_ms();
         struct conclave_bytes packed;
         TRY(conclave_next_event(client, deadline_ms > now_ms ? deadline_ms - now_ms : 0, &packed));
-        enum conclave_code rv =
-            read_event(&client->follow, slice_of(packed.data, packed.size), event);
+        enum conclave_code rv = read_event(slice_of(packed.data, packed.size), event);
         if (rv != CONCLAVE_OK) {
             return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
                                "an event was not understood");

@@ -8,8 +8,6 @@
 #include "common/base/memory.h"
 
 #define PACKED_TYPE "application/vnd.msgpack"
-/* The answer to POST /api/v1/rpc from a gateway whose release does not have that route. */
-#define WITHOUT_RPC "This path does not have this method.\n"
 /* libcurl reconnects without notice, perhaps to another gateway behind the same URL. So a fork
  * check counts only for this long. */
 #define CHECK_VALID_MS 5000u
@@ -106,8 +104,6 @@ static enum conclave_code judge_status(const struct client_transfer *transfer, c
     }
     if (status >= 300 && status < 400) {
         *what = "the server redirects, which the client does not follow: use the final URL";
-    } else if (status == 405 && has_text(&transfer->body, WITHOUT_RPC)) {
-        *what = "the gateway's release is too old for this client: ask its operator to upgrade";
     } else {
         *what = "no gateway answers at this URL: check its host, port and path";
     }

@@ -6,8 +6,7 @@
 
 #define BELIEVED_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
 #define TRY_MS            1000u
-/* The connection to a gateway can outlast its cluster. Gateways of earlier releases do not name the
- * cluster in each answer, so a greeting expires. */
+/* The connection to a gateway can outlast its cluster, so a greeting expires. */
 #define GREETING_MS 30000u
 
 enum conclave_code client_read_hello(struct slice answer, struct client_hello *hello)
@@ -20,6 +19,7 @@ enum conclave_code client_read_hello(struct slice answer, struct client_hello *h
         {"epoch", CODEC_BYTES, false, offsetof(struct client_hello, epoch), 0, CLIENT_EPOCH_BYTES},
         {"challenge", CODEC_BYTES, false, offsetof(struct client_hello, challenge), 0, 0},
         {"node", CODEC_U64, false, offsetof(struct client_hello, node_id), 0, 0},
+        {"rules", CODEC_U64, false, offsetof(struct client_hello, state_version), 0, 0},
     };
     struct codec_tree tree;
     struct codec_error error;
@@ -149,6 +149,7 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
                            "the node's answer to hello has no cluster id");
     }
     client->cluster = hello.identity;
+    client->state_version = hello.state_version;
     client->cluster_known = true;
     client->cluster_unconfirmed = hello.identity.is_replaying;
     client->endpoints[client->current].connection.greeted_ms = client_now_ms();

@@ -4,6 +4,7 @@
 #include <conclave/limits.h>
 #include <sodium.h>
 
+#include "client/library/old_cluster.h"
 #include "common/auth/auth.h"
 #include "common/codec/envelope.h"
 #include "common/codec/reply.h"
@@ -151,6 +152,7 @@ static enum conclave_code sign_until(struct conclave_client *client, const char 
     memset(nonce, 0, CONCLAVE_NONCE_BYTES);
     buffer_clear(&client->command);
     TRY(client_need_time(client, deadline_ms));
+    TRY(old_cluster_check(client, deadline_ms));
     uint64_t now_ms = client_time_now(&client->time, client->clock);
     uint64_t ahead_ms = client->timeout_ms > NOT_AFTER_AHEAD_MS ? client->timeout_ms
                                                                 : NOT_AFTER_AHEAD_MS;

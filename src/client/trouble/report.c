@@ -51,8 +51,8 @@ bool trouble_report(struct conclave_client *client, const struct trouble_report 
     buffer_init(&params, PARAMS_BYTES);
     write_report(&params, report);
     enum conclave_code code = CONCLAVE_UNREACHABLE;
-    for (size_t i = 0; i < client->given_endpoint_count && params.status == CONCLAVE_OK &&
-                       code != CONCLAVE_OK && code != CONCLAVE_UNKNOWN_METHOD;
+    for (size_t i = 0;
+         i < client->given_endpoint_count && params.status == CONCLAVE_OK && code != CONCLAVE_OK;
          i++) {
         struct conclave_bytes result;
         code = conclave_ask(client, i, "host.report", params.data, params.size, ASK_MS, &result);

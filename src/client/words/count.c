@@ -255,23 +255,6 @@ struct answer result_open_tie(struct answer tally)
     return answer_borrow(tally.scope, NULL);
 }
 
-struct answer result_tiebreaks(struct answer tally)
-{
-    if (answer_has(tally, "tiebreaks")) {
-        return answer_at(tally, "tiebreaks");
-    }
-    /* Nodes of earlier releases do not report which ties affected the result, so return all ties
-     * that a rule resolved. */
-    struct answer ties = answer_own(tally.scope, json_array());
-    answer_foreach (tie, tally, "result.ties") {
-        if (answer_has(tie, "by") && !answer_is(tie, "by", "nobody") &&
-            json_array_append(ties.json, tie.json) != 0) {
-            scope_fail(tally.scope);
-        }
-    }
-    return ties;
-}
-
 static bool has_share(struct answer tally, uint64_t votes, uint64_t of)
 {
     return votes > 0 && answer_u64(tally, "rule.pass.1") > 0 &&

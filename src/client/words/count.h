@@ -67,9 +67,6 @@ uint64_t result_pair(struct answer tally, const char *first, const char *second)
 /* Returns the tie for seats that no rule resolved, if there is one. */
 struct answer result_open_tie(struct answer tally);
 
-/* Returns the ties that a tie-breaking rule resolved and that may have decided who won a seat. */
-struct answer result_tiebreaks(struct answer tally);
-
 /* Returns whether a failed question, or one of its options, reached the share needed to pass. This
  * happens only if the votes for and against are tied. */
 bool result_fails_by_tie(struct answer tally);

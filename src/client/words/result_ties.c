@@ -77,7 +77,7 @@ void words_add_ties(struct answer list, struct words_question question)
     if (open.json != NULL && question.is_final && !answer_has(question.tally, "after_tie")) {
         words_add(list, next_vote(question, open));
     }
-    struct answer ties = result_tiebreaks(question.tally);
+    struct answer ties = answer_at(question.tally, "tiebreaks");
     size_t count = answer_count(ties, "");
     size_t skipped = count > STAGES_SHOWN + 1 ? count - STAGES_SHOWN : 0;
     for (size_t i = skipped; i < count; i++) {
@@ -97,7 +97,7 @@ const char *words_tie_note(struct answer tally)
     if (answer_is(verdict, "outcome", "no_quorum") || answer_is(verdict, "outcome", "cancelled")) {
         return "";
     }
-    struct answer ties = result_tiebreaks(tally);
+    struct answer ties = answer_at(tally, "tiebreaks");
     answer_foreach (tie, ties, "") {
         if (answer_is(tie, "by", "listed")) {
             return words_say(tally.scope, "tie.by_listed");

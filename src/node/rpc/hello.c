@@ -105,6 +105,7 @@ void hello_handle(struct rpc_request *request)
     codec_write_text(answer, rpc->version);
     codec_write_text(answer, "protocol");
     codec_write_u64(answer, HELLO_PROTOCOL);
+    codec_pair_u64(answer, "rules", status.state_version);
     codec_write_text(answer, "leader");
     /* Name no leader if the other nodes refuse this one, because its knowledge is outdated. */
     codec_write_u64(answer, view_refusal(rpc)[0] == '\0' ? status.leader_id : 0);

@@ -84,7 +84,8 @@ static void write_hello(struct buffer *buffer, const char *ahead_ms, struct slic
 {
     uint8_t cluster[16];
     memset(cluster, FAKE_CLUSTER_BYTE, sizeof cluster);
-    codec_write_map(buffer, ahead_ms == NULL ? 2 : 5);
+    codec_write_map(buffer, ahead_ms == NULL ? 3 : 6);
+    codec_pair_u64(buffer, "rules", 8);
     if (ahead_ms != NULL) {
         int64_t now_ms = (int64_t)clock_wall_ms(&clock_system);
         codec_write_text(buffer, "time");

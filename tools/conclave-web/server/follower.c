@@ -46,7 +46,7 @@ struct follower {
     void (*changed)(struct gateway *gateway);
 };
 
-/* `remembered` is the gateway's own: see add_former_site. */
+/* `remembered` is the gateway's own: see keep_former_site. */
 static const char *const setting_names[] = {"site",    "former_sites", "acme", "acme_server",
                                             "proxies", "remembered",   NULL};
 static const char *const place_names[] = {"cluster", "index", NULL};
@@ -151,17 +151,12 @@ static bool is_current(const struct follower *follower, struct answer answer)
             answer_u64(answer, "index") >= answer_u64(place, "index"));
 }
 
-/* Before state machine version 6, the cluster forgets a site that is replaced. The gateway then
- * remembers it, until the site changes under version 6. */
-static void add_former_site(json_t *settings, struct answer known, struct answer answer)
+/* Under state machine version 5, the cluster forgot a site that was replaced, and the gateway
+ * stored it instead. Keeps that site until the present one changes. */
+static void keep_former_site(json_t *settings, struct answer known, struct answer answer)
 {
-    bool is_same = answer_is(known, "site", answer_text(answer, "site"));
-    if (answer_u64(answer, "rules") >= 6 && !(is_same && answer_has(known, "remembered"))) {
-        return;
-    }
-    json_t *site = answer_at(known, is_same ? "former_sites.0" : "site").json;
-    if (site != NULL) {
-        (void)json_object_set_new(settings, "former_sites", json_pack("[O]", site));
+    if (answer_has(known, "remembered") && answer_is(known, "site", answer_text(answer, "site"))) {
+        (void)json_object_set(settings, "former_sites", answer_at(known, "former_sites").json);
         (void)json_object_set_new(settings, "remembered", json_true());
     }
 }
@@ -178,7 +173,7 @@ static void take_answer(struct follower *follower)
         LOG_DEBUG("ignoring the settings of a node that may lag");
     } else if (answer.json != NULL && !lacks_site) {
         json_t *settings = pick(answer.json, setting_names);
-        add_former_site(settings, known, answer);
+        keep_former_site(settings, known, answer);
         if (!json_equal(settings, follower->newest)) {
             replace(&follower->newest, settings);
             follower->paused_until_ms = 0;

@@ -5,6 +5,7 @@
 #ifndef WEB_GATEWAY_H
 #define WEB_GATEWAY_H
 
+#include "client/library/old_cluster.h"
 #include "server/http/http.h"
 #include "server/upstream.h"
 
@@ -34,7 +35,8 @@ struct gateway {
     const char *site;  /* the URL of the pages, for links in calendars */
     /* Why the assembly's settings are not fully in force; NULL or "": they are. */
     const char *settings_trouble;
-    struct api *api; /* the state of the HTTP API */
+    char old_cluster[OLD_CLUSTER_MESSAGE_BYTES]; /* why the cluster is refused; "": it is not */
+    struct api *api;                             /* the state of the HTTP API */
 };
 
 /* Opens and closes the HTTP API. api_open returns NO_MEMORY or OK. */

@@ -46,6 +46,7 @@ struct probe {
     struct conclave_failure failure;
     uint64_t certificate_ends_ms; /* 0: there is none */
     char certificate_problem[PROBLEM_BYTES], settings_problem[PROBLEM_BYTES];
+    char old_cluster[OLD_CLUSTER_MESSAGE_BYTES]; /* the gateway's; the probe updates it */
 };
 
 static void report(const struct probe *probe, struct conclave_client *client)
@@ -65,17 +66,35 @@ static void report(const struct probe *probe, struct conclave_client *client)
     }
 }
 
+/* Notes whether the cluster is too old to serve. Changes nothing if the nodes cannot tell. */
+static void check_version(struct probe *probe, struct conclave_client *client, struct answer hello)
+{
+    char message[OLD_CLUSTER_MESSAGE_BYTES];
+    enum conclave_code code = CONCLAVE_OK;
+    if (old_cluster_explain(answer_u64(hello, "rules"), message)) {
+        code = old_cluster_check(client, monotonic_now_ms() + PROBE_S * UINT64_C(1000));
+    }
+    if (code == CONCLAVE_OK) {
+        probe->old_cluster[0] = '\0';
+    } else if (code == CONCLAVE_NOT_SUPPORTED) {
+        (void)snprintf(probe->old_cluster, sizeof probe->old_cluster, "%.*s",
+                       (int)sizeof probe->old_cluster - 1, conclave_last_failure(client)->message);
+    }
+}
+
 static void ask_node(struct upstream_job *job, struct conclave_client *client)
 {
     struct probe *probe = (struct probe *)job;
     struct scope scope = {0};
     struct source source = client_source(client, &scope);
-    probe->has_leader = answer_u64(source_ask(&source, "hello"), "leader") != 0;
+    struct answer hello = source_ask(&source, "hello");
+    probe->has_leader = answer_u64(hello, "leader") != 0;
     probe->code = source.code;
     if (probe->code != CONCLAVE_OK) {
         probe->failure = *conclave_last_failure(client);
     } else {
         report(probe, client);
+        check_version(probe, client, hello);
     }
     scope_clear(&scope);
 }
@@ -86,6 +105,7 @@ static void node_asked(struct upstream_job *job)
     struct monitoring *monitoring = probe->monitoring;
     monitoring->probing = false;
     monitoring->failure = probe->failure;
+    memcpy(monitoring->gateway->old_cluster, probe->old_cluster, sizeof probe->old_cluster);
     if (probe->code == CONCLAVE_OK) {
         monitoring->answered_ms = monotonic_now_ms();
         monitoring->led_ms = probe->has_leader ? monitoring->answered_ms : monitoring->led_ms;
@@ -106,6 +126,7 @@ static void start_probe(evutil_socket_t none, short what, void *context)
     *probe = (struct probe){.job = {.run = ask_node, .done = node_asked},
                             .monitoring = monitoring,
                             .code = CONCLAVE_SHUTTING_DOWN}; /* the result if the job never runs */
+    memcpy(probe->old_cluster, monitoring->gateway->old_cluster, sizeof probe->old_cluster);
     probe->certificate_ends_ms = http_certificate_ends_ms(monitoring->gateway->http);
     (void)snprintf(probe->certificate_problem, PROBLEM_BYTES, "%s",
                    own_certificate_trouble(monitoring->gateway));

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "common/base/state_version.h"
 #include "common/net/address.h"
 
 /* Returns whether the internet cannot reach the address (RFC 1918, 6598 and 4193). */
@@ -65,8 +64,7 @@ static const char *find_problem(struct answer cluster, const char *site_host)
 
 const char *moved_site_problem(struct answer cluster)
 {
-    if (answer_u64(cluster, "rules") < STATE_VERSION_7 || answer_count(cluster, "nodes") != 1 ||
-        answer_has(cluster, "proxies")) {
+    if (answer_count(cluster, "nodes") != 1 || answer_has(cluster, "proxies")) {
         return "";
     }
     struct evhttp_uri *uri = evhttp_uri_parse(answer_text(cluster, "site"));

@@ -23,8 +23,8 @@ int import_check_order(struct cli *cli) MUST_USE;
 struct import_source {
     const char *name;
     const uint8_t *sha256;
-    const char *date;        /* NULL: unknown. Needs state machine version 7 */
-    const char *description; /* NULL: none. Needs state machine version 5 */
+    const char *date;        /* NULL: unknown */
+    const char *description; /* NULL: none */
 };
 
 /* Submits poll.open for an imported poll whose roll is the class `voters`, as cli_submit does. */

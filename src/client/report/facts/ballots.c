@@ -107,14 +107,6 @@ bool ballots_count(struct facts *facts, struct counts *counts)
 
 /* --- Rolls --- */
 
-/* Returns a key for the roll of a poll. It is the number of the roll, so polls with the same roll
- * have the same key. Nodes of earlier releases do not report this number. Then the key is the id of
- * the poll. */
-static const char *roll_key(struct answer poll)
-{
-    return answer_text(poll, answer_u64(poll, "roll_number") == 0 ? "id" : "roll_number");
-}
-
 /* Adds `polls` to the poll count of each person on the roll of `poll`. */
 static bool count_roll(const struct facts *facts, struct counts *counts, struct answer poll,
                        uint32_t polls)
@@ -143,11 +135,11 @@ static bool read_rolls(const struct facts *facts, struct counts *counts, struct 
     struct names *rolls = names_new(facts->scope);
     struct spill *uses = spill_new(facts->scope); /* for each roll, the number of its polls */
     long_list_foreach (poll, polls, "") {
-        size_t roll = names_add(rolls, roll_key(poll));
+        size_t roll = names_add(rolls, answer_text(poll, "roll_number"));
         spill_set_u32(uses, roll, spill_u32(uses, roll) + 1);
     }
     long_list_foreach (poll, polls, "") {
-        size_t roll = names_add(rolls, roll_key(poll));
+        size_t roll = names_add(rolls, answer_text(poll, "roll_number"));
         uint32_t count = spill_u32(uses, roll);
         if (facts->scope->failed || (count > 0 && !count_roll(facts, counts, poll, count))) {
             return false;

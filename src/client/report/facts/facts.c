@@ -4,7 +4,6 @@
 #include "client/answer/pager.h"
 #include "client/report/compose.h"
 #include "client/report/process/process.h"
-#include "common/base/state_version.h"
 #include "common/json/convert.h"
 
 struct answer facts_poll(const struct facts *facts, const char *id, struct scope *scope)
@@ -33,7 +32,6 @@ static bool load_cluster(struct facts *facts)
     facts->index = answer_u64(facts->cluster, "index");
     facts->now_ms = facts->period->now_ms != 0 ? facts->period->now_ms
                                                : answer_u64(facts->cluster, "time");
-    facts->has_version_4 = answer_u64(facts->cluster, "rules") >= STATE_VERSION_4;
     uint64_t created_ms = answer_u64(facts->cluster, "created");
     for (size_t i = 0; i < PERIODS; i++) {
         struct counts *counts = &facts->periods[i];
@@ -119,9 +117,6 @@ bool facts_load_proposal(const struct facts *facts, const char *id)
 static bool load_proposals(const struct facts *facts)
 {
     const struct target proposals = {.by_id = &facts->proposals};
-    if (!facts->has_version_4) { /* older nodes may not know the filters, so load all proposals */
-        return load_list(facts, proposals, "id", "proposal.list", NULL);
-    }
     bool good =
         load_recent(facts, proposals, "proposal.list") &&
         load_list(facts, proposals, "id", "proposal.list", PARAMS(param_flag("underway", true)));
@@ -135,9 +130,8 @@ static bool load_lists(const struct facts *facts)
 {
     return load_recent(facts, (struct target){.by_id = &facts->polls}, "poll.list") &&
            load_decisions(facts) && load_proposals(facts) &&
-           (!facts->has_version_4 ||
-            load_list(facts, (struct target){.long_list = facts->tasks}, "place", "task.list",
-                      PARAMS(param_flag("unfinished", true))));
+           load_list(facts, (struct target){.long_list = facts->tasks}, "place", "task.list",
+                     PARAMS(param_flag("unfinished", true)));
 }
 
 /* --- Counts --- */
@@ -221,7 +215,7 @@ static bool count_events(struct facts *facts)
     events.start = param_number("since", facts->periods[PERIOD_BEFORE].since_ms);
     uint64_t stored_ms = UINT64_MAX; /* the log time since which events are stored */
     bool good = true;
-    while (good && facts->has_version_4 && pager_next(&events)) {
+    while (good && pager_next(&events)) {
         stored_ms = answer_u64(events.page, "stored_since");
         facts->traces.has_repairs = answer_has(events.page, "repairs_since") &&
                                     answer_u64(events.page, "repairs_since") <=

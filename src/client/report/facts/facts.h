@@ -57,10 +57,9 @@ struct facts {
     struct source *source;
     struct scope *scope; /* owns the facts */
     const struct report_period *period;
-    struct answer cluster; /* the answer to cluster.get */
-    uint64_t index;        /* log index of the last entry */
-    uint64_t now_ms;       /* see struct report_period */
-    bool has_version_4;
+    struct answer cluster;   /* the answer to cluster.get */
+    uint64_t index;          /* log index of the last entry */
+    uint64_t now_ms;         /* see struct report_period */
     struct answer decisions; /* a long list of at least those of the two periods, oldest first */
     struct shelf decided;    /* the decisions of each poll, by its id */
     /* By id, the polls that are open, or that had ballots, proposals or their end in the two

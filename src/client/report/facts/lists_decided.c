@@ -50,7 +50,7 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
     struct scope *scope = decision.scope;
     struct answer tally = answer_at(decision, "tally");
     struct answer poll = facts_poll(facts, answer_text(decision, "poll"), scope);
-    struct answer replaces = answer_at(tally, "replaces"); /* earlier releases do not send it */
+    struct answer replaces = answer_at(tally, "replaces");
     const char *tie = words_tie_note(tally);
     const struct account account = account_in(facts, decision);
     struct answer item = compose_object(

@@ -32,6 +32,7 @@ const struct shape shapes_of_sessions[] = {
         F("node", NUMBER, ""),
         F("version", TEXT, ""),
         F("protocol", NUMBER, "Always 1"),
+        MAY("rules", NUMBER, "The state machine version at this node. Release 1.1.0 omits it"),
         F("leader", NUMBER, "0 if none is known, or the other nodes refuse this one"),
         F("nodes", LIST(TUPLE(ITEM("node", NUMBER), ITEM("peer", TEXT), ITEM("client", TEXT))), ""),
         F("time", TIME, "Log time, against which `not_after` is checked"),

@@ -100,7 +100,7 @@ static void all_pages_are_read(void **state)
     assert_string_equal(ids_of(node, &polls), "p1 p2 p3 p4 p5");
     assert_int_equal(polls.code, CONCLAVE_OK);
     assert_int_equal(node->query_count, 3);
-    pager_rewind(&polls);
+    polls = pager_open(&node->source, "id", "poll.list");
     polls.after = "p1";
     polls.wanted = 3;
     assert_string_equal(ids_of(node, &polls), "p2 p3 p4");

@@ -182,9 +182,9 @@ static void events_before_the_watch_are_read(void **state)
     fake_node_stop(node);
 }
 
-/* Follows new events and changes of leader. After the connection is lost, a node of a release
- * without event.list answers. */
-static void old_clusters_have_a_gap(void **state)
+/* Follows new events and changes of leader. After the connection is lost, a node answers that it
+ * has not stored the events. */
+static void events_that_were_not_stored_leave_a_gap(void **state)
 {
     (void)state;
     struct buffer *leader = new_buffer();
@@ -195,7 +195,7 @@ static void old_clusters_have_a_gap(void **state)
         {.step = FAKE_HELLO},
         {.step = FAKE_EVENT, .result = watch_at(5), .event = buffer_slice(leader)},
         {.step = FAKE_HELLO},
-        {.step = FAKE_ERROR, .text = "unknown_method"},
+        {.step = FAKE_ERROR, .text = "not_found"},
     };
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct conclave_client *client = client_of_one(node, ENOUGH_MS);
@@ -250,7 +250,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(each_event_arrives_once, free_packed),
         cmocka_unit_test_teardown(events_before_the_watch_are_read, free_packed),
-        cmocka_unit_test_teardown(old_clusters_have_a_gap, free_packed),
+        cmocka_unit_test_teardown(events_that_were_not_stored_leave_a_gap, free_packed),
         cmocka_unit_test_teardown(another_cluster_ends_the_events, free_packed),
         cmocka_unit_test_teardown(invalid_answers_are_reported, free_packed),
     };

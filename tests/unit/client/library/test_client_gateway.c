@@ -239,9 +239,6 @@ static void other_servers_are_named_at_once(void **state)
          CONCLAVE_CONFIG,
          "no gateway answers"},
         {{.head = "404 Not Found"}, CONCLAVE_CONFIG, "port and path (status 404)"},
-        {{.head = "405 Method Not Allowed", .body = "This path does not have this method.\n"},
-         CONCLAVE_CONFIG,
-         "release is too old"}, /* as release d420952a answers */
         {{.head = "308 Moved\r\nLocation: /other"}, CONCLAVE_CONFIG, "redirects"},
         {{.head = "401 Unauthorized"}, CONCLAVE_UNAUTHORISED, "https://USER:PASSWORD@HOST"},
         {{.head = "400 Bad Request",

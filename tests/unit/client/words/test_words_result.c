@@ -37,21 +37,23 @@ static void the_listed_order_resolves_a_tie(void **state)
                   "'rule': {'pass': [2, 5, '>=']}, 'verdict': {'outcome': 'passed'}, "
                   "'result': {'leading': ['a', 'b'], 'passes': ['a', 'b', 'c'], 'of': 6, "
                   "'ties': [{'where': 'last seats', 'options': ['b', 'c'], 'seats': 1, "
-                  "'by': 'listed', 'to': ['b']}]}}",
+                  "'by': 'listed', 'to': ['b']}]}, "
+                  "'tiebreaks': [{'where': 'last seats', 'options': ['b', 'c'], 'seats': 1, "
+                  "'by': 'listed', 'to': ['b']}]}",
                   true,
                   "['a and b won (tie broken by the listed order)', "
                   "'b and c were tied for 1 seat: b is listed first and wins']");
 }
 
-/* Each of a and b has one first preference, and the quota is 2. Earlier releases send no
- * `tiebreaks`, so all resolved ties are named. */
+/* Each of a and b has one first preference, and the quota is 2. */
 static void stv_names_ties_and_a_missed_quota(void **state)
 {
     (void)state;
     expect_result(
         "{'method': 'stv', 'seats': 1, " OPTIONS "'verdict': {'outcome': 'passed'}, "
         "'result': {'leading': ['a'], 'quota': 2, 'stages': [{}, {'votes': {'a': 100000}}], "
-        "'ties': [{'where': 'stage 2', 'options': ['a', 'b'], 'by': 'listed', 'out': ['b']}]}}",
+        "'ties': [{'where': 'stage 2', 'options': ['a', 'b'], 'by': 'listed', 'out': ['b']}]}, "
+        "'tiebreaks': [{'where': 'stage 2', 'options': ['a', 'b'], 'by': 'listed', 'out': ['b']}]}",
         true,
         "['a won (tie broken by the listed order)', "
         "'a did not reach the quota, but no other option was left', "
@@ -202,7 +204,8 @@ static void the_pages_get_titles(void **state)
         "'verdict': {'outcome': 'passed'}, 'result': {'leading': ['fox'], 'quota': 2, 'stages': "
         "[{'votes': {'fox': 100000, 'owl': 100000}}, {'what': 'exclusion of owl', 'votes': {'fox': "
         "100000}, 'spent': 100000, 'elected': ['fox']}], 'ties': [{'where': 'stage 2', 'options': "
-        "['fox', 'owl'], 'by': 'listed', 'out': ['owl']}]}");
+        "['fox', 'owl'], 'by': 'listed', 'out': ['owl']}]}, 'tiebreaks': [{'where': 'stage 2', "
+        "'options': ['fox', 'owl'], 'by': 'listed', 'out': ['owl']}]");
     assert_string_equal(words_reason(stv), "“FOX” won (tie broken by the listed order)");
     assert_string_equal(answer_text(words_result(stv), "1"),
                         "“FOX” did not reach the quota, but no other option was left");

@@ -27,6 +27,20 @@ static bool check_method(struct http_request *request, bool posts)
     return false;
 }
 
+/* Returns whether a path is served at every state machine version. Operators and trustees need
+ * these to get an old cluster raised. */
+static bool suits_any_version(const char *path)
+{
+    static const char *const paths[] = {"",       "rpc",      "events",      "status",
+                                        "health", "troubles", "openapi.json"};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        if (strcmp(path, paths[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void api_handle(struct gateway *gateway, struct http_request *request)
 {
     const char *path = http_path(request) + strlen(API_PREFIX);
@@ -45,6 +59,8 @@ void api_handle(struct gateway *gateway, struct http_request *request)
     }
     if (is_mail) {
         mail_answer(gateway, request, path + 4);
+    } else if (gateway->old_cluster[0] != '\0' && !suits_any_version(path)) {
+        problem_answer(request, CONCLAVE_NOT_SUPPORTED, gateway->old_cluster);
     } else if (is_command) {
         commands_answer(gateway, request);
     } else if (is_rpc) {

@@ -123,7 +123,7 @@ static struct answer call(struct mailers *mailers, struct scope *scope, uint64_t
 
 /* --- The search --- */
 
-/* The active mailer, also that of an earlier release, refuses an unknown action without a role. */
+/* The active mailer refuses an unknown action without a role. */
 static enum mailers_found probe(struct mailers *mailers, uint64_t node, uint32_t timeout_ms)
 {
     const struct mailers_request request = {"/role", "", slice_of_text("{}")};

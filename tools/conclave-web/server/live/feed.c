@@ -146,11 +146,6 @@ static void start_at(struct feed *feed, uint64_t index)
     messages_open(&feed->messages, index);
 }
 
-static bool is_not_stored(enum conclave_code code)
-{
-    return code == CONCLAVE_NOT_FOUND || code == CONCLAVE_UNKNOWN_METHOD;
-}
-
 /* Begins with the events of the latest entries. If they are too many or not stored, begins at the
  * end of the log. */
 static enum conclave_code begin(struct feed *feed)
@@ -278,7 +273,7 @@ static void *run(void *context)
             known_nodes_read(feed->nodes, feed->client);
             known_nodes_give(feed->nodes, feed->client);
         }
-        if (feed->watching && (code == CONCLAVE_OK || is_not_stored(code))) {
+        if (feed->watching && (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND)) {
             wait_for_event(feed, read_ms);
         } else {
             (void)nanosleep(&(struct timespec){.tv_nsec = RETRY_MS * 1000000}, NULL);
@@ -366,10 +361,10 @@ static void messages_delivered(evutil_socket_t wakeup, short what, void *context
 
 enum feed_state feed_state(const struct feed *feed)
 {
-    return feed->index != 0                    ? FEED_READY
-           : feed->failure.code == CONCLAVE_OK ? FEED_STARTING
-           : is_not_stored(feed->failure.code) ? FEED_NOT_STORED
-                                               : FEED_UNREACHABLE;
+    return feed->index != 0                           ? FEED_READY
+           : feed->failure.code == CONCLAVE_OK        ? FEED_STARTING
+           : feed->failure.code == CONCLAVE_NOT_FOUND ? FEED_NOT_STORED
+                                                      : FEED_UNREACHABLE;
 }
 
 const char *feed_problem(const struct feed *feed)

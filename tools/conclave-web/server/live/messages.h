@@ -33,8 +33,8 @@ void messages_close(struct messages *messages);
  * then been passed. Sets `more` if there are further pages. Returns the errors of conclave_query,
  * of which these have a meaning here:
  *
- *   NOT_FOUND, UNKNOWN_METHOD   the events are not stored
- *   BAD_REQUEST                 the log ends before the entry */
+ *   NOT_FOUND     the events are not stored
+ *   BAD_REQUEST   the log ends before the entry */
 enum conclave_code messages_read(struct messages *messages, struct conclave_client *client,
                                  void *context, messages_sink *each, bool *more) MUST_USE;
 

@@ -6,8 +6,8 @@
 #include "server/live/types.h"
 
 /* Receives the requested messages, possibly none. With them, the reader has all messages up to
- * `index`; there may be more after it. The code is NOT_FOUND or UNKNOWN_METHOD if events are not
- * stored, and BAD_REQUEST if the log ends before the requested place. */
+ * `index`; there may be more after it. The code is NOT_FOUND if events are not stored, and
+ * BAD_REQUEST if the log ends before the requested place. */
 typedef void old_events_done(void *context, enum conclave_code code, uint64_t index,
                              struct slice messages);
 

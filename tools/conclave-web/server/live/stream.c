@@ -320,7 +320,7 @@ static void old_events_arrived(void *context, enum conclave_code code, uint64_t 
         free_reader(reader);
     } else if (code == CONCLAVE_BAD_REQUEST) {
         send_reset(reader, "after_end");
-    } else if (code == CONCLAVE_NOT_FOUND || code == CONCLAVE_UNKNOWN_METHOD) {
+    } else if (code == CONCLAVE_NOT_FOUND) {
         send_reset(reader, "not_stored");
     } else if (code != CONCLAVE_OK) {
         http_stream_end(reader->request); /* the client will reconnect */

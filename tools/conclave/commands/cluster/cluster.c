@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "common/base/state_version.h"
 #include "commands/cluster/cluster_address.h"
 #include "commands/cluster/cluster_describe.h"
 #include "commands/cluster/cluster_nodes.h"
@@ -100,14 +99,14 @@ static const char *describe_changes(struct scope *scope, const char *reads,
 static int check_ballot_checks(struct cli *cli, const char *text)
 {
     return strcmp(text, "every_node") == 0 || strcmp(text, "receiver") == 0
-               ? cli_check_rules(cli, "--ballot-checks", STATE_VERSION_5)
+               ? 0
                : cli_usage(cli, "--ballot-checks %s: not every_node or receiver", text);
 }
 
 static int check_confirm_joins(struct cli *cli, const char *text)
 {
     return strcmp(text, "on") == 0 || strcmp(text, "off") == 0
-               ? cli_check_rules(cli, "--confirm-joins", STATE_VERSION_5)
+               ? 0
                : cli_usage(cli, "--confirm-joins %s: not on or off", text);
 }
 
@@ -151,7 +150,6 @@ static int run_archive(struct cli *cli)
                          "--before INDEX is needed: `conclave log` shows the indexes of entries");
     }
     TRY(cli_number(cli, "before", 2, UINT64_MAX, 0, &before));
-    TRY(cli_check_rules(cli, "archiving", STATE_VERSION_3));
     struct answer reply =
         cli_submit(cli, "cluster.archive", PARAMS(param_number("before", before)));
     TRY(cli_done(
@@ -295,9 +293,9 @@ static const struct command cluster_commands[] = {
                 "nodes and the clients use the new addresses. Refused if the other voting nodes "
                 "that are connected would not be a majority, unless --force is given. If all nodes "
                 "have moved and no majority can connect, use conclaved readdress.",
-     .manual = "Also refused if another node has one of the addresses. A host name needs state "
-               "machine version 5. A node with the settings advertise_peer and advertise_client "
-               "records its addresses itself, and undoes this command.",
+     .manual = "Also refused if another node has one of the addresses. A node with the settings "
+               "advertise_peer and advertise_client records its addresses itself, and undoes this "
+               "command.",
      .examples = "conclave cluster address 3 --peer 127.0.0.1:7303 --client 127.0.0.1:7403\n",
      .options = cluster_address_options,
      .words_min = 1,
@@ -351,8 +349,7 @@ static const struct command cluster_commands[] = {
          "time of the nodes' clocks. The deadlines of polls do not change. Commands that "
          "were signed earlier must be signed again.",
      .manual = "Without a terminal or --yes, the command only shows the times. It is refused "
-               "before state machine version 4, and if the node does not know the clocks of a "
-               "majority.",
+               "if the node does not know the clocks of a majority.",
      .examples = "conclave cluster time\nconclave cluster time --yes\n",
      .options = cluster_time_options,
      .run = cluster_run_time},
@@ -362,7 +359,7 @@ static const struct command cluster_commands[] = {
      .details = "The permission is recorded in the log. `conclaved archive`, run on a stopped "
                 "node, then moves the data of these entries to an archive file, which the node "
                 "still reads. Nothing is deleted. The permission cannot be revoked.",
-     .manual = "Refused if the log has no such entry yet, and under state machine version 2.",
+     .manual = "Refused if the log has no such entry yet.",
      .examples = "conclave cluster archive --before 100000\n"
                  "conclaved archive --before 100000 /var/lib/conclave\n",
      .options = archive_options,
@@ -373,8 +370,8 @@ static const struct command cluster_commands[] = {
      .details = "The hosts follow site, certificate and mail, unless they have options of their "
                 "own, and members get a notice of each change. An empty value removes a setting. "
                 "The cluster's id stays, and so do all receipts.",
-     .manual = "The options after --site need state machine version 6. A replaced site is still "
-               "served until --forget-site names it, and there can be four of them. "
+     .manual = "A replaced site is still served until --forget-site names it, and there can be "
+               "four of them. "
                "`conclave host mail` also gives the relay's login to the hosts, and sends a test "
                "mail. `conclave cluster show` prints the settings.",
      .examples = "conclave cluster describe --name 'Riverside Garden Club' --logo logo.png\n"
@@ -392,7 +389,6 @@ static const struct command cluster_commands[] = {
                 "not replace voting nodes, unless it was demoted with --spare. With "
                 "--ballot-checks receiver the cluster takes more ballots a second, but a single "
                 "node can forge them. Every node checks all other commands in any case.",
-     .manual = "--ballot-checks needs state machine version 5.",
      .examples = "conclave cluster set --reads members\n"
                  "conclave cluster set --auto-replace 5m\n"
                  "conclave cluster set --auto-replace off\n"

@@ -10,7 +10,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "common/base/state_version.h"
 #include "commands/cluster/cluster_nodes.h"
 #include "shared/session/session.h"
 
@@ -43,13 +42,7 @@ static int check(struct cli *cli, const char *id)
         struct answer leader = cluster_view_leader_status(&view);
         size_t voters, reached;
         count_others(leader, id, &voters, &reached);
-        if (answer_u64(leader, "rules") < STATE_VERSION_4) {
-            status = cli_error(cli, CONCLAVE_NOT_SUPPORTED,
-                               "upgrade the state machine first: conclave cluster upgrade",
-                               "changing addresses needs state machine version %u, and the cluster "
-                               "runs version %" PRIu64,
-                               STATE_VERSION_4, answer_u64(leader, "rules"));
-        } else if (!args_given(&cli->args, "force") && reached < voters / 2 + 1) {
+        if (!args_given(&cli->args, "force") && reached < voters / 2 + 1) {
             status = cli_error(
                 cli, CONCLAVE_NO_QUORUM_LEFT,
                 "start more of the other voting nodes first, or use --force: the cluster then "

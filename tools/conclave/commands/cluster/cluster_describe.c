@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "client/answer/builder.h"
-#include "common/base/state_version.h"
 #include "common/schema/hosting_form.h"
 #include "services/notify/mime.h"
 #include "shared/session/session.h"
@@ -45,21 +44,20 @@ const struct args_option cluster_describe_options[] = {
 
 static const struct setting {
     const char *option, *field, *label;
-    uint32_t since;
     bool is_url;
 } settings[] = {
-    {"site", "site", "site", STATE_VERSION_5, true},
-    {"forget-site", "forget_site", "former site", STATE_VERSION_6, true},
-    {"acme", "acme", "ACME contact", STATE_VERSION_6, false},
-    {"acme-server", "acme_server", "ACME server", STATE_VERSION_6, true},
-    {"proxies", "proxies", "proxies", STATE_VERSION_6, false},
-    {"mail-relay", "mail_relay", "mail relay", STATE_VERSION_6, true},
-    {"mail-from", "mail_from", "mail sender", STATE_VERSION_6, false},
-    {"mail-reply-to", "mail_reply_to", "mail reply-to", STATE_VERSION_6, false},
-    {"mail-zone", "mail_zone", "mail zone", STATE_VERSION_6, false},
-    {"mail-texts", "mail_texts", "mail texts", STATE_VERSION_7, false},
-    {"mail-defaults", "mail_defaults", "mail defaults", STATE_VERSION_7, false},
-    {"privacy", "privacy", "privacy notice", STATE_VERSION_7, false},
+    {"site", "site", "site", true},
+    {"forget-site", "forget_site", "former site", true},
+    {"acme", "acme", "ACME contact", false},
+    {"acme-server", "acme_server", "ACME server", true},
+    {"proxies", "proxies", "proxies", false},
+    {"mail-relay", "mail_relay", "mail relay", true},
+    {"mail-from", "mail_from", "mail sender", false},
+    {"mail-reply-to", "mail_reply_to", "mail reply-to", false},
+    {"mail-zone", "mail_zone", "mail zone", false},
+    {"mail-texts", "mail_texts", "mail texts", false},
+    {"mail-defaults", "mail_defaults", "mail defaults", false},
+    {"privacy", "privacy", "privacy notice", false},
 };
 
 #define SETTINGS (sizeof settings / sizeof *settings)
@@ -81,10 +79,6 @@ static int add_setting(struct cli *cli, const struct setting *setting, json_t *f
     const char *value = args_text(&cli->args, setting->option);
     if (value == NULL) {
         return 0;
-    }
-    if (setting->since > STATE_VERSION_5) {
-        TRY(cli_check_rules(cli, scope_format(&cli->scope, "--%s", setting->option),
-                            setting->since));
     }
     /* A refused command stays in the log, so a URL with a login must not be sent. */
     if (setting->is_url && strpbrk(value, "@?") != NULL) {

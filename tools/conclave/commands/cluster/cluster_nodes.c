@@ -434,7 +434,7 @@ int cluster_parse_address(struct cli *cli, const char *option, const char **addr
                            what, given);
     }
     *address = given;
-    return status != 0 ? status : node_address_check_version(cli, what, given);
+    return status;
 }
 
 static void set_addresses(struct join_ticket *ticket, const char *peer, const char *client)

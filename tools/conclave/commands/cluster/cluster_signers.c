@@ -6,7 +6,6 @@
 
 #include "common/auth/auth.h"
 #include "common/auth/signers.h"
-#include "common/base/state_version.h"
 #include "common/codec/writer.h"
 #include "shared/session/session.h"
 #include "shared/keys/key.h"
@@ -124,12 +123,7 @@ int cluster_run_signers(struct cli *cli)
         return cli->status;
     }
     if (args_given(&cli->args, "renew")) {
-        return answer_u64(signers, "rules") >= STATE_VERSION_4
-                   ? renew(cli, signers)
-                   : cli_error(cli, CONCLAVE_NOT_SUPPORTED,
-                               "upgrade the state machine first: conclave cluster upgrade",
-                               "changing the signers needs state machine version %u",
-                               STATE_VERSION_4);
+        return renew(cli, signers);
     }
     if (!cli_printed(cli, "signers", signers)) {
         print_signers(&cli->output, signers);

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "common/base/duration.h"
-#include "common/base/state_version.h"
 #include "shared/session/session.h"
 #include "client/answer/phrase.h"
 
@@ -34,18 +33,10 @@ static int read_times(struct cli *cli, struct times *times)
     if (node.json == NULL) {
         return cli->status;
     }
-    uint64_t rules = answer_u64(node, "rules");
-    bool compared = answer_has(node, "clock_offset_ms");
+    bool compared = answer_has(node, "clock_offset_ms") && answer_has(node, "clock");
     *times =
         (struct times){.log_ms = answer_u64(node, "time"), .clock_ms = answer_u64(node, "clock")};
     times->ahead_ms = times->log_ms > times->clock_ms ? times->log_ms - times->clock_ms : 0;
-    if (times->clock_ms == 0 || rules < STATE_VERSION_4) {
-        return cli_error(cli, CONCLAVE_NOT_SUPPORTED,
-                         "upgrade the state machine first: conclave cluster upgrade",
-                         "setting log time back needs state machine version %u, and the cluster "
-                         "runs version %" PRIu64,
-                         STATE_VERSION_4, rules == 0 ? STATE_VERSION_2 : rules);
-    }
     return compared ? 0
                     : cli_error(cli, CONCLAVE_NOT_SUPPORTED,
                                 "`conclave status` shows which nodes are down; try again when a "

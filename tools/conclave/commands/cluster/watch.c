@@ -274,8 +274,8 @@ static const struct command watch_commands[] = {
      .details =
          "With --from, first shows all events since that log entry, in order. These are the events "
          "of the log, without changes of leader. After a lost connection, continues at another "
-         "node without missing or repeating an event. Clusters before state machine version 4 do "
-         "not store events; there it shows which log entries were missed. With --json, prints one "
+         "node without missing or repeating an event. If old log entries have no stored "
+         "events, shows which ones were missed. With --json, prints one "
          "object a line; `index` and `position` identify the event.",
      .manual = "--mine also shows reminders a day, an hour and ten minutes before a deadline.",
      .examples = "conclave watch\nconclave watch --poll lunch --for 1h\nconclave watch --mine\n"

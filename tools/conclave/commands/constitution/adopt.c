@@ -5,7 +5,6 @@
 
 #include "client/constitution/planner.h"
 #include "commands/constitution/defaults.h"
-#include "common/base/state_version.h"
 #include "shared/constitutions/rules_file.h"
 #include "shared/constitutions/plan_print.h"
 #include "shared/session/session.h"
@@ -19,22 +18,11 @@ struct adoption {
     bool has_base; /* the cluster takes `base`, and the user has not asked for one exact file */
 };
 
-/* Returns 0, or the exit status if the cluster's state machine has no constitutions. */
 static int ask_in_force(struct cli *cli, struct adoption *adoption)
 {
     struct answer *in_force = &adoption->in_force;
-    struct answer cluster = cli_ask(cli, "cluster.get");
-    if (cluster.json == NULL) {
-        return cli->status;
-    }
-    if (answer_u64(cluster, "rules") < STATE_VERSION_5) {
-        return cli_error(cli, CONCLAVE_BAD_VERSION, "a chair runs `conclave cluster upgrade`",
-                         "a constitution needs state machine version %u", STATE_VERSION_5);
-    }
     *in_force = cli_ask(cli, "constitution.get", .may_be_missing = true);
-    adoption->has_base = in_force->json != NULL &&
-                         answer_u64(cluster, "rules") >= STATE_VERSION_6 &&
-                         !args_given(&cli->args, "replaces");
+    adoption->has_base = in_force->json != NULL && !args_given(&cli->args, "replaces");
     return in_force->json != NULL || cli_source(cli)->code == CONCLAVE_NOT_FOUND ? 0 : cli->status;
 }
 

@@ -11,7 +11,6 @@
 #include "commands/constitution/template.h"
 #include "commands/people/historic.h"
 #include "commands/people/invite.h"
-#include "common/base/state_version.h"
 #include "shared/constitutions/plan_print.h"
 #include "shared/session/session.h"
 #include "shell/frame/warnings.h"
@@ -115,9 +114,6 @@ static int check(struct cli *cli, const struct founding *founding, struct answer
                                    "a second chair must confirm each join, and there is none");
         }
     }
-    if (founding->leaves) {
-        TRY(cli_check_rules(cli, "a founder who is not on the list", STATE_VERSION_6));
-    }
     /* The cluster refuses holders who have not joined. offices.c has checked them instead. */
     TRY(adopt(cli, &founding->blank, true));
     return invite_check(&founding->inviting);
@@ -133,7 +129,6 @@ static int prepare(struct cli *cli, struct founding *founding)
     if (founder.json == NULL) {
         return cli->status;
     }
-    TRY(cli_check_rules(cli, "a constitution", STATE_VERSION_5));
     founding->in_force = cli_ask(cli, "constitution.get", .may_be_missing = true);
     if (founding->in_force.json == NULL && cli_source(cli)->code != CONCLAVE_NOT_FOUND) {
         return cli->status;

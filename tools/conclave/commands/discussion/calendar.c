@@ -7,7 +7,6 @@
 #include "client/calendar/calendar.h"
 #include "client/words/page.h"
 #include "commands/people/link.h"
-#include "common/base/state_version.h"
 #include "shared/session/target.h"
 #include "client/answer/format.h"
 #include "shell/files/out_file.h"
@@ -95,7 +94,6 @@ static int subscribe(struct cli *cli)
         args_given(&cli->args, "remind")) {
         return cli_usage(cli, "use --subscribe without --all, --out and --remind");
     }
-    TRY(cli_check_rules(cli, "--subscribe", STATE_VERSION_6));
     const char *site = link_site(cli);
     if (site == NULL) {
         site = answer_text(cli_ask(cli, "cluster.get"), "site");

@@ -42,7 +42,7 @@ static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock,
     if (args_given(&cli->args, "zone")) {
         return true;
     }
-    if (!clock->has_zones || !args_given(&cli->args, "at")) {
+    if (!clock->has_zone || !args_given(&cli->args, "at")) {
         return false;
     }
     /* A monthly or quarterly meeting whose time was given in UTC stays in UTC if its local date is
@@ -98,11 +98,10 @@ static int write_times(struct cli *cli, struct answer before, struct body *body,
         return write_repeat(cli, clock.at_ms, &clock.zone, body);
     }
     if (repeats(repeat) && !answer_has(before, "zone") && !zone_is_utc(&clock.zone)) {
-        warnings_now(
-            cli, "the meeting repeats by the day and time in UTC, not in your time zone %s: %s",
-            clock.zone.name,
-            clock.has_zones ? "--zone gives it a time zone"
-                            : "time zones need state machine version 5 (conclave cluster upgrade)");
+        warnings_now(cli,
+                     "the meeting repeats by the day and time in UTC, not in your time zone %s: "
+                     "--zone gives it a time zone",
+                     clock.zone.name);
     }
     if (!zone_of_meeting(before, &clock.zone)) {
         clock.zone = (struct zone){0};

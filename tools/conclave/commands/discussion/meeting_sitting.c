@@ -12,7 +12,6 @@
 #include "client/words/time.h"
 #include "commands/discussion/meeting_preside.h"
 #include "commands/discussion/comment_text.h"
-#include "common/base/state_version.h"
 #include "shell/files/out_file.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"
@@ -201,7 +200,6 @@ int meeting_write_minutes_run(struct cli *cli)
     const char *text;
     uint64_t at_ms = 0;
     uint64_t base;
-    TRY(cli_check_rules(cli, "writing minutes", STATE_VERSION_6));
     TRY(find_held(cli, id, &at_ms));
     if (args_word(&cli->args, 1) == NULL && !args_given(&cli->args, "file")) {
         shown = cli_ask(

@@ -68,10 +68,6 @@ static int search(struct finding *finding, uint64_t entry)
             }
         }
     }
-    if (pages.code == CONCLAVE_UNKNOWN_METHOD) {
-        return cli_error(cli, pages.code, "upgrade the cluster, or use the conclave of its release",
-                         "the cluster is too old for this search");
-    }
     return pages.code == CONCLAVE_OK
                ? 0
                : original_failure(cli, pages.code,

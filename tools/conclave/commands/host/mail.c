@@ -17,7 +17,6 @@
 #include "commands/host/reach.h"
 #include "commands/host/units.h"
 #include "common/base/clock.h"
-#include "common/base/state_version.h"
 #include "common/schema/hosting_form.h"
 #include "shared/keys/passphrase.h"
 #include "shared/session/session.h"
@@ -224,13 +223,8 @@ int host_mail_store(struct cli *cli, struct host *host, const struct host_mail *
 /* --- The command --- */
 
 /* Checks that the cluster will accept new settings, before anything is sent or changed. */
-static int prepare_change(struct cli *cli, struct answer cluster)
+static int prepare_change(struct cli *cli)
 {
-    if (answer_u64(cluster, "rules") < STATE_VERSION_6) {
-        return cli_error(cli, CONCLAVE_NOT_SUPPORTED,
-                         "upgrade all hosts, and run `conclave host upgrade --raise --key FILE`",
-                         "mail as a setting of the assembly needs state machine version 6");
-    }
     if (access(cli->key_path, F_OK) != 0) {
         return cli_error(cli, CONCLAVE_NOT_FOUND,
                          "name the key file with --key FILE. A browser saves one on the page "
@@ -269,7 +263,7 @@ static int turn_off(struct cli *cli, struct host *host, struct answer cluster)
     if (mail.relay.url[0] == '\0') {
         return 0;
     }
-    TRY(prepare_change(cli, cluster));
+    TRY(prepare_change(cli));
     TRY(describe(cli, host, scope_json(&cli->scope, json_pack("{s:s}", "mail_relay", ""))));
     return host_mail_store(cli, host, &mail, NULL);
 }
@@ -294,7 +288,7 @@ static int turn_on(struct cli *cli, struct host *host, struct answer cluster,
     const char *member = NULL;
     TRY(host_mail_read(cli, cluster, mail));
     bool has_new_settings = answer_count(mail->settings, "") > 0;
-    TRY(has_new_settings ? prepare_change(cli, cluster) : 0);
+    TRY(has_new_settings ? prepare_change(cli) : 0);
     if (has_new_settings || args_given(&cli->args, "key")) {
         TRY(session_own_id(cli, &member));
     }

@@ -8,7 +8,6 @@
 #include "commands/people/enrol.h"
 #include "common/auth/derived_key.h"
 #include "common/auth/statement.h"
-#include "common/base/state_version.h"
 #include "import/minutes/import.h"
 
 static void derive_interim_key(const struct cli *cli, const char *member, struct auth_key *key)
@@ -112,7 +111,6 @@ int historic_check(struct cli *cli, struct answer person)
     if (answer_has(person, "again")) {
         return 0;
     }
-    TRY(cli_check_rules(cli, "inviting a historic member", STATE_VERSION_5));
     int status = open_imported_key(cli, answer_text(person, "id"), &key);
     auth_key_wipe(&key);
     return status;

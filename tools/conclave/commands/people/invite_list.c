@@ -316,7 +316,6 @@ struct answer invite_list_read(struct cli *cli, const char *site, struct answer 
     if (cluster.json == NULL) {
         return cluster;
     }
-    bool has_profiles = answer_u64(cluster, "rules") >= STATE_VERSION_6;
     struct reading reading = {
         .cli = cli,
         .problems = {.file = path != NULL ? path : "the options"},
@@ -331,10 +330,7 @@ struct answer invite_list_read(struct cli *cli, const char *site, struct answer 
         return answer_borrow(&cli->scope, NULL);
     }
     reading.file.historic = reading.waiting.json;
-    people_file_open(&reading.file, fields,
-                     rows.json != NULL ? FIELDS
-                     : has_profiles    ? OFFICES
-                                       : MODEL);
+    people_file_open(&reading.file, fields, rows.json != NULL ? FIELDS : OFFICES);
     reading.file.list.key = PEOPLE_NAME;
     cli->status = read_people(&reading, site);
     list_close(&reading.file.list);

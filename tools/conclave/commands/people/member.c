@@ -1,5 +1,4 @@
 /* conclave member: shows, admits and changes members. */
-#include <inttypes.h>
 #include <string.h>
 
 #include "client/constitution/effect_preview.h"
@@ -167,34 +166,6 @@ static const char *kind_option(struct cli *cli)
     return word.kind == MEMBER_WORD_KNOWN ? word.text : kind;
 }
 
-/* Reports an error if the cluster runs a state machine version before 4. `what` is the feature that
- * needs version 4, and `hint` says what to do. Returns 0 or the exit status. */
-static int check_version(struct cli *cli, const char *what, const char *hint)
-{
-    struct answer cluster = cli_ask(cli, "cluster.get");
-    if (cluster.json == NULL) {
-        return cli->status;
-    }
-    uint64_t rules = answer_u64(cluster, "rules");
-    return rules >= STATE_VERSION_4
-               ? 0
-               : cli_error(cli, CONCLAVE_NOT_SUPPORTED, hint,
-                           "%s needs state machine version %u, and the cluster runs version "
-                           "%" PRIu64,
-                           what, STATE_VERSION_4, rules == 0 ? STATE_VERSION_2 : rules);
-}
-
-/* Writes the status of a new member, if --status is given. Returns 0 or the exit status. */
-static int write_status(struct cli *cli, struct body *body)
-{
-    if (!args_given(&cli->args, "status")) {
-        return 0;
-    }
-    body_text(body, "status", args_text(&cli->args, "status"));
-    return check_version(cli, "admitting members with a status",
-                         "upgrade the state machine with `conclave cluster upgrade`");
-}
-
 static int run_admit(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
@@ -216,7 +187,7 @@ static int run_admit(struct cli *cli)
     struct change change;
     TRY(key_read_public(cli, key_text, key));
     TRY(begin_change(cli, &change));
-    TRY(write_status(cli, change.body));
+    body_text(change.body, "status", args_text(&cli->args, "status"));
     TRY(member_id_check_new(cli, id));
     body_text(change.body, "id", id);
     body_bytes(change.body, "key", slice_of(key, sizeof key));
@@ -245,6 +216,25 @@ static struct answer ask_member(struct cli *cli)
                : cli_ask(cli, "member.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
 }
 
+/* Writes the roles that are left without those of --remove-role. Below version 4, a command can
+ * only replace all roles, and an operator must be able to remove the role that holds the raise. */
+static int write_remaining_roles(struct cli *cli, const struct label_option *option,
+                                 struct change *change)
+{
+    struct answer removed = words_list(&cli->scope);
+    struct answer remaining = words_list(&cli->scope);
+    for (size_t i = 0; i < args_count(&cli->args, option->name); i++) {
+        TRY(add_labels(cli, option, args_nth(&cli->args, option->name, i), removed.json, change));
+    }
+    answer_foreach (role, option->roles, "") {
+        if (!answer_contains(removed, "", answer_text(role, ""))) {
+            words_add(remaining, answer_text(role, ""));
+        }
+    }
+    body_json(change->body, "roles", remaining.json);
+    return 0;
+}
+
 /* Writes the roles and groups to remove, as they are stored. Asks the cluster for the member. */
 static int write_removed_roles(struct cli *cli, struct change *change)
 {
@@ -254,26 +244,25 @@ static int write_removed_roles(struct cli *cli, struct change *change)
     struct answer member = ask_member(cli);
     const struct label_option option = {"remove-role", "remove_roles", NULL,
                                         answer_at(member, "roles")};
-    TRY(member.json == NULL ? cli->status : write_labels(cli, &option, false, change));
+    struct answer cluster = member.json == nullptr ? member : cli_ask(cli, "cluster.get");
+    if (cluster.json == nullptr) {
+        return cli->status;
+    }
+    if (answer_u64(cluster, "rules") < STATE_VERSION_4 && args_given(&cli->args, "remove-role")) {
+        return write_remaining_roles(cli, &option, change);
+    }
+    TRY(write_labels(cli, &option, false, change));
     return write_groups(cli, "remove-group", "remove_", member, change);
 }
 
-/* Writes the classes and roles to add and to remove. Returns an error before state machine version
- * 4, because earlier versions can only replace whole sets, which could undo another chair's
- * change. */
+/* Writes the classes and roles to add and to remove. */
 static int write_changes(struct cli *cli, struct change *change)
 {
-    uint32_t before = change->body->count;
     TRY(write_groups(cli, "add-group", "add_", answer_borrow(&cli->scope, NULL), change));
     for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
         TRY(write_labels(cli, &changes[i], false, change));
     }
-    TRY(write_removed_roles(cli, change));
-    return change->body->count == before
-               ? 0
-               : check_version(cli, "changing single groups",
-                               "upgrade the state machine with `conclave cluster upgrade`, or "
-                               "replace the whole set with --class or --role");
+    return write_removed_roles(cli, change);
 }
 
 static int run_update(struct cli *cli)
@@ -597,7 +586,7 @@ static const struct command member_commands[] = {
                 "older names of groups, and have options of their own. Every other option replaces "
                 "the old value. Polls that are already open do not change. Under a constitution, a "
                 "change of the group G needs the power group:G.",
-     .manual = "The options that change single groups need state machine version 4. Other groups "
+     .manual = "With the options that change single groups, other groups "
                "stay as they are, even if another chair changes them at the same time.",
      .examples = "conclave member update bob --status suspended\n"
                  "conclave member update bob --add-group chair --remove-group trial\n"

@@ -204,9 +204,7 @@ static int may_resolve(struct clean_up *work, struct answer concern, bool *may)
                                   .scope = concern.scope, .is_fresh = true, .is_quiet = true);
     enum conclave_code code = cli_source(work->cli)->code;
     *may = check.json != NULL && !answer_has(check, "refusal");
-    /* Nodes of earlier releases cannot check this kind. */
-    return check.json != NULL || code == CONCLAVE_BAD_REQUEST ? 0
-                                                              : cli_query_failure(work->cli, code);
+    return check.json != NULL ? 0 : cli_query_failure(work->cli, code);
 }
 
 /* Adds the member's open concerns about one subject, also those that are hidden already. */

@@ -85,15 +85,6 @@ static const struct listing_column columns[] = {
     {NULL},
 };
 
-static struct recent_rank rank_of(struct answer proposal)
-{
-    const char *stage = answer_text(proposal, "stage");
-    bool ended = strcmp(stage, "accepted") == 0 || strcmp(stage, "rejected") == 0 ||
-                 strcmp(stage, "withdrawn") == 0;
-    return (struct recent_rank){ended, answer_u64(proposal, "time"),
-                                answer_u64(proposal, "number")};
-}
-
 static bool has_wanted_author(struct answer proposal, void *context)
 {
     const struct cli *cli = context;
@@ -113,9 +104,7 @@ static int run_list(struct cli *cli)
                                     .context = cli,
                                     .is_shown = has_author ? has_wanted_author : NULL,
                                     .is_short = true,
-                                    .is_recent = !args_given(&cli->args, "to"),
-                                    /* sorting for an old node would skip the filter */
-                                    .rank = has_author ? NULL : rank_of};
+                                    .is_recent = !args_given(&cli->args, "to")};
     return listing_show(
         cli, &listing,
         PARAMS(param_if(args_given(&cli->args, "unvoted"), param_flag("unvoted", true)),

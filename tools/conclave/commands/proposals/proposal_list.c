@@ -11,7 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/state_version.h"
 #include "common/codec/writer.h"
 #include "import/origin.h"
 #include "import/requests.h"
@@ -315,7 +314,6 @@ static int run(struct submission *submission, const char *path)
     find_missing(submission);
     if (submission->drafts.is_imported && submission->missing_count > 0) {
         TRY(import_check_order(cli));
-        TRY(cli_check_rules(cli, "--imported", STATE_VERSION_7));
     }
     TRY(check_replaces(submission));
     return submit(submission);

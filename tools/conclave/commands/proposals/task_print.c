@@ -26,7 +26,7 @@ static void append_tasks(struct answer answer, struct answer tasks, bool has_mor
 }
 
 /* Adds the tasks of the subject `on` ("": none) to the answer. Returns false if they cannot be
- * read. Reports no failure, because nodes of earlier releases do not know the query. */
+ * read. Reports no failure. */
 static bool add_tasks(struct cli *cli, struct answer answer, const char *on)
 {
     if (on[0] == '\0') {
@@ -38,7 +38,7 @@ static bool add_tasks(struct cli *cli, struct answer answer, const char *on)
     if (page.json != NULL) {
         append_tasks(answer, answer_at(page, "items"), answer_has(page, "more"));
     }
-    return page.json != NULL || cli_source(cli)->code == CONCLAVE_UNKNOWN_METHOD;
+    return page.json != NULL;
 }
 
 void task_add_to_proposal(struct cli *cli, struct answer proposal)

@@ -6,14 +6,13 @@
 
 /* These functions add the tasks of a proposal, or of a decision and its proposal, to the answer of
  * proposal.get or decision.get. The new key `tasks` has at most 100 tasks of each, unfinished ones
- * first. `tasks_more` is true if there are others. Nodes of earlier releases have no tasks.
- * task_add_to_decision returns false if a query failed for another reason. */
+ * first. `tasks_more` is true if there are others.
+ * task_add_to_decision returns false if a query failed. */
 void task_add_to_proposal(struct cli *cli, struct answer proposal);
 bool task_add_to_decision(struct cli *cli, struct answer decision);
 
 /* Returns all tasks, grouped by subject, for task_add_listed. The result is missing if there are
- * too many to keep in memory, or if the query fails, for example because the nodes are of an
- * earlier release. */
+ * too many to keep in memory, or if the query fails. */
 struct answer task_list_all(struct cli *cli) MUST_USE;
 
 /* Like task_add_to_decision, but uses the result of task_list_all instead of a query. */

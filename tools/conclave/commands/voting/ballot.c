@@ -55,7 +55,7 @@ static int run_list(struct cli *cli)
                                            .schema = "ballots",
                                            .nothing = "no ballots",
                                            .columns = columns};
-    /* `brief` leaves out the rationales. Nodes of earlier releases ignore it. */
+    /* `brief` leaves out the rationales. */
     return listing_show(cli, &listing,
                         PARAMS(param_text("poll", args_word(&cli->args, 0)),
                                param_if(!cli->output.json, param_flag("brief", true))));

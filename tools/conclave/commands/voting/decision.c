@@ -42,13 +42,7 @@ static const struct listing_column columns[] = {
     {0},
 };
 
-static struct recent_rank rank_of(struct answer decision)
-{
-    return (struct recent_rank){true, answer_u64(decision, "time"), answer_u64(decision, "index")};
-}
-
-/* Returns whether any proposal is in force without a vote. Asks only under a constitution, because
- * nodes of earlier releases do not know the param `unvoted`. */
+/* Returns whether any proposal is in force without a vote. That needs a constitution. */
 static bool has_unvoted(struct cli *cli)
 {
     struct answer cluster = cli_ask(cli, "cluster.get", .is_quiet = true);
@@ -105,8 +99,7 @@ static int run_list(struct cli *cli)
                                     .columns = columns,
                                     .context = cli,
                                     .is_short = poll == NULL || args_given(&cli->args, "since"),
-                                    .is_recent = !in_force,
-                                    .rank = rank_of};
+                                    .is_recent = !in_force};
     TRY(listing_show(
         cli, &listing,
         PARAMS(param_text("poll", poll), param_if(in_force, param_flag("in_force", true)))));

@@ -130,9 +130,9 @@ static int judge(struct check *check)
         return cli_error(cli, code, "`conclave poll show POLL` shows the questions of a poll",
                          "there is no poll with the question %s", check->wish.id);
     case CONCLAVE_NOT_SUPPORTED:
-        return cli_error(cli, code, "a chair can upgrade it with `conclave cluster upgrade`",
-                         "the cluster's state machine is older than version 4, and does not "
-                         "record what is in force");
+        return cli_error(cli, code, "`conclave status` shows what the raise waits for",
+                         "the log does not record what is in force, because its state machine "
+                         "version has not been raised");
     default:
         return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
     }

@@ -76,7 +76,7 @@ static int add_roll_groups(struct documents *documents, struct answer decision)
         if (whole.json == NULL) {
             return documents->cli->status;
         }
-        documents->roll_groups = answer_at(whole, "roll_groups"); /* earlier releases lack it */
+        documents->roll_groups = answer_at(whole, "roll_groups");
     }
     return documents->roll_groups.json == NULL ||
                    json_object_set(decision.json, "roll_groups", documents->roll_groups.json) == 0

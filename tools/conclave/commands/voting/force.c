@@ -28,10 +28,6 @@ enum conclave_code force_of_decision(struct source *source, struct answer decisi
             return CONCLAVE_OK;
         }
     }
-    if (listed.code == CONCLAVE_BAD_REQUEST) { /* there is no list before version 4 */
-        *in_force = answer_is(decision, "superseded_by", "");
-        return CONCLAVE_OK;
-    }
     return listed.code;
 }
 

@@ -127,15 +127,6 @@ static const struct listing_column list_columns[] = {
     {0},
 };
 
-/* Returns the poll's sort key for lists of recent items. An open poll gets the latest possible
- * time, so that it matches every --since. */
-static struct recent_rank rank_of(struct answer poll)
-{
-    bool ended = answer_has(poll, "closed_at");
-    return (struct recent_rank){ended, ended ? answer_u64(poll, "closed_at") : UINT64_MAX,
-                                answer_u64(poll, "number")};
-}
-
 static int run_list(struct cli *cli)
 {
     static const struct listing listing = {.method = "poll.list",
@@ -144,8 +135,7 @@ static int run_list(struct cli *cli)
                                            .nothing = "no polls",
                                            .columns = list_columns,
                                            .is_short = true,
-                                           .is_recent = true,
-                                           .rank = rank_of};
+                                           .is_recent = true};
     return listing_show(cli, &listing, PARAMS(param_text("state", args_text(&cli->args, "state"))));
 }
 

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "common/base/state_version.h"
 #include "common/base/clock.h"
 #include "shell/files/map_file.h"
 #include "shared/session/own_clock.h"
@@ -185,7 +184,6 @@ static int read_options(struct cli *cli, json_t *poll, struct until *end)
         (void)json_object_set_new(poll, "classes", classes);
     }
     if (args_given(&cli->args, "time-back")) {
-        TRY(cli_check_rules(cli, "--time-back", STATE_VERSION_7));
         (void)json_object_set_new(poll, "time_back", json_true());
     }
     int status = read_delegation(cli, poll);

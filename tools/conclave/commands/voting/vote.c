@@ -41,9 +41,7 @@ static int read_file(struct cli *cli, struct map_file *file, struct draft *draft
     return 0;
 }
 
-/* Returns the author's entry on the poll's roll, or a missing answer with cli->status set. One
- * query is enough, except with nodes that support only state machine version 3, which ignore
- * `member`. */
+/* Returns the author's entry on the poll's roll, or a missing answer with cli->status set. */
 static struct answer find_voter(struct cli *cli, const char *poll)
 {
     struct pager roll = pager_open(

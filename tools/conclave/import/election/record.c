@@ -8,7 +8,6 @@
  */
 #include <inttypes.h>
 
-#include "common/base/state_version.h"
 #include "shared/session/session.h"
 #include "shared/session/submit_many.h"
 #include "import/election/record.h"
@@ -129,18 +128,6 @@ static int check_poll(const struct recording *recording, struct answer poll)
                      "the poll %s is there already, from other files, with other options or "
                      "cancelled",
                      recording->id);
-}
-
-static int check_version(struct cli *cli)
-{
-    struct answer cluster = cli_ask(cli, "cluster.get");
-    if (cluster.json == NULL || answer_u64(cluster, "rules") >= STATE_VERSION_4) {
-        return cli->status;
-    }
-    return cli_error(cli, CONCLAVE_UNKNOWN_KIND,
-                     "see `conclave cluster upgrade --help`; --check counts without a cluster",
-                     "this cluster has state machine version %s; elections need version %u",
-                     answer_text(cluster, "rules"), STATE_VERSION_4);
 }
 
 /* --- Policy and members --- */
@@ -283,7 +270,6 @@ int election_record(struct election_import *import)
     TRY(name_poll(&recording));
     TRY(check_sizes(&recording));
     TRY(session_load_key(import->cli));
-    TRY(check_version(import->cli));
     struct answer poll = import_lookup_id(import->cli, "poll.get", recording.id);
     TRY(poll.json == NULL ? import->cli->status : check_poll(&recording, poll));
     bool closed = answer_is(poll, "state", "closed");

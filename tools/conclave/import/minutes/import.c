@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/state_version.h"
 #include "shell/frame/cli.h"
 #include "client/answer/format.h"
 #include "shared/session/member_id.h"
@@ -194,12 +193,6 @@ static int check_and_count(struct import *import)
 
 /* --- Recording --- */
 
-static int find_rules(struct import *import)
-{
-    import->rules = answer_u64(cli_ask(import->cli, "cluster.get", .is_fresh = true), "rules");
-    return import->cli->status;
-}
-
 /* Gives each voter the id as the cluster spells it. */
 static int resolve_voters(struct import *import)
 {
@@ -233,15 +226,9 @@ static int record(struct import *import)
     struct answer poll = {.json = NULL};
     TRY(session_load_key(import->cli));
     TRY(session_connect(import->cli));
-    TRY(find_rules(import));
     TRY(resolve_voters(import));
     TRY(import_find_version(import, &poll));
     if (poll.json == NULL) {
-        if (import->rules < STATE_VERSION_7) {
-            minutes_note(&import->minutes, import->poll,
-                         "the decisions show no dates and authors "
-                         "of their own, because these need state machine version 7");
-        }
         TRY(find_subjects(import));
         if (import->minutes.unread > 0) {
             return 0;
@@ -342,8 +329,7 @@ static const struct command import_commands[] = {
          "--map QUESTION/proposal=ID names another proposal. The decisions keep the day of the "
          "last ballot, or that of --map date=DAY.\n\n"
          "The voters are historic members, who vote only in imported polls, unless --active is "
-         "given. (Before state machine version 4 they are active members until the imported poll "
-         "is open.) Names become ids by one rule: " MINUTES_ID_RULE
+         "given. Names become ids by one rule: " MINUTES_ID_RULE
          ". Ids of questions may differ in zeros or a prefix: 056 is P-056.\n\n"
          "The thresholds come from the minutes: approval_threshold and special_thresholds in any "
          "of the files, or the proposal's own threshold. Without one, a simple majority decides, "

@@ -44,8 +44,7 @@ struct import {
     struct answer counted;     /* tallies by import_count, in the query's format */
     /* Maps the id of each voter who was already a member to the member's record. */
     struct answer members;
-    uint64_t rules; /* state machine version of the cluster */
-    bool recorded;  /* the cluster has these minutes */
+    bool recorded; /* the cluster has these minutes */
     uint64_t members_made, proposals_made, policies_made, ballots_made, polls_made;
 };
 
@@ -99,10 +98,6 @@ int import_join(struct import *import) MUST_USE;
 
 /* Returns whether a class is that of the voters of some minutes. */
 bool import_is_class(const char *label);
-
-/* Returns whether a member exists only because of imported minutes: all its classes are from them,
- * and it has no role. */
-bool import_is_historic(struct answer member);
 
 int import_make_members(struct import *import) MUST_USE;
 int import_make_poll(struct import *import, struct answer poll) MUST_USE;

@@ -40,16 +40,6 @@ bool import_is_class(const char *label)
     return strncmp(label, CLASS_PREFIX, sizeof CLASS_PREFIX - 1) == 0;
 }
 
-bool import_is_historic(struct answer member)
-{
-    answer_foreach (label, member, "classes") {
-        if (!import_is_class(answer_text(label, ""))) {
-            return false;
-        }
-    }
-    return answer_count(member, "classes") > 0 && answer_count(member, "roles") == 0;
-}
-
 static bool has_valid_key(struct answer member, const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES])
 {
     const char *wanted = scope_hex(member.scope, slice_of(public_key, AUTH_PUBLIC_KEY_BYTES));

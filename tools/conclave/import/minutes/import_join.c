@@ -7,7 +7,6 @@
 
 #include "client/answer/fields.h"
 #include "client/words/words.h"
-#include "common/base/state_version.h"
 #include "import/minutes/import.h"
 #include "import/minutes/minutes_internal.h"
 #include "import/minutes_id.h"
@@ -162,7 +161,6 @@ int import_join(struct import *import)
                               .joined = words_list(scope),
                               .made = words_list(scope),
                               .superseded = words_list(scope)};
-    TRY(cli_check_rules(import->cli, "--join", STATE_VERSION_7));
     TRY(read_cluster(&joining));
     for (uint32_t i = 0; i < minutes->question_count; i++) {
         join_question(&joining, &minutes->questions[i], &import->subjects[i]);

@@ -5,7 +5,6 @@
 
 #include "client/words/words.h"
 #include "common/auth/auth.h"
-#include "common/base/state_version.h"
 #include "common/codec/utf8.h"
 #include "shared/keys/key.h"
 #include "import/minutes/import.h"
@@ -54,13 +53,10 @@ static const json_t *classes_of(struct import *import, const struct minutes_ball
 }
 
 /* Returns the status for a new member; NULL: active. Voters from old minutes become historic
- * members, which keeps them off the rolls of later polls. They can vote in imported polls since
- * state machine version 4. Under earlier versions the voters must be active until the roll is
- * frozen, and retire_voters retires them afterwards. */
+ * members, which keeps them off the rolls of later polls. */
 static const char *status_wanted(const struct import *import)
 {
-    bool active = import->rules < STATE_VERSION_4 || args_given(&import->cli->args, "active");
-    return active ? NULL : "historic";
+    return args_given(&import->cli->args, "active") ? NULL : "historic";
 }
 
 static int admit(struct import *import, const struct minutes_ballot *ballot, const json_t *classes)
@@ -78,21 +74,16 @@ static int admit(struct import *import, const struct minutes_ballot *ballot, con
     return status;
 }
 
-/* Adds the classes of these minutes to a member. Before state machine version 4 it also reactivates
- * a member that an earlier import has retired, until the roll is frozen. */
+/* Adds the classes of these minutes to a member. */
 static int update(struct import *import, const struct minutes_ballot *ballot, struct answer member,
                   const json_t *classes)
 {
-    bool reactivates = import->rules < STATE_VERSION_4 && !answer_is(member, "status", "active") &&
-                       import_is_historic(member);
-    if (!reactivates && answer_contains(member, "classes", import->voters_class) &&
+    if (answer_contains(member, "classes", import->voters_class) &&
         answer_contains(member, "classes", import->general_class) == ballot->general) {
         return 0;
     }
     return import_submit(import->cli, "member.update",
-                         PARAMS(param_text("id", ballot->voter),
-                                param_text("status", reactivates ? "active" : NULL),
-                                param_json("classes", classes)));
+                         PARAMS(param_text("id", ballot->voter), param_json("classes", classes)));
 }
 
 int import_make_members(struct import *import)
@@ -108,26 +99,6 @@ int import_make_members(struct import *import)
                                 : admit(import, ballot, classes));
     }
     return 0;
-}
-
-/* Retires the voters to keep them off the rolls of later polls. Only needed before state machine
- * version 4. */
-static int retire_voters(struct import *import)
-{
-    int status = 0;
-    if (import->rules >= STATE_VERSION_4 || args_given(&import->cli->args, "active")) {
-        return 0;
-    }
-    for (size_t i = 0; i < import->minutes.ballot_count && status == 0; i++) {
-        const char *id = import->minutes.ballots[i].voter;
-        struct answer member = import_lookup_id(import->cli, "member.get", id);
-        status = import->cli->status;
-        if (import_is_historic(member) && answer_is(member, "status", "active")) {
-            status = import_submit(import->cli, "member.update",
-                                   PARAMS(param_text("id", id), param_text("status", "retired")));
-        }
-    }
-    return status;
 }
 
 /* --- Policies --- */
@@ -187,12 +158,9 @@ static int make_policy(struct import *import, const struct minutes_question *que
 
 /* --- Proposals --- */
 
-/* Returns the field `imported` of a question's proposal, or NULL if the cluster lacks the field. */
+/* Returns the field `imported` of a question's proposal. */
 static const json_t *proposal_origin(const struct import *import, const json_t *proposal)
 {
-    if (import->rules < STATE_VERSION_7) {
-        return NULL;
-    }
     struct scope *scope = &import->cli->scope;
     struct answer author =
         answer_borrow(scope, minutes_field(proposal, "author|authors|proposed_by|proposer|model"));
@@ -277,7 +245,7 @@ static const char *describe_poll(const struct import *import)
             builder_format(&text, "- %s\n", answer_text(line, ""));
         }
     }
-    return text.size > 0 && import->rules >= STATE_VERSION_5 ? text.text : NULL;
+    return text.size > 0 ? text.text : NULL;
 }
 
 static int cancel_poll(struct import *import, const char *id, const char *reason)
@@ -328,8 +296,7 @@ static int open_poll(struct import *import)
     const char *title = scope_format(&cli->scope, "Minutes %s, imported", import->name);
     const struct import_source source = {.name = import->minutes.id,
                                          .sha256 = import->minutes.sha256,
-                                         .date = import->rules >= STATE_VERSION_7 ? import->date
-                                                                                  : NULL,
+                                         .date = import->date,
                                          .description = describe_poll(import)};
     struct answer reply = import_poll_open(cli, import->poll, title, list_questions(import),
                                            import->voters_class, &source);
@@ -348,7 +315,6 @@ int import_make_poll(struct import *import, struct answer poll)
     if (poll.json == NULL) {
         TRY(open_poll(import));
     }
-    TRY(retire_voters(import));
     TRY(import_cast_ballots(import));
     return import_submit(import->cli, "poll.close", PARAMS(param_text("id", import->poll)));
 }

@@ -9,7 +9,6 @@
 #include "client/constitution/planner.h"
 #include "client/constitution/removal.h"
 #include "client/words/effect.h"
-#include "common/base/state_version.h"
 #include "common/codec/writer.h"
 #include "shared/constitutions/rules_file.h"
 #include "shell/files/kept_file.h"
@@ -50,9 +49,7 @@ static void write_amendment(struct agent *agent, const struct rules_file *file, 
     }
     if (apply != NULL) { /* half of a command is left for the proposal's text */
         (void)rules_file_write(file, in_force, LIMIT_COMMAND_BYTES / 2, apply);
-        if (answer_u64(agent_ask_fresh(agent, result, "cluster.get"), "rules") >= STATE_VERSION_6) {
-            body_u64(apply, "base", answer_u64(in_force, "version"));
-        }
+        body_u64(apply, "base", answer_u64(in_force, "version"));
     }
     if (apply == NULL || rules_file_write_amendment(apply, body) != CONCLAVE_OK) {
         agent_fail(result, "out of memory");

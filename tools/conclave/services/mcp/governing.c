@@ -43,7 +43,7 @@ static void run_plain(struct agent *agent, const struct agent_tool *tool,
     send_command(agent, tool->source, PARAMS(agent_fields(agent, tool, call->arguments)), result);
 }
 
-/* An affiliation alone is sent as member.affiliate, which state machine version 5 knows too. */
+/* An affiliation alone is sent as member.affiliate, which needs a constitution. */
 static void run_describe(struct agent *agent, const struct agent_tool *tool,
                          const struct mcp_call *call, struct mcp_result *result)
 {

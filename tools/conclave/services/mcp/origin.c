@@ -42,9 +42,8 @@ bool origin_set(struct agent *agent, struct answer poll, struct draft *draft,
         agent_fail(
             result,
             "nothing was cast: the policy of %s requires that a ballot of an AI model says which "
-            "model it is, and your record names none. State it with member_affiliate. In a cluster "
-            "before version 6, an officer adds it by `conclave member update %s --model NAME`",
-            required, id);
+            "model it is, and your record names none. State it with member_affiliate",
+            required);
     }
     return result->outcome == MCP_DONE;
 }

@@ -55,8 +55,7 @@ static int find_withholding(struct cli *cli, bool *any)
         cli_ask(cli, "text.withholdings", PARAMS(param_number("limit", 1)), .is_quiet = true);
     enum conclave_code code = cli_source(cli)->code;
     *any = answer_count(page, "items") > 0;
-    /* Releases without this query cannot withhold. */
-    return page.json != NULL || code == CONCLAVE_UNKNOWN_METHOD ? 0 : cli_query_failure(cli, code);
+    return page.json != NULL ? 0 : cli_query_failure(cli, code);
 }
 
 /* Returns false if the member's to-do list cannot be read. */

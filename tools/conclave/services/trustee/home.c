@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "client/library/address.h"
+#include "client/library/old_cluster.h"
 #include "shell/frame/endpoint_kind.h"
 #include "common/base/portable.h"
 #include "common/base/whole_file.h"
@@ -277,7 +278,9 @@ enum conclave_code home_open_client(const struct home *home, const char *endpoin
                                              .identify = conclave_identify_key,
                                              .identify_context = &home->secrets->key,
                                              .failure = failure};
-    return conclave_open(&options, client);
+    TRY(conclave_open(&options, client));
+    old_cluster_accept(*client); /* the raise waits for the trustees */
+    return CONCLAVE_OK;
 }
 
 /* --- Notes --- */

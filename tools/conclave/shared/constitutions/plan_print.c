@@ -49,8 +49,7 @@ static struct answer danger_texts(struct answer plan)
         {"expelled-read", "member.revoke"},
         {"no-refill", "may: [group:NAME], elects.vacancy"},
         {"own-election", "term: rest"},
-        {"cap-skips", "cap"},
-        {"old-version", "conclave cluster upgrade"}};
+        {"cap-skips", "cap"}};
     struct answer texts = words_list(plan.scope);
     answer_foreach (danger, plan, "dangers") {
         const char *text = answer_format(danger, "{text} {amend}");

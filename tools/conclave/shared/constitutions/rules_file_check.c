@@ -7,7 +7,6 @@
 #include "shell/arguments/until.h"
 #include "client/answer/fields.h"
 #include "client/words/time.h"
-#include "common/base/state_version.h"
 #include "shared/constitutions/rules_file.h"
 #include "common/schema/meeting.h"
 #include "shared/session/session.h"
@@ -182,60 +181,6 @@ static const char *message_of(struct answer refusal, const char *key, const char
     return scope_join(scope, ": ", message, advice_for(refusal, key));
 }
 
-/* Tells the user to upgrade if a refused key or value is one that state machine version 6 has
- * added, and the cluster runs an earlier one. Returns 0, or the exit status. */
-static int check_version(struct cli *cli, const char *key, const char *typed)
-{
-    static const char *const added[] = {
-        "depart",
-        "preside",
-        "minutes",
-        "requires",
-        "excludes",
-        "max_terms",
-        "member_for",
-        "vacancy",
-        "group.call-election",
-        "skippable",
-        "movable",
-        "fortnightly",
-        "monthly-weekday",
-        "monthly-last-weekday",
-    };
-    for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
-        if (strcmp(key, added[i]) == 0 || strcmp(typed, added[i]) == 0) {
-            return cli_check_rules(cli, scope_format(&cli->scope, "`%s` in this file", added[i]),
-                                   STATE_VERSION_6);
-        }
-    }
-    return 0;
-}
-
-/* Likewise for what state machine version 7 has added. */
-static int check_version_7(struct cli *cli, struct answer file, struct answer refusal,
-                           const char *key)
-{
-    struct answer policy =
-        answer_field(answer_at(file, "policies"), answer_text(refusal, "place.1"));
-    if (answer_has(policy, "close_when") && answer_at(policy, "early_close").json != NULL) {
-        return cli_check_rules(cli, "`early_close` beside `close_when` in this file",
-                               STATE_VERSION_7);
-    }
-    static const char *const added[] = {"stand_in", "room",   "leavers_read", "ends_with_required",
-                                        "notice",   "runoff", "no_meeting"};
-    /* Other maps have had these two keys for longer. */
-    bool is_added = answer_is(refusal, "reason", "field_unknown") &&
-                    (strcmp(key, "most") == 0 || strcmp(key, "group") == 0);
-    for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
-        is_added = is_added || strcmp(key, added[i]) == 0;
-    }
-    if (!is_added) {
-        return 0;
-    }
-    return cli_check_rules(cli, scope_format(&cli->scope, "`%s` in this file", key),
-                           STATE_VERSION_7);
-}
-
 static int refuse(struct cli *cli, const struct rules_file *draft, struct answer refusal)
 {
     struct scope *scope = &cli->scope;
@@ -247,8 +192,6 @@ static int refuse(struct cli *cli, const struct rules_file *draft, struct answer
     if (key[0] == '\0') { /* an item of a list */
         key = answer_text(answer_item(place, answer_count(place, "") - 2), "");
     }
-    TRY(check_version(cli, key, suggestion.typed));
-    TRY(check_version_7(cli, draft->file, refusal, key));
     const char *message = message_of(refusal, key, suggestion.typed);
     bool has_place = answer_count(place, "") > 0;
     if (has_place) {

@@ -51,7 +51,7 @@ static void print_counts(struct cli *cli, const char *field, const char *label, 
         output_field(
             &cli->output, "",
             scope_format(&cli->scope, "conclave comment %s %s", is_empty ? "add" : "list", on));
-    } else if (code != CONCLAVE_UNKNOWN_METHOD) {
+    } else {
         output_field(&cli->output, field,
                      scope_format(&cli->scope, "cannot be read: %s", conclave_code_text(code)));
     }

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "common/base/numbers.h"
-#include "common/base/state_version.h"
 #include "common/codec/writer.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"
@@ -168,8 +167,8 @@ static int parse_beginning(struct cli *cli, const char *text, uint64_t now_ms,
     struct until until;
     bool after_in = strncasecmp(text, "in ", 3) == 0;
     const char *time = after_in ? text + 3 : text;
-    bool valid = clock->has_zones ? parse_digits(time, now_ms, &until)
-                                  : until_parse(time, now_ms, &until);
+    bool valid = clock->has_zone ? parse_digits(time, now_ms, &until)
+                                 : until_parse(time, now_ms, &until);
     if (!valid || (after_in && until.kind != UNTIL_DURATION) || until.ms > INT64_MAX - now_ms) {
         return cli_usage(cli, "--at %s: not a time such as " UNTIL_EXAMPLES ", or 'in 2 hours'",
                          text);
@@ -186,27 +185,13 @@ static int parse_beginning(struct cli *cli, const char *text, uint64_t now_ms,
     int status = own_clock_check_zone(cli, &until);
     clock->is_local = until.kind == UNTIL_LOCAL_TIME;
     clock->at_ms = until.kind == UNTIL_DURATION ? now_ms + until.ms : until.ms;
-    if (status == 0 && clock->is_local && clock->has_zones) {
+    if (status == 0 && clock->is_local && clock->has_zone) {
         set_from_local(cli, text, until.ms, clock);
     }
     return status;
 }
 
 /* --- Reading and writing --- */
-
-static int ask_version(struct cli *cli, struct meeting_clock *clock)
-{
-    struct answer cluster = cli_ask(cli, "cluster.get");
-    if (cluster.json == NULL) {
-        return cli->status;
-    }
-    clock->has_zones = answer_u64(cluster, "rules") >= STATE_VERSION_5;
-    if (!clock->has_zones && args_given(&cli->args, "zone")) {
-        return cli_error(cli, CONCLAVE_BAD_VERSION, "a chair runs `conclave cluster upgrade`",
-                         "--zone needs state machine version %u", STATE_VERSION_5);
-    }
-    return 0;
-}
 
 /* Reads --at and the zone's offsets. The process must already be switched to the meeting's zone. */
 static int read_in_zone(struct cli *cli, uint64_t first_ms, struct meeting_clock *clock)
@@ -216,14 +201,12 @@ static int read_in_zone(struct cli *cli, uint64_t first_ms, struct meeting_clock
     int64_t now_s = (int64_t)(now_ms / 1000u);
     int status = 0;
     find_offsets(now_s, 1, &clock->zone);
-    if (!zone_is_utc(&clock->zone) || args_given(&cli->args, "zone")) {
-        TRY(ask_version(cli, clock));
-    }
+    clock->has_zone = !zone_is_utc(&clock->zone) || args_given(&cli->args, "zone");
     if (text != NULL) {
         status = parse_beginning(cli, text, now_ms, clock);
         first_ms = clock->at_ms;
     }
-    if (status == 0 && (clock->has_zones || !zone_is_utc(&clock->zone))) {
+    if (status == 0 && clock->has_zone) {
         int64_t first_s = first_ms == 0 ? now_s : (int64_t)(first_ms / 1000u);
         int64_t from_s = first_s < now_s ? first_s : now_s;
         int64_t earliest_s = (first_s < now_s ? now_s : first_s) - YEARS_BEFORE * ZONE_YEAR_S;

@@ -13,7 +13,7 @@ struct meeting_clock {
     uint64_t at_ms;    /* the time in --at; 0: none */
     uint64_t local_ms; /* the typed local time, if a change to summer time skips it; else 0 */
     bool is_local;     /* --at is a local time */
-    bool has_zones;    /* the cluster supports zones; not queried for UTC */
+    bool has_zone;     /* the zone is not UTC, or --zone names it */
     struct zone zone;
 };
 

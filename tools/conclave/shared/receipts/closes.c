@@ -100,7 +100,7 @@ static bool find_receipt(struct cli *cli, const char *poll, uint64_t index, stru
                                                            cli->chair_key, &error) == CONCLAVE_OK) {
             found = answer_contains(closes_polls(&cli->scope, &proven), "", poll);
             audit_receipt_close(&proven);
-        } else if (i > 0) { /* earlier releases need a position */
+        } else {
             break;
         }
     }

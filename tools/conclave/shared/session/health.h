@@ -11,8 +11,8 @@ int cluster_view_find(struct cli *cli, struct cluster_view *view) MUST_USE;
 /* Asks the nodes, as cluster_view_update does. Returns 0, or the exit status. */
 int cluster_view_ask(struct cli *cli, struct cluster_view *view, bool patiently) MUST_USE;
 
-/* Has the gateway ask all nodes. The answer is missing if the gateway is of an old release, or the
- * user is no member. Prints no error. */
+/* Has the gateway ask all nodes. The answer is missing if the user is no member. Prints no
+ * error. */
 struct answer health_ask_gateway(struct cli *cli);
 
 /* Asks all nodes for a command that has other work, so it waits only about a second for a dead

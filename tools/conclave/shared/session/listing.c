@@ -16,7 +16,6 @@
 struct wishes {
     uint64_t since_ms; /* the value of --since; 0: not given */
     bool is_cut;       /* the default limit of LISTING_SHORT_ITEMS applies */
-    bool is_recent;
 };
 
 /* Where the pages are printed. */
@@ -123,20 +122,6 @@ static int finish(struct printer *printer, const struct wishes *wishes, int stat
 
 /* --- Reading --- */
 
-/* Prints the list in the order `recent`, although the cluster does not have that order. */
-static void print_sorted(struct printer *printer, struct pager *pager, uint64_t since_ms,
-                         uint64_t wanted)
-{
-    struct scope scope = {.parent = &printer->cli->scope};
-    struct recent_sorter sorter = {
-        .pager = pager, .rank = printer->listing->rank, .since_ms = since_ms, .wanted = wanted};
-    for (struct answer page; (page = recent_next_page(&sorter, &scope)).json != NULL;) {
-        print_page(printer, page, sorter.is_last);
-        scope_clear(&scope);
-    }
-    scope_clear(&scope);
-}
-
 /* Removes the items of the current page that are not shown, and those after the first `*wanted`.
  * Counts `*wanted` down, and ends the list if it reaches 0. */
 static void filter_page(const struct listing *listing, struct pager *pager, uint64_t *wanted)
@@ -157,13 +142,9 @@ static void filter_page(const struct listing *listing, struct pager *pager, uint
     pager->is_last = pager->is_last || *wanted == 0;
 }
 
-static void print_pages(struct printer *printer, struct pager *pager, const struct wishes *wishes)
+static void print_pages(struct printer *printer, struct pager *pager)
 {
     uint64_t wanted = pager->wanted;
-    /* If the cluster lacks the order `recent`, sort here only if an option needs it, because
-     * reading the whole list first would delay the first row for a long time. */
-    bool needs_order = wanted != PAGER_ALL || wishes->since_ms > 0 ||
-                       args_given(&printer->cli->args, "recent");
     if (printer->listing->is_shown != NULL) {
         pager->wanted = PAGER_ALL; /* the filter runs here, so the node cannot apply the limit */
     }
@@ -174,9 +155,6 @@ static void print_pages(struct printer *printer, struct pager *pager, const stru
         if (answer_has(pager->page, "recent")) {
             (void)json_object_del(pager->page.json, "recent");
             (void)json_object_del(pager->page.json, "next"); /* --after does not accept it */
-        } else if (wishes->is_recent && needs_order && printer->listing->rank != NULL) {
-            print_sorted(printer, pager, wishes->since_ms, wanted);
-            return;
         }
         print_page(printer, pager->page, pager->is_last);
     }
@@ -209,13 +187,12 @@ static int read_wishes(struct cli *cli, const struct listing *listing, struct pa
                          has_since ? "since" : "recent");
     }
     int status = past_read_option(cli, "since", true, &wishes->since_ms);
-    wishes->is_recent = listing->is_recent && (is_for_people || asks_recent);
     wishes->is_cut = is_for_people && cli->output.terminal && !has_since &&
                      !args_given(args, "all") && !args_given(args, "limit");
     if (wishes->is_cut) {
         pager->wanted = LISTING_SHORT_ITEMS;
     }
-    if (wishes->is_recent) {
+    if (listing->is_recent && (is_for_people || asks_recent)) {
         body_bool(pager->params, "recent", true);
     }
     if (has_since) {
@@ -238,7 +215,7 @@ int listing_show(struct cli *cli, const struct listing *listing, const struct pa
     json_stream_open(&printer.stream, &cli->output, listing->schema);
     listing_table_init(&printer.table, listing->columns);
     if (status == 0) {
-        print_pages(&printer, &pager, &wishes);
+        print_pages(&printer, &pager);
         status = pager.code == CONCLAVE_OK ? 0 : cli->status;
     }
     return finish(&printer, &wishes, status);

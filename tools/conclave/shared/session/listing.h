@@ -9,7 +9,6 @@
 
 #include "shell/terminal/json_stream.h"
 #include "shared/session/session.h"
-#include "shared/session/recent.h"
 
 #define LISTING_SHORT_ITEMS 20u
 
@@ -34,11 +33,8 @@ struct listing {
     /* Whether the command has LISTING_OPTIONS. A terminal then gets LISTING_SHORT_ITEMS by
      * default. */
     bool is_short;
-    /* Whether to ask for the order `recent` (open items first, then the newest). If the cluster is
-     * too old for that order, the items are sorted here with `rank`. `rank` is NULL if every
-     * cluster that knows the query also knows the order. */
+    /* Whether to ask for the order `recent` (open items first, then the newest). */
     bool is_recent;
-    recent_rank_of *rank;
 };
 
 /* The options of a list with `is_short`. The arguments are the help of --all and --since. */

@@ -31,14 +31,11 @@ static int find_spellings(struct cli *cli, const char *id, struct spellings *fou
     enum conclave_code code = source->code;
     int status = 0;
     if (code == CONCLAVE_UNKNOWN_MEMBER) {
-        /* Older nodes ignore `spelled`, and list all members. */
         struct pager members = pager_open(source, "id", "member.list",
                                           PARAMS(param_text("spelled", id)), .scope = &scope);
         pager_foreach (member, &members) {
-            if (strcasecmp(answer_text(member, "id"), id) == 0) {
-                builder_add_item(&found->list, " or ", answer_text(member, "id"));
-                found->count++;
-            }
+            builder_add_item(&found->list, " or ", answer_text(member, "id"));
+            found->count++;
         }
         status = members.code == CONCLAVE_OK ? 0 : cli->status;
     } else if (code != CONCLAVE_OK && code != CONCLAVE_UNAUTHORISED &&

@@ -3,9 +3,7 @@
 
 #include <inttypes.h>
 
-#include "common/base/state_version.h"
 #include "common/net/endpoint.h"
-#include "shared/session/session.h"
 
 int node_address_check(struct cli *cli, const char *what, const char *text, bool *loopback)
 {
@@ -22,26 +20,4 @@ int node_address_check(struct cli *cli, const char *what, const char *text, bool
     }
     *loopback = net_endpoint_is_loopback(&endpoint);
     return 0;
-}
-
-int node_address_check_version(struct cli *cli, const char *what, const char *text)
-{
-    union net_address address;
-    struct codec_error why;
-    if (net_address_parse(text, false, &address, &why) == CONCLAVE_OK) {
-        return 0;
-    }
-    struct answer cluster = cli_ask(cli, "cluster.get");
-    if (cluster.json == NULL) {
-        return cli->status;
-    }
-    uint64_t version = answer_u64(cluster, "rules");
-    if (version >= STATE_VERSION_5) {
-        return 0;
-    }
-    return cli_error(cli, CONCLAVE_NOT_SUPPORTED,
-                     "give an IP address, or upgrade first: conclave cluster upgrade",
-                     "%s %s: host names need state machine version %u, and the cluster runs "
-                     "version %" PRIu64,
-                     what, text, STATE_VERSION_5, version);
 }

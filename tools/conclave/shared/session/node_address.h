@@ -10,8 +10,4 @@
 int node_address_check(struct cli *cli, const char *what, const char *text, bool *loopback)
     MUST_USE;
 
-/* Refuses an address with a host name if the cluster's state machine version is below 5, because
- * some of its nodes may then run a release that cannot use names. Returns 0, or the exit status. */
-int node_address_check_version(struct cli *cli, const char *what, const char *text) MUST_USE;
-
 #endif

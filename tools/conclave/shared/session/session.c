@@ -2,25 +2,26 @@
 #include "shared/session/session.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/clock.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "client/answer/format.h"
+#include "client/library/old_cluster.h"
 #include "client/library/race.h"
 #include "client/library/address.h"
 #include "shell/files/map_file.h"
+#include "shared/session/any_version.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/target.h"
 #include "shell/frame/warnings.h"
 #include "shell/terminal/text.h"
 #include "common/json/convert.h"
 #include "shared/session/receipts_guard.h"
-#include "common/schema/schema.h"
 
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
 
@@ -82,6 +83,9 @@ int session_open_client(struct cli *cli, const char *const *endpoints, size_t co
     }
     if (code != CONCLAVE_OK) {
         return cli_error(cli, code, NULL, "%s", failure.message);
+    }
+    if (any_version_suffices(cli)) {
+        old_cluster_accept(*client);
     }
     target_pin(cli, *client);
     client_race_allow_overtime(*client);
@@ -150,6 +154,19 @@ static int finish_body(struct cli *cli, struct body *body, struct buffer *packed
     return 0;
 }
 
+static enum conclave_code check_version(struct cli *cli)
+{
+    if (any_version_suffices(cli)) {
+        return CONCLAVE_OK;
+    }
+    /* A vote needs the cluster's id and time anyway, and their `hello` also has the version. */
+    if (strcmp(cli->group->name, "vote") == 0) {
+        uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES];
+        TRY(conclave_cluster_id(cli->client, cluster));
+    }
+    return old_cluster_check(cli->client, monotonic_now_ms() + cli->timeout_ms);
+}
+
 static enum conclave_code send_query(void *context, const char *method, struct slice params,
                                      struct slice *answer)
 {
@@ -158,6 +175,8 @@ static enum conclave_code send_query(void *context, const char *method, struct s
         return CONCLAVE_CONFIG;
     }
     struct conclave_bytes bytes = {.size = 0};
+    *answer = slice_of(nullptr, 0);
+    TRY(check_version(cli));
     enum conclave_code code = conclave_query(cli->client, method, params.data, params.size, &bytes);
     *answer = slice_of(bytes.data, bytes.size);
     return code;
@@ -215,67 +234,16 @@ bool cli_printed(struct cli *cli, const char *schema, struct answer answer)
     return answer.json == NULL || cli->output.json;
 }
 
-int cli_check_rules(struct cli *cli, const char *feature, uint32_t needed)
-{
-    struct answer cluster = cli_ask(cli, "cluster.get");
-    if (cluster.json == NULL) {
-        return cli->status;
-    }
-    uint64_t rules = answer_u64(cluster, "rules");
-    return rules >= needed
-               ? 0
-               : cli_error(cli, CONCLAVE_NOT_SUPPORTED,
-                           "upgrade the state machine first: conclave cluster upgrade",
-                           "%s needs state machine version %u, and the cluster runs version "
-                           "%" PRIu64,
-                           feature, needed, rules == 0 ? STATE_VERSION_2 : rules);
-}
-
-/* Returns what to do if the cluster does not know a kind of command, or NULL. */
-static const char *version_hint(struct cli *cli, const char *kind)
-{
-    const struct schema_command *schema = schema_find_command(slice_of_text(kind));
-    return schema == NULL
-               ? NULL
-               : scope_format(
-                     &cli->scope,
-                     "%s needs state machine version %u: a chair can upgrade the cluster with "
-                     "conclave cluster upgrade",
-                     kind, schema->since);
-}
-
-/* Returns a hint for a field that the cluster does not know, or NULL. If the reply has a `reason`,
- * the cluster runs state machine version 4 or later and knows all fields that this program writes.
- * The unknown field must then come from the user's file. */
-static const char *field_hint(struct cli *cli, const char *kind, struct answer reply)
-{
-    if (answer_at(reply, "reason").json != NULL) {
-        return scope_format(&cli->scope, "docs/reference/PROTOCOL.md has the fields of %s", kind);
-    }
-    const struct schema_command *schema = schema_find_command(slice_of_text(kind));
-    const char *message = conclave_last_failure(cli->client)->message;
-    for (const struct schema_field *field = schema == NULL ? NULL : schema->fields();
-         field != NULL && field->name != NULL; field++) {
-        if (strcmp(message, scope_format(&cli->scope, "unknown field \"%s\"", field->name)) == 0) {
-            return scope_format(&cli->scope,
-                                "%s needs a later state machine version: a chair, or a holder of "
-                                "the power nodes, can upgrade the "
-                                "cluster with conclave cluster upgrade",
-                                field->name);
-        }
-    }
-    return NULL;
-}
-
-/* Reports why a command was not accepted, and the cause if it is the author's clock or an old state
- * machine version. */
+/* Reports why a command was not accepted, and the cause if it is the author's clock. */
 static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, const char *kind,
                   struct answer reply)
 {
     const char *hint =
-        code == CONCLAVE_EXPIRED        ? own_clock_hint(&cli->scope, offset_ms)
-        : code == CONCLAVE_UNKNOWN_KIND ? version_hint(cli, kind)
-        : code == CONCLAVE_BAD_REQUEST  ? field_hint(cli, kind, reply)
+        code == CONCLAVE_EXPIRED ? own_clock_hint(&cli->scope, offset_ms)
+        : code == CONCLAVE_UNKNOWN_KIND
+            ? "`conclave status` shows whether the state machine version must be raised first"
+        : code == CONCLAVE_BAD_REQUEST && answer_at(reply, "reason").json != nullptr
+            ? scope_format(&cli->scope, "docs/reference/PROTOCOL.md has the fields of %s", kind)
         : answer_is(reply, "reason", "secret_close_early")
             ? "wait for its deadline: an early count could show how the first members voted. "
               "`conclave poll roll POLL --missing` lists the others"
@@ -371,8 +339,7 @@ int cli_check_series(struct cli *cli, const char *kind, struct slice body, size_
         return 0;
     }
     if (check.json == NULL) {
-        bool is_unavailable = code == CONCLAVE_UNKNOWN_METHOD || code == CONCLAVE_NOT_ACTIVE;
-        return is_unavailable ? 0 : cli_query_failure(cli, code);
+        return code == CONCLAVE_NOT_ACTIVE ? 0 : cli_query_failure(cli, code);
     }
     *tried = (size_t)answer_u64(check, "tried");
     return answer_has(check, "refusal") ? cli_refusal(cli, answer_at(check, "refusal")) : 0;

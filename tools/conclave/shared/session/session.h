@@ -55,17 +55,13 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
 struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
 
 /* Ask whether the cluster would accept a command, which is not signed. Report a refusal, and return
- * its exit status. Return 0 if the node is too old, or a suspended member may not ask. A busy node
+ * its exit status. Return 0 if a suspended member may not ask. A busy node
  * is a failure only with --check. */
 int cli_check(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;
 int cli_check_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
 
 /* Likewise for a packed list of bodies. Sets `tried` to how many of them the node has tried. */
 int cli_check_series(struct cli *cli, const char *kind, struct slice body, size_t *tried) MUST_USE;
-
-/* Checks that the state machine has the version that `feature` needs. Otherwise tells the user to
- * upgrade. Returns 0, or the exit status. */
-int cli_check_rules(struct cli *cli, const char *feature, uint32_t needed) MUST_USE;
 
 /* Returns true if nothing is left to print: after a failure, and with --json, for which it prints
  * the answer as the object `schema`. cli->status is then the exit status. */

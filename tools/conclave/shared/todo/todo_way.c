@@ -30,7 +30,7 @@
 #define ACKNOWLEDGE "notice acknowledge {id}", NOTICES, \
     .settle = {"notice_acknowledge", {{"through", "{number}"}}}
 
-/* The first row that matches holds. Nodes of earlier releases send no state. */
+/* The first row that matches holds. */
 static const struct todo_way ways[] = {
     {"vote/*", TODO_DUTY, "vote {id}", POLL, VOTE},
     {"reconsider/*", TODO_CHANCE, "vote {id}", .read = {"ballot_list", {{"poll", "{id}"}}}, VOTE,

@@ -43,6 +43,9 @@ static enum conclave_code answer_todo(void *context, struct slice method, struct
         json_decref(cluster);
         return CONCLAVE_OK;
     }
+    if (slice_is_text(method, "constitution.get")) {
+        return CONCLAVE_NOT_FOUND;
+    }
     if (!slice_is_text(method, "todo")) {
         return CONCLAVE_UNKNOWN_METHOD;
     }

@@ -1,5 +1,5 @@
-/* Tests lists of the command line against a scripted node that, like the nodes of the release,
- * knows only the order of ids: streamed JSON and tables, failures in the middle, and sorting. */
+/* Tests lists of the command line against a scripted node: streamed JSON and tables, and failures
+ * in the middle. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -52,13 +52,6 @@ static enum conclave_code answer_page(void *context, struct slice method, struct
     return written ? CONCLAVE_OK : CONCLAVE_INTERNAL;
 }
 
-/* Only item 2 is open. */
-static struct recent_rank rank_of(struct answer item)
-{
-    uint64_t time_ms = answer_u64(item, "time");
-    return (struct recent_rank){time_ms != 2, time_ms, 0};
-}
-
 enum form {
     PIPE,
     JSON,
@@ -87,8 +80,7 @@ static struct result run(struct list_source source, enum form form, const char *
                                            .nothing = "none",
                                            .columns = columns,
                                            .is_short = true,
-                                           .is_recent = true,
-                                           .rank = rank_of};
+                                           .is_recent = true};
     const struct fake_script script[] = {
         {.step = FAKE_COMPUTE, .compute = answer_page, .context = &source}};
     char copy[128];
@@ -149,8 +141,8 @@ static void a_failure_leaves_no_complete_answer(void **state)
     assert_non_null(strstr(result.text, "\"p4\""));
     assert_null(json_loads(result.text, JSON_DISABLE_EOF_CHECK, NULL));
     free(result.text);
-    for (int json = 0; json <= 1; json++) { /* on the first page, and while sorting */
-        result = run((struct list_source){9, 2, json ? 0 : 4}, json ? JSON : TERMINAL, "", NULL);
+    for (int json = 0; json <= 1; json++) { /* on the first page */
+        result = run((struct list_source){9, 2, 0}, json ? JSON : TERMINAL, "", NULL);
         assert_int_equal(result.status, 3);
         assert_string_equal(result.text, "");
         free(result.text);
@@ -186,33 +178,6 @@ static void a_pipe_gets_every_row_and_nothing_else(void **state)
     free(result.text);
 }
 
-static void an_old_cluster_is_sorted_by_the_client(void **state)
-{
-    (void)state;
-    const struct list_source source = {1200, 300, NO_FAILURE};
-    expect(source, PIPE, "--limit 3", "ID        N\np2        2\np1200  1200\np1199  1199\n");
-    expect(source, PIPE, "--since 1970-01-01T00:00:01.199Z",
-           "ID        N\np1200  1200\np1199  1199\n");
-    struct result result = run(source, TERMINAL, "", NULL);
-    assert_string_equal(
-        strstr(result.text, "p1182"),
-        "p1182  1182\nthere are more than these 20: add --all, --limit N or --since TIME\n");
-    free(result.text);
-
-    result = run(source, JSON, "--recent", NULL); /* needs several passes */
-    json_t *answer = json_loads(result.text, 0, NULL);
-    const json_t *items = json_object_get(answer, "items");
-    assert_int_equal(json_array_size(items), 1200);
-    for (size_t i = 0; i < 1200; i++) {
-        assert_int_equal(convert_u64(json_array_get(items, i), "time"), i == 0      ? 2
-                                                                        : i == 1199 ? 1
-                                                                                    : 1201 - i);
-    }
-    assert_true(json_is_false(json_object_get(answer, "more")));
-    json_decref(answer);
-    free(result.text);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -221,7 +186,6 @@ int main(void)
         cmocka_unit_test(reading_stops_if_the_output_fails),
         cmocka_unit_test(later_rows_stay_aligned),
         cmocka_unit_test(a_pipe_gets_every_row_and_nothing_else),
-        cmocka_unit_test(an_old_cluster_is_sorted_by_the_client),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
