@@ -47,6 +47,10 @@ const char *words_outages(struct answer poll)
     if (lost_ms == 0) { /* also if the outage came from a wrong clock, which was corrected */
         return "";
     }
-    return words_say(scope, added_ms > 0 ? "outage.extended" : "outage.not_extended", "length",
-                     words_duration(scope, lost_ms), "added", words_duration(scope, added_ms));
+    const char *message = added_ms > 0 ? "outage.extended" : "outage.not_extended";
+    if (answer_has(poll, "outages.gateways_ms")) {
+        message = "outage.of_pages"; /* also true of any time in which the servers were down */
+    }
+    return words_say(scope, message, "length", words_duration(scope, lost_ms), "added",
+                     words_duration(scope, added_ms));
 }

@@ -347,7 +347,7 @@ static const struct args_option open_options[] = {
      .help =
          "How long a sealed or secret poll waits for its trustees after the close (default 7d)"},
     {.name = "time-back",
-     .help = "If the cluster is down for a while, extend the poll by that time"},
+     .help = "Needless from state machine version 8 on, where an outage extends every poll"},
     {.name = "file",
      .argument = "FILE",
      .help = "Read the poll from a YAML or JSON file, in the format of poll.open in "
