@@ -5,6 +5,7 @@
 #include "common/base/state_version.h"
 #include "governance/cluster/node_lost.h"
 #include "governance/cluster/pulse.h"
+#include "governance/cluster/raise.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/signers.h"
 #include "governance/state/parts.h"
@@ -25,6 +26,7 @@ static const struct internal_type types[] = {
     {SIGNERS_INTERNAL_TYPE, STATE_VERSION_4, signers_apply_set},
     {TIMER_INTERNAL_TYPE, STATE_VERSION_4, timer_apply_internal_command},
     {PULSE_INTERNAL_TYPE, STATE_VERSION_7, pulse_apply},
+    {RAISE_INTERNAL_TYPE, STATE_VERSION_2, raise_apply},
     {0, 0, NULL},
 };
 
@@ -38,8 +40,17 @@ static const struct internal_type *find_type(const struct machine_context *conte
     return NULL;
 }
 
-static enum conclave_code apply_decoded(struct machine_context *context, uint32_t number,
-                                        struct slice bytes, const msgpack_object *object)
+/* Returns whether the command may be where it is. A raise must be the only part of its entry, so
+ * that no entry is decided under two versions. */
+static bool is_in_place(const struct batch *batch, uint64_t type)
+{
+    return type != RAISE_INTERNAL_TYPE ||
+           batch->close_count + batch->internal_count + batch->command_count == 1;
+}
+
+static enum conclave_code apply_decoded(struct machine_context *context, const struct batch *batch,
+                                        uint32_t number, struct slice bytes,
+                                        const msgpack_object *object)
 {
     const msgpack_object *items;
     uint32_t count;
@@ -55,7 +66,11 @@ static enum conclave_code apply_decoded(struct machine_context *context, uint32_
         return CONCLAVE_CORRUPT;
     }
     enum conclave_code code = part_begin(context, PART_INTERNAL, number, bytes);
-    code = part_end(context, code == CONCLAVE_OK ? type->apply(context, &internal_command) : code);
+    if (code == CONCLAVE_OK) {
+        code = is_in_place(batch, type->type) ? type->apply(context, &internal_command)
+                                              : CONCLAVE_WRONG_STAGE;
+    }
+    code = part_end(context, code);
     if (store_failed(code)) {
         return code;
     }
@@ -64,21 +79,22 @@ static enum conclave_code apply_decoded(struct machine_context *context, uint32_
     return CONCLAVE_OK;
 }
 
-enum conclave_code internal_apply(struct machine_context *context, uint32_t number,
-                                  struct slice bytes)
+enum conclave_code internal_apply(struct machine_context *context, const struct batch *batch,
+                                  uint32_t number)
 {
     struct codec_tree tree;
+    struct slice bytes;
+    if (codec_get_bytes(&batch->internal_commands[number], &bytes) != CONCLAVE_OK) {
+        return CONCLAVE_CORRUPT;
+    }
     if (warrant_is(bytes)) {
         return CONCLAVE_OK; /* a warrant takes effect in the entry that it names (set_aside.h) */
-    }
-    if (context->head.state_version < STATE_VERSION_3) {
-        return CONCLAVE_CORRUPT; /* version 2 has no internal commands */
     }
     enum conclave_code code = codec_parse(&tree, bytes);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_CORRUPT;
     }
-    code = apply_decoded(context, number, bytes, &tree.root);
+    code = apply_decoded(context, batch, number, bytes, &tree.root);
     codec_tree_close(&tree);
     return code;
 }

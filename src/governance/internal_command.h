@@ -15,9 +15,9 @@
 
 #include "governance/state/context.h"
 
-/* Applies a packed internal command. `number` is its index among the internal commands of its
- * batch. Returns only failures (store_failed). */
-enum conclave_code internal_apply(struct machine_context *context, uint32_t number,
-                                  struct slice bytes) MUST_USE;
+/* Applies the internal command with this index in the batch. Returns only failures
+ * (store_failed). */
+enum conclave_code internal_apply(struct machine_context *context, const struct batch *batch,
+                                  uint32_t number) MUST_USE;
 
 #endif

@@ -85,15 +85,19 @@ static enum conclave_code apply_closings(struct machine_context *context, const 
     return CONCLAVE_OK;
 }
 
+/* Stops after a raise to a version that this program lacks. It would go on by old rules. */
+static enum conclave_code check_version(const struct machine_context *context)
+{
+    return context->head.state_version > context->state_version_max ? CONCLAVE_BAD_VERSION
+                                                                    : CONCLAVE_OK;
+}
+
 static enum conclave_code apply_internal_commands(struct machine_context *context,
                                                   const struct batch *batch)
 {
     for (uint32_t i = 0; i < batch->internal_count; i++) {
-        struct slice bytes;
-        if (codec_get_bytes(&batch->internal_commands[i], &bytes) != CONCLAVE_OK) {
-            return CONCLAVE_CORRUPT;
-        }
-        TRY(internal_apply(context, i, bytes));
+        TRY(internal_apply(context, batch, i));
+        TRY(check_version(context));
     }
     return CONCLAVE_OK;
 }
@@ -108,10 +112,7 @@ static enum conclave_code apply_commands(struct machine_context *context, const 
         }
         TRY(part_outside(context, bytes));
         TRY(command_apply(context, bytes));
-        if (context->head.state_version > context->state_version_max) {
-            /* The command was an upgrade. This program would decide the next one by old rules. */
-            return CONCLAVE_BAD_VERSION;
-        }
+        TRY(check_version(context));
     }
     return CONCLAVE_OK;
 }

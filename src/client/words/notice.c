@@ -84,6 +84,10 @@ static const char *event_words(struct answer notice, const char *by, const char 
         return words_say(scope, "notices.outage", "length",
                          words_duration(scope, answer_u64(notice, "down_ms")));
     }
+    if (answer_is(notice, "kind", "upgrade")) {
+        return by[0] != '\0' ? words_say(scope, "notices.upgrade_by", "by", by, "version", version)
+                             : words_say(scope, "notices.upgrade", "version", version);
+    }
     if (answer_is(notice, "kind", "dispute")) {
         return words_say(scope, "notices.dispute", "by", by);
     }

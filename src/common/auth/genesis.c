@@ -212,7 +212,10 @@ static enum conclave_code decode_envelope(struct genesis *genesis, const struct 
     genesis->rules = restores || body.rules != 0 ? (uint32_t)body.rules : STATE_VERSION_2;
     if (restores) {
         TRY(decode_former(&genesis->former, body.former, error));
-        if (memcmp(envelope->nonce.data, GENESIS_UPGRADE_MARK, strlen(GENESIS_UPGRADE_MARK)) == 0) {
+        const struct slice mark = slice_of(envelope->nonce.data, strlen(GENESIS_UPGRADE_MARK));
+        if (slice_is_text(mark, GENESIS_UPGRADE_MARK)) {
+            genesis->rules = STATE_VERSION_8;
+        } else if (slice_is_text(mark, GENESIS_UPGRADE_MARK_6)) {
             genesis->rules = STATE_VERSION_6;
         }
     }

@@ -68,13 +68,16 @@ struct genesis {
 #define GENESIS_KIND         "genesis"
 #define GENESIS_RESTORE_KIND "cluster.restore"
 
-/* A cluster.restore whose nonce begins with this text upgrades an older log to STATE_VERSION_6. It
- * is no field, because released clients refuse unknown fields, and need the command for receipts.
- */
-#define GENESIS_UPGRADE_MARK "version6"
+/* A cluster.restore whose nonce begins with this text raises an older log to STATE_VERSION_8. It is
+ * no field, because released clients refuse unknown fields, and need the command for receipts. */
+#define GENESIS_UPGRADE_MARK "version8"
 
 /* The file of such a command has this line. It stops released nodes, which would miss the mark. */
-#define GENESIS_UPGRADE_LINE "needs a conclaved that knows state machine version 6"
+#define GENESIS_UPGRADE_LINE "needs a conclaved that knows state machine version 8"
+
+/* The mark and line of 1.0.0 and 1.1.0, whose restores raise a log to STATE_VERSION_6. */
+#define GENESIS_UPGRADE_MARK_6 "version6"
+#define GENESIS_UPGRADE_LINE_6 "needs a conclaved that knows state machine version 6"
 
 /* Returns true if the envelope's kind is GENESIS_KIND or GENESIS_RESTORE_KIND, and its cluster id
  * is zero. */

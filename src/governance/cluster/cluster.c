@@ -13,6 +13,7 @@
 #include "governance/decision/poll_recent.h"
 #include "governance/member/member.h"
 #include "governance/member/member_table.h"
+#include "governance/notice/notice.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/roll_open.h"
 #include "governance/proposal/proposal.h"
@@ -240,11 +241,39 @@ enum conclave_code cluster_apply_genesis(struct machine_context *context, struct
     return code;
 }
 
+/* Enters the version in the name of the founder, who becomes the author of new presets. */
+static enum conclave_code enter_version_as_founder(struct machine_context *context,
+                                                   uint32_t version)
+{
+    struct cluster_record cluster;
+    uint8_t founder[LIMIT_ID_BYTES];
+    TRY(cluster_load(context->transaction, &cluster));
+    if (cluster.chair.size > sizeof founder) {
+        return CONCLAVE_CORRUPT;
+    }
+    memcpy(founder, cluster.chair.data, cluster.chair.size); /* a write may move the record */
+    return enter_version(context, slice_of(founder, cluster.chair.size), version);
+}
+
+/* Lets every node check the signatures of ballots, if the cluster was founded before version 5. Its
+ * default was then that only the receiving node does. A later cluster has chosen that itself. */
+static enum conclave_code correct_ballot_checks(struct machine_context *context, bool was_before_5)
+{
+    uint64_t reached_5_ms = 0;
+    TRY(events_first_repair(context->transaction, &reached_5_ms));
+    if (context->head.checks_ballots || (!was_before_5 && reached_5_ms == 0)) {
+        return CONCLAVE_OK;
+    }
+    return cluster_set_ballot_checks(context, slice_of_text("every_node"));
+}
+
 enum conclave_code cluster_raise_version(struct machine_context *context, struct slice author,
                                          uint32_t version)
 {
-    bool had_repairs = context->head.state_version >= STATE_VERSION_5;
-    TRY(enter_version(context, author, version));
+    const uint32_t former = context->head.state_version;
+    bool had_repairs = former >= STATE_VERSION_5;
+    TRY(author.size > 0 ? enter_version(context, author, version)
+                        : enter_version_as_founder(context, version));
     if (!had_repairs && version >= STATE_VERSION_5) {
         TRY(events_begin_repairs(context));
     }
@@ -253,6 +282,13 @@ enum conclave_code cluster_raise_version(struct machine_context *context, struct
         TRY(node_trustees_follow(context)); /* one or two may be enough now */
         TRY(group_terms_upgraded(context));
         TRY(workflow_upgraded(context));
+    }
+    if (former < STATE_VERSION_8 && version >= STATE_VERSION_8) {
+        TRY(correct_ballot_checks(context, !had_repairs));
+    }
+    if (version >= STATE_VERSION_8) {
+        const struct notice notice = {.kind = NOTICE_UPGRADE, .by = author, .version = version};
+        TRY(notice_add(context, &notice));
     }
     return event_cluster_upgraded(context, version);
 }
@@ -268,12 +304,18 @@ enum conclave_code cluster_apply_upgrade(struct machine_context *context,
          UINT32_MAX},
     };
     TRY(codec_decode_map(command->envelope->body, fields, 1, true, &body, &context->error));
-    if (body.rules <= context->head.state_version) {
+    /* From version 8 on, a version that is reached already is no error, because the leader may have
+     * raised it a moment earlier. */
+    if (body.rules > context->head.state_version) {
+        TRY(cluster_raise_version(context, command->envelope->author, (uint32_t)body.rules));
+    } else if (context->head.state_version < STATE_VERSION_8) {
         return refuse(context, REFUSAL_VERSION_NOT_LATER, .got = body.rules,
                       .current = context->head.state_version);
     }
-    TRY(cluster_raise_version(context, command->envelope->author, (uint32_t)body.rules));
-    context_set_result(context, "rules", body.rules);
+    if (context->head.state_version >= STATE_VERSION_8) {
+        context->power_used[0] = '\0'; /* the notice of the raise is the only one */
+    }
+    context_set_result(context, "rules", context->head.state_version);
     return CONCLAVE_OK;
 }
 

@@ -19,7 +19,8 @@ enum conclave_code cluster_parse_reads(struct machine_context *context, struct s
 enum conclave_code cluster_apply_genesis(struct machine_context *context, struct command *command)
     MUST_USE;
 
-/* Puts a later state machine version into force, and sends the event. */
+/* Puts a later state machine version into force, and sends the event. From STATE_VERSION_8 on,
+ * members get a notice. `author` is empty if the cluster raises the version by itself. */
 enum conclave_code cluster_raise_version(struct machine_context *context, struct slice author,
                                          uint32_t version) MUST_USE;
 
@@ -32,6 +33,10 @@ bool cluster_time_is_old(const struct machine_head *head, const struct envelope 
 
 /* Sends the event cluster.changed with the present settings. */
 enum conclave_code cluster_report_settings(struct machine_context *context) MUST_USE;
+
+/* Sets `ballot_checks` to "every_node" or "receiver", and sends the event. */
+enum conclave_code cluster_set_ballot_checks(struct machine_context *context, struct slice name)
+    MUST_USE;
 
 /* Changes who may read. */
 enum conclave_code cluster_set_reads(struct machine_context *context, enum cluster_reads reads)

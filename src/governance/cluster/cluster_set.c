@@ -68,9 +68,9 @@ enum conclave_code cluster_report_settings(struct machine_context *context)
                                  replacement.auto_replace_s);
 }
 
-/* Sets `ballot_checks`. It has an event of its own, because the event of the other settings belongs
- * to state machine version 4 and must not change. */
-static enum conclave_code set_ballot_checks(struct machine_context *context, struct slice name)
+/* This setting has an event of its own, because the event of the other settings belongs to state
+ * machine version 4 and must not change. */
+enum conclave_code cluster_set_ballot_checks(struct machine_context *context, struct slice name)
 {
     const struct checks_changed_event event = {.ballot_checks = name};
     context->head.checks_ballots = slice_is_text(name, "every_node");
@@ -121,7 +121,7 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
         TRY(replacement_set(context, (uint32_t)body.auto_replace_s));
     }
     if (body.ballot_checks.data != NULL) {
-        TRY(set_ballot_checks(context, body.ballot_checks));
+        TRY(cluster_set_ballot_checks(context, body.ballot_checks));
     }
     if (body.sets_joining) {
         TRY(joining_set_confirm(context, body.confirm_joins, command->author));

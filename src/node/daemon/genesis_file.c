@@ -189,7 +189,8 @@ static enum conclave_code read_lines(FILE *file, const char *path, struct genesi
         while (size > 0 && (text[size - 1] == '\n' || text[size - 1] == '\r')) {
             text[--size] = '\0';
         }
-        if (text[0] == '#' || size == 0 || strcmp(text, GENESIS_UPGRADE_LINE) == 0) {
+        if (text[0] == '#' || size == 0 || strcmp(text, GENESIS_UPGRADE_LINE) == 0 ||
+            strcmp(text, GENESIS_UPGRADE_LINE_6) == 0) {
             continue;
         }
         if (found_on != 0) {

@@ -231,7 +231,7 @@ static enum conclave_code process_genesis(struct audit_case *command)
     }
     TRY(code);
     memcpy(audit->cluster_id, cluster_id, sizeof cluster_id);
-    audit_links_apply(&audit->links, command->envelope);
+    audit->links.rules = value_u64(value_get(command->envelope->body, "rules"), STATE_VERSION_2);
     audit->people.rules = audit->links.rules;
     audit->has_cluster = true;
     audit->founded_index = command->index;
@@ -440,7 +440,7 @@ static enum conclave_code replay_batch(struct audit *audit, const struct audit_e
     if (code == CONCLAVE_BAD_VERSION) {
         return audit_fault_at(audit, entry->index,
                               "from here on the cluster decides by rules later than %u, which this "
-                              "program does not know: verify it with a newer one",
+                              "program does not know: it must be upgraded",
                               STATE_VERSION_MAX);
     }
     return code == CONCLAVE_OK || audit_is_failure(code)

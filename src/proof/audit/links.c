@@ -5,7 +5,6 @@
 
 #include "proof/audit/replaced.h"
 
-#define RULES_UNSAID    2u /* state machine version of a genesis that names none */
 #define RULES_UPHOLDING 4u /* first version in which only a passed question supersedes */
 
 void audit_links_close(struct audit_links *links)
@@ -61,22 +60,12 @@ static void drop_other_matters(struct audit_links *links)
     }
 }
 
-void audit_links_apply(struct audit_links *links, const struct envelope *envelope)
+void audit_links_raise(struct audit_links *links, uint64_t rules)
 {
-    ASSERT(links != NULL && envelope != NULL);
-    const msgpack_object *rules = value_get(envelope->body, "rules");
-    bool restore_upgrades = links->rules < AUDIT_RULES_OUTAGES &&
-                            slice_is_text(envelope->kind, "cluster.restore") &&
-                            slice_is_text(slice_of(envelope->nonce.data, 8), "version6");
-    if (slice_is_text(envelope->kind, "genesis")) {
-        links->rules = value_u64(rules, RULES_UNSAID);
-    } else if (restore_upgrades || slice_is_text(envelope->kind, "cluster.upgrade")) {
-        bool had_other_matters = links->rules < RULES_UPHOLDING;
-        links->rules = restore_upgrades ? AUDIT_RULES_OUTAGES : value_u64(rules, links->rules);
-        if (had_other_matters && links->rules >= RULES_UPHOLDING) {
-            drop_other_matters(links);
-        }
+    if (links->rules < RULES_UPHOLDING && rules >= RULES_UPHOLDING) {
+        drop_other_matters(links);
     }
+    links->rules = rules;
 }
 
 /* --- Opening --- */

@@ -85,9 +85,8 @@ const char *audit_links_outcome(const struct audit_question *question, uint32_t 
 /* Frees the links. A zeroed struct is allowed. */
 void audit_links_close(struct audit_links *links);
 
-/* Updates the state machine version from an accepted genesis, upgrade or restore. Ignores other
- * commands. */
-void audit_links_apply(struct audit_links *links, const struct envelope *envelope);
+/* Puts a later state machine version into force. */
+void audit_links_raise(struct audit_links *links, uint64_t rules);
 
 /* Adds the questions of an accepted poll.open. Errors: BAD_REQUEST if a question supersedes one
  * that does not exist; NO_MEMORY. */

@@ -6,6 +6,7 @@
 #include "proof/audit/joining.h"
 #include "proof/audit/poll_change.h"
 #include "proof/audit/pulse.h"
+#include "proof/audit/raise.h"
 #include "proof/audit/recovery.h"
 #include "proof/audit/replaced.h"
 #include "proof/audit/trustees.h"
@@ -205,11 +206,8 @@ enum conclave_code audit_record_command(struct audit_case *command)
         return record_trustees(command);
     }
     audit_times_apply(&audit->times, envelope, audit->links.rules);
-    audit_links_apply(&audit->links, envelope);
-    audit->people.rules = audit->links.rules;
     if (slice_is_text(envelope->kind, "cluster.upgrade")) {
-        audit_trustees_follow(audit);
-        return audit_policies_upgrade(&audit->policies, audit->links.rules);
+        return audit_raise_by_command(audit, command->author, envelope);
     }
     if (slice_is_text(envelope->kind, SIGNERS_KIND)) {
         return audit_record_link(audit, command->bytes, true);
@@ -274,13 +272,7 @@ enum conclave_code audit_opinion_restore(const struct audit_case *command)
     struct audit *audit = command->audit;
     struct audit_people *people = &audit->people;
     const struct audit_person *by = audit_people_find(people, command->envelope->author);
-    const uint64_t rules = audit->links.rules;
-    audit_links_apply(&audit->links, command->envelope);
-    audit->people.rules = audit->links.rules;
-    if (audit->links.rules > rules) {
-        audit_trustees_follow(audit);
-        TRY(audit_policies_upgrade(&audit->policies, audit->links.rules));
-    }
+    TRY(audit_raise_by_restore(audit, by, command->envelope));
     if (audit->links.rules >= AUDIT_RULES_OUTAGES) {
         audit->times.lost_from_ms = audit->times.before_ms;
         people->trustees_lost = people->trustees_follow_nodes;
@@ -346,6 +338,7 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
         audit->times.lost_from_ms = 0;
     }
     TRY(audit_pulse_follow(audit, entry, gap_from_ms));
+    TRY(audit_raise_follow(audit, entry));
     struct audit_moment moment = {entry->index, audit->times.now_ms, audit->links.rules};
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->close_count; i++) {
         audit_part_begin(audit, PART_CLOSING, i);
@@ -382,6 +375,7 @@ enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_ent
         TRY(audit_workflow_run_check_timers(audit));
         TRY(audit_hidden_check_timers(audit));
     }
+    TRY(audit_raise_check(audit, entry));
     if (audit->times.next_ms != audit->replay.time_ms) {
         return audit_fault_at(audit, entry->index,
                               "log time by the entries' stamps is not the state's");

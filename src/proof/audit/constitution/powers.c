@@ -5,6 +5,7 @@
 #include "proof/audit/joining.h"
 #include "proof/audit/kinds.h"
 #include "proof/audit/poll_change.h"
+#include "proof/audit/raise.h"
 
 static const struct slice NO_GROUP = {(const uint8_t *)"", 0};
 
@@ -449,5 +450,9 @@ enum conclave_code audit_powers_check(struct audit_case *command)
     }
     const struct audit_notice notice = {
         .kind = "act", .by = command->author->id, .command = command->envelope->kind};
-    return use.noticed && !is_effect(&use) ? audit_expect_notice(use.audit, notice) : CONCLAVE_OK;
+    if (!use.noticed || is_effect(&use) ||
+        audit_raise_has_own_notice(use.audit, command->envelope)) {
+        return CONCLAVE_OK;
+    }
+    return audit_expect_notice(use.audit, notice);
 }

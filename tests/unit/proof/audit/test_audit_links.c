@@ -17,23 +17,6 @@
 
 static struct audit_links links;
 
-static void take(const char *kind, uint64_t rules)
-{
-    struct buffer body;
-    struct codec_tree tree;
-    buffer_init(&body, 64);
-    codec_write_map(&body, rules == 0 ? 0 : 1);
-    if (rules != 0) {
-        codec_write_text(&body, "rules");
-        codec_write_u64(&body, rules);
-    }
-    assert_int_equal(codec_parse(&tree, buffer_slice(&body)), CONCLAVE_OK);
-    const struct envelope envelope = {.kind = slice_of_text(kind), .body = &tree.root};
-    audit_links_apply(&links, &envelope);
-    codec_tree_close(&tree);
-    buffer_close(&body);
-}
-
 static bool imported; /* `begin` opens an imported poll */
 
 /* Opens a poll with the question "q". */
@@ -130,7 +113,7 @@ static int tear_down(void **state)
 static void under_version_2_any_outcome_supersedes(void **state)
 {
     (void)state;
-    take("genesis", 0);
+    audit_links_raise(&links, 2);
     assert_int_equal(begin("old", "P", NULL), CONCLAVE_OK);
     end("old", 3, 0, AUDIT_POLL_CLOSED);
     attempt("few", 1, 0); /* no quorum */
@@ -145,10 +128,10 @@ static void under_version_2_any_outcome_supersedes(void **state)
 static void under_version_4_only_a_passed_question_supersedes(void **state)
 {
     (void)state;
-    take("genesis", 3);
+    audit_links_raise(&links, 3);
     assert_int_equal(begin("old", "P", NULL), CONCLAVE_OK);
     end("old", 3, 0, AUDIT_POLL_CLOSED);
-    take("cluster.upgrade", 4);
+    audit_links_raise(&links, 4);
     attempt("against", 0, 3);
     attempt("few", 1, 0);
     attempt("tie", 2, 2);
@@ -160,7 +143,7 @@ static void under_version_4_only_a_passed_question_supersedes(void **state)
 static void imported_minutes_supersede_with_any_outcome(void **state)
 {
     (void)state;
-    take("genesis", 4);
+    audit_links_raise(&links, 4);
     imported = true;
     assert_int_equal(begin("old", "P", NULL), CONCLAVE_OK);
     end("old", 3, 0, AUDIT_POLL_CLOSED);
@@ -173,13 +156,13 @@ static void imported_minutes_supersede_with_any_outcome(void **state)
 static void a_question_on_another_subject_does_not_supersede(void **state)
 {
     (void)state;
-    take("genesis", 3);
+    audit_links_raise(&links, 3);
     assert_int_equal(begin("old", "P", NULL), CONCLAVE_OK);
     end("old", 3, 0, AUDIT_POLL_CLOSED);
     assert_int_equal(begin("other", "Q", "old/q"), CONCLAVE_OK);
     end("other", 3, 0, AUDIT_POLL_CLOSED);
     expect("other/q");
-    take("cluster.upgrade", 4);
+    audit_links_raise(&links, 4);
     attempt("against", 0, 3); /* the decision had been in force */
     expect("- against/q");
 }
@@ -189,11 +172,11 @@ static void a_question_on_another_subject_does_not_supersede(void **state)
 static void a_first_decision_may_supersede_a_question_without_one(void **state)
 {
     (void)state;
-    take("genesis", 3);
+    audit_links_raise(&links, 3);
     assert_int_equal(begin("old", "P", NULL), CONCLAVE_OK);
     end("old", 1, 0, AUDIT_POLL_CLOSED); /* no quorum */
     assert_int_equal(begin("first", "P", "old/q"), CONCLAVE_OK);
-    take("cluster.upgrade", 4);
+    audit_links_raise(&links, 4);
     end("first", 0, 3, AUDIT_POLL_CLOSED);
     expect("first/q");
 }
@@ -202,13 +185,13 @@ static void a_first_decision_may_supersede_a_question_without_one(void **state)
 static void a_decision_by_another_question_is_upheld(void **state)
 {
     (void)state;
-    take("genesis", 3);
+    audit_links_raise(&links, 3);
     assert_int_equal(begin("old", "P", NULL), CONCLAVE_OK);
     end("old", 3, 0, AUDIT_POLL_CANCELLED);
     assert_int_equal(begin("other", "P", NULL), CONCLAVE_OK);
     end("other", 3, 0, AUDIT_POLL_CLOSED);
     assert_int_equal(begin("late", "P", "old/q"), CONCLAVE_OK);
-    take("cluster.upgrade", 4);
+    audit_links_raise(&links, 4);
     end("late", 0, 3, AUDIT_POLL_CLOSED);
     expect("- late/q");
 }
@@ -216,7 +199,7 @@ static void a_decision_by_another_question_is_upheld(void **state)
 static void the_first_hundred_links_are_kept(void **state)
 {
     (void)state;
-    take("genesis", 4);
+    audit_links_raise(&links, 4);
     assert_int_equal(begin("old", "P", NULL), CONCLAVE_OK);
     end("old", 3, 0, AUDIT_POLL_CLOSED);
     for (unsigned i = 0; i < 102; i++) {
@@ -234,7 +217,7 @@ static void the_first_hundred_links_are_kept(void **state)
 static void an_unknown_question_cannot_be_superseded(void **state)
 {
     (void)state;
-    take("genesis", 4);
+    audit_links_raise(&links, 4);
     assert_int_equal(begin("new", "P", "old/q"), CONCLAVE_BAD_REQUEST);
     assert_null(audit_links_find(&links, slice_of_text("old"), slice_of_text("q")));
 }

@@ -1,0 +1,38 @@
+/* The internal command "raise", by which the leader puts a later state machine version into force.
+ * It takes no member's key, so the corrections of a release reach every group.
+ *
+ * Only the leader knows whether all programs are ready (node/consensus/propose/consent.h). If it
+ * raises too early, old nodes and trustees stop until they are upgraded, and nothing is decided
+ * wrongly. The state machine checks the one thing by which a raise could give somebody a power.
+ *
+ * The form of this command must never change: by it, a program learns that it is too old.
+ */
+#ifndef GOVERNANCE_RAISE_H
+#define GOVERNANCE_RAISE_H
+
+#include "governance/state/context.h"
+
+/* [8, version], as the only part of its entry. The version is at least STATE_VERSION_8. */
+constexpr uint64_t RAISE_INTERNAL_TYPE = 8;
+
+/* The command is ignored if the version is not later than the present one, or if
+ * raise_finds_operator finds a member. */
+[[nodiscard]] enum conclave_code raise_apply(struct machine_context *context,
+                                             const struct internal_command *internal_command);
+
+/* Sets `found` to whether a raise would give somebody the power `nodes`. Versions before 5 accept
+ * any word as a role, so a member may have the role `operator` with another meaning. Under such a
+ * version this reads all members. */
+[[nodiscard]] enum conclave_code raise_finds_operator(struct kv_transaction *transaction,
+                                                      bool *found);
+
+/* Calls `visit` with the key of each trustee that is named, or serves an unfinished poll. Trustees
+ * replay the log, so these must support a version before it is raised. */
+[[nodiscard]] enum conclave_code raise_visit_trustees(struct kv_transaction *transaction,
+                                                      void (*visit)(void *context,
+                                                                    const uint8_t *key),
+                                                      void *context);
+
+void raise_write_internal_command(struct buffer *buffer, uint32_t version);
+
+#endif
