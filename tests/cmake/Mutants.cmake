@@ -66,6 +66,7 @@ set(MUTANTS
     "lost_log_keeps_vote|node/consensus/membership/lost_log.c|a node whose log is lost keeps its vote"
     "new_disk_votes_early|node/consensus/membership/lost_log.c|a new disk votes before its log is complete"
     "later_kind_known|governance/command.c|a kind of later rules is known before them"
+    "raise_ignores_old_node|node/consensus/propose/consent.c|the leader raises the version although a node has not consented"
     "upgrade_in_old_format|node/consensus/propose/batch.c|an upgrade is in a batch format that older programs can read"
     "change_before_own_commit|node/consensus/membership/membership.c|a leader changes the configuration before an entry of its term is committed"
     "configuration_goes_back|node/consensus/raft/inbound.c|a follower goes back to a configuration before the last committed one"

@@ -636,6 +636,7 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
     for (uint32_t i = 0; i < unpack_size(internal_commands); i++) {
         sim_membership_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
         sim_tlog_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
+        sim_rules_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
         if (!sim_is_bound(sim)) {
             sim_outage_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
             sim_tracks_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));

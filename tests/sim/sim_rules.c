@@ -8,6 +8,7 @@
 #include "sim/sim_constitution.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_hidden.h"
+#include "sim/sim_members.h"
 #include "sim/sim_model.h"
 #include "sim/sim_options.h"
 #include "sim/sim_subjects.h"
@@ -19,6 +20,8 @@
 #define INTERNAL_COMMANDS_FROM 3u
 #define CONSTITUTIONS_FROM     5u
 #define GREET_MS               50u
+constexpr uint64_t RAISE = 8;           /* the type of the internal command */
+constexpr uint64_t RAISED_ALONE_TO = 8; /* the first version to which a leader raises */
 
 static_assert(SIM_LATEST == STATE_VERSION_MAX, "teach the simulator's model the new version");
 
@@ -46,12 +49,21 @@ void sim_rules_open(struct sim *sim)
         first = sim->mixed ? first : SIM_LATEST;
         sim->rules_goal = SIM_LATEST;
     }
+    sim->raises_alone = sim->mixed && sim->rules_goal >= RAISED_ALONE_TO &&
+                        !sim->constitution->is_played &&
+                        sim_random_below(&sim->version_random, 4) != 0;
     sim->genesis_rules = first == FIRST ? 0 : first;
     sim->model->rules = first;
     sim_count(sim, (enum sim_count)(SIM_began_under_2 + first - FIRST));
     if (first >= SIM_OPTIONS_FROM) {
         sim_options_begin(sim->model);
     }
+}
+
+static void host_consent(void *context, struct replica_consent *)
+{
+    const struct sim_node *node = context;
+    node->sim->consented |= 1u << node->id;
 }
 
 void sim_rules_start(struct sim_node *node)
@@ -67,6 +79,7 @@ void sim_rules_start(struct sim_node *node)
     uint32_t span = sim->rules_goal - (sim->genesis_rules == 0 ? FIRST : sim->genesis_rules);
     uint32_t behind = old ? 1 + (uint32_t)sim_random_below(&sim->version_random, span) : 0;
     node->state_version_max = sim->rules_goal - behind;
+    node->host.consent = host_consent;
     sim_say(sim, "node %u runs rules %u", node->id, node->state_version_max);
 }
 
@@ -109,7 +122,8 @@ static bool all_up(const struct sim *sim)
 const char *sim_rules_command(struct sim *sim, struct buffer *body)
 {
     bool due = sim->mixed && sim->faults_over && sim->model->rules < sim->rules_goal && all_up(sim);
-    if (!sim->mixed || (!due && sim_random_below(&sim->version_random, 12) != 0)) {
+    if (!sim->mixed || sim->raises_alone ||
+        (!due && sim_random_below(&sim->version_random, 12) != 0)) {
         return NULL;
     }
     buffer_clear(body);
@@ -174,6 +188,39 @@ static const char *decide_archive(struct sim *sim, uint64_t before)
     return "ok";
 }
 
+static void go_over(struct sim *sim, uint64_t rules)
+{
+    if (rules >= SIM_OPTIONS_FROM && sim->model->rules < SIM_OPTIONS_FROM) {
+        sim_options_begin(sim->model);
+    }
+    sim->model->rules = rules;
+    sim_tracks_reviewers_changed(sim);
+    sim_count(sim, SIM_went_over);
+    SOMETIMES(sim, rules == SIM_LATEST, went_over_to_latest);
+}
+
+void sim_rules_internal_command(struct sim *sim, struct slice bytes)
+{
+    msgpack_unpacked command;
+    msgpack_unpacked_init(&command);
+    ASSERT(msgpack_unpack_next(&command, (const char *)bytes.data, bytes.size, nullptr) ==
+           MSGPACK_UNPACK_SUCCESS);
+    const bool is_raise = unpack_u64(unpack_item(&command.data, 0), 0) == RAISE;
+    const uint64_t rules = is_raise ? unpack_u64(unpack_item(&command.data, 1), 0) : 0;
+    msgpack_unpacked_destroy(&command);
+    if (rules <= sim->model->rules) {
+        return;
+    }
+    for (unsigned id = 1; id <= sim->node_count; id++) {
+        if (sim_members_role(sim, id) != SIM_ROLE_ABSENT && (sim->consented & 1u << id) == 0) {
+            sim_break(sim, "the version was raised although node %u has never consented", id);
+        }
+    }
+    go_over(sim, rules);
+    sim_count(sim, SIM_raised_itself);
+    SOMETIMES(sim, !sim->faults_over, raised_during_faults);
+}
+
 const char *sim_rules_decide(struct sim *sim, const msgpack_object *kind,
                              const msgpack_object *body)
 {
@@ -182,15 +229,9 @@ const char *sim_rules_decide(struct sim *sim, const msgpack_object *kind,
     }
     uint64_t rules = unpack_u64(unpack_get(body, "rules"), 0);
     if (rules <= sim->model->rules) {
-        return "bad_value";
+        return sim->model->rules >= RAISED_ALONE_TO ? "ok" : "bad_value";
     }
-    if (rules >= SIM_OPTIONS_FROM && sim->model->rules < SIM_OPTIONS_FROM) {
-        sim_options_begin(sim->model);
-    }
-    sim->model->rules = rules;
-    sim_tracks_reviewers_changed(sim);
-    sim_count(sim, SIM_went_over);
-    SOMETIMES(sim, rules == SIM_LATEST, went_over_to_latest);
+    go_over(sim, rules);
     return "ok";
 }
 

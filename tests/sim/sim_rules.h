@@ -1,8 +1,9 @@
 /* In some runs, the nodes' programs support different state machine versions
  * (common/base/state_version.h). Each start may use an older or a newer program. The chair upgrades
- * the cluster when that is allowed. A node that meets a version unknown to its program stops, and
- * returns with a newer program. All invariants hold as in other runs. Above all, all nodes must
- * decide alike (I3), by the version that the model computes. */
+ * the cluster when that is allowed, or the leader raises the version when every node has consented.
+ * A node that meets a version unknown to its program stops, and returns with a newer program. All
+ * invariants hold as in other runs. Above all, all nodes must decide alike (I3), by the version
+ * that the model computes. */
 #ifndef TESTS_SIM_RULES_H
 #define TESTS_SIM_RULES_H
 
@@ -27,6 +28,9 @@ bool sim_rules_explain(const struct sim_node *node, enum conclave_code code);
 
 /* Writes a cluster.upgrade if the chair wants one now. Returns its kind, or NULL. */
 const char *sim_rules_command(struct sim *sim, struct buffer *body);
+
+/* Applies an internal command if it is a raise, and checks that every node has consented. */
+void sim_rules_internal_command(struct sim *sim, struct slice bytes);
 
 /* The first function notes the version of a batch. The others return whether a command's kind is
  * known under this version, and decide a cluster.upgrade or cluster.archive. */

@@ -40,6 +40,7 @@ static void test_the_rules_are_reached(void **state)
                                            SIM_subscribed,
                                            SIM_began_under_7,
                                            SIM_went_over_to_latest,
+                                           SIM_raised_itself,
                                            SIM_member_joined,
                                            SIM_member_signed_in,
                                            SIM_access_key_ended,

@@ -27,6 +27,7 @@
 #include "node/consensus/membership/replacement.h"
 #include "node/consensus/phase.h"
 #include "node/consensus/propose/clocks.h"
+#include "node/consensus/propose/consent.h"
 #include "node/consensus/propose/gateway_watch.h"
 #include "node/consensus/propose/pending.h"
 #include "node/consensus/propose/pulses.h"
@@ -150,6 +151,7 @@ struct replica {
     uint64_t opened_ms; /* when this replica began to record contacts (monotonic) */
     /* the state machine version that each connected node supports */
     struct node_runs runs[LIMIT_NODES];
+    struct consents consents;
     struct members members;
     struct reconciler reconciler;
     struct replacement replacement;

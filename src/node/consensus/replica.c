@@ -202,6 +202,7 @@ static void (*const work[])(struct replica *replica) = {
     reconciler_run,      /* adds, promotes and removes nodes, as the state demands */
     members_report,
     progress_run,
+    consent_run,         /* finds out whether the state machine version can be raised */
 };
 /* clang-format on */
 

@@ -67,6 +67,39 @@ struct replica_log_read;
 /* A signature to verify (common/auth/verification.h). */
 struct auth_verification;
 
+/* Besides the named trustees, those of earlier polls are in service. */
+constexpr uint32_t REPLICA_TRUSTEES = 8 * LIMIT_TRUSTEES;
+
+/* What a host says to a raise of the state machine version (propose/consent.h). */
+struct replica_consent {
+    bool is_held;      /* by its operator */
+    bool lacks_backup; /* it makes backups, and has none that is recent and verified */
+    uint64_t since_ms; /* the wall time from which this node has supported the version */
+    /* the keys of the trustees that have told this node that they support the version */
+    uint32_t trustee_count;
+    uint8_t trustees[REPLICA_TRUSTEES][32];
+};
+
+/* One reason why the version is not raised yet. */
+struct replica_wait {
+    enum replica_wait_kind {
+        REPLICA_WAIT_NODE, /* it is down, or its program is too old */
+        REPLICA_WAIT_HOLD,
+        REPLICA_WAIT_BACKUP,
+        REPLICA_WAIT_TRUSTEE,
+        REPLICA_WAIT_OPERATOR /* a member with that role would get a power */
+    } kind;
+    uint64_t node_id;    /* 0 for a trustee or an operator */
+    uint8_t trustee[32]; /* its key */
+};
+
+struct replica_raise {
+    bool is_wanted; /* this node supports a later version; otherwise the other fields are void */
+    uint64_t since_ms;
+    unsigned wait_count;
+    struct replica_wait waits[LIMIT_NODES + LIMIT_TRUSTEES];
+};
+
 struct replica_host {
     void *context;
     /* Sends a message to a node. Delivery is best effort: messages may be lost, duplicated or
@@ -101,6 +134,9 @@ struct replica_host {
     /* Returns false if the host knows that a message to this node cannot arrive. NULL: every node
      * counts as reachable. */
     bool (*reaches)(void *context, uint64_t node_id);
+    /* Fills in the host's consent, which is zeroed. Called about twice a second while the cluster
+     * is behind this program's version. NULL: the node never consents. */
+    void (*consent)(void *context, struct replica_consent *consent);
     /* Reads log entries: the host calls replica_log_read_run(reading) on any thread, then
      * replica_log_read_done on the event loop's thread. The next request comes only after that.
      * NULL: the replica reads the entries itself, synchronously. */
@@ -479,6 +515,7 @@ struct replica_status {
     int64_t clock_offset_ms;
     /* the state machine version in force, and the latest one that this node supports */
     uint32_t state_version, state_version_max;
+    struct replica_raise raise;
     uint8_t digest[16];
     bool member, voter; /* whether this node is in the configuration, and whether it votes */
     bool ready;         /* leads and knows what is committed, or follows a known leader */

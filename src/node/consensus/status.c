@@ -117,6 +117,7 @@ void replica_status(struct replica *replica, struct replica_status *status)
         .epoch_until_ms = replica->times.epoch_until_ms,
         .state_version = replica->state_version,
         .state_version_max = upgrade_runs(replica, replica->config.node_id),
+        .raise = replica->consents.raise,
         .in_flight = replica->pending.local_count,
         .disk_full = replica_disk_full(replica),
         .repairing = replica->repair.index,

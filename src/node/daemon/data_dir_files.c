@@ -27,7 +27,7 @@ static const struct {
     {"addresses", WRITES}, {"join", READS},        {"peers-logs.new", WRITES},
     {"join.part", WRITES}, {"checkpoint", WRITES}, {"addresses.new", WRITES},
     {"node.key", READS},   {"RESTORING", WRITES},  {"checkpoint.new", WRITES},
-    {"CRASHED", WRITES},   {"checked", WRITES},
+    {"CRASHED", WRITES},   {"checked", WRITES},    {"behind", WRITES},
 };
 
 /* Directories that contain only files of the node. */

@@ -8,6 +8,7 @@
  * and a replica that cannot continue. The second ends the process immediately, because after a
  * failed write no request may be answered.
  */
+#include "node/daemon/behind_file.h"
 #include "node/daemon/crash_note.h"
 #include "node/daemon/node_internal.h"
 
@@ -354,6 +355,19 @@ static enum conclave_code open_signing_store(struct node *node)
     return code;
 }
 
+static void host_consent(void *context, struct replica_consent *consent)
+{
+    struct node *node = context;
+    const struct settings *settings = &node->config->settings;
+    if (node->behind_since_ms == 0) {
+        node->behind_since_ms = behind_file_since_ms(settings_text(settings, SETTING_DATA_DIR),
+                                                     clock_wall_ms(&clock_system));
+    }
+    consent->since_ms = node->behind_since_ms;
+    consent->is_held = settings_number(settings, SETTING_HOLD_RAISE) != 0;
+    rpc_consent(node->rpc, consent);
+}
+
 static enum conclave_code open_replica(struct node *node)
 {
     node->replica_host = (struct replica_host){
@@ -371,6 +385,7 @@ static enum conclave_code open_replica(struct node *node)
         .verify = node_verify_for_replica,
         .reaches = host_reaches,
         .logged = node_logged,
+        .consent = host_consent,
     };
     node->log_reader =
         (struct log_reader){.loop = &node->loop, .done = on_log_read, .context = node};

@@ -83,6 +83,7 @@ struct node {
     bool files_lost;           /* `log_file` or `state_file` was deleted or replaced */
     uint64_t files_checked_ms; /* when the two files were last checked, in event-loop time */
     struct replica_host replica_host;
+    uint64_t behind_since_ms; /* behind_file.h; 0: not read yet */
     struct rpc_host rpc_host;
     struct replica *replica;
     struct rpc *rpc;

@@ -106,6 +106,10 @@ const struct setting_info settings_table[SETTING_COUNT] = {
     [SETTING_SERVICES] = {"node", "services", "CONCLAVE_NODE_SERVICES", "services", SETTING_TEXT,
                           .check = check_services, .default_value = "", .value_name = "LIST",
                           .help = "those of gateway, mailer and backup that this host must run"},
+    [SETTING_HOLD_RAISE] = {"node", "hold_raise", "CONCLAVE_HOLD_RAISE", "hold-raise",
+                            SETTING_NUMBER, .max = 1, .default_value = "0", .value_name = "0|1",
+                            .help = "1: the cluster does not raise its state machine version by "
+                                    "itself, so that it can go back to the former release"},
     [SETTING_WORKERS] = {"node", "workers", "CONCLAVE_WORKERS", "workers", SETTING_NUMBER, .min = 1,
                          .max = 64, .default_value = "2", .value_name = "N",
                          .help = "threads that verify signatures"},

@@ -1,6 +1,7 @@
 /* See reports.h. */
 #include "node/rpc/reports.h"
 
+#include "common/base/state_version.h"
 #include "common/codec/writer.h"
 #include "common/schema/session.h"
 #include "node/rpc/answer.h"
@@ -51,6 +52,41 @@ void reports_hear_trustee(struct reports *reports, const uint8_t key[AUTH_PUBLIC
     }
     memcpy(place->key, key, sizeof place->key);
     place->heard_ms = now_ms;
+    place->state_version = 0;
+}
+
+/* Notes which version the trustee on this connection supports. Those of 1.1.0 name none. */
+static void note_trustee_version(struct rpc_request *request, uint64_t version)
+{
+    const struct rpc_connection *connection = request->connection;
+    struct reports *reports = &request->rpc->reports;
+    for (uint32_t i = 0; i < reports->trustee_count && connection->member_size > 0; i++) {
+        struct reports_trustee *trustee = &reports->trustees[i];
+        if (memcmp(trustee->key, connection->member_key, sizeof trustee->key) == 0) {
+            trustee->state_version = version == SCHEMA_ABSENT ? 0 : (uint32_t)version;
+        }
+    }
+}
+
+/* Returns true if this host makes backups, and the last one has failed, is overdue, or is missing.
+ * A backup that only lacks its off-site copy or its private part still has the whole log. */
+static bool lacks_backup(const struct reports *reports)
+{
+    const struct reports_service *backup =
+        &reports->services[place_of(service_names, slice_of_text("backup"))];
+    return backup->state != NULL && (backup->time_ms == 0 || strcmp(backup->state, "failed") == 0 ||
+                                     strcmp(backup->state, "old") == 0);
+}
+
+void rpc_consent(const struct rpc *rpc, struct replica_consent *consent)
+{
+    consent->lacks_backup = lacks_backup(&rpc->reports);
+    for (uint32_t i = 0; i < rpc->reports.trustee_count; i++) {
+        const struct reports_trustee *trustee = &rpc->reports.trustees[i];
+        if (trustee->state_version >= STATE_VERSION_MAX) {
+            memcpy(consent->trustees[consent->trustee_count++], trustee->key, sizeof trustee->key);
+        }
+    }
 }
 
 static void write_services(const struct rpc *rpc, struct buffer *answer, bool with_details)
@@ -149,6 +185,16 @@ void reports_handle_report(struct rpc_request *request)
 
 void reports_handle_list(struct rpc_request *request)
 {
+    const struct schema_query *schema = schema_find_query(slice_of_text(request->method->name));
+    struct host_reports_params params = {.rules = 0};
+    struct codec_error error = {.text = ""};
+    enum conclave_code code =
+        schema_decode(schema->fields(), request->params, false, &params, &error);
+    if (code != CONCLAVE_OK) {
+        answer_refuse_code(request, code, error.text);
+        return;
+    }
+    note_trustee_version(request, params.rules);
     struct buffer *answer = answer_start(request);
     codec_write_map(answer, 1);
     write_services(request->rpc, answer, true);

@@ -8,10 +8,10 @@
 #include "common/auth/auth.h"
 #include "common/auth/node_author.h"
 #include "common/base/buffer.h"
+#include "node/consensus/replica.h"
 
 #define REPORTS_SERVICES 5u
-/* Besides the named trustees, those of earlier polls are in service. */
-#define REPORTS_TRUSTEES (8u * LIMIT_TRUSTEES)
+#define REPORTS_TRUSTEES REPLICA_TRUSTEES
 
 struct rpc;
 struct rpc_request;
@@ -26,7 +26,8 @@ struct reports_service {
 
 struct reports_trustee {
     uint8_t key[AUTH_PUBLIC_KEY_BYTES];
-    uint64_t heard_ms; /* monotonic time */
+    uint64_t heard_ms;      /* monotonic time */
+    uint32_t state_version; /* the latest that it supports; 0: it has not said */
 };
 
 struct reports {

@@ -162,6 +162,9 @@ void rpc_decided(struct rpc *rpc, uint64_t token, enum conclave_code code, struc
 void rpc_readable(struct rpc *rpc, uint64_t token, enum conclave_code code);
 void rpc_event(struct rpc *rpc, struct slice event);
 
+/* Adds what this host's backup and the trustees have reported (replica_host.consent). */
+void rpc_consent(const struct rpc *rpc, struct replica_consent *consent);
+
 /* Processes the queue. Call it on the event loop after every call into the replica or the RPC
  * server. */
 void rpc_run(struct rpc *rpc);

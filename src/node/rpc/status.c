@@ -250,6 +250,36 @@ static void write_halt(struct buffer *answer, const struct replica_halt *halt)
     codec_map_end(map);
 }
 
+static void write_raise(struct buffer *answer, const struct replica_raise *raise)
+{
+    static const char *const names[] = {[REPLICA_WAIT_NODE] = "node",
+                                        [REPLICA_WAIT_HOLD] = "hold",
+                                        [REPLICA_WAIT_BACKUP] = "backup",
+                                        [REPLICA_WAIT_TRUSTEE] = "trustee",
+                                        [REPLICA_WAIT_OPERATOR] = "operator"};
+    if (!raise->is_wanted) {
+        return;
+    }
+    codec_write_text(answer, "raise");
+    codec_write_map(answer, 2);
+    codec_pair_u64(answer, "since", raise->since_ms);
+    codec_write_text(answer, "waits");
+    codec_write_array(answer, raise->wait_count);
+    for (unsigned i = 0; i < raise->wait_count; i++) {
+        const struct replica_wait *wait = &raise->waits[i];
+        struct codec_map map = codec_map_begin(answer);
+        codec_write_text(answer, "reason");
+        codec_write_text(answer, names[wait->kind]);
+        if (wait->kind == REPLICA_WAIT_TRUSTEE) {
+            codec_write_text(answer, "key");
+            codec_write_bytes(answer, slice_of(wait->trustee, sizeof wait->trustee));
+        } else if (wait->node_id != 0) {
+            codec_pair_u64(answer, "node", wait->node_id);
+        }
+        codec_map_end(map);
+    }
+}
+
 void status_handle(struct rpc_request *request)
 {
     ASSERT(request != NULL);
@@ -299,6 +329,7 @@ void status_handle(struct rpc_request *request)
     write_record(answer, &status);
     write_catch_up(answer, &status);
     write_halt(answer, &status.halt);
+    write_raise(answer, &status.raise);
     codec_write_text(answer, "ready");
     codec_write_bool(answer, status.ready && status.halt.place.entry == 0);
     codec_pair_u64(answer, "uptime_ms", rpc_now_ms(rpc) - rpc->opened_at_ms);

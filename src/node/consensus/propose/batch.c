@@ -12,6 +12,7 @@
 #include "node/consensus/propose/upgrade.h"
 #include "node/consensus/raft/driver.h"
 #include "governance/cluster/pulse.h"
+#include "governance/cluster/raise.h"
 #include "governance/set_aside.h"
 #include "governance/machine.h"
 #include "governance/timer_command.h"
@@ -389,6 +390,39 @@ static bool propose_one(struct replica *replica)
     return true;
 }
 
+/* Proposes the raise of the state machine version, as an entry of its own. It waits for a pulse
+ * that is needed, because any entry would hide an outage before it. It also waits until no command
+ * is queued, because nobody may have checked the signatures of those. */
+static void propose_raise(struct replica *replica)
+{
+    if (!consent_is_reached(replica) || !may_propose_due(replica) || batch_capped(replica) ||
+        replica->pending.queued.first != NULL) {
+        return;
+    }
+    const uint64_t stamp_ms = batch_stamp_ms(replica);
+    const enum pulse_need pulse = pulses_need(replica, log_time_ms(replica, stamp_ms));
+    if (pulse != PULSE_NONE && pulse != PULSE_IF_IDLE) {
+        return;
+    }
+    [[gnu::cleanup(buffer_close)]] struct buffer raise;
+    buffer_init(&raise, LIMIT_NOTICE_BYTES);
+    raise_write_internal_command(&raise, upgrade_runs(replica, replica->config.node_id));
+    const struct slice internal_command = buffer_slice(&raise);
+    if (raise.status != CONCLAVE_OK) {
+        return; /* the next event tries again */
+    }
+    buffer_clear(&replica->batch);
+    batch_write_parts(&replica->batch, &(struct batch_parts){.version = BATCH_RAISING,
+                                                             .time_ms = stamp_ms,
+                                                             .internal_commands = &internal_command,
+                                                             .internal_count = 1});
+    if (replica->batch.status == CONCLAVE_OK && submit(replica)) {
+        replica->stamp_ms = stamp_ms;
+        replica->consents.proposed_index = replica_last_index(replica);
+        replica->signatures.forwarded.setting_index = replica_last_index(replica);
+    }
+}
+
 /* Packs a batch with one command and one internal command, which a pulse may precede. */
 static void pack_alone(struct replica *replica, uint64_t stamp_ms, struct slice command,
                        struct slice internal_command, bool with_pulse)
@@ -487,6 +521,7 @@ void batch_propose(struct replica *replica)
     while (!batch_capped(replica) && propose_one(replica)) {
         /* More commands may wait than fit one entry. */
     }
+    propose_raise(replica);
 }
 
 uint64_t batch_deadline_ms(const struct replica *replica)

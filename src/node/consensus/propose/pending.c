@@ -121,7 +121,8 @@ struct pending_record *pending_enter(struct pending *pending, struct slice comma
     }
     struct slice kind = envelope_kind(command);
     *record = (struct pending_record){.queued = true,
-                                      .setting = slice_is_text(kind, "cluster.set"),
+                                      .setting = slice_is_text(kind, "cluster.set") ||
+                                                 slice_is_text(kind, "cluster.upgrade"),
                                       .approval = upgrade_approval(kind),
                                       .work = work_of(kind, command),
                                       .size = command.size};

@@ -358,6 +358,9 @@ static void dispatch(struct replica *replica, uint64_t node_id, struct message *
     case MESSAGE_ENDORSEMENT:
         endorse_received(replica, node_id, &message->endorsement);
         break;
+    case MESSAGE_CONSENT:
+        consent_received(replica, node_id, &message->consent);
+        break;
     case MESSAGE_GATEWAY_REPORTED:
         gateway_watch_hear(replica);
         break;

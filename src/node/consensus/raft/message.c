@@ -9,6 +9,7 @@
 #include "common/base/memory.h"
 #include "common/codec/utf8.h"
 #include "node/consensus/raft/configuration.h"
+#include "node/consensus/replica.h"
 #include "proof/tlog/checkpoint.h"
 
 /* The library's versions of its messages, as release 0.22 sets them. The library uses them to see
@@ -451,6 +452,12 @@ static enum conclave_code decode_body(struct message *message, struct elements *
         message->endorsement.command = next_bytes(elements, 1, SET_ASIDE_COMMAND_BYTES);
         message->endorsement.signature = next_optional_signature(elements);
         break;
+    case MESSAGE_CONSENT:
+        message->consent.is_held = next_bool(elements);
+        message->consent.lacks_backup = next_bool(elements);
+        message->consent.trustees =
+            next_bytes(elements, 0, REPLICA_TRUSTEES * NOTE_PUBLIC_KEY_BYTES);
+        break;
     case MESSAGE_GATEWAY_REPORTED:
         break;
     default:
@@ -481,7 +488,7 @@ enum conclave_code message_decode(struct message *message, uint64_t sender, stru
     }
     uint64_t version = next_u64(&elements);
     uint64_t type = next_u64(&elements);
-    if (elements.bad || type > MESSAGE_GATEWAY_REPORTED) {
+    if (elements.bad || type > MESSAGE_CONSENT) {
         rv = CONCLAVE_BAD_REQUEST;
         goto err_after_parse;
     }

@@ -39,6 +39,8 @@
  *  31 endorsement            [1, 31, command: bin, signature: bin 64]; an empty signature requests
  *                             one (endorse.h)
  *  32 gateway reported       [1, 32]: a web gateway runs (gateway_watch.h)
+ *  33 consent                [1, 33, held: bool, lacks a backup: bool, keys of trustees: bin]
+ *                             (consent.h)
  *
  * Messages 24 to 29 are sent only to nodes that support state machine version 4, 30 and 31 to those
  * that support version 5, and 32 to those that support version 8. Earlier releases do not know them
@@ -96,7 +98,8 @@ enum message_type {
     MESSAGE_CHECKPOINT_WANTED = 29,
     MESSAGE_HALTED = 30,
     MESSAGE_ENDORSEMENT = 31,
-    MESSAGE_GATEWAY_REPORTED = 32
+    MESSAGE_GATEWAY_REPORTED = 32,
+    MESSAGE_CONSENT = 33
 };
 
 struct message_forward {
@@ -198,6 +201,11 @@ struct message_endorsement {
     struct slice signature; /* NOTE_ED25519_BYTES; empty: the sender requests a signature */
 };
 
+struct message_consent {
+    bool is_held, lacks_backup;
+    struct slice trustees; /* at most REPLICA_TRUSTEES keys, one after the other */
+};
+
 /* A decoded message. Slices and entry data point into the decoded bytes. */
 struct message {
     enum message_type type;
@@ -222,6 +230,7 @@ struct message {
         struct message_log_held log_held;
         struct message_halted halted;
         struct message_endorsement endorsement;
+        struct message_consent consent;
     };
     struct raft_entry *entries; /* owned; entries of an append or a chunk */
     struct codec_tree tree;
@@ -270,6 +279,7 @@ void message_write_halted(struct buffer *buffer, const struct message_halted *ha
 void message_write_endorsement(struct buffer *buffer,
                                const struct message_endorsement *endorsement);
 void message_write_gateway_reported(struct buffer *buffer);
+void message_write_consent(struct buffer *buffer, const struct message_consent *consent);
 void message_write_log_held(struct buffer *buffer, const struct message_log_held *held);
 
 /* Write a chunk in two steps: first its body, with entries packed as for an append, then the

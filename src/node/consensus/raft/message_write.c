@@ -259,6 +259,14 @@ void message_write_signers(struct buffer *buffer, const struct message_signers *
     write_pair(buffer, MESSAGE_SIGNERS, signers->set, signers->signature);
 }
 
+void message_write_consent(struct buffer *buffer, const struct message_consent *consent)
+{
+    write_head(buffer, MESSAGE_CONSENT, 3);
+    codec_write_bool(buffer, consent->is_held);
+    codec_write_bool(buffer, consent->lacks_backup);
+    codec_write_bytes(buffer, consent->trustees);
+}
+
 void message_write_halted(struct buffer *buffer, const struct message_halted *halted)
 {
     write_head(buffer, MESSAGE_HALTED, 2);

@@ -9,6 +9,7 @@
 #include "common/base/clock.h"
 #include "common/base/logger.h"
 #include "common/base/numbers.h"
+#include "common/base/state_version.h"
 #include "proof/audit/value.h"
 
 #define URGENT_MS    20u   /* between looks while a hidden poll waits */
@@ -214,11 +215,13 @@ void follower_await(struct follower *follower, uint64_t index, uint64_t leaves)
 
 /* Makes the client prove its identity if it has not, because only then does the node know that this
  * trustee is alive. Where reads are public, no other request needs that. A trustee that is not in
- * service is refused, and follows the log all the same. */
+ * service is refused, and follows the log all the same. The cluster raises its state machine
+ * version only when its trustees have named that version here. */
 static void show_presence(const struct follower *follower)
 {
     struct codec_tree answer;
-    (void)ask(follower, "host.reports", NULL, ASK_MS, &answer);
+    (void)ask(follower, "host.reports", PARAMS(param_number("rules", STATE_VERSION_MAX)), ASK_MS,
+              &answer);
     codec_tree_close(&answer);
 }
 
