@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "client/trouble/report.h"
-#include "common/base/state_version.h"
 
 #define PEER_SILENT_MS    2500u  /* nodes send a keepalive every second */
 #define TRUSTEE_SILENT_MS 20000u /* an idle trustee asks a node every three seconds */
@@ -18,6 +17,8 @@
 #define DISK_LOW_BYTES (10ull << 30)
 /* A join token that is valid for longer is kept in reserve, rather than made for a new host. */
 #define TOKEN_LASTING_MS (90ull * 24u * 3600u * 1000u)
+/* An upgrade of all hosts, and a night for their backups, take less than this. */
+constexpr uint64_t BEHIND_MS = 24 * 3600 * 1000;
 /* An alarm that nobody has followed for this long says nothing about the time in between. */
 #define FOLLOW_GAP_MS 60000u
 
@@ -344,6 +345,50 @@ static void check_code(struct search *search)
     }
 }
 
+/* --- A cluster that stays behind --- */
+
+/* Returns `raise` from the status of the node that has wanted it longest, or a missing answer. All
+ * such nodes know the same reasons to wait. */
+static struct answer find_raise(struct answer health)
+{
+    struct answer found = answer_borrow(health.scope, nullptr);
+    answer_foreach (node, health, "nodes") {
+        struct answer raise = answer_at(node, "status.raise");
+        if (raise.json != nullptr &&
+            (found.json == nullptr || answer_u64(raise, "since") < answer_u64(found, "since"))) {
+            found = raise;
+        }
+    }
+    return found;
+}
+
+static void add_wait(struct search *search, struct answer wait)
+{
+    struct answer health = search->health;
+    const char *kind = scope_join(health.scope, "_", "raise", answer_text(wait, "reason"));
+    const char *subject = answer_text(wait, answer_has(wait, "key") ? "key" : "node");
+    json_t *trouble = add(search, key_of(search, kind, subject), kind,
+                          find_item(answer_at(health, "nodes"), "node", answer_text(wait, "node")));
+    if (answer_has(wait, "key")) { /* only members learn the trustee's id */
+        const char *id =
+            answer_text(find_item(answer_at(health, "trustees"), "key", subject), "id");
+        set_text(trouble, "trustee",
+                 id[0] != '\0' ? id : scope_format(health.scope, "%.12s", subject));
+    }
+}
+
+/* Only a member can take a role away, so that is told at once. */
+static void check_raise(struct search *search)
+{
+    struct answer raise = find_raise(search->health);
+    const bool is_late = latest_clock_ms(search->health) >= answer_u64(raise, "since") + BEHIND_MS;
+    answer_foreach (wait, raise, "waits") {
+        if (search->is_working && (is_late || answer_is(wait, "reason", "operator"))) {
+            add_wait(search, wait);
+        }
+    }
+}
+
 /* --- The list --- */
 
 static struct search search_all(struct answer health, const json_t *alarms)
@@ -381,6 +426,7 @@ static struct search search_all(struct answer health, const json_t *alarms)
     }
     check_tokens(&search);
     check_code(&search);
+    check_raise(&search);
     return search;
 }
 
@@ -389,10 +435,13 @@ struct answer trouble_list(struct answer health)
     return search_all(health, NULL).found;
 }
 
-bool trouble_fails_check(struct answer health, struct answer trouble)
+struct answer trouble_raise_waits(struct answer health)
 {
-    return answer_u64(health, "rules.in_force") >= STATE_VERSION_7 ||
-           (!answer_is(trouble, "kind", "time_ahead") && !answer_is(trouble, "kind", "no_code"));
+    struct search search = {.health = health, .found = answer_own(health.scope, json_array())};
+    answer_foreach (wait, find_raise(health), "waits") {
+        add_wait(&search, wait);
+    }
+    return search.found;
 }
 
 bool trouble_concerns(struct answer member)

@@ -53,9 +53,9 @@ const char *trouble_trustee_state(struct answer health, const char *id);
 /* Returns whether an item of trustee.list was a host's trustee, and no present host has it. */
 bool trouble_trustee_is_former(struct answer trustee);
 
-/* Returns whether a trouble makes `status --check` fail. Scripts of earlier releases rely on its
- * exit status, so a later kind does that only after the state machine was upgraded. */
-bool trouble_fails_check(struct answer health, struct answer trouble);
+/* Returns what the raise of the state machine version waits for, in the form of troubles. They are
+ * in trouble_list only when the cluster has been behind for a day. */
+struct answer trouble_raise_waits(struct answer health);
 
 /* Returns whether the member of an answer to `member.get` holds the power `nodes`. */
 bool trouble_concerns(struct answer member);

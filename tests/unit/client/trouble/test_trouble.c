@@ -385,18 +385,37 @@ static void a_node_that_has_not_yet_seen_the_other_clocks_jump_raises_no_alert(v
     assert_string_equal(kinds(health), "time_ahead");
 }
 
-static void a_missing_code_fails_the_check_only_from_version_7_on(void **state)
+static void a_missing_code_is_a_trouble(void **)
 {
-    (void)state;
     struct answer health = three_hosts();
     set(health, "", "lacks_code", "true");
     assert_string_equal(kinds(health), "no_code");
-    struct answer trouble = answer_item(trouble_list(health), 0);
-    set(health, "", "rules", "{'in_force': '6'}");
-    assert_false(trouble_fails_check(health, trouble));
-    assert_true(trouble_fails_check(health, answer_item(trouble_list(with_failed_backup()), 0)));
-    set(health, "", "rules", "{'in_force': '7'}");
-    assert_true(trouble_fails_check(health, trouble));
+}
+
+static void a_raise_that_waits_for_a_day_is_a_trouble(void **)
+{
+    struct answer health = three_hosts();
+    /* One node was restarted later. The clocks show 1800000000000. */
+    set(health, "nodes.0.status", "raise", "{'since': '1799999999999', 'waits': []}");
+    set(health, "nodes.1.status", "raise",
+        "{'since': '1799913600001', 'waits': [{'reason': 'hold', 'node': '2'}, "
+        "{'reason': 'trustee', 'key': '03'}]}");
+    assert_string_equal(kinds(health), "");
+    assert_int_equal(answer_count(trouble_raise_waits(health), ""), 2);
+    set(health, "nodes.1.status.raise", "since", "'1799913600000'");
+    struct answer troubles = trouble_list_worded(health);
+    assert_int_equal(answer_count(troubles, ""), 2);
+    assert_non_null(strstr(answer_text(troubles, "0.text"), "held back on node 2 (host2)"));
+    assert_non_null(strstr(answer_text(troubles, "1.text"), "waits for the trustee t3"));
+}
+
+static void a_role_that_holds_the_raise_is_a_trouble_at_once(void **)
+{
+    struct answer health = three_hosts();
+    set(health, "nodes.0.status", "raise",
+        "{'since': '1800000000000', 'waits': [{'reason': 'backup', 'node': '1'}, "
+        "{'reason': 'operator'}]}");
+    assert_string_equal(kinds(health), "raise_operator");
 }
 
 static int clear(void **state)
@@ -424,7 +443,9 @@ int main(void)
         cmocka_unit_test_teardown(log_time_that_is_ahead_of_any_clock_is_told_at_once, clear),
         cmocka_unit_test_teardown(
             a_node_that_has_not_yet_seen_the_other_clocks_jump_raises_no_alert, clear),
-        cmocka_unit_test_teardown(a_missing_code_fails_the_check_only_from_version_7_on, clear),
+        cmocka_unit_test_teardown(a_missing_code_is_a_trouble, clear),
+        cmocka_unit_test_teardown(a_raise_that_waits_for_a_day_is_a_trouble, clear),
+        cmocka_unit_test_teardown(a_role_that_holds_the_raise_is_a_trouble_at_once, clear),
         cmocka_unit_test_teardown(only_holders_of_nodes_are_concerned, clear),
         cmocka_unit_test_teardown(a_sentence_names_the_host_and_escapes_its_words, clear),
         cmocka_unit_test_teardown(a_detail_is_short_text_without_addresses, clear),

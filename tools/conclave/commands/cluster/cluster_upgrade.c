@@ -1,16 +1,12 @@
-/* conclave cluster upgrade: puts a later state machine version in force.
+/* conclave cluster upgrade: raises the state machine version by hand.
  *
  * The leader accepts the command only if all nodes are connected and support the version, so this
- * file does not check that again. It checks only that the leader knows the upgrade command, because
- * an older leader would store it in the log as an unknown command. The command goes directly to the
- * leader, because an older follower cannot forward the leader's refusal, and reports `busy`
- * instead. */
+ * file does not check that again. */
 #include "commands/cluster/cluster_upgrade.h"
 
 #include <inttypes.h>
 
 #include "common/base/state_version.h"
-#include "shell/frame/warnings.h"
 #include "client/answer/pager.h"
 #include "client/library/connection.h"
 #include "shared/session/session.h"
@@ -30,55 +26,11 @@ void cluster_rules_print(const struct output *output, const struct cluster_view 
         return;
     }
     output_print(output, OUTPUT_DIM, "state machine version %" PRIu64, rules.in_force);
-    if (rules.most <= rules.in_force) {
-        output_print(output, OUTPUT_PLAIN, "\n");
-        return;
-    }
-    if (rules.least == rules.most && rules.all_up) {
-        output_print(output, OUTPUT_NOTICE,
-                     "; all nodes support version %" PRIu64
-                     ": upgrade with conclave cluster upgrade\n"
-                     "first upgrade all trustees, auditors and deploy gates\n",
+    if (rules.most > rules.in_force) {
+        output_print(output, OUTPUT_PLAIN, "; the cluster raises it to %" PRIu64 " by itself",
                      rules.most);
-        return;
-    }
-    output_print(output, OUTPUT_PLAIN, "; version %" PRIu64 " waits for ", rules.most);
-    const char *separator = "";
-    for (size_t i = 0; i < view->node_count; i++) {
-        const struct cluster_node *node = &view->nodes[i];
-        if (!cluster_view_runs(node) || cluster_rules_known(node) == 0) {
-            output_print(output, OUTPUT_PLAIN, "%snode ", separator);
-            output_safe(output, OUTPUT_PLAIN, node->node);
-            output_print(output, OUTPUT_PLAIN, "%s",
-                         cluster_view_runs(node) ? " was not asked" : " is down");
-            separator = ", ";
-        } else if (cluster_rules_known(node) < rules.most) {
-            output_print(output, OUTPUT_PLAIN, "%snode ", separator);
-            output_safe(output, OUTPUT_PLAIN, node->node);
-            output_print(output, OUTPUT_PLAIN, " supports version %" PRIu64,
-                         cluster_rules_known(node));
-            separator = ", ";
-        }
     }
     output_print(output, OUTPUT_PLAIN, "\n");
-}
-
-/* Connects to the leader, unless it is too old to know the command. */
-static int go_to_leader(struct cli *cli, const struct cluster_view *view, uint64_t to)
-{
-    if (view->leader == SIZE_MAX) {
-        return 0; /* without a leader, the command itself reports the error */
-    }
-    const struct cluster_node *leader = &view->nodes[view->leader];
-    if (cluster_rules_known(leader) > STATE_VERSION_2) {
-        return view->is_gateway ? 0 : session_connect_to(cli, leader->via);
-    }
-    return cli_error(cli, CONCLAVE_NOT_SUPPORTED, NULL,
-                     "version %" PRIu64
-                     " of the state machine needs all nodes: node %s (%s), which leads, supports "
-                     "version %u; install a conclaved there that supports version %" PRIu64
-                     ", and restart it",
-                     to, leader->node, leader->address, STATE_VERSION_2, to);
 }
 
 /* Refuses the upgrade to version 5 if a member has the role `operator`. Earlier versions accept any
@@ -100,7 +52,7 @@ static int check_operators(struct cli *cli)
     return cli->status;
 }
 
-/* Chooses the version if `to` is 0, and goes to the leader. */
+/* Chooses the version if `to` is 0, and checks that it gives nobody a power. */
 static int prepare_upgrade(struct cli *cli, struct cluster_view *view, uint64_t *to)
 {
     struct cluster_rules rules;
@@ -109,9 +61,13 @@ static int prepare_upgrade(struct cli *cli, struct cluster_view *view, uint64_t 
         TRY(cluster_view_ask(cli, view, true));
     }
     cluster_rules_find(view, &rules);
+    if (rules.in_force == 0) {
+        return cli_error(cli, CONCLAVE_UNREACHABLE, "`conclave status` says why",
+                         "no node answers");
+    }
     if (*to == 0) {
         *to = rules.most;
-        if (*to <= rules.in_force) {
+        if (*to <= rules.in_force && rules.in_force < STATE_VERSION_8) {
             return cli_error(
                 cli, CONCLAVE_NOT_SUPPORTED, "",
                 "the cluster runs state machine version %" PRIu64
@@ -123,7 +79,7 @@ static int prepare_upgrade(struct cli *cli, struct cluster_view *view, uint64_t 
         !args_given(&cli->args, "keep-operators")) {
         TRY(check_operators(cli));
     }
-    return go_to_leader(cli, view, *to);
+    return 0;
 }
 
 struct answer cluster_upgrade_submit(struct cli *cli, uint64_t *to)
@@ -136,14 +92,7 @@ struct answer cluster_upgrade_submit(struct cli *cli, uint64_t *to)
     if (status != 0) {
         return answer_borrow(&cli->scope, NULL);
     }
-    struct answer reply = cli_submit(cli, "cluster.upgrade", PARAMS(param_number("rules", *to)));
-    if (reply.json != NULL && *to >= STATE_VERSION_7) {
-        warnings_now(cli,
-                     "trustees, auditors and deploy gates replay the log, so they must be upgraded "
-                     "first: one that does not know version %" PRIu64 " stops until it is upgraded",
-                     *to);
-    }
-    return reply;
+    return cli_submit(cli, "cluster.upgrade", PARAMS(param_number("rules", *to)));
 }
 
 int cluster_run_upgrade(struct cli *cli)
@@ -153,5 +102,5 @@ int cluster_run_upgrade(struct cli *cli)
     struct answer reply = cluster_upgrade_submit(cli, &to);
     return cli_done(
         cli, reply,
-        scope_format(&cli->scope, "the cluster runs state machine version %" PRIu64 " now", to));
+        answer_format(reply, "the cluster runs state machine version {result.rules} now"));
 }

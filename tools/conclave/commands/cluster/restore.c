@@ -15,6 +15,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "commands/cluster/cluster_upgrade.h"
 #include "proof/backup/backup_source.h"
 #include "common/base/bounded_file.h"
 #include "common/base/decimal.h"
@@ -261,12 +262,14 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
         warnings_now(cli, "the open sealed polls need their trustees. Only `conclave host found "
                           "--restore` takes the key shares from hosts' backups");
     }
-    if (restoring->access.new_operators[0] != '\0') {
-        warnings_now(cli,
-                     "a restore raises the state machine version, so the role operator gives the "
-                     "power nodes to %s. To take it away afterwards: conclave member update ID "
-                     "--remove-role operator",
-                     restoring->access.new_operators);
+    if (restoring->access.new_operators[0] != '\0' && !restoring->is_rehearsal &&
+        !args_given(&cli->args, "keep-operators")) {
+        return cli_error(cli, CONCLAVE_NOT_SUPPORTED,
+                         "add --keep-operators. To take the power away afterwards: conclave member "
+                         "update ID --remove-role operator",
+                         "a restore raises the state machine version, so the role operator would "
+                         "give the power nodes to %s",
+                         restoring->access.new_operators);
     }
     if (restoring->is_rehearsal) {
         return 0;
@@ -503,6 +506,7 @@ static const struct args_option restore_options[] = {
      .argument = "ID",
      .help = "The id of the cluster in the backup, 32 hex digits (CONCLAVE_CLUSTER)"},
     RESTORE_DESPITE_OPTION,
+    CLUSTER_KEEP_OPERATORS_OPTION,
     ARGS_END};
 
 static const struct command restore_commands[] = {

@@ -40,6 +40,20 @@ static bool endpoints_are_nodes(const struct cli *cli, const struct cluster_view
     return same;
 }
 
+/* Says what the raise of the version waits for, unless the troubles say so. */
+static void print_waits(const struct output *output, struct answer health, struct answer troubles)
+{
+    answer_foreach (wait, trouble_raise_waits(health), "") {
+        bool is_trouble = false;
+        answer_foreach (trouble, troubles, "") {
+            is_trouble = is_trouble || answer_is(trouble, "key", answer_text(wait, "key"));
+        }
+        if (!is_trouble) {
+            output_print(output, OUTPUT_PLAIN, "%s\n", trouble_words(wait));
+        }
+    }
+}
+
 /* Warns if the cluster could have every node check the signatures of ballots, but is not configured
  * to. */
 static void print_ballot_checks(const struct output *output, const struct cluster_view *view)
@@ -115,10 +129,8 @@ static int check(struct cli *cli, struct answer health)
     if (answer_is(troubles, "0.kind", "quorum") || answer_is(troubles, "0.kind", "halt")) {
         return conclave_code_exit_status(CONCLAVE_NO_LEADER);
     }
-    answer_foreach (trouble, troubles, "") {
-        if (trouble_fails_check(health, trouble)) {
-            return STATUS_TROUBLE;
-        }
+    if (answer_count(troubles, "") > 0) {
+        return STATUS_TROUBLE;
     }
     answer_foreach (node, health, "nodes") {
         if (!answer_has(node, "status")) {
@@ -156,8 +168,9 @@ static int show_status(struct cli *cli, struct cluster_view *view)
         return check(cli, trouble_health(&cli->scope, view));
     }
     struct answer cluster = cluster_view_ask_leader(view, &cli->scope, "cluster.get");
-    struct answer troubles = trouble_list_worded(
-        view->is_gateway ? health_ask_gateway(cli) : trouble_health(&cli->scope, view));
+    struct answer health = view->is_gateway ? health_ask_gateway(cli)
+                                            : trouble_health(&cli->scope, view);
+    struct answer troubles = trouble_list_worded(health);
     if (cli->output.json) {
         print_json(&cli->output, view, cluster, troubles);
     } else {
@@ -165,6 +178,7 @@ static int show_status(struct cli *cli, struct cluster_view *view)
         cluster_view_print_tolerance(&cli->output, view);
         print_constitution(&cli->output, view, cluster);
         cluster_rules_print(&cli->output, view);
+        print_waits(&cli->output, health, troubles);
         print_ballot_checks(&cli->output, view);
         print_library(cli, view, "lib25519");
         print_library(cli, view, "libsodium");

@@ -106,6 +106,7 @@ static const struct args_option found_options[] = {
     {.name = "give-up-polls", .help = "Restore although a sealed poll has too few key shares"},
     RESTORE_CODE_OPTION,
     RESTORE_DESPITE_OPTION,
+    CLUSTER_KEEP_OPERATORS_OPTION,
     OFFSITE_CONFIG_OPTION,
     {.name = "cluster",
      .argument = "ID",
@@ -145,8 +146,8 @@ static const struct args_option backup_options[] = {
 static const struct args_option upgrade_options[] = {
     ALSO_OPTION("Then do the same on this machine, by ssh"),
     {.name = "raise",
-     .help = "At the end, raise the state machine version, which cannot be undone; --key must "
-             "have the power nodes"},
+     .help = "At the end, raise the state machine version without waiting for trustees, backups "
+             "or a hold; --key must have the power nodes"},
     CLUSTER_KEEP_OPERATORS_OPTION,
     ARGS_END};
 
@@ -263,8 +264,9 @@ static const struct command host_commands[] = {
          "pauses meanwhile. Services that run the installed programs are left alone. Writes the "
          "files and starts the services that the new release adds. Also restarts the nodes of "
          "clusters from `conclave init`. Upgrade one machine at a time, as --also does.",
-     .manual = "When --raise reaches version 6, this host's --acme or --proxies becomes a setting "
-               "of the assembly.",
+     .manual = "A cluster raises its state machine version by itself once all hosts are upgraded, "
+               "which cannot be undone. So the command first makes a backup of each assembly that "
+               "is behind, and ends with what the raise still waits for.",
      .examples = "sudo conclave host upgrade --also admin@host2 --also admin@host3\n",
      .options = upgrade_options,
      .run = host_run_upgrade},

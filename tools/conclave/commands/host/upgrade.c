@@ -7,12 +7,16 @@
  * other assemblies of this machine, but no further machine is upgraded then. */
 #include <inttypes.h>
 #include <limits.h>
+#include <poll.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "client/trouble/report.h"
+#include "client/trouble/trouble.h"
 #include "commands/cluster/cluster_upgrade.h"
 #include "shared/session/session.h"
 #include "shared/hosts/assembly.h"
+#include "common/base/clock.h"
 #include "common/base/state_version.h"
 #include "commands/host/hosting.h"
 #include "commands/host/init_node.h"
@@ -22,13 +26,13 @@
 #include "commands/host/units.h"
 
 #define ASSEMBLY_NODE "conclave-node@"
+constexpr int LOOK_EVERY_MS = 500;
 
 struct upgrade {
     struct cli *cli;
     json_t *restarted; /* the names of units */
     json_t *versions;  /* {unit, in_force, supported} for each node's cluster */
     bool has_raised, has_new_files;
-    bool has_described; /* an assembly has taken over settings of this host */
 };
 
 static void tell(const struct cli *cli, const char *unit, const char *text)
@@ -63,10 +67,10 @@ static bool is_assembly_node(const char *unit)
     return strncmp(unit, ASSEMBLY_NODE, strlen(ASSEMBLY_NODE)) == 0;
 }
 
-static int open_assembly(struct cli *cli, const char *unit, struct host *host)
+static const char *assembly_of(struct cli *cli, const char *unit)
 {
     const char *name = unit + strlen(ASSEMBLY_NODE);
-    return assembly_open(cli, scope_copy(&cli->scope, slice_of(name, strcspn(name, "."))), host);
+    return scope_copy(&cli->scope, slice_of(name, strcspn(name, ".")));
 }
 
 /* Directs the command's further requests to the cluster of the node that a unit runs. */
@@ -77,7 +81,7 @@ static int use_node(struct cli *cli, const char *unit, struct local_node *node)
         return init_node_use(cli, node);
     }
     struct host host;
-    TRY(open_assembly(cli, unit, &host));
+    TRY(assembly_open(cli, assembly_of(cli, unit), &host));
     node->id = scope_number(&cli->scope, host.node_id);
     return assembly_use(cli, &host);
 }
@@ -86,7 +90,7 @@ static int renew_files(struct upgrade *upgrade, const char *unit)
 {
     struct cli *cli = upgrade->cli;
     struct host host;
-    TRY(open_assembly(cli, unit, &host));
+    TRY(assembly_open(cli, assembly_of(cli, unit), &host));
     hosting_learn(cli, &host, host_ask_cluster(cli, &host, cli->timeout_ms));
     TRY(system_renew_files(cli, &host));
     if (host.changed) {
@@ -131,69 +135,99 @@ static int upgrade_service(struct upgrade *upgrade, const char *unit)
     return 0;
 }
 
-/* Makes the host's --acme or --proxies the assembly's, which version 6 is the first to store. */
-static int describe_assembly(struct upgrade *upgrade, const char *unit)
+/* --- The state machine version --- */
+
+/* Asks the nodes of the cluster in use for their versions, and for what a raise waits for. */
+static int look_at_version(struct cli *cli, struct cluster_rules *rules, struct answer *waits)
+{
+    struct cluster_view view = {.leader = SIZE_MAX};
+    const int status = local_node_look(cli, &view);
+    if (status == 0) {
+        cluster_rules_find(&view, rules);
+        *waits = trouble_raise_waits(trouble_health(&cli->scope, &view));
+    }
+    cluster_view_close(&view);
+    return status;
+}
+
+/* Saves and verifies the log before a raise can follow, which cannot be undone. */
+static int back_up(struct upgrade *upgrade, const char *unit)
 {
     struct cli *cli = upgrade->cli;
-    struct host host;
-    TRY(open_assembly(cli, unit, &host));
-    const json_t *fields = hosting_own_encryption(cli, &host);
-    if (json_object_size(fields) == 0) {
+    struct local_node node;
+    struct cluster_rules rules = {};
+    struct answer waits;
+    TRY(use_node(cli, unit, &node));
+    TRY(look_at_version(cli, &rules, &waits));
+    if (rules.in_force == 0 || rules.in_force >= STATE_VERSION_MAX) {
         return 0;
     }
-    if (cli_submit(cli, "cluster.describe", PARAMS(param_fields(fields))).json == NULL) {
-        return cli->status;
-    }
-    upgrade->has_described = true;
-    tell(cli, host.name,
-         host.settings[HOST_ACME] != NULL ? "--acme is a setting of the assembly now"
-                                          : "--proxies is a setting of the assembly now");
+    const char *backup = units_of(cli, assembly_of(cli, unit)).backup;
+    tell(cli, backup,
+         units_try(cli, "start", backup)
+             ? "saved and verified a backup"
+             : "has failed: `conclave host backup` says why. The upgrade goes on");
     return 0;
 }
 
-/* Raises the state machine version of the node's cluster with --raise, and else says if it can. */
+/* Returns true if the raise waits only for reports that services repeat every few seconds. */
+static bool is_raise_near(const struct cluster_rules *rules, struct answer waits)
+{
+    answer_foreach (wait, waits, "") {
+        if (answer_is(wait, "kind", "raise_hold") || answer_is(wait, "kind", "raise_operator")) {
+            return false;
+        }
+    }
+    return rules->in_force < rules->most && rules->all_up && rules->least == rules->most;
+}
+
+static int await_raise(struct cli *cli, struct cluster_rules *rules, struct answer *waits)
+{
+    const uint64_t end_ms = monotonic_now_ms() + 2 * TROUBLE_REPORT_EVERY_MS;
+    while (is_raise_near(rules, *waits) && monotonic_now_ms() < end_ms) {
+        (void)poll(nullptr, 0, LOOK_EVERY_MS);
+        TRY(look_at_version(cli, rules, waits));
+    }
+    return 0;
+}
+
+/* Says whether the node's cluster has raised its version, or what that waits for. */
 static int check_version(struct upgrade *upgrade, const char *unit)
 {
     struct cli *cli = upgrade->cli;
     struct local_node node;
-    struct cluster_view view = {.leader = SIZE_MAX};
-    struct cluster_rules rules = {0};
-    int status = use_node(cli, unit, &node);
-    status = status == 0 ? local_node_look(cli, &view) : status;
-    if (status == 0) {
-        cluster_rules_find(&view, &rules);
-    }
-    cluster_view_close(&view);
-    bool is_behind = rules.in_force != 0 && rules.most > rules.in_force;
-    if (is_behind && args_given(&cli->args, "raise")) {
+    struct cluster_rules rules = {};
+    struct answer waits;
+    TRY(use_node(cli, unit, &node));
+    TRY(look_at_version(cli, &rules, &waits));
+    const uint64_t former = rules.in_force;
+    if (rules.in_force < rules.most && args_given(&cli->args, "raise")) {
         cli->may_be_anonymous = false;
         if (cluster_upgrade_submit(cli, &rules.most).json == NULL) {
             return cli->status;
         }
-        upgrade->has_raised = true;
-        tell(cli, unit,
-             scope_format(&cli->scope, "the cluster runs state machine version %" PRIu64 " now",
-                          rules.most));
-        if (is_assembly_node(unit) && rules.in_force < STATE_VERSION_6 &&
-            rules.most >= STATE_VERSION_6) {
-            status = describe_assembly(upgrade, unit);
-        }
         rules.in_force = rules.most;
-    } else if (is_behind) {
+    }
+    TRY(await_raise(cli, &rules, &waits));
+    upgrade->has_raised = upgrade->has_raised || rules.in_force > former;
+    if (rules.in_force != 0) {
         tell(cli, unit,
-             scope_format(&cli->scope, "state machine version %" PRIu64 " %s", rules.most,
-                          rules.all_up && rules.least == rules.most
-                              ? "is ready. First upgrade other machines' trustees, auditors and "
-                                "deploy gates. Then back up, and raise it with a key that has the "
-                                "power nodes: conclave host upgrade --raise --key FILE"
-                              : "waits for the other hosts"));
+             scope_format(&cli->scope, "the cluster runs state machine version %" PRIu64,
+                          rules.in_force));
+    }
+    if (rules.in_force < rules.most) {
+        answer_foreach (wait, waits, "") {
+            tell(cli, unit, trouble_words(wait));
+        }
     }
     (void)json_array_append_new(upgrade->versions,
                                 json_pack("{s:s, s:s, s:s}", "unit", unit, "in_force",
                                           scope_number(&cli->scope, rules.in_force), "supported",
                                           scope_number(&cli->scope, rules.most)));
-    return status;
+    return 0;
 }
+
+/* --- The command --- */
 
 /* Names the assemblies whose node does not run, as after `apt purge`. Returns their number. */
 static size_t tell_of_stopped(struct cli *cli)
@@ -248,6 +282,7 @@ int host_run_upgrade(struct cli *cli)
         TRY(session_load_key(cli));
     }
     TRY(for_each_unit(&upgrade, others, upgrade_service));
+    TRY(for_each_unit(&upgrade, assemblies, back_up));
     TRY(for_each_unit(&upgrade, nodes, upgrade_node));
     TRY(for_each_unit(&upgrade, assemblies, renew_files));
     bool has_restarted = json_array_size(upgrade.restarted) > 0;
@@ -257,10 +292,6 @@ int host_run_upgrade(struct cli *cli)
     }
     TRY(remote_upgrade(cli));
     TRY(for_each_unit(&upgrade, nodes, check_version));
-    if (upgrade.has_described) { /* the hosts drop their own copies of these settings */
-        TRY(for_each_unit(&upgrade, assemblies, renew_files));
-        TRY(remote_upgrade(cli));
-    }
     if (cli->output.json) {
         output_json(&cli->output, "host_upgrade",
                     json_pack("{s:b, s:O, s:O}", "changed",
