@@ -438,10 +438,12 @@ static enum conclave_code replay_batch(struct audit *audit, const struct audit_e
         code = audit_replay_batch(&audit->replay, entry->index, buffer_slice(&audit->batch));
     }
     if (code == CONCLAVE_BAD_VERSION) {
-        return audit_fault_at(audit, entry->index,
+        code = audit_fault_at(audit, entry->index,
                               "from here on the cluster decides by rules later than %u, which this "
                               "program does not know: it must be upgraded",
                               STATE_VERSION_MAX);
+        audit->fault.needs_upgrade = true;
+        return code;
     }
     return code == CONCLAVE_OK || audit_is_failure(code)
                ? code

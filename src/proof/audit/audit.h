@@ -40,7 +40,8 @@ struct audit_file;
 /* The first error found. */
 struct audit_fault {
     bool found;
-    uint64_t index; /* index of the log entry with the error; 0: none */
+    uint64_t index;     /* index of the log entry with the error; 0: none */
+    bool needs_upgrade; /* the log may be right, but this program is too old for it */
     bool has_position;
     uint32_t position;              /* position of the faulty command in that entry */
     enum audit_invariant invariant; /* the rule of the constitution that the log breaks, if any */

@@ -265,7 +265,11 @@ static enum conclave_code replay_log(struct proven_state *state, uint64_t leaves
                     : NULL;
         }
     }
-    state->hint = code == CONCLAVE_NOT_PROVEN ? OTHER_ENDPOINT : state->hint;
+    if (code == CONCLAVE_NOT_PROVEN) {
+        state->hint = audit_fault(state->replay.audit)->needs_upgrade
+                          ? "install the release that `conclave status` shows for the nodes"
+                          : OTHER_ENDPOINT;
+    }
     return code;
 }
 

@@ -59,6 +59,7 @@ static int report_audit_fault(struct verify *verify)
     const struct audit_fault *fault = audit_fault(verify->audit);
     const char *where = "";
     verify->fault->invariant = fault->invariant;
+    verify->fault->needs_upgrade = fault->needs_upgrade;
     if (fault->index > 0 && fault->has_position) {
         where = scope_format(&verify->cli->scope, "log %" PRIu64 ", command %" PRIu32 ": ",
                              fault->index, fault->position);
@@ -433,6 +434,9 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
     }
     if (first.code == CONCLAVE_OK) {
         return status;
+    }
+    if (first.needs_upgrade) {
+        return print_fault(cli, &first, "install the release that the cluster runs");
     }
     if (first.of_form || audit_is_failure(first.code)) {
         return print_fault(cli, &first, HINT);

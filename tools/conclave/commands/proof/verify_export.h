@@ -20,6 +20,7 @@ struct verify_fault {
     uint64_t index;          /* the faulty log entry, or else the last entry that was read */
     const char *text;        /* belongs to cli->scope */
     enum audit_invariant invariant;
+    bool needs_upgrade; /* as in struct audit_fault */
 };
 
 struct verify_wish {
