@@ -94,8 +94,8 @@
  *    imports:
  *    - imported polls and proposals keep their own dates and authors
  *      (governance/proposal/proposal.h)
- * 8  - the leader raises the version by itself, every node then checks signatures, and members get a
- *      notice (governance/cluster/raise.h)
+ * 8  - the leader raises the version by itself (governance/cluster/raise.h). Members get a notice,
+ *      and an old default of `ballot_checks` is corrected
  *    - every poll gets back the time of an outage, also of one of all gateways
  *      (governance/cluster/pulse.h)
  *

@@ -67,7 +67,7 @@ const struct shape shapes_of_groups[] = {
         F("proposal", NULLABLE(ID), ""),
         MAY("group", TEXT, "For `cap`, `absence` and `election`"),
         F("effect", NULLABLE(NAMED("act")), "What was done; for `term`, a `group.*` command"),
-        F("version", NULLABLE(NUMBER), "Of the constitution, the revision or the call"),
+        F("version", NULLABLE(NUMBER), "Of the constitution, revision, call or state machine"),
         F("reason", TEXT, ""),
         F("index", NUMBER, ""),
         F("time", TIME, ""),

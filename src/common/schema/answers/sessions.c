@@ -94,6 +94,13 @@ const struct shape shapes_of_sessions[] = {
         F("clock_offset_ms", NULLABLE(SIGNED), "This node's clock minus `clock`, if known"),
         F("rules", NUMBER, "The version in force"),
         F("rules_max", NUMBER, "The latest that the program knows"),
+        MAY("raise", OBJECT(
+            F("since", TIME, "Since when this node knows the later version"),
+            F("waits", LIST(OBJECT(
+                F("reason", WORD("node, hold, backup, trustee or operator"), ""),
+                MAY("node", NUMBER, ""),
+                MAY("key", BYTES(32), "The trustee's"))), "")),
+            "While `rules` is below `rules_max`: what the raise waits for"),
         F("ballot_checks", WORD("every_node or receiver"), ""),
         MAY("signature_library", WORD("lib25519 or libsodium"), "Missing before release 1.0"),
         F("digest", BYTES(16), "The state's digest"),

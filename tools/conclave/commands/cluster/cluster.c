@@ -313,16 +313,15 @@ static const struct command cluster_commands[] = {
      .words_max = 1,
      .run = cluster_run_ticket},
     {.verb = "upgrade",
-     .summary = "Upgrade the state machine after an update (chair, or power nodes)",
+     .summary = "Raise the state machine version by hand (chair, or power nodes)",
      .usage = "[--to VERSION]",
      .details =
-         "After an update of conclaved, the cluster keeps its state machine version until "
-         "somebody runs this command. First install the new conclaved on all nodes, one after the "
-         "other, and the new conclave for all trustees, auditors and deploy gates. "
-         "`conclave status` shows when all nodes are ready. Refused if a node is down, or does not "
-         "support the version. Afterwards the nodes cannot go back to an older conclaved.",
+         "A cluster raises its version by itself, and `conclave status` shows what it waits for. "
+         "This command does not wait for trustees, backups or a hold. A trustee that is too old "
+         "then stops until it is upgraded. Refused if a node is down, or does not support the "
+         "version. Afterwards the nodes cannot go back to an older conclaved.",
      .manual = "If a member already has a role named operator, version 5 needs --keep-operators.",
-     .examples = "conclave cluster upgrade\nconclave cluster upgrade --to 3\n",
+     .examples = "conclave cluster upgrade\n",
      .options = cluster_upgrade_options,
      .run = cluster_run_upgrade},
     {.verb = "signers",

@@ -114,16 +114,6 @@ int session_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTE
     return conclave_cluster_id(cli->client, cluster) != CONCLAVE_OK ? cli_failure(cli, NULL) : 0;
 }
 
-int session_connect_to(struct cli *cli, const char *endpoint)
-{
-    ASSERT(cli != NULL && endpoint != NULL);
-    struct conclave_client *client;
-    TRY(session_open_client(cli, &endpoint, 1, cli->timeout_ms, &client));
-    conclave_close(cli->client);
-    cli->client = client;
-    return 0;
-}
-
 int session_load_key(struct cli *cli)
 {
     ASSERT(cli != NULL);

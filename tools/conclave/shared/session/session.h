@@ -20,9 +20,6 @@ int session_connect(struct cli *cli) MUST_USE;
 /* Connects, and asks for the cluster's id. Returns 0 or the exit status. */
 int session_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES]) MUST_USE;
 
-/* Replaces the client by one that uses only this endpoint. Returns 0 or the exit status. */
-int session_connect_to(struct cli *cli, const char *endpoint) MUST_USE;
-
 /* Loads the user's key unless it is already loaded. Returns 0 or the exit status. */
 int session_load_key(struct cli *cli) MUST_USE;
 
