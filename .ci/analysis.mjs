@@ -2,15 +2,15 @@
 // Runs clang-tidy or cppcheck on C files, and skips files that have passed before.
 //
 //   .ci/analysis.mjs clang-tidy FILE...   checks these files, compiled as in build/clang
-//   .ci/analysis.mjs cppcheck             checks all source files that build/release compiles
+//   .ci/analysis.mjs cppcheck             checks all source files that build/release compiles, once it has found the bugs in .ci/planted_bugs.txt
 //
 // The cache key is a hash of the file, the headers that it includes, the compiler's options, and the tool's version and settings. For each key that
 // has passed, ~/.cache/conclave/TOOL has an empty file, which is removed after a month without use. The build must be up to date, because the
 // headers are read from it. Except in the long tier, a file also counts as passed if neither it, its headers nor the settings have
 // changed since the last release. Exit status: 0 if all files pass, else 1.
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism, homedir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 
@@ -25,20 +25,21 @@ const analyzerLimit = process.env.CONCLAVE_LONG_TESTS === '1' ? [] : ['-Xclang',
 
 const tools = {
   'clang-tidy': {
-    program: 'clang-tidy-22',
+    findProgram: () => 'clang-tidy-22',
     build: 'build/clang',
     settings: '*.clang-tidy',
     batch: 1,
     options: ['-p', 'build/clang', '--quiet', ...analyzerLimit.map((argument) => `--extra-arg=${argument}`)],
   },
   cppcheck: {
-    program: 'cppcheck',
+    // Debian 12 has version 2.10, which knows neither nullptr nor constexpr.
+    findProgram: () => `${execFileSync('tools/dev/conda-tools', ['cppcheck', 'cppcheck=2.20.1'], { encoding: 'utf8' }).trim()}/cppcheck`,
     build: 'build/release',
     settings: '.ci/cppcheck.txt',
     batch: 20,
     options: [
-      // cppcheck 2.10 does not know __VA_OPT__. This replacement makes `{ARGS __VA_OPT__(,){END}}` valid C with and without ARGS.
-      '-D__VA_OPT__(...)=-(struct logger_field)', '--quiet', '--error-exitcode=1', '--enable=warning,performance,portability',
+      // cppcheck does not read cmocka's header, and would take `assert_int_equal(fclose(file), 0)` for a use of the closed file.
+      '-Dassert_int_equal(a,b)=(void)((a)==(b))', '--quiet', '--error-exitcode=1', '--enable=warning,performance,portability',
       '--library=posix', '--inline-suppr', '--suppress=missingIncludeSystem', '--suppressions-list=.ci/cppcheck.txt',
     ],
   },
@@ -50,6 +51,7 @@ if (!tool) {
   process.stderr.write('usage: .ci/analysis.mjs clang-tidy FILE... | cppcheck\n');
   process.exit(2);
 }
+const program = tool.findProgram();
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'conclave', name);
 
 const sha256 = (data) => createHash('sha256').update(data).digest('hex');
@@ -107,7 +109,7 @@ async function check(files, commands, number) {
     writeFileSync(project, JSON.stringify(files.flatMap((file) => commands.get(file))));
     targets = [`--project=${project}`];
   }
-  const child = spawn(tool.program, [...tool.options, ...targets], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(program, [...tool.options, ...targets], { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => { output += text; });
   const status = await new Promise((done, fail) => { child.on('close', done).on('error', fail); });
@@ -115,12 +117,27 @@ async function check(files, commands, number) {
   return status === 0;
 }
 
+// Exits unless cppcheck reports each planted bug. The file gets the compiler's options of `entry`, which is the command for a real file.
+function requirePlantedBugs(entry) {
+  const file = join(top, tool.build, 'planted_bugs.c');
+  copyFileSync('.ci/planted_bugs.txt', file);
+  const project = join(tool.build, 'cppcheck-planted.json');
+  writeFileSync(project, JSON.stringify([{ ...entry, file, command: entry.command.replace(entry.file, file) }]));
+  const { stderr } = spawnSync(program, [...tool.options, '--template={line} {id}', `--project=${project}`], { encoding: 'utf8' });
+  const planted = readFileSync(file, 'utf8').split('\n').flatMap((line, index) => /planted: (\w+)/.exec(line)?.slice(1).map((id) => `${index + 1} ${id}`) ?? []);
+  const missed = planted.filter((bug) => !stderr.split('\n').includes(bug));
+  process.stdout.write(`cppcheck: found ${planted.length - missed.length} of ${planted.length} planted bugs\n`);
+  for (const bug of missed) process.stdout.write(`cppcheck: missed the bug in line ${bug}, in ${file}\n`);
+  if (missed.length > 0 || planted.length === 0) process.exit(1);
+}
+
 mkdirSync(cache, { recursive: true });
 const settings = execFileSync('git', ['ls-files', tool.settings], { encoding: 'utf8' }).trim().split('\n');
-const common = [execFileSync(tool.program, ['--version'], { encoding: 'utf8' }), ...settings.map(hashOf), ...tool.options].join('\n');
+const common = [execFileSync(program, ['--version'], { encoding: 'utf8' }), ...settings.map(hashOf), ...tool.options].join('\n');
 const commands = readCommands();
+if (name === 'cppcheck') requirePlantedBugs(commands.get('src/common/base/buffer.c')[0]);
 const dependencies = readDependencies();
-// The C files that the build generates only hold data, and cppcheck needs minutes for the bytes of the web pages.
+// The C files that the build generates only hold data.
 const files = name === 'cppcheck' ? [...commands.keys()].filter((file) => !file.startsWith('build/')) : named;
 const states = new Map(files.map((file) => [file, stateOf(commands.get(file), dependencies, common)]));
 const keep = (file) => states.get(file) && writeFileSync(join(cache, states.get(file)), '');

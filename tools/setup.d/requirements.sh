@@ -34,7 +34,7 @@ requirements_of() { # PURPOSE
         package_rows busybox mmdebstrap openssh-client pebble python3-certbot ansible-core rclone
     fi
     if [[ $1 = checks || $1 = long ]]; then
-        package_rows ccache clang-format clang-tidy-22 cppcheck shellcheck ansible-lint yamllint black flake8
+        package_rows ccache clang-format clang-tidy-22 shellcheck ansible-lint yamllint black flake8
         package_rows golang-etcd-server-dev # for go vet in bench/baselines
         package_rows systemd                # not among the tests' packages, because it enables units; the tests of our units need it
     fi

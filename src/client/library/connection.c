@@ -482,6 +482,7 @@ static enum conclave_code read_some(struct client_connection *connection)
     }
     ssize_t got = recv(connection->fd, at, RECEIVE_BYTES, 0);
     if (got > 0 && connection->tls != NULL) {
+        /* cppcheck-suppress uninitvar ; recv has filled it */
         return read_tls(connection, slice_of(encrypted, (size_t)got));
     }
     if (got > 0 && !connection->answered && *at == TLS_ALERT) {

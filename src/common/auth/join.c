@@ -30,6 +30,7 @@ void join_ticket_write(struct buffer *buffer, const struct join_ticket *ticket)
     if (ticket->has_token) {
         sodium_bin2base64(token, sizeof token, ticket->token, sizeof ticket->token, BASE64_VARIANT);
     }
+    /* cppcheck-suppress uninitvar ; snprintf fills it */
     append_line(buffer, line,
                 snprintf(line, sizeof line,
                          "# For conclaved --join, on node %" PRIu64

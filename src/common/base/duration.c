@@ -31,6 +31,7 @@ void duration_words(uint64_t duration_ms, char text[DURATION_BYTES])
         if ((alone ? duration_ms : value_ms) < units[i].ms && i + 1 < UNITS) {
             continue;
         }
+        /* cppcheck-suppress arrayIndexOutOfBoundsCond ; the last unit is `alone` */
         uint64_t rest = alone ? 0 : value_ms % units[i].ms / units[i + 1].ms;
         int size =
             snprintf(text, DURATION_BYTES, "%" PRIu64 " %s", value_ms / units[i].ms, units[i].name);

@@ -119,6 +119,7 @@ static bool add_segment(struct paged *heap, size_t bytes)
         heap->failure = CONCLAVE_NO_MEMORY;
         return false;
     }
+    /* cppcheck-suppress nullPointerOutOfMemory ; mmap fails with MAP_FAILED */
     *segment = (struct segment){.earlier = heap->last, .size = size};
     heap->last = segment;
     heap->used = sizeof *segment;

@@ -50,6 +50,7 @@ static void unmap_shared_pages(void)
     FILE *maps = fd < 0 ? NULL : fdopen(fd, "r");
     if (maps == NULL) {
         if (fd >= 0) {
+            /* cppcheck-suppress doubleFree ; a failed fdopen leaves the file open */
             (void)close(fd);
         }
         return;

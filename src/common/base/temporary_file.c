@@ -27,6 +27,7 @@ FILE *temporary_file_open(void)
     FILE *file = unlink(path) == 0 ? fdopen(fd, "w+b") : NULL;
     if (file == NULL) {
         int error = errno;
+        /* cppcheck-suppress doubleFree ; a failed fdopen leaves the file open */
         (void)close(fd);
         errno = error;
     }

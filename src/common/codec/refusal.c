@@ -177,6 +177,7 @@ static void add_time(struct sentence *sentence, uint64_t time_ms)
         size_t size = strftime(text, sizeof text, "%Y-%m-%d %H:%M:%SZ", &parts);
         add_bytes(sentence, text, size);
     } else {
+        /* cppcheck-suppress uninitvar ; snprintf fills it */
         add_bytes(sentence, text, (size_t)snprintf(text, sizeof text, "%" PRIu64, time_ms));
     }
 }

@@ -58,6 +58,7 @@ static __attribute__((noinline)) void write_near_end(struct buffer *buffer,
                                                      struct slice payload)
 {
     uint8_t head[HEAD_BYTES];
+    /* cppcheck-suppress uninitvar ; put_head fills it */
     buffer_append(buffer, head, put_head(head, formats, number));
     buffer_append(buffer, payload.data, payload.size);
 }

@@ -30,6 +30,7 @@ enum conclave_code member_apply_rename(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = member_load_copy(context->transaction, command->author, &record, &member);
     }
+    /* cppcheck-suppress uninitvar ; loaded if the code is OK */
     if (code == CONCLAVE_OK && !slice_equal(member.name, body.name)) {
         code = rename_member(context, command, &member, body.name);
     }

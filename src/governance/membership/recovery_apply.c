@@ -261,6 +261,7 @@ enum conclave_code recovery_timer(struct machine_context *context, uint32_t numb
     if (code == CONCLAVE_OK) {
         code = recovery_load(context->transaction, &member, context->head.time_ms, &recovery);
     }
+    /* cppcheck-suppress uninitvar ; loaded if the code is OK */
     if (code == CONCLAVE_OK && recovery.state == RECOVERY_WAITING &&
         context->head.time_ms > recovery.until_ms) {
         timer_add_load(context, 1);

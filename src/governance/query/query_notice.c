@@ -15,6 +15,7 @@
 
 static struct slice number_text(char text[NUMBER_BYTES], uint32_t number)
 {
+    /* cppcheck-suppress uninitvar ; snprintf fills it */
     return slice_of(text, (size_t)snprintf(text, NUMBER_BYTES, "%u", number));
 }
 

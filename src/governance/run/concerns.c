@@ -82,6 +82,7 @@ enum conclave_code concerns_add(struct machine_context *context, uint32_t propos
     buffer_init(&names, KV_VALUE_BYTES);
     enum conclave_code code = encode_groups(context, author, &names);
     if (code == CONCLAVE_OK && names.size > 0) {
+        /* cppcheck-suppress uninitvar ; the slice is read only after the bytes are written */
         const struct slice hash = slice_of(bytes, sizeof bytes);
         struct slice stored = buffer_slice(&names);
         uint64_t count = 0;

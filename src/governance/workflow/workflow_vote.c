@@ -344,6 +344,7 @@ enum conclave_code workflow_vote_extended(struct machine_context *context, struc
     if (code == CONCLAVE_OK) {
         code = workflow_run_load(context->transaction, found.number, &copy, &run);
     }
+    /* cppcheck-suppress uninitvar ; loaded if the code is OK */
     if (code == CONCLAVE_OK && run.kind == STEP_VOTE && run.due_ms != 0 &&
         slice_equal(run.poll, poll)) {
         run.due_ms = closes_ms;

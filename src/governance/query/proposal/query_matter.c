@@ -37,6 +37,7 @@ static enum conclave_code check_track(struct kv_transaction *transaction,
         code = track_load(transaction, run.track, run.version, NULL, &version);
     }
     *has_amendments = code == CONCLAVE_OK && run.constitution != 0;
+    /* cppcheck-suppress uninitvar ; loaded if the code is OK */
     *is_application = code == CONCLAVE_OK && version.track.admits;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* the track `direct` has no run */
 }

@@ -168,6 +168,7 @@ static enum conclave_code remind(const struct todo *todo)
     if (code == CONCLAVE_OK) {
         code = applicant_load(todo->query->transaction, todo->member->number, &applicant);
     }
+    /* cppcheck-suppress uninitvar ; loaded if the code is OK */
     bool first = code == CONCLAVE_OK && applicant.proposal.size == 0;
     TRY(code);
     if (!has && !first) {

@@ -83,6 +83,7 @@ static enum conclave_code check_fit(struct machine_context *context, const struc
     if (code == CONCLAVE_OK) {
         code = replaces_load(context->transaction, option.id, option.revision, &replaces);
     }
+    /* cppcheck-suppress uninitvar ; loaded if the code is OK */
     if (code == CONCLAVE_OK && replaces.count > 0) {
         code = option_check_replaces(context, run->main, &replaces);
     }
@@ -133,6 +134,7 @@ static enum conclave_code draw_up(const struct workflow *workflow, const struct 
     }
     /* A track that starts again keeps its qualified options, but they wait for a vote that can
      * choose among them. */
+    /* cppcheck-suppress uninitvar ; loaded if the code is OK */
     if (code == CONCLAVE_OK && found.policy.rule.method == TALLY_YESNO) {
         places = 0;
     }

@@ -49,6 +49,7 @@ enum conclave_code audit_cap_follow(struct audit *audit, struct audit_group *gro
     for (; count < group->joined_count && count < LIMIT_SEATS; count++) {
         all[count] = audit_affiliation_at(audit->people.all[group->joined[count]], UINT64_MAX);
     }
+    /* cppcheck-suppress uninitvar ; qsort with a count of 0 reads nothing */
     qsort(all, count, sizeof all[0], compare_affiliations);
     for (size_t first = 0, i = 0; i < count; i++) {
         first = all[i] == all[first] ? first : i;
