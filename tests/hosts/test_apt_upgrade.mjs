@@ -12,7 +12,8 @@ import { packageVersions } from './support/hosts.mjs';
 import { changeEachHost, foundWithRelease, upgradeHost } from './support/release.mjs';
 import { Voters } from './support/voters.mjs';
 
-const ELECTION = 'poll open mascot --title Mascot --for 1h --secret --option fox --option owl';
+const ELECTION = 'poll open mascot --title Mascot --for 1h --secret';
+const QUESTION = '--question q,policy=ranked,title=Which? --option fox --option owl';
 
 async function openElection(hive) {
   for (const id of ['bob', 'cleo'])
@@ -21,7 +22,7 @@ async function openElection(hive) {
     const { trustees } = await hive.json(['trustee', 'list']);
     return trustees.filter(({ named }) => named).length === 3;
   });
-  await hive.run([...ELECTION.split(' '), '--question', 'q,policy=ranked,title=Which?']);
+  await hive.run(`${ELECTION} ${QUESTION}`.split(' '));
   await until(
     'the election has its key',
     async () => (await hive.json(['poll', 'show', 'mascot'])).hidden.phase === 'open',
