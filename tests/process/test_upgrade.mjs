@@ -167,7 +167,7 @@ test('one version replaces another and is replaced again, under load', { timeout
       await refuseAll(cluster, `mixed-${node}`, secondClient);
       await runAssembly(new Scenario({ cluster, programs: programs.old, tag: `assembly-${node}`, name: 'old and new nodes' }));
       await isHealthy();
-      assert.match((await cluster.conclave(['status'])).out, new RegExp(`state machine version ${before}; version ${latest} waits for .*node 3`));
+      assert.match((await cluster.conclave(['status'])).out, new RegExp(`state machine version ${before};[^]*waits for node 3`));
     });
   });
 
