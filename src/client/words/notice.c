@@ -81,8 +81,9 @@ static const char *event_words(struct answer notice, const char *by, const char 
                           words_lost_period(answer_at(notice, "restored")));
     }
     if (answer_is(notice, "kind", "outage")) {
-        return words_say(scope, "notices.outage", "length",
-                         words_duration(scope, answer_u64(notice, "down_ms")));
+        return words_say(
+            scope, answer_has(notice, "gateways") ? "notices.outage_of_pages" : "notices.outage",
+            "length", words_duration(scope, answer_u64(notice, "down_ms")));
     }
     if (answer_is(notice, "kind", "upgrade")) {
         return by[0] != '\0' ? words_say(scope, "notices.upgrade_by", "by", by, "version", version)
