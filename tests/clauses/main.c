@@ -15,7 +15,7 @@
 #include "unit/support/json_source.h"
 
 #define PAGE     CONCLAVE_SOURCE_DIR "/docs/reference/CLAUSES.md"
-#define ROWS_MAX 512u /* including the stories */
+#define ROWS_MAX 640u /* including the stories */
 #define PARTS    2u   /* the bodies with a template, and the further ones */
 
 struct row {

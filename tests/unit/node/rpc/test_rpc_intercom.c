@@ -218,6 +218,28 @@ static void a_stopping_node_does_not_wait_for_services(void **state)
     assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
+static void report(uint64_t connection, uint32_t id, const char *service)
+{
+    [[gnu::cleanup(buffer_close)]] struct buffer params;
+    buffer_init(&params, 1024);
+    codec_write_map(&params, 2);
+    codec_pair_text(&params, "service", service);
+    codec_pair_text(&params, "state", "ok");
+    fixture_request(fixture, connection, id, "host.report", buffer_slice(&params));
+}
+
+/* A gateway whose own node is down still serves members, so that is no outage. */
+static void the_replica_learns_of_the_gateway_of_any_host(void **)
+{
+    report(SERVICE, 1, "mailer");
+    assert_int_equal(fixture->replica->gateway_reports, 0);
+    report(SERVICE, 2, "gateway");
+    assert_int_equal(fixture->replica->gateway_reports, 1);
+    report(SECOND, 1, "gateway");
+    fixture_expect_error(fixture, SECOND, 1, "unauthorised", "its own host");
+    assert_int_equal(fixture->replica->gateway_reports, 2);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -230,6 +252,7 @@ int main(void)
         TEST(closed_connections_leave_nothing_behind),
         TEST(one_host_cannot_shut_out_another),
         TEST(a_stopping_node_does_not_wait_for_services),
+        TEST(the_replica_learns_of_the_gateway_of_any_host),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
