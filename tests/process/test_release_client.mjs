@@ -13,7 +13,7 @@ import { installLibrary, runProgram, runUnitTests, testHeaders } from './support
 import { refuseAll } from './support/release_refusals.mjs';
 import { changeNodes, runScenario, verified } from './support/release_scenario.mjs';
 import { releaseSource, secondClient } from './support/release_second_client.mjs';
-import { awaitRaise, HOLD, RELEASE_VERSION, versionOf } from './support/versions.mjs';
+import { awaitRaise, HOLD, RELEASE_STOPS, RELEASE_VERSION, versionOf } from './support/versions.mjs';
 
 const release = process.env.CONCLAVE_OLD_BIN_DIR;
 const support = path.join(sourceDirectory, 'tests/process/support');
@@ -195,7 +195,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
   await cluster.local('up');
   await awaitRaise(cluster);
 
-  await t.test("the release's auditor and gate fail, and ask for a newer program", async () => {
+  await t.test("the release's auditor and gate fail on the raised cluster", async () => {
     const exported = path.join(cluster.directory, 'raised.jsonl');
     const gate = ['decision', 'check', `${underOldVersion().id('lunch')}/taste`, '--timeout', '60s'];
     await cluster.json(['export', '--out', exported]);
@@ -203,7 +203,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     for (const words of [['verify', '--export', exported], gate]) {
       const { status, out, error } = await cluster.conclave(words, { programs: release });
       assert.equal(status, 1, `${out}${error}`);
-      assert.match(error, /which this program does not know: verify it with a newer one/);
+      assert.match(error, RELEASE_STOPS);
     }
   });
 

@@ -14,7 +14,7 @@ import { refuseAll } from './support/release_refusals.mjs';
 import { Scenario } from './support/release_scenario.mjs';
 import { secondClient } from './support/release_second_client.mjs';
 import { byTier } from './support/tier.mjs';
-import { awaitRaise, HOLD, LATEST_VERSION as latest, RELEASE_VERSION as before, versionOf } from './support/versions.mjs';
+import { awaitRaise, HOLD, LATEST_VERSION as latest, RELEASE_STOPS, RELEASE_VERSION as before, versionOf } from './support/versions.mjs';
 
 const voterCount = Number(process.env.CONCLAVE_UPGRADE_VOTERS ?? 40);
 const restMs = byTier(150, 0); // between two ballots of a voter. Without a rest, the voters use all processors.
@@ -199,9 +199,7 @@ test('one version replaces another and is replaced again, under load', { timeout
     isHeld = false;
     await replace(3, 'new');
     await awaitRaise(cluster);
-    const again = await cluster.conclave(['cluster', 'upgrade', '--to', String(latest)]);
-    assert.equal(again.status, 6);
-    assert.match(again.error, new RegExp(`state machine version ${latest} is not later than version ${latest}, which is in force`)); // the state machine refuses it, because it now knows this kind of command
+    await cluster.json(['cluster', 'upgrade']); // scripts that raise it by hand keep working
     const further = await cluster.conclave(['cluster', 'upgrade', '--to', String(latest + 1)]);
     assert.match(further.error, new RegExp(`state machine version ${latest + 1} needs every node: node 1 \\(127\\.0\\.0\\.1:\\d+\\) supports version ${latest}`));
     await voters.more(200);
@@ -260,7 +258,7 @@ test('one version replaces another and is replaced again, under load', { timeout
   assert.equal(Number(verified.receipts), 3);
   const tooOld = await old(['verify', '--export', file], { endpoints: '127.0.0.1:1' });
   assert.equal(tooOld.status, 1, tooOld.error);
-  assert.match(tooOld.error, new RegExp(`from here on the cluster decides by rules later than ${before}, which this program does not know: verify it with a newer one`));
+  assert.match(tooOld.error, RELEASE_STOPS);
   const cast = new Map(); // by nonce: the first decision of each ballot
   const times = new Map();
   for (const command of commandsOf(fs.readFileSync(file, 'utf8'))) {

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import { runAssembly } from './release_assembly.mjs';
+import { RELEASE_STOPS } from './versions.mjs';
 
 const NOBODY = '127.0.0.1:1'; // no node listens here, so a command that succeeds needs no server
 const HEX_32 = /^[0-9a-f]{32}$/;
@@ -276,7 +277,7 @@ async function records(scenario, voted) {
     } else {
       const { status, error: refusal } = await scenario.run(words, { endpoints: NOBODY });
       assert.equal(status, 1, `${scenario.name}: conclave ${words.join(' ')}\n${refusal}`);
-      assert.match(refusal, /which this program does not know: verify it with a newer one/);
+      assert.match(refusal, RELEASE_STOPS);
     }
   }
 }
