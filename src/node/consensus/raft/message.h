@@ -42,9 +42,8 @@
  *  33 consent                [1, 33, held: bool, lacks a backup: bool, keys of trustees: bin]
  *                             (consent.h)
  *
- * Messages 24 to 29 are sent only to nodes that support state machine version 4, 30 and 31 to those
- * that support version 5, and 32 to those that support version 8. Earlier releases do not know them
- * and count them as malformed.
+ * Message 32 is sent only to nodes that support state machine version 8. Release 1.1.0 does not
+ * know it, and counts it as malformed.
  *
  * Messages 1 to 6 are those of Raft (Ongaro, "Consensus: Bridging Theory and Practice", figure
  * 3.1); 9 and 10 are its ReadIndex round (section 6.4). The sender is known from the connection.
