@@ -89,7 +89,7 @@ static void test_hello(void **state)
                                   "client\xa2me\xa3new\x01"));
     msgpack_unpacked message;
     const msgpack_object *hello = fixture_expect_result(fixture, 1, 5, &message);
-    assert_int_equal(hello->via.map.size, 12);
+    assert_int_equal(hello->via.map.size, 13);
     expect_u64(hello, "clock", UINT64_C(1699999999000));
     expect_u64(hello, "time", UINT64_C(1700000000000));
     assert_int_equal(fixture_get(hello, "epoch")->via.bin.size, 0);
