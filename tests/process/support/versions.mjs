@@ -10,7 +10,7 @@ export const HOLD = { CONCLAVE_HOLD_RAISE: '1' };
 
 // What the auditor of 1.1.0 says at a raise. It asks for a newer program only at a signed
 // `cluster.upgrade`, because it takes an unknown internal command for damage.
-export const RELEASE_STOPS = /log \d+: the entry cannot be applied.*not_proven/;
+export const RELEASE_STOPS = /\d+: the entry cannot be applied.*not_proven/;
 
 // Returns the version in force. `group` is anything whose `json` runs the command line.
 export async function versionOf(group) {
