@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "client/trouble/report.h"
+#include "common/base/state_version.h"
 
 #define PEER_SILENT_MS    2500u  /* nodes send a keepalive every second */
 #define TRUSTEE_SILENT_MS 20000u /* an idle trustee asks a node every three seconds */
@@ -377,13 +378,15 @@ static void add_wait(struct search *search, struct answer wait)
     }
 }
 
-/* Only a member can take a role away, so that is told at once. */
+/* A cluster that is so old that members cannot use it is a trouble at once. */
 static void check_raise(struct search *search)
 {
     struct answer raise = find_raise(search->health);
     const bool is_late = latest_clock_ms(search->health) >= answer_u64(raise, "since") + BEHIND_MS;
+    const uint64_t version = answer_u64(search->health, "rules.in_force");
+    const bool is_urgent = is_late || (version != 0 && version < STATE_VERSION_7);
     answer_foreach (wait, raise, "waits") {
-        if (search->is_working && (is_late || answer_is(wait, "reason", "operator"))) {
+        if (search->is_working && is_urgent) {
             add_wait(search, wait);
         }
     }

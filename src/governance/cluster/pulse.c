@@ -155,14 +155,14 @@ static enum conclave_code tell_members(struct machine_context *context, const st
     return period_save(context, &period, &record);
 }
 
-/* Makes up for the time since the previous entry, in which the nodes were down. */
-static enum conclave_code follow_nodes(struct machine_context *context,
-                                       const struct gateways *gateways)
+enum conclave_code pulse_make_up(struct machine_context *context, uint64_t from_ms)
 {
+    struct gateways gateways;
+    TRY(gateways_load(context->transaction, &gateways));
     struct time_back time_back = {.context = context,
-                                  .gap = {.from_ms = context->gap_from_ms,
+                                  .gap = {.from_ms = from_ms,
                                           .until_ms = context->head.time_ms,
-                                          .gateways_down_ms = gateways->down_since_ms}};
+                                          .gateways_down_ms = gateways.down_since_ms}};
     TRY(move_periods(&time_back));
     if (time_back.has_moved && covers_all_periods(context)) {
         return tell_members(context, &time_back.gap);
@@ -263,7 +263,7 @@ enum conclave_code pulse_apply(struct machine_context *context,
     if (pulse.is_of_gateways) {
         return follow_gateways(context, &gateways, pulse.silent_ms);
     }
-    return pulse.is_resumed ? follow_nodes(context, &gateways) : CONCLAVE_OK;
+    return pulse.is_resumed ? pulse_make_up(context, context->gap_from_ms) : CONCLAVE_OK;
 }
 
 void pulse_write_internal_command(struct buffer *buffer, bool is_resumed, uint64_t offset_ms)

@@ -35,6 +35,9 @@
 enum conclave_code pulse_apply(struct machine_context *context,
                                const struct internal_command *internal_command) MUST_USE;
 
+/* Makes up for the time from `from_ms` until this entry, in which nobody could vote. */
+[[nodiscard]] enum conclave_code pulse_make_up(struct machine_context *context, uint64_t from_ms);
+
 /* Finds the first time after `time_ms` from which a poll that gets time back can close early, or
  * UINT64_MAX. Such a time ends a period, but machine_next_due may not know it. Reads all open
  * polls. */

@@ -3,6 +3,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
+#include "governance/cluster/pulse.h"
 #include "governance/state/head.h"
 #include "governance/trustee/trustee.h"
 
@@ -55,7 +56,7 @@ enum conclave_code raise_apply(struct machine_context *context,
                                const struct internal_command *internal_command)
 {
     uint64_t version = 0;
-    if (internal_command->item_count != 1 ||
+    if (internal_command->item_count == 0 ||
         codec_get_u64(&internal_command->items[0], &version) != CONCLAVE_OK ||
         version < STATE_VERSION_8 || version > UINT32_MAX) {
         return CONCLAVE_BAD_VALUE;
@@ -65,12 +66,21 @@ enum conclave_code raise_apply(struct machine_context *context,
     if (!context->has_cluster || version <= context->head.state_version || has_operator) {
         return CONCLAVE_WRONG_STAGE;
     }
-    return cluster_raise_version(context, slice_of_text(""), (uint32_t)version);
+    uint64_t shut_out_ms = 0;
+    const bool was_shut_out =
+        context->head.state_version < STATE_VERSION_7 && internal_command->item_count == 2 &&
+        codec_get_u64(&internal_command->items[1], &shut_out_ms) == CONCLAVE_OK &&
+        shut_out_ms < context->head.time_ms;
+    TRY(cluster_raise_version(context, slice_of_text(""), (uint32_t)version));
+    return was_shut_out ? pulse_make_up(context, shut_out_ms) : CONCLAVE_OK;
 }
 
-void raise_write_internal_command(struct buffer *buffer, uint32_t version)
+void raise_write_internal_command(struct buffer *buffer, uint32_t version, uint64_t shut_out_ms)
 {
-    codec_write_array(buffer, 2);
+    codec_write_array(buffer, shut_out_ms == 0 ? 2 : 3);
     codec_write_u64(buffer, RAISE_INTERNAL_TYPE);
     codec_write_u64(buffer, version);
+    if (shut_out_ms != 0) {
+        codec_write_u64(buffer, shut_out_ms);
+    }
 }

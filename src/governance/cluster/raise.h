@@ -5,14 +5,16 @@
  * raises too early, old nodes and trustees stop until they are upgraded, and nothing is decided
  * wrongly. The state machine checks the one thing by which a raise could give somebody a power.
  *
- * The form of this command must never change: by it, a program learns that it is too old.
+ * The beginning of this command must never change: by it, a program learns that it is too old.
  */
 #ifndef GOVERNANCE_RAISE_H
 #define GOVERNANCE_RAISE_H
 
 #include "governance/state/context.h"
 
-/* [8, version], as the only part of its entry. The version is at least STATE_VERSION_8. */
+/* [8, version] or [8, version, shut_out_ms], as the only part of its entry. The version is at least
+ * STATE_VERSION_8. Members' programs refuse a cluster below STATE_VERSION_7, so for such a cluster
+ * the time from `shut_out_ms` on is an outage. */
 constexpr uint64_t RAISE_INTERNAL_TYPE = 8;
 
 /* The command is ignored if the version is not later than the present one, or if
@@ -33,6 +35,7 @@ constexpr uint64_t RAISE_INTERNAL_TYPE = 8;
                                                                     const uint8_t *key),
                                                       void *context);
 
-void raise_write_internal_command(struct buffer *buffer, uint32_t version);
+/* `shut_out_ms` is 0 if members were not shut out. */
+void raise_write_internal_command(struct buffer *buffer, uint32_t version, uint64_t shut_out_ms);
 
 #endif

@@ -263,9 +263,15 @@ enum conclave_code audit_pulse_follow(struct audit *audit, const struct audit_en
     if (pulse.of_gateways) {
         return follow_gateways(audit, from_ms, pulse.silent_ms);
     }
+    return pulse.is_resumed ? audit_pulse_make_up(audit, from_ms) : CONCLAVE_OK;
+}
+
+enum conclave_code audit_pulse_make_up(struct audit *audit, uint64_t from_ms)
+{
+    struct audit_times *times = &audit->times;
     const struct audit_gap gap = {
-        .from_ms = from_ms, .now_ms = now_ms, .gateways_down_ms = times->gateways.down_ms};
-    if (!pulse.is_resumed || !audit_gap_is_material(&gap, &(struct audit_period){}, from_ms + 1)) {
+        .from_ms = from_ms, .now_ms = times->now_ms, .gateways_down_ms = times->gateways.down_ms};
+    if (!audit_gap_is_material(&gap, &(struct audit_period){}, from_ms + 1)) {
         return CONCLAVE_OK;
     }
     if (from_ms == times->before_ms) { /* waits get their time back, and need not begin again */

@@ -10,6 +10,10 @@
 enum conclave_code audit_pulse_follow(struct audit *audit, const struct audit_entry *entry,
                                       uint64_t from_ms) MUST_USE;
 
+/* Follows an outage of the nodes from `from_ms` until this entry. Ends the entry's first internal
+ * command if the outage is material. */
+[[nodiscard]] enum conclave_code audit_pulse_make_up(struct audit *audit, uint64_t from_ms);
+
 /* Compares the deadlines at the end of an entry whose pulse may have moved any. */
 enum conclave_code audit_pulse_check(struct audit *audit) MUST_USE;
 

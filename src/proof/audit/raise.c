@@ -1,6 +1,7 @@
 /* See raise.h. */
 #include "proof/audit/raise.h"
 
+#include "proof/audit/pulse.h"
 #include "proof/audit/trustees.h"
 #include "proof/audit/value.h"
 
@@ -75,8 +76,11 @@ enum conclave_code audit_raise_follow(struct audit *audit, const struct audit_en
     }
     struct codec_tree tree;
     TRY(codec_parse(&tree, entry->internal_commands[0]));
-    const bool is_raise = value_count(&tree.root) == 2 &&
-                          value_u64(value_item(&tree.root, 0), 0) == RAISE_TYPE;
+    const bool is_raise = value_u64(value_item(&tree.root, 0), 0) == RAISE_TYPE;
+    const bool names_outage = value_count(&tree.root) == 3 &&
+                              audit->links.rules < AUDIT_RULES_FAILURES;
+    const uint64_t shut_out_ms = names_outage ? value_u64(value_item(&tree.root, 2), UINT64_MAX)
+                                              : UINT64_MAX;
     const uint64_t rules = is_raise ? value_u64(value_item(&tree.root, 1), 0) : 0;
     codec_tree_close(&tree);
     if (rules < RULES_BY_ITSELF || rules > UINT32_MAX || rules <= audit->links.rules ||
@@ -85,6 +89,9 @@ enum conclave_code audit_raise_follow(struct audit *audit, const struct audit_en
     }
     audit_part_begin(audit, PART_INTERNAL, 0);
     TRY(raise_to(audit, rules, ""));
+    if (shut_out_ms < audit->times.now_ms) {
+        TRY(audit_pulse_make_up(audit, shut_out_ms));
+    }
     return audit_part_end(audit);
 }
 

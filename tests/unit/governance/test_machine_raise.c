@@ -48,8 +48,7 @@ static void every_version_is_raised_with_one_notice(void **)
 
 static void a_raise_of_another_form_is_ignored(void **)
 {
-    static const char *const forms[] = {"[8]",     "[8, 7]",    "[8, '8']",
-                                        "[8, -8]", "[8, 8, 8]", "[8, 4294967304]"};
+    static const char *const forms[] = {"[8]", "[8, 7]", "[8, '8']", "[8, -8]", "[8, 4294967304]"};
     for (size_t i = 0; i < COUNT_OF(forms); i++) {
         propose(forms[i]);
     }
@@ -121,6 +120,23 @@ static void a_vote_goes_on_across_the_raise(void **)
     assembly_expect("roof", "stage", "'accepted'");
 }
 
+static void the_time_that_members_were_shut_out_is_given_back(void **)
+{
+    (void)adopt();
+    assembly_submit("ada", "roof", "");
+    assembly_vote("roof", "chair", "yes");
+    const uint64_t shut_out_ms = machine_now(&assembly);
+    assembly.time_ms += DAY_MS;
+    machine_ok(&assembly, "chair", "cluster.set", "{'ballot_checks': 'every_node'}");
+    assembly.time_ms += 2 * DAY_MS;
+    machine_add_internal_command(&assembly, "[8, 8, %llu]", (unsigned long long)shut_out_ms);
+    machine_apply_batch(&assembly, "");
+    assembly_pass(HOUR_MS);
+    assembly_vote("roof", "ada bob", "no");
+    assembly_pass(2 * DAY_MS);
+    assembly_expect("roof", "stage", "'rejected'");
+}
+
 static void a_raise_by_hand_gives_one_notice_and_can_come_late(void **)
 {
     const size_t notices = adopt();
@@ -176,6 +192,7 @@ int main(void)
         AUDITED_ASSEMBLY_TEST(a_choice_of_ballot_checks_stays),
         AUDITED_ASSEMBLY_TEST(a_vote_goes_on_across_the_raise),
         PROOF_ONLY_ASSEMBLY_TEST(a_vote_goes_on_across_the_raise),
+        AUDITED_ASSEMBLY_TEST(the_time_that_members_were_shut_out_is_given_back),
         AUDITED_ASSEMBLY_TEST(a_raise_by_hand_gives_one_notice_and_can_come_late),
         cmocka_unit_test_setup_teardown(a_program_that_is_too_old_says_so, assembly_open_audited,
                                         assembly_close),

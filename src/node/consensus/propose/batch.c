@@ -60,7 +60,8 @@ static bool may_propose_due(const struct replica *replica)
 static bool anything_due(const struct replica *replica, uint64_t stamp_ms)
 {
     return replica->next_due_ms <= log_time_ms(replica, stamp_ms) &&
-           replica->now_ms >= replica->due_retry_ms && may_propose_due(replica);
+           replica->now_ms >= replica->due_retry_ms && may_propose_due(replica) &&
+           !consent_withholds_due(replica);
 }
 
 /* --- Entries that take long to apply (work.h) --- */
@@ -406,7 +407,8 @@ static void propose_raise(struct replica *replica)
     }
     [[gnu::cleanup(buffer_close)]] struct buffer raise;
     buffer_init(&raise, LIMIT_NOTICE_BYTES);
-    raise_write_internal_command(&raise, upgrade_runs(replica, replica->config.node_id));
+    raise_write_internal_command(&raise, upgrade_runs(replica, replica->config.node_id),
+                                 consent_shut_out_ms(replica));
     const struct slice internal_command = buffer_slice(&raise);
     if (raise.status != CONCLAVE_OK) {
         return; /* the next event tries again */
@@ -527,7 +529,7 @@ void batch_propose(struct replica *replica)
 uint64_t batch_deadline_ms(const struct replica *replica)
 {
     if (replica->next_due_ms == UINT64_MAX || !may_append(replica) || !may_propose_due(replica) ||
-        batch_capped(replica)) {
+        batch_capped(replica) || consent_withholds_due(replica)) {
         return UINT64_MAX;
     }
     uint64_t due_ms = min_u64(pulses_due_ms(replica), replica->next_due_ms);

@@ -190,6 +190,29 @@ void consent_run(struct replica *replica)
     }
 }
 
+uint64_t consent_shut_out_ms(const struct replica *replica)
+{
+    const struct replica_raise *raise = &replica->consents.raise;
+    return raise->is_wanted && replica->state_version < STATE_VERSION_7 ? raise->since_ms : 0;
+}
+
+bool consent_withholds_due(const struct replica *replica)
+{
+    const struct replica_raise *raise = &replica->consents.raise;
+    if (!is_behind(replica) || replica->state_version >= STATE_VERSION_7) {
+        return false;
+    }
+    if (!raise->is_wanted) {
+        return true; /* until consent_run has asked the host */
+    }
+    for (unsigned i = 0; i < raise->wait_count; i++) {
+        if (raise->waits[i].kind == REPLICA_WAIT_HOLD) {
+            return false; /* the operator wants the cluster to behave as under the old release */
+        }
+    }
+    return raise->since_ms != 0 && replica->next_due_ms > raise->since_ms;
+}
+
 bool consent_is_reached(const struct replica *replica)
 {
     const struct consents *consents = &replica->consents;

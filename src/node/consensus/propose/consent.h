@@ -8,6 +8,9 @@
  * - Some node has heard each trustee in service say that it supports the version.
  * - The raise gives nobody a power.
  *
+ * The programs of this release refuse members while their cluster is below STATE_VERSION_7. So the
+ * leader lets no deadline pass meanwhile, and the raise gives that time back.
+ *
  * Nothing of this is stored, so a new leader or a restarted node needs no recovery.
  */
 #ifndef CONSENSUS_CONSENT_H
@@ -35,6 +38,12 @@ void consent_run(struct replica *replica);
 
 void consent_received(struct replica *replica, uint64_t node_id,
                       const struct message_consent *message);
+
+/* Returns the log time from which members are shut out until the raise, or 0 if they are not. */
+uint64_t consent_shut_out_ms(const struct replica *replica);
+
+/* Returns true if the leader must not close the next poll or run the next timer. */
+bool consent_withholds_due(const struct replica *replica);
 
 /* Returns true if the leader should propose the raise now. */
 bool consent_is_reached(const struct replica *replica);

@@ -413,8 +413,8 @@ static void a_role_that_holds_the_raise_is_a_trouble_at_once(void **)
 {
     struct answer health = three_hosts();
     set(health, "nodes.0.status", "raise",
-        "{'since': '1800000000000', 'waits': [{'reason': 'backup', 'node': '1'}, "
-        "{'reason': 'operator'}]}");
+        "{'since': '1800000000000', 'waits': [{'reason': 'operator'}]}");
+    set(health, "", "rules", "{'in_force': '4'}");
     assert_string_equal(kinds(health), "raise_operator");
 }
 

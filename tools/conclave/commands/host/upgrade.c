@@ -100,6 +100,36 @@ static int renew_files(struct upgrade *upgrade, const char *unit)
     return 0;
 }
 
+/* Asks the nodes of the cluster in use for their versions, and for what a raise waits for. */
+static int look_at_version(struct cli *cli, struct cluster_rules *rules, struct answer *waits)
+{
+    struct cluster_view view = {.leader = SIZE_MAX};
+    const int status = local_node_look(cli, &view);
+    if (status == 0) {
+        cluster_rules_find(&view, rules);
+        *waits = trouble_raise_waits(trouble_health(&cli->scope, &view));
+    }
+    cluster_view_close(&view);
+    return status;
+}
+
+/* Saves and verifies the log before a raise can follow, which cannot be undone. */
+static int back_up(struct cli *cli, const char *unit)
+{
+    struct cluster_rules rules = {};
+    struct answer waits;
+    TRY(look_at_version(cli, &rules, &waits));
+    if (rules.in_force == 0 || rules.in_force >= STATE_VERSION_MAX) {
+        return 0;
+    }
+    const char *backup = units_of(cli, assembly_of(cli, unit)).backup;
+    tell(cli, backup,
+         units_try(cli, "start", backup)
+             ? "saved and verified a backup"
+             : "has failed: `conclave host backup` says why. The upgrade goes on");
+    return 0;
+}
+
 static int upgrade_node(struct upgrade *upgrade, const char *unit)
 {
     struct cli *cli = upgrade->cli;
@@ -109,6 +139,9 @@ static int upgrade_node(struct upgrade *upgrade, const char *unit)
         return 0;
     }
     TRY(use_node(cli, unit, &node));
+    if (is_assembly_node(unit)) {
+        TRY(back_up(cli, unit));
+    }
     TRY(local_node_await(cli, &node, local_node_why_needed, &why));
     if (why != NULL) {
         const char *hint = scope_format(&cli->scope,
@@ -136,39 +169,6 @@ static int upgrade_service(struct upgrade *upgrade, const char *unit)
 }
 
 /* --- The state machine version --- */
-
-/* Asks the nodes of the cluster in use for their versions, and for what a raise waits for. */
-static int look_at_version(struct cli *cli, struct cluster_rules *rules, struct answer *waits)
-{
-    struct cluster_view view = {.leader = SIZE_MAX};
-    const int status = local_node_look(cli, &view);
-    if (status == 0) {
-        cluster_rules_find(&view, rules);
-        *waits = trouble_raise_waits(trouble_health(&cli->scope, &view));
-    }
-    cluster_view_close(&view);
-    return status;
-}
-
-/* Saves and verifies the log before a raise can follow, which cannot be undone. */
-static int back_up(struct upgrade *upgrade, const char *unit)
-{
-    struct cli *cli = upgrade->cli;
-    struct local_node node;
-    struct cluster_rules rules = {};
-    struct answer waits;
-    TRY(use_node(cli, unit, &node));
-    TRY(look_at_version(cli, &rules, &waits));
-    if (rules.in_force == 0 || rules.in_force >= STATE_VERSION_MAX) {
-        return 0;
-    }
-    const char *backup = units_of(cli, assembly_of(cli, unit)).backup;
-    tell(cli, backup,
-         units_try(cli, "start", backup)
-             ? "saved and verified a backup"
-             : "has failed: `conclave host backup` says why. The upgrade goes on");
-    return 0;
-}
 
 /* Returns true if the raise waits only for reports that services repeat every few seconds. */
 static bool is_raise_near(const struct cluster_rules *rules, struct answer waits)
@@ -282,7 +282,6 @@ int host_run_upgrade(struct cli *cli)
         TRY(session_load_key(cli));
     }
     TRY(for_each_unit(&upgrade, others, upgrade_service));
-    TRY(for_each_unit(&upgrade, assemblies, back_up));
     TRY(for_each_unit(&upgrade, nodes, upgrade_node));
     TRY(for_each_unit(&upgrade, assemblies, renew_files));
     bool has_restarted = json_array_size(upgrade.restarted) > 0;
