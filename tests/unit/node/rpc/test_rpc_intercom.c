@@ -1,4 +1,5 @@
-/* Tests host.call and host.serve at node 1. The reader key of host N is 32 bytes of the value N. */
+/* Tests host.call and host.serve at node 1. The reader key of host N is 32 bytes of the value N,
+ * and its trustee's key has the value 10 + N. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -20,6 +21,7 @@ enum {
 
 static struct rpc_fixture *fixture;
 static struct buffer nodes;
+static const char *service;
 
 static void connect_host(uint64_t connection, uint8_t host)
 {
@@ -33,6 +35,7 @@ static int set_up(void **state)
 {
     (void)state;
     fixture = fixture_open();
+    service = "mail";
     struct machine_author *readers = &fixture->replica->authors[0].author;
     readers->roles = ROLE_SET(ROLE_READER);
     readers->more_key_count = 3;
@@ -43,7 +46,7 @@ static int set_up(void **state)
     for (uint8_t host = 1; host <= 3; host++) {
         uint8_t *key = readers->more_keys[host - 1];
         memset(key, host, AUTH_PUBLIC_KEY_BYTES);
-        codec_write_map(&nodes, 5);
+        codec_write_map(&nodes, 6);
         codec_write_text(&nodes, "id");
         codec_write_u64(&nodes, host);
         codec_pair_text(&nodes, "role", "voter");
@@ -51,6 +54,10 @@ static int set_up(void **state)
         codec_pair_text(&nodes, "client", "a:2");
         codec_write_text(&nodes, "reader");
         codec_write_bytes(&nodes, slice_of(key, AUTH_PUBLIC_KEY_BYTES));
+        uint8_t trustee[AUTH_PUBLIC_KEY_BYTES];
+        memset(trustee, 10 + host, sizeof trustee);
+        codec_write_text(&nodes, "trustee");
+        codec_write_bytes(&nodes, slice_of(trustee, sizeof trustee));
     }
     fixture->replica->query_answer = buffer_slice(&nodes);
     fixture->replica->status.node_id = 1;
@@ -78,7 +85,7 @@ static void send_bytes(uint64_t connection, uint32_t id, const char *method, con
     struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "node");
     codec_write_u64(&params, 1);
-    codec_pair_text(&params, "service", "mail");
+    codec_pair_text(&params, "service", service);
     if (bytes != NULL) {
         codec_write_text(&params, field);
         codec_write_bytes(&params, slice_of_text(bytes));
@@ -146,6 +153,27 @@ static void only_the_own_host_serves(void **state)
     fixture_expect_error(fixture, SECOND, 1, "unauthorised", "its own host");
     call(THIRD, 1, "hello");
     fixture_expect_error(fixture, THIRD, 1, "not_found", "does not run");
+}
+
+static void the_own_trustee_alone_serves_shares_and_nothing_else(void **)
+{
+    enum { OWN_TRUSTEE = THIRD + 1, OTHER_TRUSTEE };
+    struct machine_author *author = &fixture->replica->authors[0].author;
+    author->roles |= ROLE_SET(ROLE_TRUSTEE);
+    memset(author->public_key, 11, AUTH_PUBLIC_KEY_BYTES);
+    memset(author->more_keys[2], 12, AUTH_PUBLIC_KEY_BYTES);
+    connect_host(OWN_TRUSTEE, 11);
+    connect_host(OTHER_TRUSTEE, 12);
+    serve(OWN_TRUSTEE, 1, nullptr);
+    fixture_expect_error(fixture, OWN_TRUSTEE, 1, "proof_needed", "");
+    service = "shares";
+    serve(SERVICE, 1, nullptr);
+    fixture_expect_error(fixture, SERVICE, 1, "unauthorised", "its own host");
+    serve(OTHER_TRUSTEE, 1, nullptr);
+    fixture_expect_error(fixture, OTHER_TRUSTEE, 1, "unauthorised", "its own host");
+    serve(OWN_TRUSTEE, 2, nullptr);
+    call(SERVICE, 2, "");
+    expect(OWN_TRUSTEE, 2, 1, "");
 }
 
 static void a_call_for_another_node_is_refused(void **state)
@@ -246,6 +274,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(calls_are_served_one_at_a_time_in_order),
         TEST(only_the_own_host_serves),
+        TEST(the_own_trustee_alone_serves_shares_and_nothing_else),
         TEST(a_call_for_another_node_is_refused),
         TEST(a_late_reply_reaches_no_other_call),
         TEST(no_call_is_delivered_twice_after_a_restart),
