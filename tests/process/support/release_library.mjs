@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { binaryDirectory, run, sourceDirectory } from './cluster.mjs';
 import { releaseSource } from './release_second_client.mjs';
+import { LATEST_VERSION } from './versions.mjs';
 
 const release = process.env.CONCLAVE_OLD_BIN_DIR;
 const compiler = process.env.CC ?? 'gcc';
@@ -44,10 +45,16 @@ export async function installLibrary(directory) {
 // Removes the test of client/library/guard.h, which is no part of the installed library.
 const withoutGuard = (code) => code.replace(/^\/\* A guard that .*?(?=^static void commands_have_a_limit)/ms, '').replace(/.*\(one_forked_node_.*/, '');
 
+// Lets the release's fake node name the version in `hello`, as today's nodes do. Otherwise the library asks `status`, which its scripts lack.
+const withVersion = (code) => code.replace('codec_write_map(buffer, ahead_ms == NULL ? 2 : 5);',
+  `codec_write_map(buffer, ahead_ms == NULL ? 3 : 6); codec_pair_u64(buffer, "rules", ${LATEST_VERSION});`);
+
 // Runs the release's unit tests of libconclave with the installed library. Their support code needs internal libraries of the release.
 export async function runUnitTests(directory, flags) {
   const tests = path.join(releaseSource, 'tests');
-  const support = ['unit/support/client_calls.c', 'unit/support/fake_node.c', 'support/loop.c'].map((file) => path.join(tests, file));
+  const fakeNode = path.join(directory, 'fake_node.c');
+  fs.writeFileSync(fakeNode, withVersion(fs.readFileSync(path.join(tests, 'unit/support/fake_node.c'), 'utf8')));
+  const support = [fakeNode, ...['unit/support/client_calls.c', 'support/loop.c'].map((file) => path.join(tests, file))];
   const internal = ['library', 'net', 'tls', 'auth', 'codec', 'base'].map((layer) => path.join(release, `libconclave_${layer}.a`));
   const others = await pkgConfig(['cmocka', 'libuv']);
   await Promise.all(['test_client', 'test_client_commands'].map(async (name) => {
