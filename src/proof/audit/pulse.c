@@ -223,9 +223,9 @@ static enum conclave_code read_pulse(const struct audit *audit, struct slice byt
     const msgpack_object *flag = value_item(&tree.root, 1);
     const msgpack_object *silence = value_item(&tree.root, 3);
     pulse->is_resumed = value_true(flag);
-    pulse->silent_ms = value_u64(silence, 0);
     pulse->of_gateways = audit->links.rules >= RULES_ALL_PERIODS && value_count(&tree.root) == 4 &&
                          silence->type == MSGPACK_OBJECT_POSITIVE_INTEGER && !pulse->is_resumed;
+    pulse->silent_ms = pulse->of_gateways ? silence->via.u64 : 0; /* value_u64 ignores 2^64-1 */
     pulse->is_valid = (value_count(&tree.root) == 3 || pulse->of_gateways) &&
                       value_u64(value_item(&tree.root, 0), 0) == PULSE && flag != NULL &&
                       flag->type == MSGPACK_OBJECT_BOOLEAN &&

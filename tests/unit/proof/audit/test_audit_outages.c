@@ -93,6 +93,20 @@ static void members_are_told_when_the_gateways_are_back(void **)
     audited_expect_fault(drop_events, "outage");
 }
 
+/* The auditor once read this number as 0, and so as the end of the outage. */
+static void the_greatest_silence_continues_an_outage(void **)
+{
+    report(0);
+    open_poll();
+    audited.time_ms += OPEN_MS / 4;
+    report(OPEN_MS / 4);
+    report(UINT64_MAX);
+    audited.time_ms += OPEN_MS / 4;
+    report(0);
+    assert_int_equal(auditor->polls.first->closes_ms - auditor->polls.first->opened_ms,
+                     OPEN_MS + OPEN_MS / 2);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -100,6 +114,7 @@ int main(void)
         AUDITED_TEST(a_poll_gains_at_most_its_own_length),
         AUDITED_TEST(a_poll_gets_all_the_time_that_it_lost),
         AUDITED_TEST(members_are_told_when_the_gateways_are_back),
+        AUDITED_TEST(the_greatest_silence_continues_an_outage),
     };
     return cmocka_run_group_tests(tests, nullptr, nullptr);
 }
