@@ -100,7 +100,8 @@ static void the_greatest_silence_continues_an_outage(void **)
     open_poll();
     audited.time_ms += OPEN_MS / 4;
     report(OPEN_MS / 4);
-    report(UINT64_MAX);
+    machine_add_internal_command(&audited, "[7,false,0,'u64:18446744073709551615']");
+    machine_apply_batch(&audited, nullptr);
     audited.time_ms += OPEN_MS / 4;
     report(0);
     assert_int_equal(auditor->polls.first->closes_ms - auditor->polls.first->opened_ms,
