@@ -1,6 +1,7 @@
 /* See loaders.h. governance/state/keys.h has the parts of the keys. */
 #include "generator/loaders.h"
 
+#include "common/base/state_version.h"
 #include "governance/cluster/signers.h"
 #include "governance/group/absence.h"
 #include "governance/group/election_plan.h"
@@ -25,6 +26,7 @@
 #include "governance/run/slate.h"
 #include "governance/state/labels.h"
 #include "governance/state/gateways.h"
+#include "governance/state/kept_version.h"
 #include "governance/state/period.h"
 #include "governance/state/replies.h"
 #include "governance/state/set_pack.h"
@@ -349,6 +351,13 @@ static enum conclave_code load_subscription(const struct record *record)
     return expect(record->value.size == 1 + 32 + 32); /* version, key, hash */
 }
 
+static enum conclave_code load_kept_version(const struct record *record)
+{
+    bool defers = false;
+    TRY(kept_version_defers(record->transaction, STATE_VERSION_7, &defers));
+    return expect(defers && record->rest.size == 1);
+}
+
 static enum conclave_code load_sweep(const struct record *record)
 {
     uint32_t restores;
@@ -524,6 +533,7 @@ static enum conclave_code load_election_plan(const struct record *record)
 enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice key, bool was_read)
 {
     static enum conclave_code (*const loaders[UINT8_MAX + 1])(const struct record *) = {
+        [KEY_CLUSTER] = load_kept_version, /* queries read the cluster's own record */
         [KEY_BATCH] = load_batch,
         [KEY_REPLY] = load_reply,
         [KEY_SIGNERS] = load_signers,

@@ -5,6 +5,7 @@
 #include "governance/closing/closing_voters.h"
 #include "governance/group/group.h"
 #include "governance/poll/ballot.h"
+#include "governance/state/kept_version.h"
 #include "governance/tally/meter.h"
 
 /* The ballots on one option, or on a question without options. */
@@ -88,6 +89,11 @@ enum conclave_code overrule_find(struct machine_context *context, struct poll *p
 {
     if (context->head.state_version < STATE_VERSION_6 || poll->pool != POLL_POOL_AMENDMENT ||
         poll->veto_class_count == 0 || poll->roll_heads > LIMIT_READ_ROLL) {
+        return CONCLAVE_OK;
+    }
+    bool keeps_vetoes = false;
+    TRY(kept_version_defers(context->transaction, STATE_VERSION_6, &keeps_vetoes));
+    if (keeps_vetoes) {
         return CONCLAVE_OK;
     }
     const struct poll_question *question = &poll->questions[0];

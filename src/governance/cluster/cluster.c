@@ -21,6 +21,7 @@
 #include "governance/roster/group_term.h"
 #include "governance/run/review_sweep.h"
 #include "governance/state/events.h"
+#include "governance/state/kept_version.h"
 #include "governance/track/track_store.h"
 #include "governance/workflow/workflow.h"
 
@@ -274,6 +275,9 @@ enum conclave_code cluster_raise_version(struct machine_context *context, struct
     bool had_repairs = former >= STATE_VERSION_5;
     TRY(author.size > 0 ? enter_version(context, author, version)
                         : enter_version_as_founder(context, version));
+    if (version >= STATE_VERSION_8) {
+        TRY(kept_version_begin(context, former));
+    }
     if (!had_repairs && version >= STATE_VERSION_5) {
         TRY(events_begin_repairs(context));
     }

@@ -24,6 +24,7 @@
 #include "governance/roster/group_adopt.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
+#include "governance/state/kept_version.h"
 #include "governance/track/track_store.h"
 #include "governance/trial/trial.h"
 #include "governance/voting/poll_close.h"
@@ -270,6 +271,7 @@ static enum conclave_code publish(struct machine_context *context, struct adopti
         .version = constitution->version,
         .reason = adoption->reason};
     TRY(constitution_save(context, constitution, packed, adoption->source));
+    TRY(kept_version_end(context->transaction));
     TRY(event_emit(context, "constitution.adopted", &event));
     TRY(notice_add(context, &notice));
     TRY(member_set_out(context, MEMBER_ALL_INACTIVE, true));

@@ -5,6 +5,7 @@
 #include "governance/group/power.h"
 #include "governance/group/seats.h"
 #include "governance/member/invitation.h"
+#include "governance/state/kept_version.h"
 
 bool group_name_reserved(struct slice name)
 {
@@ -188,14 +189,27 @@ static enum conclave_code measure_body(struct kv_transaction *transaction,
     return CONCLAVE_OK;
 }
 
+/* Sets `pools` to whether the groups of a body count their seats together. */
+static enum conclave_code pools_seats(struct kv_transaction *transaction, uint32_t state_version,
+                                      bool *pools)
+{
+    bool defers = false;
+    TRY(kept_version_defers(transaction, STATE_VERSION_6, &defers));
+    *pools = state_version >= STATE_VERSION_6 && !defers;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code group_has_say(const struct machine_context *context, struct slice name,
                                  const struct labels *body, bool *has_say)
 {
     struct group_size size;
     struct body_size whole = {0};
     TRY(group_size(context->transaction, name, context->head.time_ms, &size));
-    if (!size.can_vote && context->head.state_version >= STATE_VERSION_6 &&
-        labels_have(body, name)) {
+    bool is_joint = false;
+    if (!size.can_vote && labels_have(body, name)) {
+        TRY(pools_seats(context->transaction, context->head.state_version, &is_joint));
+    }
+    if (is_joint) {
         TRY(measure_body(context->transaction, body, context->head.time_ms, &whole));
     }
     *has_say = size.can_vote || whole.is_full;
@@ -207,7 +221,10 @@ enum conclave_code groups_voting(struct kv_transaction *transaction, const struc
 {
     struct labels kept = {0};
     struct body_size body = {0};
-    bool is_joint = state_version >= STATE_VERSION_6 && groups->count > 1;
+    bool is_joint = false;
+    if (groups->count > 1) {
+        TRY(pools_seats(transaction, state_version, &is_joint));
+    }
     enum conclave_code code = is_joint ? measure_body(transaction, groups, now_ms, &body)
                                        : CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {

@@ -3,6 +3,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/meeting/meeting_notice.h"
+#include "governance/state/kept_version.h"
 
 enum conclave_code make_up_find(struct kv_transaction *transaction, const struct machine_head *head,
                                 const struct meeting *meeting, uint64_t now_ms,
@@ -11,6 +12,11 @@ enum conclave_code make_up_find(struct kv_transaction *transaction, const struct
     const struct meeting_times *times = &meeting->times;
     if (head->state_version < STATE_VERSION_7 || head->constitution == 0 ||
         meeting->status != MEETING_CALLED || times->repeat == MEETING_ONCE) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    bool defers = false;
+    TRY(kept_version_defers(transaction, STATE_VERSION_7, &defers));
+    if (defers && meeting->origin != MEETING_BY_HAND) { /* officers could not choose its day */
         return CONCLAVE_NOT_FOUND;
     }
     uint64_t today = meeting_zone_to_local(&times->zone, now_ms) / DAY_MS;

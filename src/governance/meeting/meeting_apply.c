@@ -8,6 +8,7 @@
 #include "governance/state/body.h"
 #include "governance/state/constitution.h"
 #include "governance/state/events.h"
+#include "governance/state/kept_version.h"
 #include "governance/state/subject.h"
 
 void meeting_draft_open(struct meeting_draft *draft)
@@ -508,8 +509,10 @@ static enum conclave_code officers_may_place(const struct machine_context *conte
     if (meeting->origin == MEETING_BY_EFFECT) {
         *may = room.special_ms > 0;
     } else {
+        bool defers = false;
+        TRY(kept_version_defers(context->transaction, STATE_VERSION_6, &defers));
         *may = meeting->origin == MEETING_BY_CONSTITUTION &&
-               context->head.state_version >= STATE_VERSION_6;
+               context->head.state_version >= STATE_VERSION_6 && !defers;
     }
     return CONCLAVE_OK;
 }

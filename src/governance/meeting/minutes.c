@@ -5,6 +5,7 @@
 #include "governance/state/body.h"
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
+#include "governance/state/kept_version.h"
 
 #define MINUTES_VERSION 1u
 
@@ -28,7 +29,10 @@ enum conclave_code minutes_power(struct kv_transaction *transaction, struct slic
     if (holders.count == 0) {
         TRY(power_groups(transaction, POWER_MINUTES, slice_of("", 0), &holders));
     }
-    *power = holders.count > 0 ? POWER_MINUTES : POWER_MEETINGS;
+    /* Under version 5, the power `meetings` did not include the minutes. */
+    bool defers = false;
+    TRY(kept_version_defers(transaction, STATE_VERSION_6, &defers));
+    *power = holders.count > 0 || defers ? POWER_MINUTES : POWER_MEETINGS;
     return CONCLAVE_OK;
 }
 

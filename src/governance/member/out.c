@@ -3,6 +3,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/member/member.h"
+#include "governance/state/kept_version.h"
 #include "governance/state/store.h"
 
 enum conclave_code member_is_out(struct kv_transaction *transaction, uint32_t member, bool *is_out)
@@ -25,7 +26,9 @@ enum conclave_code member_is_out(struct kv_transaction *transaction, uint32_t me
 enum conclave_code member_set_out(struct machine_context *context, uint32_t member, bool is_out)
 {
     struct key key;
-    if (context->head.state_version < STATE_VERSION_6) {
+    bool defers = false; /* the mark changes how open polls and reviews are counted */
+    TRY(kept_version_defers(context->transaction, STATE_VERSION_6, &defers));
+    if (context->head.state_version < STATE_VERSION_6 || defers) {
         return CONCLAVE_OK;
     }
     key_of_u32(&key, KEY_MEMBER_OUT, member);

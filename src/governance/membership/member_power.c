@@ -13,6 +13,7 @@
 #include "governance/run/workflow_run.h"
 #include "governance/run/remedy.h"
 #include "governance/state/daily.h"
+#include "governance/state/kept_version.h"
 #include "governance/trial/trial.h"
 
 /* Room for both lists of a member. */
@@ -430,7 +431,9 @@ enum conclave_code invitation_left_to_recover(struct kv_transaction *transaction
     struct labels renewers, officers;
     TRY(power_groups(transaction, POWER_MEMBERSHIP, slice_of("", 0), &renewers));
     TRY(power_groups(transaction, POWER_RECOVER, slice_of("", 0), &officers));
-    *admits = state_version >= STATE_VERSION_6 && member->status == MEMBER_ACTIVE &&
+    bool defers = false;
+    TRY(kept_version_defers(transaction, STATE_VERSION_6, &defers));
+    *admits = state_version >= STATE_VERSION_6 && !defers && member->status == MEMBER_ACTIVE &&
               !member_has_joined(member) && renewers.count == 0 && officers.count > 0;
     return CONCLAVE_OK;
 }

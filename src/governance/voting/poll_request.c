@@ -13,6 +13,7 @@
 #include "governance/poll/poll_note.h"
 #include "governance/poll/poll_pool.h"
 #include "governance/state/constitution.h"
+#include "governance/state/kept_version.h"
 #include "governance/state/outage.h"
 #include "governance/state/timer.h"
 #include "governance/voting/poll_draft.h"
@@ -97,7 +98,10 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     poll->recused = request->recused;
     poll->extend_ms = request->extend_ms;
     poll->call = request->call > 1 ? request->call : 0;
-    poll->can_overrule = poll->call > 1 && context->head.state_version >= STATE_VERSION_6;
+    bool keeps_vetoes = false;
+    TRY(kept_version_defers(context->transaction, STATE_VERSION_6, &keeps_vetoes));
+    poll->can_overrule = poll->call > 1 && context->head.state_version >= STATE_VERSION_6 &&
+                         !keeps_vetoes;
     poll->early_close = poll->early_close && poll->call == 0;
     if (request->is_adverse && policy_closes_both_ways(&poll->questions[0].policy)) {
         /* The member concerned gets the full time to answer, unless `close_when` is met. */

@@ -44,7 +44,7 @@ bool audit_joining_registers(const struct audit_people *people, const msgpack_ob
 
 bool audit_joining_recovers(const struct audit *audit, const struct audit_person *person)
 {
-    if (audit->links.rules < AUDIT_RULES_LIFE || audit->constitution.file == NULL) {
+    if (audit->people.rules < AUDIT_RULES_LIFE || audit->constitution.file == NULL) {
         return false;
     }
     const msgpack_object *powers = value_get(audit->constitution.file->map, "powers");

@@ -13,7 +13,12 @@ constexpr uint64_t RULES_BY_ITSELF = 8;
 static enum conclave_code raise_to(struct audit *audit, uint64_t rules, const char *by)
 {
     audit_links_raise(&audit->links, rules);
-    audit->people.rules = rules;
+    /* `people.rules` decides the powers, vetoes and counts that later versions have corrected. A
+     * raise that needs no consent leaves these as they were, until the next file is adopted. */
+    if (rules < RULES_BY_ITSELF || audit->constitution.file == nullptr ||
+        audit->people.rules >= AUDIT_RULES_FAILURES) {
+        audit->people.rules = rules;
+    }
     audit_trustees_follow(audit);
     TRY(audit_policies_upgrade(&audit->policies, rules));
     if (rules < RULES_BY_ITSELF || audit->constitution.file == nullptr) {

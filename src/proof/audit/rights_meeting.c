@@ -309,8 +309,10 @@ static bool makes_up(const struct audit_action *action, const struct audit_meeti
     const struct audit_series *series = &meeting->series;
     int64_t now_ms = time_of(action->time_ms);
     int64_t day = audit_day_parse(value_bytes(value_get(action->body, "day")));
-    if (action->rights->links->rules < AUDIT_RULES_FAILURES ||
-        action->rights->constitution == NULL || !audit_series_has_day(series, day) ||
+    uint64_t rules = meeting->origin == AUDIT_BY_HAND ? action->rights->links->rules
+                                                      : action->rights->people->rules;
+    if (rules < AUDIT_RULES_FAILURES || action->rights->constitution == NULL ||
+        !audit_series_has_day(series, day) ||
         !value_is(value_get(action->body, "status"), "moved")) {
         return false;
     }
@@ -397,7 +399,7 @@ static bool is_left_to_officers(const struct audit_action *action,
     }
     uint32_t fields = value_get(action->body, "agenda") != NULL;
     bool may_place = meeting->origin == AUDIT_BY_FILE &&
-                     action->rights->links->rules >= AUDIT_RULES_LIFE;
+                     action->rights->people->rules >= AUDIT_RULES_LIFE;
     if (meeting->origin == AUDIT_BY_EFFECT) {
         may_place = audit_file_room_ms(action->rights->constitution->file, "special_meeting") > 0;
     }
@@ -413,7 +415,7 @@ static enum conclave_code write_minutes(const struct audit_action *action,
     bool may_be_held = at_ms <= meeting->changed_ms ||
                        audit_sittings_find(&rights->sittings, meeting, at_ms) != NULL ||
                        (!meeting->cancelled && audit_series_begins(&meeting->series, at_ms));
-    if (rights->constitution == NULL || rights->links->rules < AUDIT_RULES_LIFE ||
+    if (rights->constitution == NULL || rights->people->rules < AUDIT_RULES_LIFE ||
         at_ms > time_of(action->time_ms) || !may_be_held) {
         return audit_action_wrong(action, "no occurrence that could have minutes had begun then");
     }

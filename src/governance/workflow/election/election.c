@@ -9,6 +9,7 @@
 #include "governance/notice/notice.h"
 #include "governance/policy/policy_store.h"
 #include "governance/run/slate.h"
+#include "governance/state/kept_version.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/placement.h"
 #include "governance/workflow/revision.h"
@@ -178,6 +179,20 @@ static uint32_t step_after_tie(const struct workflow *workflow)
     return track->step_count;
 }
 
+/* Sets `voids` if a tie still voids the whole election, because it began under version 5 and was
+ * running at the raise (kept_version.h). Only such an election has not recorded its seats. */
+static enum conclave_code is_voided_by_tie(const struct workflow *workflow, bool *voids)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct election election;
+    TRY(kept_version_defers(transaction, STATE_VERSION_6, voids));
+    if (*voids) {
+        TRY(election_load(transaction, workflow->run.number, &election));
+        *voids = election.stake.seats == 0;
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code election_keep_winners(struct workflow *workflow, bool *goes_on)
 {
     struct machine_context *context = workflow->context;
@@ -191,6 +206,11 @@ enum conclave_code election_keep_winners(struct workflow *workflow, bool *goes_o
     enum conclave_code code = slate_load(context->transaction, run->number, &slate);
     if (code != CONCLAVE_OK || slate.from == 0 || to >= workflow->version.track.step_count) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    bool voids = false;
+    TRY(is_voided_by_tie(workflow, &voids));
+    if (voids) {
+        return CONCLAVE_OK;
     }
     *goes_on = true;
     const enum route_end end = slate.runoff_after != 0 ? ROUTE_RUNOFF : ROUTE_TIED;

@@ -275,6 +275,7 @@ static void put_in_force(const struct audit_case *command, struct audit_file *fi
     *(file->earlier == NULL ? &constitution->first : &file->earlier->later) = file;
     constitution->file = file;
     constitution->adoptions++;
+    command->audit->people.rules = command->audit->links.rules; /* see raise_to in raise.c */
     audit_people_adopt(&command->audit->people);
     command->audit->rights.constitution = constitution;
 }

@@ -123,6 +123,11 @@ static enum conclave_code go_to(struct change *change, uint32_t place)
  * step after the next vote. Returns AUDIT_TO_NOWHERE if there are no such winners. */
 static uint32_t way_of_winners(const struct change *change)
 {
+    /* An election of version 5 has no seat limit. A raise without consent does not save it. */
+    if (change->audit->people.rules < AUDIT_RULES_LIFE &&
+        change->proposal->election.stake.seat_limit == 0) {
+        return AUDIT_TO_NOWHERE;
+    }
     uint32_t place = audit_slate_has_winners(change->audit, change->proposal) ? change->run->place
                                                                               : AUDIT_TO_NOWHERE;
     bool was_vote = false;

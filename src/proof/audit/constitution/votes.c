@@ -230,7 +230,7 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
         rule->both_ways = false;
         rule->min_open_ms = 0;
     }
-    run->poll->keeps_vetoes = audit->links.rules < AUDIT_RULES_LIFE;
+    run->poll->keeps_vetoes = audit->people.rules < AUDIT_RULES_LIFE;
     audit_links_find(&audit->links, id, slice_of_text(run->poll->questions[0].id))->opened_index =
         audit->summary.last_index;
     run->poll->extend_ms = value_u64(value_get(run->step.map, "extend"), 0);
