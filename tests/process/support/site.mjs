@@ -81,13 +81,13 @@ export class Site extends Hosts {
     return site;
   }
 
-  // Starts the nodes of three stored hosts, and waits until they have raised their version.
+  // Starts the nodes and trustees of three stored hosts, and waits until the version is raised.
   static async reopen(t, name) {
     const directory = unpack(name);
     const { made, clock, offsetMs } = resume(directory);
     const site = Site.open(t, { directory, environment: clock.environment });
     Object.assign(site, { made, clock, offsetMs, founding: { token: made.token } });
-    for (const n of [1, 2, 3]) site.start(n);
+    for (const n of [1, 2, 3]) site.start(n, ['node', 'trustee']);
     await awaitRaise(site);
     return site;
   }
