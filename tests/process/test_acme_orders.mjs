@@ -50,12 +50,11 @@ async function startPebble(t, site, settings = {}) {
     'Pebble answers',
     async () =>
       (
-        await run('curl', [
-          '-s',
-          '--cacert',
-          site.file('pebble.pem'),
-          'https://localhost:15000/roots/0',
-        ])
+        await run(
+          'curl',
+          ['-s', '--cacert', site.file('pebble.pem'), 'https://localhost:15000/roots/0'],
+          { environment: site.environment },
+        )
       ).out,
   );
   fs.writeFileSync(site.file('root.pem'), ca);

@@ -12,7 +12,7 @@ import { offline, unpack } from './support/files.mjs';
 import { resume, StoredCluster } from './support/reopen.mjs';
 
 const DAY_MS = 86_400_000;
-const PROVEN_IN_PART = 8; // an exit status
+const [REFUSED, PROVEN_IN_PART] = [6, 8]; // exit statuses
 const UNUSED_NODE = ['--node', '1=127.0.0.1:1,127.0.0.1:2'];
 
 test('a decision that has superseded one on another subject', async (t) => {
@@ -38,14 +38,15 @@ test('a decision that has superseded one on another subject', async (t) => {
   );
 });
 
-test('the restore of an old backup names those who become operators', async () => {
+test('the restore of an old backup makes nobody an operator unasked', async () => {
   const directory = unpack('operator-3');
   const [backup, key, out] = ['backup', 'chair.key', 'new'].map((name) =>
     path.join(directory, name),
   );
   const words = ['restore', backup, '--key', key, '--out', out, ...UNUSED_NODE, '--json'];
-  const { warnings } = JSON.parse((await offline(words)).out);
-  assert.match(String(warnings), /gives the power nodes to crane\. .*--remove-role operator/);
+  const { error } = await offline(words, REFUSED);
+  assert.match(error, /would give the power nodes to crane[^]*--remove-role operator/);
+  await offline([...words, '--keep-operators']);
 });
 
 test('a cluster that preview 2 has poisoned works again', async (t) => {
