@@ -14,6 +14,7 @@
 #include "proof/backup/backup_private.h"
 #include "services/mailer/mailer.h"
 #include "shared/hidden/key_shares.h"
+#include "shared/hosts/settings.h"
 #include "shared/keys/restorers.h"
 #include "shared/receipts/audit_source.h"
 #include "shell/files/kept_file.h"
@@ -200,14 +201,18 @@ static void answer_call(void *context, uint64_t caller, struct slice, struct buf
     (void)pthread_mutex_unlock(&shares->lock);
 }
 
-static void start_service(struct shares *shares, const struct trust *trust)
+/* A node names the caller, and could lie. So the service runs only at the host's own node: through
+ * loopback, because behind NAT a host may not reach its own address, or at its address in the log.
+ */
+static void start_service(struct shares *shares)
 {
     const struct home *home = shares->home;
-    const char *endpoints[LIMIT_ENDPOINTS];
+    const char *endpoints[2];
     size_t count = 0;
-    for (; count < trust->endpoint_count && count < LIMIT_ENDPOINTS; count++) {
-        endpoints[count] = trust->endpoints[count];
+    if (host_is_loopback(home->endpoints[0])) {
+        endpoints[count++] = home->endpoints[0];
     }
+    endpoints[count++] = shares->address;
     const struct conclave_options options = {.endpoints = endpoints,
                                              .endpoint_count = count,
                                              .ca_file = home->ca,
@@ -223,7 +228,7 @@ static void start_service(struct shares *shares, const struct trust *trust)
 }
 
 /* Serves the backup while the log says that the trustee is a host's, and in service. */
-static void follow_host(struct shares *shares, const struct trust *trust, struct source *source)
+static void follow_host(struct shares *shares, struct source *source)
 {
     uint64_t node = 0;
     answer_foreach (trustee, source_ask(source, "trustee.list"), "trustees") {
@@ -231,13 +236,20 @@ static void follow_host(struct shares *shares, const struct trust *trust, struct
             node = answer_u64(trustee, "node");
         }
     }
-    if (node != shares->node) {
+    const char *address = "";
+    answer_foreach (item, source_ask(source, "node.list"), "items") {
+        if (answer_u64(item, "id") == node) {
+            address = answer_text(item, "client");
+        }
+    }
+    if (node != shares->node || strcmp(address, shares->address) != 0) {
         intercom_stop(shares->service); /* so no other thread reads `node` */
         shares->service = nullptr;
         shares->node = node;
+        (void)snprintf(shares->address, sizeof shares->address, "%s", address);
     }
     if (node != 0 && shares->service == nullptr) {
-        start_service(shares, trust);
+        start_service(shares);
     }
 }
 
@@ -251,7 +263,7 @@ void shares_tend(struct shares *shares, const struct follower *follower,
     }
     if (shares->tended_leaves != follower->replay.leaves) {
         shares->tended_leaves = follower->replay.leaves;
-        follow_host(shares, &follower->trust, source);
+        follow_host(shares, source);
         if (shares->restored != nullptr) {
             erase_ended(shares, state, &scope);
         }

@@ -21,6 +21,7 @@ struct shares {
     json_t *restored;                 /* the set in the file KEY_SHARES_FILE; NULL: none */
     uint64_t tended_leaves;           /* size of the replay at the last shares_tend */
     struct intercom_service *service; /* NULL unless the trustee is a host's, and in service */
+    char address[CLIENT_ADDRESS_TEXT_BYTES]; /* of the host's node, in the log */
 
     pthread_mutex_t lock; /* guards the following fields */
     uint64_t node;        /* of the trustee's host */
