@@ -18,6 +18,7 @@ struct fetching {
     struct answer awaited; /* the items of trustee.list whose parcels are missing */
     struct answer index;   /* of all shares in `parcels` */
     struct answer parcels;
+    const char *refusal; /* the last reason that a trustee has given; NULL: none */
 };
 
 static bool is_own_node(struct answer survey, const char *node, const char *reader)
@@ -35,7 +36,7 @@ static struct fetching begin(struct cli *cli, struct answer survey)
     struct scope *scope = &cli->scope;
     const struct fetching fetching = {survey, answer_own(scope, json_array()),
                                       answer_own(scope, json_object()),
-                                      answer_own(scope, json_array())};
+                                      answer_own(scope, json_array()), nullptr};
     [[gnu::cleanup(conclave_wipe_key)]] struct conclave_key key = {};
     if (!setup_read_key(cli, &key)) {
         return fetching;
@@ -100,8 +101,8 @@ static bool is_complete(struct answer offer, struct answer survey, const char *i
 }
 
 /* Returns whether the trustee's offer was new enough, and is taken. */
-static bool ask_trustee(struct intercom *intercom, const struct fetching *fetching,
-                        struct answer trustee, uint64_t leaves)
+static bool ask_trustee(struct intercom *intercom, struct fetching *fetching, struct answer trustee,
+                        uint64_t leaves)
 {
     [[gnu::cleanup(scope_clear)]] struct scope scope = {.parent = trustee.scope};
     struct buffer *reply = scope_buffer(&scope, INTERCOM_BODY_BYTES);
@@ -112,13 +113,19 @@ static bool ask_trustee(struct intercom *intercom, const struct fetching *fetchi
         return false;
     }
     struct answer offer = mailer_parse(&scope, buffer_slice(reply));
+    if (answer_has(offer, "refusal")) {
+        struct scope *lasting = fetching->parcels.scope;
+        fetching->refusal =
+            scope_format(lasting, "%s", scope_safe(&scope, answer_text(offer, "refusal")));
+        return false;
+    }
     return answer_u64(offer, "leaves") >= leaves &&
            is_complete(offer, fetching->survey, answer_text(trustee, "id")) &&
            json_array_append(fetching->parcels.json, answer_at(offer, "parcel").json) == 0 &&
            json_object_update_recursive(fetching->index.json, answer_at(offer, "index").json) == 0;
 }
 
-static void ask_awaited(struct intercom *intercom, const struct fetching *fetching, uint64_t leaves)
+static void ask_awaited(struct intercom *intercom, struct fetching *fetching, uint64_t leaves)
 {
     struct intercom_host hosts[LIMIT_NODES];
     if (intercom_hosts(intercom, hosts) == 0) {
@@ -134,7 +141,7 @@ static void ask_awaited(struct intercom *intercom, const struct fetching *fetchi
 const char *backup_shares_fetch(struct cli *cli, struct answer survey, uint64_t leaves,
                                 struct answer *parcels)
 {
-    const struct fetching fetching = begin(cli, survey);
+    struct fetching fetching = begin(cli, survey);
     *parcels = fetching.parcels;
     if (survey.json == nullptr) {
         return "the node does not list the sealed polls";
@@ -160,6 +167,8 @@ const char *backup_shares_fetch(struct cli *cli, struct answer survey, uint64_t 
     if (lacking == nullptr) {
         return nullptr;
     }
-    return scope_format(&cli->scope, "the trustee gives no key share of the sealed poll %s",
-                        lacking);
+    return scope_format(
+        &cli->scope, "the trustee gives no key share of the sealed poll %s: %s", lacking,
+        fetching.refusal != nullptr ? fetching.refusal
+                                    : "it is down or lags, or its answer is not valid");
 }

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "client/answer/fields.h"
+#include "client/trouble/trouble.h"
 #include "common/auth/node_trustee.h"
 #include "common/base/clock.h"
 #include "common/base/logger.h"
@@ -18,6 +19,9 @@
 #include "shared/keys/restorers.h"
 #include "shared/receipts/audit_source.h"
 #include "shell/files/kept_file.h"
+
+/* Clocks differ a little, and a backup must not fail because of that. */
+constexpr uint64_t LOG_AHEAD_MAX_MS = 60000;
 
 /* --- The shares from a restore --- */
 
@@ -189,6 +193,41 @@ static enum conclave_code make_offer(const struct shares *shares, const struct t
     return scope->failed ? CONCLAVE_NO_MEMORY : offer->status;
 }
 
+/* Returns why the members who may restore must not get the shares, or NULL. */
+static const char *find_refusal(struct source *source)
+{
+    /* Terms of office end by the leader's timestamps, and no signature proves those. */
+    if (answer_u64(source_ask(source, "cluster.get"), "time") >
+        clock_wall_ms(&clock_system) + LOG_AHEAD_MAX_MS) {
+        return "the log's time is ahead of the trustee's clock";
+    }
+    /* Either all of them hold the power, or nobody does, and then every member may restore. */
+    struct answer restorers = source_ask(source, "cluster.restorers");
+    const char *first = answer_text(answer_item(answer_at(restorers, "items"), 0), "id");
+    if (!trouble_concerns(source_ask(source, "member.get", PARAMS(param_text("id", first))))) {
+        return "nobody holds the power `nodes`, so every member could decrypt them";
+    }
+    return nullptr;
+}
+
+static void renew_offer(struct shares *shares, const struct trustee_state *state,
+                        struct source *source)
+{
+    buffer_clear(&shares->offer);
+    const char *refusal = find_refusal(source);
+    if (refusal == nullptr) {
+        enum conclave_code code = make_offer(shares, state, source, &shares->offer);
+        if (code == CONCLAVE_OK) {
+            return;
+        }
+        refusal =
+            scope_format(source->scope, "they cannot be encrypted: %s", conclave_code_text(code));
+    }
+    buffer_clear(&shares->offer);
+    mailer_append_json(&shares->offer,
+                       answer_own(source->scope, json_pack("{s:s}", "refusal", refusal)));
+}
+
 /* The intercom_handler. Another host gets nothing, so that no single host collects a poll's key. */
 static void answer_call(void *context, uint64_t caller, struct slice, struct buffer *reply)
 {
@@ -271,13 +310,7 @@ void shares_tend(struct shares *shares, const struct follower *follower,
     (void)pthread_mutex_lock(&shares->lock);
     if (shares->is_wanted) {
         shares->is_wanted = false;
-        buffer_clear(&shares->offer);
-        enum conclave_code code = make_offer(shares, state, source, &shares->offer);
-        if (code != CONCLAVE_OK) {
-            buffer_clear(&shares->offer);
-            LOG_WARN("the key shares cannot be encrypted for the backup",
-                     FIELD_TEXT("code", conclave_code_name(code)));
-        }
+        renew_offer(shares, state, source);
     }
     (void)pthread_mutex_unlock(&shares->lock);
 }

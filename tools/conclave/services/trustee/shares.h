@@ -4,7 +4,8 @@
  * intercom. That service has a thread of its own, which must not touch the replay. So a call gets
  * the latest offer, and makes the trustee's loop renew it. The caller repeats the call until the
  * offer is new enough. An offer is {leaves, index, parcel}: the size of the replay, the set with
- * `true` for each share, and the encrypted set. It is empty until there is one.
+ * `true` for each share, and the encrypted set. It is empty until there is one, and {refusal}, with
+ * the reason, while the trustee gives no shares.
  *
  * It also keeps the shares of former trustees that a restore has given it. Each becomes a task, and
  * so is published only after the checks that the trustee's own shares get. */
