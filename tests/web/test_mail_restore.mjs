@@ -86,8 +86,7 @@ test('mail survives the loss of the host', async (t) => {
     assert.equal(records['#operator'].alarms_to, OPERATOR);
     assert.equal(records['#relay'].login, LOGIN);
     assert.equal(records['#offsite'].remote, 'store:hive');
-    assert.deepEqual(records['#shares'], []);
-    assert.equal(Object.keys(records).length, FILLERS + 8);
+    assert.equal(Object.keys(records).length, FILLERS + 7);
     assert.ok(assembly.has(1, link) && !JSON.stringify(records).includes(link));
     assert.ok(!JSON.stringify(records).includes(tokenIn(assembly.state(1))));
     assert.deepEqual(decrypt(seedOf(hosts.file('alice.key'))), records);

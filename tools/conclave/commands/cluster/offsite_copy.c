@@ -13,6 +13,7 @@
 #include "common/base/whole_file.h"
 #include "proof/backup/backup_private.h"
 #include "services/mailer/records_fetch.h"
+#include "shared/hidden/key_shares.h"
 #include "shared/hosts/host.h"
 #include "shell/files/directory.h"
 #include "shell/frame/warnings.h"
@@ -116,9 +117,14 @@ static const char *send_parts(struct copy *copy)
 
 static const char *send_changing_files(struct copy *copy)
 {
-    const char *names = answer_u64(copy->label, "private") == 0 ? BACKUP_PARTS_LATEST
-                                                                : BACKUP_PARTS_LATEST
-                            "\n" BACKUP_PRIVATE_NAME;
+    struct scope *scope = &copy->cli->scope;
+    const char *names = BACKUP_PARTS_LATEST;
+    if (answer_u64(copy->label, "private") != 0) {
+        names = scope_join(scope, "\n", names, BACKUP_PRIVATE_NAME);
+    }
+    if (access(scope_format(scope, "%s/" KEY_SHARES_BACKUP_FILE, copy->directory), F_OK) == 0) {
+        names = scope_join(scope, "\n", names, KEY_SHARES_BACKUP_FILE);
+    }
     return rclone_run(&copy->rclone, names, "copy", "--no-check-dest", "--files-from=-",
                       copy->directory, copy->target);
 }

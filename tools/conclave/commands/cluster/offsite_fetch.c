@@ -14,6 +14,7 @@
 #include "common/base/bounded_file.h"
 #include "proof/backup/backup_source.h"
 #include "services/mailer/mailer.h"
+#include "shared/hidden/key_shares.h"
 #include "shared/hosts/assembly.h"
 #include "shared/receipts/tlog_ask.h"
 #include "shell/files/directory.h"
@@ -66,7 +67,9 @@ static int download(struct fetch *fetch, const char *folder, const char *pattern
 
 static int download_chain(struct fetch *fetch, const char *folder)
 {
-    return download(fetch, folder, "/{*.backup," BACKUP_PARTS_LATEST "," BACKUP_PRIVATE_NAME "}");
+    return download(fetch, folder,
+                    "/{*.backup," BACKUP_PARTS_LATEST "," BACKUP_PRIVATE_NAME
+                    "," KEY_SHARES_BACKUP_FILE "}");
 }
 
 /* --- The choice --- */
@@ -203,16 +206,19 @@ static int try_chain(struct fetch *fetch, struct answer chain, const char **back
                : 0;
 }
 
-/* Gets the private parts of the cluster's other chains, because each host has saved its own key
- * shares. */
-static int add_private_parts(struct fetch *fetch, struct answer chosen)
+/* Gets the key shares of the cluster's other chains, because each host has saved its own. */
+static int add_key_shares(struct fetch *fetch, struct answer chosen)
 {
     answer_foreach (chain, fetch->chains, "") {
+        if (chain.json == chosen.json ||
+            !answer_is(chain, "cluster", answer_text(chosen, "cluster"))) {
+            continue;
+        }
         const char *folder = answer_text(chain, "folder");
-        if (chain.json != chosen.json && answer_u64(chain, "private") != 0 &&
-            answer_is(chain, "cluster", answer_text(chosen, "cluster"))) {
-            TRY(download(fetch, folder, "/" BACKUP_PRIVATE_NAME));
-            words_add(fetch->all, rclone_path(chain.scope, fetch->directory, folder));
+        const char *path = rclone_path(chain.scope, fetch->directory, folder);
+        TRY(download(fetch, folder, "/" KEY_SHARES_BACKUP_FILE));
+        if (access(rclone_path(chain.scope, path, KEY_SHARES_BACKUP_FILE), F_OK) == 0) {
+            words_add(fetch->all, path);
         }
     }
     return 0;
@@ -249,7 +255,7 @@ static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char 
             bool is_silent = cli->output.json || cli->output.quiet;
             output_field(&cli->output, "copy", is_silent ? "" : describe(fetch, chain));
             words_add(fetch->all, *backup);
-            return add_private_parts(fetch, chain);
+            return add_key_shares(fetch, chain);
         }
         warnings_now(cli, "leaving out the copy %s", describe(fetch, chain));
     }

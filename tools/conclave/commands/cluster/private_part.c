@@ -17,8 +17,7 @@
     "restored"
 #define DAMAGE_HINT "take that file from another copy. If you delete it instead, " LACKING
 
-/* Returns how many records the present file has, or 0 if it is missing, or UINT64_MAX if it is not
- * valid. */
+/* Returns how many records the present file has, or 0 if it is missing or not valid. */
 static uint64_t count_old_records(struct scope *scope, const char *path,
                                   const struct auth_key *signer)
 {
@@ -28,7 +27,7 @@ static uint64_t count_old_records(struct scope *scope, const char *path,
     if (code == CONCLAVE_OK && backup_private_read(buffer_slice(file), signer->public_key, &old)) {
         return old.record_count;
     }
-    return code == CONCLAVE_NOT_FOUND ? 0 : UINT64_MAX;
+    return 0;
 }
 
 /* Returns NULL, or the problem. */
@@ -54,66 +53,73 @@ static const char *replace(const char *path, struct backup_private *part, struct
     return kept_file_write(path, buffer_slice(file)) == CONCLAVE_OK ? NULL : strerror(errno);
 }
 
-/* Returns NULL, or the problem. `records` is missing if no mailer has answered. */
-static const char *add_shares_and_replace(struct cli *cli, const char *path,
-                                          struct backup_private *part,
-                                          const struct private_needs *needs, struct answer records,
-                                          const char *mail_problem)
+/* Returns whether the mailers' records were written. */
+static bool save_records(struct cli *cli, const char *directory, struct backup_private part,
+                         const struct private_needs *needs, const struct auth_key *signer)
 {
-    [[gnu::cleanup(conclave_wipe_key)]] struct conclave_key reader = {};
-    if (!setup_read_key(cli, &reader)) {
-        return "the reader key cannot be read";
-    }
-    [[gnu::cleanup(auth_key_wipe)]] struct auth_key signer;
-    auth_key_from_seed(&signer, reader.secret_key);
-    uint64_t old_count = count_old_records(&cli->scope, path, &signer);
-    if (records.json == nullptr && !needs->has_mail && old_count == 0) {
-        records = answer_own(&cli->scope, json_object()); /* the assembly needs no mailer */
-    } else if (mail_problem != nullptr) {
-        return mail_problem;
+    const char *path = scope_format(&cli->scope, "%s/" BACKUP_PRIVATE_NAME, directory);
+    struct answer records;
+    const char *problem = records_fetch(cli, &records);
+    if (records.json == NULL && !needs->has_mail && access(path, F_OK) != 0) {
+        return false; /* the assembly needs no mailer */
     }
     /* A deleted address leaves a tombstone, so only a loss of data lowers this number. */
-    part->record_count = answer_count(records, "") -
-                         (answer_field(records, MIRROR_LIMITS).json != NULL);
-    if (old_count != UINT64_MAX && old_count > part->record_count) {
-        return "the mailers have lost records that the old file has. To go on without them, move "
-               "that file away";
+    part.record_count = answer_count(records, "") -
+                        (answer_field(records, MIRROR_LIMITS).json != NULL);
+    if (problem == nullptr && count_old_records(&cli->scope, path, signer) > part.record_count) {
+        problem =
+            "the mailers have lost records that the old file has. To go on without them, move "
+            "that file away";
     }
+    if (problem == nullptr) {
+        problem = replace(path, &part, needs->restorers, records, signer);
+    }
+    if (problem != nullptr) {
+        warnings_now(cli, "the log is saved, but not the mail addresses and logins (%s): %s", path,
+                     problem);
+    }
+    return problem == nullptr;
+}
+
+/* When the polls have ended, the file is emptied. Removing it would leave its off-site copy. */
+static void save_shares(struct cli *cli, const char *directory, struct backup_private part,
+                        const struct private_needs *needs, const struct auth_key *signer)
+{
+    const char *path = scope_format(&cli->scope, "%s/" KEY_SHARES_BACKUP_FILE, directory);
     struct answer parcels;
     const char *problem = backup_shares_fetch(cli, needs->sealed, needs->leaves, &parcels);
-    if (problem != nullptr) {
-        return problem;
+    if (problem == nullptr && (answer_count(parcels, "") > 0 || access(path, F_OK) == 0)) {
+        problem = replace(path, &part, needs->restorers, parcels, signer);
     }
-    mailer_set(records, KEY_SHARES_RECORD, json_incref(parcels.json));
-    return replace(path, part, needs->restorers, records, &signer);
+    if (problem != nullptr) {
+        warnings_now(cli, "the log is saved, but not the key shares (%s): %s", path, problem);
+    }
 }
 
 bool private_part_save(struct cli *cli, const char *directory, struct backup_private *part,
                        const struct private_needs *needs)
 {
-    const char *path = scope_format(&cli->scope, "%s/" BACKUP_PRIVATE_NAME, directory);
-    struct answer records;
-    const char *problem = records_fetch(cli, &records);
-    if (records.json == NULL && !needs->has_mail && access(path, F_OK) != 0 &&
-        !backup_shares_are_due(cli, needs->sealed)) {
-        return false; /* there is nothing to save */
+    [[gnu::cleanup(conclave_wipe_key)]] struct conclave_key reader = {};
+    if (!setup_read_key(cli, &reader)) {
+        warnings_now(cli, "the log is saved, but no private part: the reader key cannot be read");
+        return false;
     }
-    problem = add_shares_and_replace(cli, path, part, needs, records, problem);
-    if (problem != NULL) {
-        warnings_now(cli,
-                     "the log is saved, but not the mail addresses, logins and key shares (%s): %s",
-                     path, problem);
-    }
-    return problem == NULL;
+    [[gnu::cleanup(auth_key_wipe)]] struct auth_key signer;
+    auth_key_from_seed(&signer, reader.secret_key);
+    bool has_records = save_records(cli, directory, *part, needs, &signer);
+    save_shares(cli, directory, *part, needs, &signer);
+    return has_records;
 }
 
 bool private_part_is_lacking(struct cli *cli, const struct backup_access *access)
 {
-    if (access->state != PRIVATE_MISSING) {
-        return access->state != PRIVATE_VALID;
+    if (access->state != PRIVATE_MISSING && access->state != PRIVATE_VALID) {
+        return true;
     }
-    return access->path != NULL && records_may_fetch(cli) &&
-           (access->has_mail || backup_shares_are_due(cli, access->sealed));
+    bool lacks_mail = access->state == PRIVATE_MISSING && access->has_mail;
+    bool lacks_shares = !answer_has(access->sealed, "are_saved") &&
+                        backup_shares_are_due(cli, access->sealed);
+    return access->path != NULL && records_may_fetch(cli) && (lacks_mail || lacks_shares);
 }
 
 int private_part_open(struct cli *cli, const struct backup_access *access, struct answer *records)

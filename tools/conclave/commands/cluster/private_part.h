@@ -14,8 +14,9 @@ struct private_needs {
 };
 
 /* Replaces the private part in the directory of the parts. `part` has its cluster, checksum and
- * time. A failure is only a warning and leaves the
- * old file, so that the log is still verified and copied. Returns whether the file was written. */
+ * time. Records and key shares have a file each, because a host cannot decrypt an old file to keep
+ * half of it. A failure is only a warning and leaves that old file, so that the rest is still
+ * verified and copied. Returns whether the records were written. */
 bool private_part_save(struct cli *cli, const char *directory, struct backup_private *part,
                        const struct private_needs *needs);
 

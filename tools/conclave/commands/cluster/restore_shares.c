@@ -26,8 +26,8 @@ static enum conclave_code query_audit(void *audit, const char *method, struct sl
     return audit_query(audit, method, params, answer);
 }
 
-/* Returns the contents of a private part or a parcel. They are missing unless `signer` has signed
- * the file, and cli->key decrypts it. */
+/* Returns the contents of a file of key shares, or of a parcel. They are missing unless `signer`
+ * has signed the file, and cli->key decrypts it. */
 static struct answer decrypt(struct cli *cli, struct slice file, const char *signer)
 {
     uint8_t key[AUTH_PUBLIC_KEY_BYTES];
@@ -71,14 +71,14 @@ static void open_parcel(const struct collecting *collecting, struct answer parce
     }
 }
 
-/* Returns the path of a backup's private part. The backup is a directory, or a file in one. */
-static const char *private_path(struct scope *scope, const char *backup)
+/* Returns the path of a backup's key shares. The backup is a directory, or a file in one. */
+static const char *shares_path(struct scope *scope, const char *backup)
 {
-    const char *path = scope_format(scope, "%s/" BACKUP_PRIVATE_NAME, backup);
+    const char *path = scope_format(scope, "%s/" KEY_SHARES_BACKUP_FILE, backup);
     struct backup_parts parts;
-    struct codec_error error; /* of another host's folder, only the private part is downloaded */
+    struct codec_error error; /* of another host's folder, only the key shares are downloaded */
     if (backup_parts_open(&parts, backup, &error) == CONCLAVE_OK) {
-        path = scope_format(scope, "%s/" BACKUP_PRIVATE_NAME, parts.directory);
+        path = scope_format(scope, "%s/" KEY_SHARES_BACKUP_FILE, parts.directory);
     }
     backup_parts_close(&parts);
     return path;
@@ -88,20 +88,19 @@ static const char *private_path(struct scope *scope, const char *backup)
 static void search_backup(struct collecting *collecting, const char *backup)
 {
     struct cli *cli = collecting->cli;
-    const char *path = private_path(&cli->scope, backup);
+    const char *path = shares_path(&cli->scope, backup);
     struct buffer *file = scope_buffer(&cli->scope, BACKUP_PRIVATE_BYTES_MAX);
     if (file == nullptr || kept_file_read(path, file) != CONCLAVE_OK) {
-        warnings_now(cli, "%s has no private part that can be read, and so no key shares", backup);
+        warnings_now(cli, "%s has no key shares that can be read", backup);
         return;
     }
     answer_foreach (node, collecting->survey, "nodes") {
-        struct answer records = decrypt(cli, buffer_slice(file), answer_text(node, "reader"));
-        struct answer parcels = answer_field(records, KEY_SHARES_RECORD);
+        struct answer parcels = decrypt(cli, buffer_slice(file), answer_text(node, "reader"));
         answer_foreach (parcel, parcels, "") {
             open_parcel(collecting, parcel);
         }
-        collecting->are_saved = collecting->are_saved || parcels.json != nullptr;
-        if (records.json != nullptr) {
+        if (parcels.json != nullptr) {
+            collecting->are_saved = true;
             return;
         }
     }

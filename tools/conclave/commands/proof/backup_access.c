@@ -37,13 +37,13 @@ static bool read_signed(struct slice file, struct answer nodes, struct backup_pr
     return false;
 }
 
-static enum private_state read_private(struct backup_access *access,
+static enum private_state read_private(struct backup_access *access, const char *name,
                                        const struct backup_parts *parts, struct answer nodes)
 {
     struct scope *scope = nodes.scope;
     struct backup_private *part = &access->part;
     struct buffer *file = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
-    access->path = scope_format(scope, "%s/" BACKUP_PRIVATE_NAME, parts->directory);
+    access->path = scope_format(scope, "%s/%s", parts->directory, name);
     enum conclave_code code = file == NULL ? CONCLAVE_NOT_FOUND
                                            : kept_file_read(access->path, file);
     if (code == CONCLAVE_NOT_FOUND) {
@@ -63,6 +63,16 @@ static enum private_state read_private(struct backup_access *access,
     }
     const char *sha256 = scope_hex(scope, slice_of(part->part_sha256, sizeof part->part_sha256));
     return strcmp(sha256, parts->sha256) == 0 ? PRIVATE_VALID : PRIVATE_OUTDATED;
+}
+
+/* Sets `are_saved` in the result of key_shares_survey. */
+static void note_shares(struct answer sealed, const struct backup_parts *parts, struct answer nodes)
+{
+    struct backup_access shares = {};
+    if (read_private(&shares, KEY_SHARES_BACKUP_FILE, parts, nodes) == PRIVATE_VALID &&
+        json_object_set_new(sealed.json, "are_saved", json_true()) != 0) {
+        scope_fail(sealed.scope);
+    }
 }
 
 static bool can_decrypt(const struct backup_access *access, struct answer item)
@@ -125,7 +135,10 @@ int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
         struct backup_parts parts;
         struct codec_error error = {.text = ""};
         enum conclave_code code = backup_parts_open(&parts, path, &error);
-        access->state = code == CONCLAVE_OK ? read_private(access, &parts, nodes) : PRIVATE_MISSING;
+        if (code == CONCLAVE_OK) {
+            access->state = read_private(access, BACKUP_PRIVATE_NAME, &parts, nodes);
+            note_shares(access->sealed, &parts, nodes);
+        }
         backup_parts_close(&parts);
         TRY(code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s: %s", path, error.text));
     }
@@ -184,10 +197,10 @@ static void warn(struct cli *cli, const struct backup_access *access)
                            (answer_has(trustee, "node") && answer_has(trustee, "in_service"));
     }
     answer_foreach (poll, access->sealed, "polls") {
-        if (has_host_trustee && access->state != PRIVATE_VALID) {
+        if (has_host_trustee && !answer_has(access->sealed, "are_saved")) {
             warnings_now(cli,
-                         "the sealed poll %s is open, and this backup has no current private part "
-                         "with its key shares",
+                         "the sealed poll %s is open, and this backup has no current file with its "
+                         "key shares",
                          answer_text(poll, "id"));
         }
     }
@@ -212,13 +225,12 @@ void backup_access_print(struct cli *cli, const struct backup_access *access, js
                                                        scope_time(scope, access->part.time_ms),
                                                        backup_access_names(access, true))
                                         : "";
-        output_print(
-            &cli->output, OUTPUT_PLAIN,
-            "  can be restored by %s\n  private part (mail addresses, logins, key shares): %s%s\n",
-            backup_access_names(access, false),
-            access->state == PRIVATE_DAMAGED && !access->is_read ? access->damage
-                                                                 : states[access->state],
-            details);
+        output_print(&cli->output, OUTPUT_PLAIN,
+                     "  can be restored by %s\n  private part (mail addresses and logins): %s%s\n",
+                     backup_access_names(access, false),
+                     access->state == PRIVATE_DAMAGED && !access->is_read ? access->damage
+                                                                          : states[access->state],
+                     details);
     }
     warn(cli, access);
 }

@@ -16,12 +16,14 @@
 
 #include "client/answer/source.h"
 
-#define KEY_SHARES_RECORD "#shares" /* in the private part: an array of parcels */
-#define KEY_SHARES_FILE   "shares"  /* in a trustee's directory: the set from a restore */
+#define KEY_SHARES_BACKUP_FILE \
+    "key-shares"                 /* beside a backup's parts: an encrypted array of parcels */
+#define KEY_SHARES_FILE "shares" /* in a trustee's directory: the set from a restore */
 
 /* Returns {polls, trustees, follows_nodes, nodes}, which is missing after a failure. `polls` has
  * the sealed polls whose ballots still wait for key shares, and the rest is there only if it has
- * any. `trustees` and `nodes` are the items of trustee.list and node.list. */
+ * any. `trustees` and `nodes` are the items of trustee.list and node.list. backup_access_read adds
+ * the flag `are_saved` if the backup has a current KEY_SHARES_BACKUP_FILE. */
 [[nodiscard]] struct answer key_shares_survey(struct source *source);
 
 /* Returns the value for one share in a set, which may be missing. */
