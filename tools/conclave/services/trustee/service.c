@@ -390,6 +390,16 @@ static bool erase_notes(const struct service *service, struct job *job)
     return code != CONCLAVE_IO;
 }
 
+static bool is_poll_listed(const struct service *service, const char *poll)
+{
+    for (const struct job *job = service->jobs; job != nullptr; job = job->next) {
+        if (job->listed && strcmp(job->task.poll, poll) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Does the next piece of a job. Returns false if the job has ended. */
 static bool run_job(struct service *service, struct job *job)
 {
@@ -399,6 +409,9 @@ static bool run_job(struct service *service, struct job *job)
                         job->sent_index > service->follower.replay.index)) {
         job->turn_ms = NEVER;
         return remains;
+    }
+    if (!job->listed && is_poll_listed(service, job->task.poll)) {
+        return false; /* a poll's jobs share its notes, so the last one erases them */
     }
     enum conclave_code code = home_read_notes(home, job->task.poll);
     /* Damaged notes count as lost: no step that needs their seed can be taken. */
