@@ -6,6 +6,8 @@
 #include "client/intercom/intercom.h"
 #include "common/auth/node_trustee.h"
 #include "common/base/clock.h"
+#include "common/json/convert.h"
+#include "proof/backup/backup_private.h"
 #include "services/mailer/mailer.h"
 #include "services/mailer/setup.h"
 #include "shared/hidden/key_shares.h"
@@ -100,6 +102,25 @@ static bool is_complete(struct answer offer, struct answer survey, const char *i
     return true;
 }
 
+/* Returns whether the trustee's key in the log has signed the parcel, and with it the whole offer.
+ */
+static bool is_authentic(struct answer offer, struct answer trustee)
+{
+    if (!json_is_object(answer_at(offer, "index").json)) {
+        return false;
+    }
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    uint8_t digest[AUTH_SHA256_BYTES];
+    struct backup_private part;
+    struct buffer *file = scope_buffer(offer.scope, INTERCOM_BODY_BYTES);
+    key_shares_hash_offer(answer_u64(offer, "leaves"), answer_at(offer, "index"), digest);
+    return file != nullptr && answer_is(offer, "parcel.key", answer_text(trustee, "key")) &&
+           convert_hex_parse(answer_text(trustee, "key"), key, sizeof key) &&
+           convert_base64_parse(answer_text(offer, "parcel.file"), file) &&
+           backup_private_read(buffer_slice(file), key, &part) &&
+           memcmp(part.part_sha256, digest, sizeof digest) == 0;
+}
+
 /* Returns whether the trustee's offer was new enough, and is taken. */
 static bool ask_trustee(struct intercom *intercom, struct fetching *fetching, struct answer trustee,
                         uint64_t leaves)
@@ -119,7 +140,7 @@ static bool ask_trustee(struct intercom *intercom, struct fetching *fetching, st
             scope_format(lasting, "%s", scope_safe(&scope, answer_text(offer, "refusal")));
         return false;
     }
-    return answer_u64(offer, "leaves") >= leaves &&
+    return answer_u64(offer, "leaves") >= leaves && is_authentic(offer, trustee) &&
            is_complete(offer, fetching->survey, answer_text(trustee, "id")) &&
            json_array_append(fetching->parcels.json, answer_at(offer, "parcel").json) == 0 &&
            json_object_update_recursive(fetching->index.json, answer_at(offer, "index").json) == 0;

@@ -152,10 +152,11 @@ static enum conclave_code pack_share(void *context, const struct trustee_task *t
     return CONCLAVE_OK;
 }
 
-/* Encrypts a set for the members who may restore. */
-static enum conclave_code encrypt_set(const struct home *home, struct source *source,
-                                      struct answer set, struct buffer *file)
+/* Encrypts the set for the members who may restore. */
+static enum conclave_code encrypt_set(const struct packing *packing, uint64_t leaves,
+                                      struct source *source, struct buffer *file)
 {
+    const struct home *home = packing->home;
     struct buffer *keys = scope_buffer(source->scope, BACKUP_PRIVATE_BYTES_MAX);
     struct buffer *contents = scope_buffer(source->scope, BACKUP_PRIVATE_BYTES_MAX);
     struct answer restorers = restorers_list(source);
@@ -163,10 +164,11 @@ static enum conclave_code encrypt_set(const struct home *home, struct source *so
         return CONCLAVE_NO_MEMORY;
     }
     restorers_append_keys(restorers, keys);
-    mailer_append_json(contents, set);
+    mailer_append_json(contents, packing->set);
     TRY(keys->status);
     struct backup_private part = {.time_ms = clock_wall_ms(&clock_system)};
     memcpy(part.cluster_id, home->cluster, sizeof part.cluster_id);
+    key_shares_hash_offer(leaves, packing->index, part.part_sha256);
     [[gnu::cleanup(auth_key_wipe)]] struct auth_key signer;
     auth_key_from_seed(&signer, home->secrets->key.secret_key);
     return backup_private_write(&part, keys, buffer_slice(contents), &signer, file);
@@ -183,7 +185,7 @@ static enum conclave_code make_offer(const struct shares *shares, const struct t
         return CONCLAVE_NO_MEMORY;
     }
     TRY(shares_each_task(shares, state, pack_share, &packing));
-    TRY(encrypt_set(shares->home, source, packing.set, file));
+    TRY(encrypt_set(&packing, shares->tended_leaves, source, file));
     const char *key = scope_hex(scope, auth_public_key_in(shares->home->secrets->key.secret_key));
     const char *text = scope_own(scope, convert_base64(buffer_slice(file)), memory_free);
     json_t *fields = json_pack("{s:o, s:O, s:{s:s, s:s}}", "leaves",

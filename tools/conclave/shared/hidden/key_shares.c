@@ -80,6 +80,16 @@ uint64_t key_shares_count(struct answer set, struct answer poll)
     return count;
 }
 
+void key_shares_hash_offer(uint64_t leaves, struct answer index, uint8_t digest[AUTH_SHA256_BYTES])
+{
+    struct scope *scope = index.scope;
+    const char *text =
+        scope_own(scope, json_dumps(index.json, JSON_COMPACT | JSON_SORT_KEYS), free);
+    auth_sha256(slice_of_text(scope_join(scope, " ", scope_number(scope, leaves),
+                                         text != nullptr ? text : "")),
+                digest);
+}
+
 bool key_shares_are_pooled(void)
 {
     const char *declared = getenv("CONCLAVE_ONE_PLATFORM");

@@ -15,6 +15,7 @@
 #define CONCLAVE_KEY_SHARES_H
 
 #include "client/answer/source.h"
+#include "common/auth/auth.h"
 
 #define KEY_SHARES_BACKUP_FILE \
     "key-shares"                 /* beside a backup's parts: an encrypted array of parcels */
@@ -39,6 +40,10 @@ bool key_shares_has(struct answer set, struct answer poll, struct answer trustee
 
 /* Returns how many shares of the poll the set and the log have together. */
 uint64_t key_shares_count(struct answer set, struct answer poll);
+
+/* Calculates the checksum in a parcel's head, by which its signature covers the offer's `leaves`
+ * and `index`. */
+void key_shares_hash_offer(uint64_t leaves, struct answer index, uint8_t digest[AUTH_SHA256_BYTES]);
 
 /* Returns whether all hosts are containers of one platform, whose owner controls every trustee
  * anyway. Each backup then takes the shares of all hosts, because a restore there reads only one.
