@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import test from 'node:test';
 import { runSteps } from '../hosts/support/steps.mjs';
 import { readPrivate, seedOfCode } from '../web/support/private_part.mjs';
+import { Clock } from './support/clock.mjs';
 import { Hosts } from './support/hosts.mjs';
 
 const PARTS = ['node', 'trustee'];
@@ -19,8 +20,8 @@ const restoreOf = (hosts, n, ...backups) => [
 ];
 
 // Runs the commands of host n's nightly backup. Returns the warnings, and whether it is complete.
-async function backUp(hosts, n, { timeout = '60s', copy = [] } = {}) {
-  const options = { environment: hosts.backupVariables(n) };
+async function backUp(hosts, n, { timeout = '60s', copy = [], variables = {} } = {}) {
+  const options = { environment: { ...hosts.backupVariables(n), ...variables } };
   const [parts, metrics] = [hosts.file(`parts${n}`), hosts.file('metrics')];
   const save = ['backup', 'save', '--incremental', parts, '--timeout', timeout];
   const saved = await hosts.conclave(save, options);
@@ -30,17 +31,17 @@ async function backUp(hosts, n, { timeout = '60s', copy = [] } = {}) {
   return { isComplete, warnings: saved.error };
 }
 
-// Decrypts the private part of host n, and the parcels in it, which these hosts' trustees have signed.
+// Decrypts the key shares of host n's backup, and the parcels in it, which these hosts' trustees have signed.
 function readShares(hosts, n, signers = [n]) {
   const code = seedOfCode(hosts.code);
-  const file = fs.readFileSync(hosts.file(`parts${n}/private`));
-  const records = readPrivate(file, seedOf(hosts.of(n, 'backup/reader.key')), code);
-  const sets = records['#shares'].map((parcel) => {
+  const file = fs.readFileSync(hosts.file(`parts${n}/key-shares`));
+  const parcels = readPrivate(file, seedOf(hosts.of(n, 'backup/reader.key')), code);
+  const sets = parcels.map((parcel) => {
     const signer = signers.find((m) => trusteeOf(hosts, m).endsWith(parcel.key.slice(0, 8)));
     const secret = seedOf(hosts.of(signer, 'trustee/secret'));
     return readPrivate(Buffer.from(parcel.file, 'base64url'), secret, code);
   });
-  return { records, shares: Object.assign({}, ...sets) };
+  return { parcels, shares: Object.assign({}, ...sets) };
 }
 
 async function setUp(_, { hosts }) {
@@ -81,9 +82,8 @@ async function backUpAll(_, { hosts }) {
     if (n === 3) await hosts.json(['vote', 'bids', 'no'], { as: 'bob' });
     const copy = ['--copy-to', hosts.file('store')];
     assert.equal((await backUp(hosts, n, { copy })).isComplete, true);
-    const { records, shares } = readShares(hosts, n);
-    assert.deepEqual(Object.keys(records), ['#shares']);
-    assert.deepEqual(Object.keys(records['#shares'][0]), ['key', 'file']);
+    const { parcels, shares } = readShares(hosts, n);
+    assert.deepEqual(parcels.map(Object.keys), [['key', 'file']]);
     const share = shares[trusteeOf(hosts, n)]['bids/1'];
     assert.deepEqual(shares, { [trusteeOf(hosts, n)]: { 'bids/1': share } });
     assert.match(share, /^[0-9a-f]{64}$/);
@@ -99,6 +99,11 @@ async function pool(_, { hosts }) {
   fs.renameSync(hosts.file('parts2'), hosts.file('own2'));
   assert.equal(await backUpPooled('5s'), false, "trustees refuse other hosts' backups");
   await hosts.stop(3, ['trustee']);
+  // As under Compose, only the log says which node is the trustee's own.
+  fs.writeFileSync(
+    hosts.of(3, 'trustee/endpoints'),
+    [1, 2].map((n) => `${hosts.endpoint(n)}\n`).join(''),
+  );
   hosts.start(3, ['trustee']);
   assert.equal(await backUpPooled('60s'), true);
   const { shares } = readShares(hosts, 2, [2, 3]);
@@ -166,5 +171,92 @@ test('a sealed poll survives the loss of all hosts', async (t) => {
     ['a restore with too few shares changes nothing', refuseTooFew],
     ['restored shares stay unpublished, and survive a second restore', restoreTwice],
     ['the close opens the ballots', count],
+  ]);
+});
+
+async function setUpOne(_, world) {
+  const { hosts } = world;
+  const { invitation } = await hosts.found(1);
+  hosts.start(1);
+  world.clock = new Clock(hosts.file('clock'));
+  hosts.environment = world.clock.environment;
+  hosts.start(1, ['trustee']);
+  hosts.environment = {};
+  await hosts.voters([1]);
+  await hosts.json(['join'], { input: invitation });
+  hosts.code = (await hosts.json(['key', 'code'])).code;
+  await hosts.until('the trustee is named', async () =>
+    /new polls {2}/.test((await hosts.conclave(['trustee', 'list'])).out),
+  );
+  await hosts.json(['poll', 'open', 'bids', ...POLL, '--sealed']);
+  await hosts.json(['vote', 'bids', 'yes']);
+}
+
+async function backUpWithoutMailer(_, { hosts }) {
+  const { isComplete, warnings } = await backUp(hosts, 1, {
+    variables: { CONCLAVE_HAS_MAIL: 'yes' },
+  });
+  assert.match(warnings, /not the mail addresses.*no mailer answers/);
+  assert.equal(isComplete, false);
+  assert.deepEqual(Object.keys(readShares(hosts, 1).shares[trusteeOf(hosts, 1)]), ['bids/1']);
+}
+
+// Checks that backups come to name this reason, keep the earlier key shares, and are incomplete.
+async function expectRefusal(hosts, reason) {
+  const earlier = fs.readFileSync(hosts.file('parts1/key-shares'));
+  await hosts.until(`the refusal ${reason}`, async () => {
+    const { isComplete, warnings } = await backUp(hosts, 1, { timeout: '5s' });
+    assert.equal(isComplete, false);
+    return reason.test(warnings);
+  });
+  assert.deepEqual(fs.readFileSync(hosts.file('parts1/key-shares')), earlier);
+}
+
+async function refuseFutureLog(_, { hosts, clock }) {
+  clock.set(-120_000);
+  await hosts.json(['member', 'update', 'alice', '--name', 'Alice']); // outdates the last offer
+  await expectRefusal(hosts, /the log's time is ahead of the trustee's clock/);
+}
+
+async function saveMailWithoutShares(_, { hosts }) {
+  const { CONCLAVE_CA } = hosts.backupVariables(1);
+  hosts.launch(1, 'mailer', [
+    ...['conclave', 'notify', '--serve', '--follow-settings', '--state', hosts.file('mail')],
+    ...['--listen', `127.0.0.1:${hosts.base + 261}`, '--endpoint', hosts.endpoint(1)],
+    ...['--ca', CONCLAVE_CA, '--key', hosts.of(1, 'backup/reader.key')],
+  ]);
+  await hosts.until('the mail records are saved', async () => {
+    assert.equal((await backUp(hosts, 1, { timeout: '5s' })).isComplete, false);
+    return fs.existsSync(hosts.file('parts1/private'));
+  });
+}
+
+async function refuseEveryMember(_, { hosts, clock }) {
+  const rules = {
+    title: 'Rules',
+    groups: { operator: {} },
+    powers: { nodes: ['operator'] },
+    policies: { plain: { method: 'yesno', base: 'eligible', pass: [1, 2, '>'] } },
+    tracks: {
+      motion: {
+        categories: ['general'],
+        may: ['rules'],
+        steps: [{ name: 'vote', kind: 'vote', policy: 'plain', open_for: '7d' }],
+      },
+    },
+  };
+  fs.writeFileSync(hosts.file('rules.json'), JSON.stringify(rules));
+  await hosts.json(['constitution', 'apply', hosts.file('rules.json'), '--yes']);
+  clock.set(0);
+  await expectRefusal(hosts, /nobody holds the power `nodes`/);
+}
+
+test('a backup saves what it can, and no key shares for doubtful recipients', async (t) => {
+  await runSteps(t, { hosts: await Hosts.open(t) }, [
+    ['one host has a sealed poll', setUpOne],
+    ['the key shares are saved without the mail records', backUpWithoutMailer],
+    ["the trustee gives none while the log's time is ahead", refuseFutureLog],
+    ['the mail records are saved without the key shares', saveMailWithoutShares],
+    ['the trustee gives none while every member may restore', refuseEveryMember],
   ]);
 });
