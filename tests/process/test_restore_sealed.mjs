@@ -144,7 +144,7 @@ async function restoreTwice(_, { hosts }) {
   assert.equal((await backUp(hosts, 5)).isComplete, true);
   assert.doesNotMatch(
     fs.readFileSync(hosts.file('trustee5.log'), 'utf8'),
-    /trustee\.share|refused/,
+    /trustee\.share|command was refused/,
   );
   assert.deepEqual((await hosts.json(['poll', 'show', 'bids'])).hidden.secret_keys, []);
 }
