@@ -246,12 +246,12 @@ static void a_stopping_node_does_not_wait_for_services(void **state)
     assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
-static void report(uint64_t connection, uint32_t id, const char *service)
+static void report(uint64_t connection, uint32_t id, const char *name)
 {
     [[gnu::cleanup(buffer_close)]] struct buffer params;
     buffer_init(&params, 1024);
     codec_write_map(&params, 2);
-    codec_pair_text(&params, "service", service);
+    codec_pair_text(&params, "service", name);
     codec_pair_text(&params, "state", "ok");
     fixture_request(fixture, connection, id, "host.report", buffer_slice(&params));
 }
