@@ -375,7 +375,6 @@ enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_ent
         TRY(audit_workflow_run_check_timers(audit));
         TRY(audit_hidden_check_timers(audit));
     }
-    TRY(audit_raise_check(audit, entry));
     if (audit->times.next_ms != audit->replay.time_ms) {
         return audit_fault_at(audit, entry->index,
                               "log time by the entries' stamps is not the state's");

@@ -88,8 +88,13 @@ enum conclave_code audit_raise_follow(struct audit *audit, const struct audit_en
                                               : UINT64_MAX;
     const uint64_t rules = is_raise ? value_u64(value_item(&tree.root, 1), 0) : 0;
     codec_tree_close(&tree);
-    if (rules < RULES_BY_ITSELF || rules > UINT32_MAX || rules <= audit->links.rules ||
-        would_give_power(audit)) {
+    const bool is_valid = rules >= RULES_BY_ITSELF && rules <= UINT32_MAX &&
+                          rules > audit->links.rules && !would_give_power(audit);
+    if (is_raise && audit->replay.state_version != (is_valid ? rules : audit->links.rules)) {
+        return audit_fault_at(audit, entry->index,
+                              "the state machine version is not the one that this raise gives");
+    }
+    if (!is_valid) {
         return CONCLAVE_OK;
     }
     audit_part_begin(audit, PART_INTERNAL, 0);
@@ -98,13 +103,4 @@ enum conclave_code audit_raise_follow(struct audit *audit, const struct audit_en
         TRY(audit_pulse_make_up(audit, shut_out_ms));
     }
     return audit_part_end(audit);
-}
-
-enum conclave_code audit_raise_check(struct audit *audit, const struct audit_entry *entry)
-{
-    if (!audit->has_cluster || audit->links.rules == audit->replay.state_version) {
-        return CONCLAVE_OK;
-    }
-    return audit_fault_at(audit, entry->index,
-                          "the state machine version is not the one that the log gives");
 }

@@ -21,8 +21,4 @@ bool audit_raise_has_own_notice(const struct audit *audit, const struct envelope
 [[nodiscard]] enum conclave_code audit_raise_follow(struct audit *audit,
                                                     const struct audit_entry *entry);
 
-/* Checks at the entry's end that the replayed state has the version that the log gives. */
-[[nodiscard]] enum conclave_code audit_raise_check(struct audit *audit,
-                                                   const struct audit_entry *entry);
-
 #endif
