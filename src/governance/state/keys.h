@@ -12,6 +12,7 @@
  *   space           parts                       value                            written in
  *   HEAD                                        log time and counters            head.c
  *   CLUSTER                                     what genesis or a restore set    cluster_record.c
+ *   CLUSTER 0                                   the version that a raise kept    kept_version.c
  *   LOGO                                        its hash, the picture            logo.c
  *   BATCH           index u64                   codes of its commands, events    replies.c
  *   BATCH           index u64, position u32     more events, from this one on    replies.c

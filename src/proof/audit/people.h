@@ -127,7 +127,7 @@ struct audit_people {
     struct audit_person **all; /* indexed by number */
     size_t count, capacity;
     struct audit_index by_id;
-    uint64_t rules;       /* the state machine version in force */
+    uint64_t rules;       /* the version for powers, vetoes and counts: see raise_to in raise.c */
     uint64_t now_ms;      /* log time of the current entry */
     uint32_t revocations; /* how often a member was revoked, went out or came back */
     bool out_by_status;   /* even members whom an officer suspends or retires are out */
