@@ -977,6 +977,8 @@ export type HelloAnswer = {
   version: string;
   /** Always 1 */
   protocol: Integer;
+  /** The state machine version at this node. Release 1.1.0 omits it */
+  rules?: Integer;
   /** 0 if none is known, or the other nodes refuse this one */
   leader: Integer;
   nodes: Array<[node: Integer, peer: string, client: string]>;
@@ -3129,6 +3131,17 @@ export type Status = {
   rules: Integer;
   /** The latest that the program knows */
   rules_max: Integer;
+  /** While `rules` is below `rules_max`: what the raise waits for */
+  raise?: {
+    /** Since when this node knows the later version */
+    since: Time;
+    waits: Array<{
+      reason: 'node' | 'hold' | 'backup' | 'trustee' | 'operator';
+      node?: Integer;
+      /** The trustee's */
+      key?: Hex;
+    }>;
+  };
   ballot_checks: 'every_node' | 'receiver';
   /** Missing before release 1.0 */
   signature_library?: 'lib25519' | 'libsodium';
@@ -8130,7 +8143,7 @@ export type Notice = {
   group?: string;
   /** What was done; for `term`, a `group.*` command */
   effect: Act | null;
-  /** Of the constitution, the revision or the call */
+  /** Of the constitution, revision, call or state machine */
   version: Integer | null;
   reason: string;
   index: Integer;

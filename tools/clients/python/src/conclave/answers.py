@@ -27,11 +27,15 @@ WayBack = TypedDict("WayBack", {"titles": list[str], "officers": Integer, "wait_
     "renews": bool})
 Catalogue = TypedDict("Catalogue", {"language": str, "messages": dict[str, str]})
 HelloAnswer = TypedDict("HelloAnswer", {"reads": Literal["public", "members"], "cluster": Hex,
-    "name": str, "node": Integer, "version": str, "protocol": Integer, "leader": Integer,
-    "nodes": list[tuple[Integer, str, str]], "time": Time, "clock": Time, "epoch": Hex,
-    "acme": NotRequired[bool], "restored": NotRequired[HelloAnswer_Restored],
-    "way_back": NotRequired[WayBack], "privacy": NotRequired[str], "replaying": NotRequired[bool],
-    "gateway_key": NotRequired[bool], "words": NotRequired[Catalogue]})
+    "name": str, "node": Integer, "version": str, "protocol": Integer,
+    "rules": NotRequired[Integer], "leader": Integer, "nodes": list[tuple[Integer, str, str]],
+    "time": Time, "clock": Time, "epoch": Hex, "acme": NotRequired[bool],
+    "restored": NotRequired[HelloAnswer_Restored], "way_back": NotRequired[WayBack],
+    "privacy": NotRequired[str], "replaying": NotRequired[bool], "gateway_key": NotRequired[bool],
+    "words": NotRequired[Catalogue]})
+Status_Raise_Waits = TypedDict("Status_Raise_Waits", {"reason": Literal["node", "hold", "backup",
+    "trustee", "operator"], "node": NotRequired[Integer], "key": NotRequired[Hex]})
+Status_Raise = TypedDict("Status_Raise", {"since": Time, "waits": list[Status_Raise_Waits]})
 Status_Record_Diverged = TypedDict("Status_Record_Diverged", {"size": Integer, "own": Hex,
     "other": Hex})
 Status_Record = TypedDict("Status_Record", {"size": Integer, "root": Hex, "final": Integer,
@@ -54,7 +58,8 @@ Status = TypedDict("Status", {"cluster": Hex, "node": Integer, "name": str, "ver
     "state": Literal["leader", "follower", "candidate", "unavailable"], "seat": Literal["voter",
     "standby", "none"], "leader": Integer, "term": Integer, "commit": Integer, "applied": Integer,
     "last": Integer, "time": Time, "clock": Time, "clock_offset_ms": Optional[Integer],
-    "rules": Integer, "rules_max": Integer, "ballot_checks": Literal["every_node", "receiver"],
+    "rules": Integer, "rules_max": Integer, "raise": NotRequired[Status_Raise],
+    "ballot_checks": Literal["every_node", "receiver"],
     "signature_library": NotRequired[Literal["lib25519", "libsodium"]], "digest": Hex,
     "record": Status_Record, "halted": Optional[Status_Halted],
     "catch_up": Optional[Status_CatchUp], "health": Literal["ok", "degraded", "not ready"],
