@@ -58,7 +58,7 @@ void fuzz_run(struct slice input)
         .internal_commands = internal_commands,
         .internal_count = first.internal_count,
     };
-    ASSERT(first.internal_count == 0 || first.version == BATCH_WITH_INTERNAL_COMMANDS);
+    ASSERT(first.internal_count == 0 || first.version != BATCH_FIRST);
     buffer_clear(&written);
     batch_write_parts(&written, &parts);
     enum conclave_code rv = batch_decode(&second, buffer_slice(&written));

@@ -166,6 +166,7 @@ settle() { # waits until a checkpoint covers the whole log
 # Hides what a node measures: its uptime, disk, connections and latencies.
 measured() {
     sed -E -e '/"latency": \[/,/^        \]/d' \
+        -e 's/"latency":\[.*\]\]/"latency":N/' \
         -e 's/("(uptime_ms|free|connections|in_flight|[a-z0-9_]*_us)": ?)"?[0-9]+"?/\1N/g' \
         -e '/"disk": \{/,/\}/s/"[0-9]+"/N/' -e 's/("disk":\{"size":)"[0-9]+"/\1N/g' \
         -e '/leader/s/ +([0-9]+(ms|s|m) ?)+(\x1b\[0m)? *$/ UPTIME/'

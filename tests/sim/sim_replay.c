@@ -117,8 +117,7 @@ static enum conclave_code audit_batch(struct sim_replay *replay, struct slice by
                                       .close_count = batch.close_count,
                                       .commands = replay->commands,
                                       .command_count = batch.command_count,
-                                      .with_internal_commands = batch.version ==
-                                                                BATCH_WITH_INTERNAL_COMMANDS,
+                                      .with_internal_commands = batch.version != BATCH_FIRST,
                                       .internal_commands = internal_commands,
                                       .internal_count = batch.internal_count};
     enum conclave_code code = audit_entry(replay->audit, &entry);

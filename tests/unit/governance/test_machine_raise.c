@@ -12,7 +12,7 @@ static void expect_cluster(const char *path, const char *expected)
 static void propose(const char *internal_command)
 {
     machine_add_internal_command(&assembly, "%s", internal_command);
-    machine_apply_batch(&assembly, "");
+    machine_apply_batch(&assembly, nullptr);
 }
 
 static size_t count_notices(void)
@@ -130,7 +130,7 @@ static void the_time_that_members_were_shut_out_is_given_back(void **)
     machine_ok(&assembly, "chair", "cluster.set", "{'ballot_checks': 'every_node'}");
     assembly.time_ms += 2 * DAY_MS;
     machine_add_internal_command(&assembly, "[8, 8, %llu]", (unsigned long long)shut_out_ms);
-    machine_apply_batch(&assembly, "");
+    machine_apply_batch(&assembly, nullptr);
     assembly_pass(HOUR_MS);
     assembly_vote("roof", "ada bob", "no");
     assembly_pass(2 * DAY_MS);
@@ -143,7 +143,7 @@ static void a_raise_by_hand_gives_one_notice_and_can_come_late(void **)
     machine_ok(&assembly, "ada", "cluster.upgrade", "{'rules': 8}");
     machine_ok(&assembly, "bob", "cluster.upgrade", "{'rules': 8}");
     json_t *reply = machine_ok(&assembly, "bob", "cluster.upgrade", "{'rules': 7}");
-    machine_expect_at(reply, "result.rules", "8");
+    machine_expect_at(reply, "rules", "8");
     expect_cluster("rules", "8");
     assert_int_equal(count_notices(), notices + 1);
     assembly_expect_answer("notice.list", "{'recent': true}", "items.0.by", "'ada'");

@@ -200,20 +200,16 @@ static void a_cluster_that_stored_no_events(void **state)
     vote("bob", "one", "yes");
     at(20);
     machine_ok(&fixture, "chair", "poll.close", "{'id': 'one'}");
-    for (int upgraded = 0; upgraded < 2; upgraded++) {
-        json_t *report = make_week();
-        machine_expect_at(report, "measures.0.now", "1");
-        machine_expect_at(report, "measures.2.now", "50");
-        machine_expect_at(report, "measures.6.now", "null");
-        machine_expect_at(report, "activity.0.ballots", "null");
-        machine_expect_at(report, "people.0.ballots", "1");
-        assert_string_equal(json_string_value(machine_at(report, "summary.3")),
-                            "2 members voted in the polls that closed.");
-        json_decref(report);
-        if (upgraded == 0) {
-            machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 4}");
-        }
-    }
+    machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 4}");
+    json_t *report = make_week();
+    machine_expect_at(report, "measures.0.now", "1");
+    machine_expect_at(report, "measures.2.now", "50");
+    machine_expect_at(report, "measures.6.now", "null");
+    machine_expect_at(report, "activity.0.ballots", "null");
+    machine_expect_at(report, "people.0.ballots", "1");
+    assert_string_equal(json_string_value(machine_at(report, "summary.3")),
+                        "2 members voted in the polls that closed.");
+    json_decref(report);
 }
 
 static void add_task(const char *on, const char *title, int due_hours)

@@ -122,7 +122,7 @@ static void a_later_batch_alone_changes_nothing(void **state)
     /* A program that supports only version 2 cannot read such a batch. */
     assert_int_equal(try_batch("\x95\x02\x00\x90\x90\x90", 6, 2), CONCLAVE_BAD_VERSION);
     assert_int_equal(try_batch("\x94\x01\x00\x90\x90", 5, 2), CONCLAVE_OK);
-    assert_int_equal(try_batch("\x95\x03\x00\x90\x90\x90", 6, 0), CONCLAVE_BAD_VERSION);
+    assert_int_equal(try_batch("\x95\x04\x00\x90\x90\x90", 6, 0), CONCLAVE_BAD_VERSION);
 }
 
 static void a_chair_switches(void **state)

@@ -124,8 +124,7 @@ enum conclave_code machine_audit_tampered(struct machine_fixture *fixture, struc
                                       .close_count = batch.close_count,
                                       .commands = commands,
                                       .command_count = batch.command_count,
-                                      .with_internal_commands = batch.version ==
-                                                                BATCH_WITH_INTERNAL_COMMANDS,
+                                      .with_internal_commands = batch.version != BATCH_FIRST,
                                       .internal_commands = internal_commands,
                                       .internal_count = batch.internal_count};
     enum conclave_code code = tamper == NULL ? audit_entry(auditor, &entry)

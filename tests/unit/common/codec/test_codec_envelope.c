@@ -379,7 +379,7 @@ static void test_not_a_batch(void **state)
     } cases[] = {
         {"\x90", 1, CONCLAVE_BAD_REQUEST},
         {"\xc0", 1, CONCLAVE_BAD_REQUEST},
-        {"\x95\x03\x05\x90\x90\x90", 6, CONCLAVE_BAD_VERSION},
+        {"\x95\x04\x05\x90\x90\x90", 6, CONCLAVE_BAD_VERSION},
         {"\x94\x02\x05\x90\x90", 5, CONCLAVE_BAD_REQUEST},         /* no internal commands */
         {"\x96\x02\x05\x90\x90\x90\x90", 7, CONCLAVE_BAD_REQUEST}, /* with a sixth element */
         /* the internal commands are a map */

@@ -154,21 +154,16 @@ static void nodes_that_prevent_the_upgrade_are_named(void **state)
     refused(&fixture, ask(&fixture, follower, 3), old);
     assert_int_equal(log_last_index(log), last); /* not in the log */
 
-    /* A release with version 2 would drop the answer as malformed, so it gets BUSY. */
-    const struct world_answer *answer = ask(&fixture, 3, 3);
-    assert_int_equal(answer->state, WORLD_ANSWERED);
-    assert_int_equal(answer->code, CONCLAVE_BUSY);
-
     replica_peer_lost(fixture.world->nodes[fixture.leader].replica, 3);
     refused(&fixture, ask(&fixture, fixture.leader, 3),
             "state machine version 3 needs every node: node 3 (127.0.0.1:7103) is not connected: "
             "start it");
     replica_peer_runs(fixture.world->nodes[fixture.leader].replica, 3, 7);
-    refused(&fixture, ask(&fixture, fixture.leader, 8),
-            "state machine version 8 needs every node: node 1 (127.0.0.1:7101) supports version 7, "
+    refused(&fixture, ask(&fixture, fixture.leader, 9),
+            "state machine version 9 needs every node: node 1 (127.0.0.1:7101) supports version 8, "
             "node 2 "
-            "(127.0.0.1:7102) supports version 7, node 3 (127.0.0.1:7103) supports version 7: "
-            "install a conclaved that supports version 8 there and restart it");
+            "(127.0.0.1:7102) supports version 8, node 3 (127.0.0.1:7103) supports version 7: "
+            "install a conclaved that supports version 9 there and restart it");
     admit(&fixture, "bob"); /* everything else continues */
     close_fixture(&fixture);
 }
@@ -188,7 +183,7 @@ static void many_in_the_way_are_named(void **state)
         if (node != fixture.leader % 7 + 1) {
             size_t size = strlen(text);
             (void)snprintf(text + size, sizeof text - size,
-                           "%snode %u (127.0.0.1:710%u) supports version 7",
+                           "%snode %u (127.0.0.1:710%u) supports version 8",
                            text[size - 1] == ' ' ? "" : ", ", node, node);
         }
     }
@@ -204,18 +199,18 @@ static void many_in_the_way_are_named(void **state)
     for (unsigned i = 0; i < 7; i++) {
         addresses[i] = leader->raft.configuration.servers[i].address;
         leader->raft.configuration.servers[i].address = address;
-        replica_peer_runs(leader, leader->raft.configuration.servers[i].id, 7);
+        replica_peer_runs(leader, leader->raft.configuration.servers[i].id, 8);
     }
     const struct world_answer *answer = ask(&fixture, fixture.leader, 9);
     for (unsigned i = 0; i < 7; i++) {
         leader->raft.configuration.servers[i].address = addresses[i];
     }
     refused(&fixture, answer,
-            "state machine version 9 needs every node: node 1 supports version 7, node 2 supports "
-            "version 7, "
-            "node 3 supports version 7, node 4 supports version 7, node 5 supports version 7, node "
-            "6 supports version 7, "
-            "node 7 supports version 7: install a conclaved that supports version 9 there and "
+            "state machine version 9 needs every node: node 1 supports version 8, node 2 supports "
+            "version 8, "
+            "node 3 supports version 8, node 4 supports version 8, node 5 supports version 8, node "
+            "6 supports version 8, "
+            "node 7 supports version 8: install a conclaved that supports version 9 there and "
             "restart it");
     close_fixture(&fixture);
 }

@@ -309,6 +309,12 @@ static void later_queries_as_everybody(void **state)
             /* It has paths and a relay's words, so it needs a member even if reads are public. */
             assert_false(role_allows(&schema[i].rule, ROLE_SET(ROLE_NOBODY), true));
             assert_true(role_allows(&schema[i].rule, ROLES_MEMBERS, false));
+        } else if (strcmp(schema[i].rule.name, "host.serve") == 0) {
+            /* A host's trustee serves its key shares. */
+            const role_set others = ROLES_ALL &
+                                    (role_set) ~(ROLE_SET(ROLE_READER) | ROLES_TRUSTEES);
+            assert_false(role_allows(&schema[i].rule, others, true));
+            assert_false(role_allows(&schema[i].rule, others, false));
         } else if (strncmp(schema[i].rule.name, "host.", strlen("host.")) == 0) {
             const role_set others = ROLES_ALL & (role_set)~ROLE_SET(ROLE_READER);
             assert_false(role_allows(&schema[i].rule, others, true));
