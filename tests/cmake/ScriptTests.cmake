@@ -47,6 +47,9 @@ add_library(scenario-record OBJECT "${TEST_DIR}/releases/support/scenario_record
 target_link_libraries(scenario-record PRIVATE conclave_test_support)
 add_dependencies(unit-tests scenario-replay scenario-record)
 
+# Stored nodes keep their ports, and these tests open archives that have the same ones.
+set_tests_properties(releases/test_stored_previews releases/test_stored_refusal PROPERTIES RESOURCE_LOCK stored-ports)
+
 # These take 15 to 30 minutes in the long tier. The simulator's campaign computes on several processors.
 set_tests_properties(process/test_sim_seeds process/test_trustee_chaos journeys/test_lose_a_host PROPERTIES TIMEOUT 3600)
 set_tests_properties(process/test_sim_seeds PROPERTIES PROCESSORS 4)

@@ -126,8 +126,9 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         {"cluster.describe", REFUSAL_NONE, REFUSAL_NONE},
         {"cluster.describe", REFUSAL_NONE, REFUSAL_SITE_FORM},
         {"cluster.describe", REFUSAL_NONE, REFUSAL_FORMER_SITES_FULL},
-        /* The trial has upgraded already. */
-        {"cluster.upgrade", REFUSAL_NONE, REFUSAL_VERSION_NOT_LATER},
+        /* The trial has upgraded already, which is no error any more. */
+        {"cluster.upgrade", REFUSAL_NONE, REFUSAL_NONE},
+        {"cluster.upgrade", REFUSAL_VERSION_NOT_LATER, REFUSAL_NONE},
     };
     /* The role `operator` gives the power `nodes`. */
     if ((audit_kind_begins(kind, "node.") || audit_kind_begins(kind, "cluster.")) &&

@@ -157,7 +157,10 @@ static void only_the_own_host_serves(void **state)
 
 static void the_own_trustee_alone_serves_shares_and_nothing_else(void **)
 {
-    enum { OWN_TRUSTEE = THIRD + 1, OTHER_TRUSTEE };
+    enum {
+        OWN_TRUSTEE = THIRD + 1,
+        OTHER_TRUSTEE
+    };
     struct machine_author *author = &fixture->replica->authors[0].author;
     author->roles |= ROLE_SET(ROLE_TRUSTEE);
     memset(author->public_key, 11, AUTH_PUBLIC_KEY_BYTES);
