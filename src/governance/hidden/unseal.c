@@ -9,6 +9,7 @@
 #include "governance/poll/ballot_by.h"
 #include "governance/poll/ballot_check.h"
 #include "governance/state/body.h"
+#include "governance/state/cluster_record.h"
 #include "governance/state/query.h"
 #include "governance/state/timer.h"
 
@@ -90,13 +91,17 @@ static enum conclave_code find_owner(struct machine_context *context, struct ope
                                      struct slice bytes)
 {
     const struct ceremony *ceremony = &opening->ceremony;
-    if (context->head.state_version < STATE_VERSION_8) {
+    struct restore_record restored;
+    /* Few clusters were ever restored, and reading the terms checks every point in them. */
+    enum conclave_code code = restore_load(context->transaction, &restored);
+    if (code == CONCLAVE_NOT_FOUND || context->head.state_version < STATE_VERSION_8) {
         return opening_find_author(context, opening);
     }
+    TRY(code);
     struct slice packed;
     struct terms terms;
     TRY(ceremony_terms(context->transaction, ceremony, &packed));
-    enum conclave_code code = terms_read(&terms, packed);
+    code = terms_read(&terms, packed);
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : CONCLAVE_CORRUPT;
     }
