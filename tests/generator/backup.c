@@ -212,7 +212,8 @@ static void restore_files(struct history *history, const struct person *chair, c
     history_expect(history, auth_key_save(key, chair->id, chair->keys[0]), "saving a chair's key");
     run_conclave(history, 0,
                  (const char *[]){"conclave", "restore", backup, "--key", key, "--out", out,
-                                  "--node=1=127.0.0.1:7101,127.0.0.1:7201", NULL});
+                                  "--node=1=127.0.0.1:7101,127.0.0.1:7201", "--keep-operators",
+                                  NULL});
 }
 
 /* --- The restored node --- */

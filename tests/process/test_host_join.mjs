@@ -242,7 +242,7 @@ test('a backup of state machine version 4 founds a host that others can join', a
   const { token } = await hosts.json(['host', 'found', '--name', 'hive', '--restore', hosts.file('hive.backup'), ...hosts.options(1)], { as: 'chair' });
   hosts.start(1);
   assert.equal((await hosts.join(2, token)).changed, true);
-  assert.equal((await hosts.json(['cluster', 'show'], { as: 'chair' })).rules, '6');
+  assert.equal((await hosts.json(['cluster', 'show'], { as: 'chair' })).rules, '8');
 });
 
 test('an address that one node announces cannot harm the other hosts', async (t) => {
