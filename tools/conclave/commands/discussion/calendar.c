@@ -94,6 +94,7 @@ static int subscribe(struct cli *cli)
         args_given(&cli->args, "remind")) {
         return cli_usage(cli, "use --subscribe without --all, --out and --remind");
     }
+    TRY(session_connect(cli));
     const char *site = link_site(cli);
     if (site == NULL) {
         site = answer_text(cli_ask(cli, "cluster.get"), "site");

@@ -97,6 +97,7 @@ static int find_occurrence(struct cli *cli, const char *text, bool held, uint64_
     char zone[TIMEZONE_BYTES];
     struct until until;
     own_clock_zone(zone);
+    TRY(session_connect(cli));
     if (!until_parse(text, own_clock_cluster_ms(cli), &until) || !until.whole_day) {
         return cli_usage(cli, "%s: not a day such as 2027-01-14 or 14.1.2027", text);
     }
