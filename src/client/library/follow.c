@@ -28,7 +28,7 @@ static bool is_before(struct conclave_place a, struct conclave_place b)
 static enum conclave_code fetch_page(struct conclave_client *client, uint64_t deadline_ms)
 {
     struct client_follow *follow = &client->follow;
-    struct slice answer;
+    struct slice answer = {};
     struct buffer params;
     enum conclave_code rv = client_page_params(follow->next, &params);
     if (rv == CONCLAVE_OK) {
