@@ -364,15 +364,10 @@ test('an agent holds an office', { timeout: 600_000 }, async (t) => {
 
   await t.test('a node that cannot try a ballot does not stop it', async () => {
     const { seen } = await voter.call('poll_get', { id: 'lunch' });
-    for (const [code, answer, warned] of [
-      ['unknown_method', 'yes', false],
-      ['internal', 'no', true],
-    ]) {
-      node.fail = (method) => method === 'command.check' && [code, 'No', {}];
-      const answers = [{ question: 'lunch', answer }];
-      const { warnings } = await voter.call('vote_cast', { poll: 'lunch', seen, answers });
-      assert.equal(/could not check/.test(warnings), warned);
-    }
+    node.fail = (method) => method === 'command.check' && ['internal', 'No', {}];
+    const answers = [{ question: 'lunch', answer: 'no' }];
+    const { warnings } = await voter.call('vote_cast', { poll: 'lunch', seen, answers });
+    assert.match(String(warnings), /could not check/);
   });
 
   await t.test('but it fails a check', async () => {

@@ -210,7 +210,7 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
     assert.ok(counts);
     assert.deepEqual(questions[0].options.map(({ id }) => id).sort(), ['cat', 'fox', 'none', 'owl']);
     const vote = (best, nice) => ({ poll: 'pets', seen, answers: [{ question: 'best', answer: best }, { question: 'nice', answer: nice }] });
-    assert.match(await mia.refusal('vote_cast', vote('fox', 'fox')), /`conclave member update mia --model NAME`/);
+    assert.match(await mia.refusal('vote_cast', vote('fox', 'fox')), /State it with member_affiliate/);
     await mia.call('member_affiliate', { model: 'gpt-oss' });
     assert.match(await mia.refusal('vote_cast', vote('fox,dog', 'fox')), /best: there is no option "dog"/);
     assert.equal((await mia.call('vote_cast', vote([['fox', 'owl'], 'cat'], ['owl']))).repeated, false);

@@ -57,6 +57,7 @@ test('a member is ready to vote, and completes a plan', { timeout: 300_000 }, as
     await team.submit(id, 'ballot.cast', { poll: 'P-vote', answers: [{ q: 'P', a: 'yes' }] });
   await sees(page, 'Its tasks are being planned.');
   await team.submit('ada', 'task.add', { on: 'proposal/P', title: 'Buy a disk', owner: 'chair' });
+  await sees(page, 'Buy a disk'); // or the button moves during the click
   await confirm(page, 'The plan is ready', 'The plan is ready');
   await sees(page, 'This is being carried out.');
 });
