@@ -117,7 +117,7 @@ static void queue_prefix(struct key *key, uint8_t pool)
 static void queue_key(struct key *key, const struct workflow_run *run)
 {
     queue_prefix(key, run->pool);
-    if (run->pool == TURN_QUEUE) { /* such a proposal has no manager who could transfer it */
+    if (run->pool == TURN_QUEUE) {
         key_u32(key, run->author);
     }
     key_u64(key, run->since_ms);
@@ -216,16 +216,39 @@ enum conclave_code workflow_vote_enqueue(struct workflow *workflow)
     return workflow_run_save(workflow->context, &workflow->run);
 }
 
-enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
+/* Removes a proposal from its queue. If it was transferred while it waited for its turn, its key
+ * still has the former author. */
+static enum conclave_code queue_leave(struct kv_transaction *transaction,
+                                      const struct workflow_run *run)
 {
     struct key key;
+    bool is_there = false;
+    queue_key(&key, run);
+    TRY(store_has(transaction, &key, &is_there));
+    if (!is_there && run->pool == TURN_QUEUE) {
+        struct scan scan;
+        struct slice rest;
+        queue_prefix(&key, TURN_QUEUE);
+        scan_begin(&scan, &key);
+        do {
+            const enum conclave_code code = scan_next(transaction, &scan, &rest, nullptr);
+            TRY(code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code);
+        } while (rest.size != 4 + 8 + 4 || load_be32(rest.data + 4 + 8) != run->number);
+        struct workflow_run queued = *run;
+        queued.author = load_be32(rest.data);
+        queue_key(&key, &queued);
+    }
+    return store_remove(transaction, &key);
+}
+
+enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
+{
     if (workflow->run.waits == 0) { /* a turn can end with the step, even by a change of track */
         bool has_turns = workflow->context->head.state_version >= STATE_VERSION_6;
         return has_turns ? workflow_votes_wake(workflow->context) : CONCLAVE_OK;
     }
-    queue_key(&key, &workflow->run);
+    TRY(queue_leave(workflow->context->transaction, &workflow->run));
     workflow->run.waits = 0;
-    TRY(store_remove(workflow->context->transaction, &key));
     return look_at_queue_soon(workflow->context);
 }
 
