@@ -1,4 +1,5 @@
 /* See nodes.h. */
+/* cppcheck-suppress-file nullPointerOutOfMemory ; a test ends at such a failure */
 #include "budget/nodes.h"
 
 #include <stdio.h>

@@ -1,4 +1,5 @@
 /* Plays the leader of a history. See history.h. */
+/* cppcheck-suppress-file nullPointerOutOfMemory ; a test ends at such a failure */
 #include "generator/history.h"
 
 #include <inttypes.h>

@@ -271,6 +271,7 @@ static enum conclave_code load_meeting_queue(const struct record *record)
     if (code == CONCLAVE_OK) {
         code = workflow_run_load(record->transaction, load_be32(record->rest.data + 1), NULL, &run);
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     return code == CONCLAVE_OK ? expect(run.state == RUN_ACTIVE && run.awaits_meeting != 0) : code;
 }
 

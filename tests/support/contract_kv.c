@@ -306,6 +306,7 @@ static struct slice stamp_value(uint32_t stamp, uint8_t value[1200])
     for (size_t i = 0; i < size; i++) {
         value[i] = (uint8_t)(stamp + i);
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     return slice_of(value, size);
 }
 

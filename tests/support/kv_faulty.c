@@ -1,5 +1,6 @@
 /* See kv_faulty.h. The wrapper allocates with calloc, so that memory_fault_arm counts only the
  * allocations of the product. */
+/* cppcheck-suppress-file nullPointerOutOfMemory ; a test ends at such a failure */
 #include "support/kv_faulty.h"
 
 #include <stdlib.h>

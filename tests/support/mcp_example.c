@@ -1,4 +1,5 @@
 /* See mcp_example.h. */
+/* cppcheck-suppress-file nullPointerOutOfMemory ; a test ends at such a failure */
 #include "support/mcp_example.h"
 
 #include <stdlib.h>

@@ -1,4 +1,5 @@
 /* A host and a client for tests of src/node/rpc. */
+/* cppcheck-suppress-file nullPointerOutOfMemory ; a test ends at such a failure */
 #include "support/rpc_fixture.h"
 
 #include <setjmp.h>

@@ -163,6 +163,7 @@ enum conclave_code state_configure(struct state *state, uint64_t index, struct s
         }
     }
     raft_configuration_close(&configuration);
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     memcpy(state->voters, voters, count * sizeof voters[0]);
     state->voter_count = count;
     memcpy(state->configuration, bytes.data, bytes.size);

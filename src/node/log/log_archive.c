@@ -149,6 +149,7 @@ static enum conclave_code hash_file(int file, uint8_t hash[LOG_ARCHIVE_HASH_BYTE
         return CONCLAVE_NO_MEMORY;
     }
     sha256(slice_of(bytes, size), hash);
+    /* cppcheck-suppress nullPointerOutOfMemory ; mmap never returns NULL here */
     return munmap(bytes, size) == 0 ? CONCLAVE_OK : CONCLAVE_IO;
 }
 

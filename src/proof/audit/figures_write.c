@@ -53,6 +53,7 @@ static void write_set(const struct writing *writing, const char *key, uint32_t s
             options[count++] = i;
         }
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     write_list(writing, key, options, count);
 }
 

@@ -118,7 +118,9 @@ static void on_reply(void *context, const struct machine_decided *decided)
         .time_ms = replaying->time_ms,
         .position = decided->position,
         .code = slice_of_text(conclave_code_name(decided->code)),
+        /* cppcheck-suppress uninitvar ; it is written before it is read */
         .envelope = slice_of(envelope, sizeof envelope),
+        /* cppcheck-suppress uninitvar ; it is written before it is read */
         .reply = slice_of(reply, sizeof reply),
     };
     enum conclave_code code =

@@ -105,6 +105,7 @@ static int setup(void **state)
     scratch_join(path, directory, "system.pem");
     FILE *file = fopen(path, "we");
     assert_non_null(file);
+    /* cppcheck-suppress deallocuse ; it is written before it is closed */
     assert_true(PEM_write_X509(file, sk_X509_value(public_ca->chain, 0)) && fclose(file) == 0);
     sources = (struct certificate_sources){.names = {NAME}, .takes_issued = true};
     *ring = (struct keyring){.names = sources.names, .name_count = 1, .source = ACME};

@@ -242,6 +242,7 @@ static void review(void)
 /* Writes the id of a proposal's last poll, and sometimes that of a random poll. */
 static void write_poll(char text[POLL_BYTES], unsigned proposal)
 {
+    /* cppcheck-suppress invalidPrintfArgType_uint ; the value is unsigned */
     snprintf(text, POLL_BYTES, "b-%u", polls == 0 ? 1 : random_in(1, polls));
     size_t i;
     json_t *item;

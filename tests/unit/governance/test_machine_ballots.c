@@ -1,5 +1,7 @@
 /* Tests ballots: which are accepted, refused, replaced and counted. The figures are counted by
  * hand. */
+/* cppcheck-suppress-file nullPointerOutOfMemory ; a test ends at such a failure */
+/* cppcheck-suppress-file nullPointerArithmeticOutOfMemory ; a test ends at such a failure */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,4 +1,5 @@
 /* See fake_http.h. */
+/* cppcheck-suppress-file nullPointerOutOfMemory ; a test ends at such a failure */
 #include "unit/support/fake_http.h"
 
 #include <arpa/inet.h>

@@ -66,6 +66,7 @@ int cli_unknown_group(struct cli *cli, const char *word, const char *hint)
         ASSERT(count < TABLES_MAX);
         names[count++] = (*group)->name;
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     const char *near = nearest_word(word, names, count);
     if (hint[0] == '\0') {
         hint = near == NULL ? "`conclave help` lists the commands"

@@ -101,6 +101,7 @@ static void store(struct ballot_rows *rows, struct ballot *ballot, const msgpack
     for (size_t i = 0; i < ballot->questions; i++) {
         table[i] = (uint32_t)(offsets[i] <= WORDS ? offsets[i] : ballot->row - offsets[i]);
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     spill_append(rows->bytes, table, ballot->questions * sizeof table[0]);
     spill_append(rows->bytes, ballot, FIXED_BYTES);
     spill_add_text(rows->bytes, slice_of_text(ballot->member));

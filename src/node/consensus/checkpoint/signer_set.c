@@ -106,8 +106,10 @@ static void send_key(struct replica *replica, bool on_record)
     uint64_t self = replica->config.node_id;
     uint8_t signature[AUTH_SIGNATURE_BYTES];
     struct buffer text;
-    const struct message_node_key message = {.key = slice_of(signer->public_key, NODE_KEY_BYTES),
-                                             .proof = slice_of(signature, sizeof signature)};
+    const struct message_node_key message = {
+        .key = slice_of(signer->public_key, NODE_KEY_BYTES),
+        /* cppcheck-suppress uninitvar ; it is written before it is read */
+        .proof = slice_of(signature, sizeof signature)};
     buffer_init(&text, SIGNERS_SET_BYTES);
     signers_key_statement(&text, replica->cluster_id, self);
     if (text.status == CONCLAVE_OK) {

@@ -26,6 +26,7 @@ static void step_message(struct replica *replica, uint64_t node_id, struct raft_
     memcpy(address, known, size);
     address[size] = 0;
     message->server_id = node_id;
+    /* cppcheck-suppress autoVariables ; reset before this function returns */
     message->server_address = address;
     struct raft_event event = {.type = RAFT_RECEIVE, .receive = {.message = message}};
     driver_must_step(replica, &event, "the raft core refused a message");

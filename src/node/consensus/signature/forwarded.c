@@ -42,10 +42,15 @@ enum conclave_code forwarded_check(struct replica *replica, uint64_t node_id,
         kv_abort(transaction);
     }
     if (rv == CONCLAVE_OK) {
+        /* cppcheck-suppress nullPointer ; set if the code is OK */
         job->node_id = node_id;
+        /* cppcheck-suppress nullPointer ; set if the code is OK */
         job->term = raft_current_term(&replica->raft);
+        /* cppcheck-suppress nullPointer ; set if the code is OK */
         job->index = raft_last_index(&replica->raft);
+        /* cppcheck-suppress nullPointer ; set if the code is OK */
         job->forward.incarnation = forward->incarnation;
+        /* cppcheck-suppress nullPointer ; set if the code is OK */
         job->forward.attempt = forward->attempt;
         job_list_add(&forwarded->jobs, job);
     }

@@ -139,6 +139,7 @@ enum conclave_code job_start(struct replica *replica, struct kv_transaction *tra
 
 void job_list_add(struct job_list *list, struct signature_job *job)
 {
+    /* cppcheck-suppress ctunullpointer ; callers pass a job that was started */
     job->next = NULL;
     *(list->first == NULL ? &list->first : &list->last->next) = job;
     list->last = job;

@@ -124,6 +124,7 @@ static void fill_log(const char *directory, bool checked)
         const struct log_entry entry = {
             .term = 1 + round,
             .type = LOG_ENTRY_COMMAND,
+            /* cppcheck-suppress uninitvar ; only the part that is written is read */
             .data = slice_of(value, value_of((unsigned)draw(KEYS), value))};
         const struct log_entry entries[] = {entry, entry, entry};
         assert_int_equal(log_append(log, first, entries, 3), CONCLAVE_OK);

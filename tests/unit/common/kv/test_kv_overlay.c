@@ -19,6 +19,7 @@ static struct slice key_of(uint32_t number, uint8_t bytes[4])
     for (uint32_t rest = number + 2; rest > 1; rest /= 2) {
         bytes[size++] = (uint8_t)('a' + rest % 2);
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     return slice_of(bytes, size);
 }
 

@@ -350,6 +350,7 @@ static void formats_are_read(void **state)
         for (size_t j = 0; j < size; j++) {
             text[j] = cases[i].text[j] == '\'' ? '"' : cases[i].text[j];
         }
+        /* cppcheck-suppress uninitvar ; only the part that is written is read */
         open_bytes(&reading, slice_of(text, size), &stv, cases[i].contest);
         if (reading.question == NULL) {
             fail_msg("case %zu: %s", i,

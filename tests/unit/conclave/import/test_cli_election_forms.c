@@ -5,6 +5,7 @@
  * (support/election_sample.h).
  *
  * CONCLAVE_SOAK_SEEDS sets the number of seeds. */
+/* cppcheck-suppress-file nullPointerOutOfResources ; a test ends at such a failure */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -478,6 +478,7 @@ static void test_garbage_from_peers_is_counted_and_dropped(void **state)
             bytes[2] = (uint8_t)world_random(world, 14);
         }
         struct message message;
+        /* cppcheck-suppress uninitvar ; only the part that is written is read */
         if (message_decode(&message, 1 + leader % 3, slice_of(bytes, size)) == CONCLAVE_OK) {
             message_close(&message); /* valid by chance: not part of this test */
             continue;

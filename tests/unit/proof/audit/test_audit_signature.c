@@ -55,10 +55,12 @@ static bool is_valid(const struct signature_case *given, bool deferred)
         keys[i].ended = i == KEY_ENDED;
     }
     const struct audit_person author = {.keys = keys, .key_count = KEY_UNKNOWN};
-    const struct envelope envelope = {.bytes = slice_of_text("a command"),
-                                      .signature = slice_of(signature, sizeof signature),
-                                      .kind = slice_of_text("ballot.cast"),
-                                      .author = slice_of_text("ada")};
+    const struct envelope envelope = {
+        .bytes = slice_of_text("a command"),
+        /* cppcheck-suppress uninitvar ; it is written before it is read */
+        .signature = slice_of(signature, sizeof signature),
+        .kind = slice_of_text("ballot.cast"),
+        .author = slice_of_text("ada")};
     auth_sign(&devices[given->signer].key, envelope.bytes, signature);
     assert_int_equal(audit_open(NULL, &audit), CONCLAVE_OK);
     audit_set_checker(audit, (struct audit_checker){&valid, deferred ? run_check : NULL});

@@ -94,6 +94,7 @@ static void forward_run(struct upstream_job *base, struct conclave_client *clien
     struct mail_job *job = (struct mail_job *)base;
     struct client_address addresses[LIMIT_NODES];
     if (job->mail->mailers.intercom != NULL) {
+        /* cppcheck-suppress uninitvar ; only the part that is written is read */
         intercom_add_endpoints(job->mail->mailers.intercom, addresses,
                                known_nodes_copy(job->mail->nodes, addresses));
     }

@@ -144,6 +144,7 @@ static int run_insight(struct cli *cli)
     struct source source = *cli_source(cli);
     source.follows_first = true;
     const char *poll = args_word(&cli->args, 0);
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     struct answer found = has_answers ? insight_answers(&source, poll, since_ms, members, count)
                                       : insight_make(&source, poll, since_ms);
     if (found.json == NULL && cli->status == 0) {

@@ -29,6 +29,7 @@ static const char *in_groups(struct scope *scope, const uint8_t *bytes, size_t l
         }
         text[size++] = alphabet[value];
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     const char *copy = scope_copy(scope, slice_of(text, size));
     sodium_memzero(text, sizeof text);
     return copy;

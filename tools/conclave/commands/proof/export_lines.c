@@ -164,6 +164,7 @@ int export_entries(struct export *export)
     int status = 0;
     progress_begin(&progress);
     while (status == 0 && export->from <= export->to && pager_next(&log)) {
+        /* cppcheck-suppress uninitvar ; it is written before it is read */
         if (has_masked(&entries) && strcmp(log.query.method, "log.read") == 0) {
             /* Proofs need the signed bytes, which only members get. */
             log.query.method = "log.original";

@@ -83,6 +83,7 @@ static json_t *figure_text(const json_t *entry)
     bool percent;
     const json_t *value = minutes_published_figure(entry, &percent);
     if (json_is_integer(value)) {
+        /* cppcheck-suppress unknownMacro ; it is in a header that cppcheck does not read */
         return json_sprintf("%" JSON_INTEGER_FORMAT "%s", json_integer_value(value),
                             percent ? "%" : "");
     }

@@ -25,6 +25,7 @@ static bool block_hash_holds(struct minutes *minutes, const json_t *block)
 {
     struct scope scope = {.parent = &minutes->scope};
     const char *joined =
+        /* cppcheck-suppress unknownMacro ; it is in a header that cppcheck does not read */
         scope_format(&scope, "%" JSON_INTEGER_FORMAT "|%s|%s|%s|%s|%s|%s",
                      json_integer_value(json_object_get(block, "index")),
                      convert_text(block, "timestamp"), convert_text(block, "previous_hash"),

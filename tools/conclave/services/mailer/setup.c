@@ -109,6 +109,7 @@ void setup_add_endpoints(const struct mailer *mailer, struct conclave_client *cl
         count += count < LIMIT_NODES &&
                  client_address_parse(&addresses[count], answer_text(address, "")) == CONCLAVE_OK;
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     client_set_further_endpoints(client, addresses, count);
     scope_clear(&scope);
 }

@@ -224,6 +224,7 @@ static void refuse_key(struct reading *reading, const struct form *table, struct
         keys[count++] = row->key;
         builder_add_item(&all, ", ", row->key);
     }
+    /* cppcheck-suppress uninitvar ; only the part that is written is read */
     const char *near = nearest_word(value.key, keys, count);
     const char *advice =
         strchr(value.key, ':') != NULL ? "put a space after the colon"

@@ -1,5 +1,6 @@
 /* Tests that `conclave verify --export` reports the first fault of an export, although it checks
  * signatures later and on other threads, and although it does not parse the usual lines. */
+/* cppcheck-suppress-file nullPointerOutOfResources ; a test ends at such a failure */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

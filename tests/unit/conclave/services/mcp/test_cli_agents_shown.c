@@ -1,4 +1,6 @@
 /* Tests that an agent must read a poll before it votes: parts of long polls, and their hashes. */
+/* cppcheck-suppress-file nullPointerOutOfMemory ; a test ends at such a failure */
+/* cppcheck-suppress-file nullPointerArithmeticOutOfMemory ; a test ends at such a failure */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

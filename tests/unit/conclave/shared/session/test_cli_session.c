@@ -33,6 +33,7 @@ static bool was_stale(struct fake_node *node, size_t n)
 static uint64_t ask_since(struct cli *cli, uint64_t index)
 {
     struct answer poll =
+        /* cppcheck-suppress unknownMacro ; it is in a header that cppcheck does not read */
         cli_ask(cli, "poll.get", PARAMS(param_text("id", "lunch")), .since_index = index);
     assert_non_null(poll.json);
     assert_int_equal(cli->status, 0);
