@@ -146,6 +146,9 @@ static void write_again(const struct message *message)
     case MESSAGE_ENDORSEMENT:
         message_write_endorsement(&written, &message->endorsement);
         break;
+    case MESSAGE_CONSENT:
+        message_write_consent(buffer, &message->consent);
+        break;
     case MESSAGE_GATEWAY_REPORTED:
         message_write_gateway_reported(&written);
         break;
