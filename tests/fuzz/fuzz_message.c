@@ -147,7 +147,7 @@ static void write_again(const struct message *message)
         message_write_endorsement(&written, &message->endorsement);
         break;
     case MESSAGE_CONSENT:
-        message_write_consent(buffer, &message->consent);
+        message_write_consent(&written, &message->consent);
         break;
     case MESSAGE_GATEWAY_REPORTED:
         message_write_gateway_reported(&written);
