@@ -1,10 +1,11 @@
 // One of three hosts holds the raise. While members vote, all hosts get today's package, and then
-// go back to that of the last release.
+// go back to that of the last release. At last an operator upgrades again, and raises by hand.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import test from 'node:test';
 import { until } from '../process/support/cluster.mjs';
-import { RELEASE_VERSION, versionOf } from '../process/support/versions.mjs';
+import { awaitRaise, RELEASE_VERSION, versionOf } from '../process/support/versions.mjs';
+import { keyFile } from './support/assembly.mjs';
 import { packageVersions } from './support/hosts.mjs';
 import { changeEachHost, foundWithRelease, upgradeHost } from './support/release.mjs';
 import { Voters } from './support/voters.mjs';
@@ -37,5 +38,12 @@ test('hosts that hold the raise go back', { timeout: 1_500_000 }, async (t) => {
 
   await changeEachHost(hive, voters, before, goBack);
   assert.equal(await versionOf(hive), RELEASE_VERSION);
+
+  await changeEachHost(hive, voters, now, upgradeHost);
+  await hive.hosts[0].run(
+    'umask 077; cat >alice.key; conclave host upgrade --raise --key alice.key',
+    { input: fs.readFileSync(keyFile('alice')) },
+  );
+  await awaitRaise(hive);
   t.diagnostic(await voters.check());
 });

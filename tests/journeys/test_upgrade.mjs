@@ -19,7 +19,7 @@ async function upgrade(_, club) {
     await install(host, process.env.CONCLAVE_PACKAGE);
     await typeAt(host, 'sudo conclave host upgrade');
   }
-  await awaitRaise({ json: (words) => club.alice.json(...words) });
+  await awaitRaise({ json: (words) => club.hosts[0].json(`sudo conclave ${words} --json`) });
   await club.isServedByAll();
   await club.alice.run('todo');
   delete club.alice.program;
