@@ -359,10 +359,14 @@ static void host_consent(void *context, struct replica_consent *consent)
 {
     struct node *node = context;
     const struct settings *settings = &node->config->settings;
+    const char *data_dir = settings_text(settings, SETTING_DATA_DIR);
     if (node->behind_since_ms == 0) {
-        node->behind_since_ms = behind_file_since_ms(settings_text(settings, SETTING_DATA_DIR),
-                                                     clock_wall_ms(&clock_system));
+        struct replica_status status;
+        replica_status(node->replica, &status);
+        node->behind_since_ms =
+            behind_file_since_ms(data_dir, clock_wall_ms(&clock_system), status.time_ms);
     }
+    behind_file_touch(data_dir);
     consent->since_ms = node->behind_since_ms;
     consent->is_held = settings_number(settings, SETTING_HOLD_RAISE) != 0;
     rpc_consent(node->rpc, consent);
