@@ -9,6 +9,7 @@
 #include "common/base/state_version.h"
 #include "governance/cluster/hosting.h"
 #include "governance/cluster/node_trustees.h"
+#include "governance/cluster/raise.h"
 #include "governance/decision/in_force.h"
 #include "governance/decision/poll_recent.h"
 #include "governance/member/member.h"
@@ -310,8 +311,10 @@ enum conclave_code cluster_apply_upgrade(struct machine_context *context,
     TRY(codec_decode_map(command->envelope->body, fields, 1, true, &body, &context->error));
     /* From version 8 on, a version that is reached already is no error, because the leader may have
      * raised it a moment earlier. */
-    if (body.rules > context->head.state_version) {
+    const uint32_t former = context->head.state_version;
+    if (body.rules > former) {
         TRY(cluster_raise_version(context, command->envelope->author, (uint32_t)body.rules));
+        TRY(raise_note_by_hand(context, former));
     } else if (context->head.state_version < STATE_VERSION_8) {
         return refuse(context, REFUSAL_VERSION_NOT_LATER, .got = body.rules,
                       .current = context->head.state_version);

@@ -52,6 +52,44 @@ enum conclave_code raise_visit_trustees(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* The record has the former version. It exists while time is owed. */
+static void owed_key(struct key *key)
+{
+    key_begin(key, KEY_CLUSTER);
+    key_u8(key, 1);
+}
+
+enum conclave_code raise_note_by_hand(struct machine_context *context, uint32_t former)
+{
+    if (former >= STATE_VERSION_7 || context->head.state_version < STATE_VERSION_8) {
+        return CONCLAVE_OK;
+    }
+    struct key key;
+    owed_key(&key);
+    return store_put_u32(context->transaction, &key, former);
+}
+
+enum conclave_code raise_owes_time(struct kv_transaction *transaction, bool *owes)
+{
+    struct key key;
+    uint32_t former;
+    owed_key(&key);
+    const enum conclave_code code = store_get_u32(transaction, &key, &former);
+    *owes = code == CONCLAVE_OK;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code give_time_back(struct machine_context *context,
+                                         const struct internal_command *internal_command)
+{
+    uint64_t shut_out_ms = 0;
+    const bool was_shut_out = internal_command->item_count == 2 &&
+                              codec_get_u64(&internal_command->items[1], &shut_out_ms) ==
+                                  CONCLAVE_OK &&
+                              shut_out_ms < context->head.time_ms;
+    return was_shut_out ? pulse_make_up(context, shut_out_ms) : CONCLAVE_OK;
+}
+
 enum conclave_code raise_apply(struct machine_context *context,
                                const struct internal_command *internal_command)
 {
@@ -61,18 +99,22 @@ enum conclave_code raise_apply(struct machine_context *context,
         version < STATE_VERSION_8 || version > UINT32_MAX) {
         return CONCLAVE_BAD_VALUE;
     }
+    const uint32_t former = context->head.state_version;
+    bool owes_time = false;
+    TRY(raise_owes_time(context->transaction, &owes_time));
+    if (owes_time && version == former) {
+        struct key key;
+        owed_key(&key);
+        TRY(store_remove_if_present(context->transaction, &key));
+        return give_time_back(context, internal_command);
+    }
     bool has_operator = false;
     TRY(raise_finds_operator(context->transaction, &has_operator));
-    if (!context->has_cluster || version <= context->head.state_version || has_operator) {
+    if (!context->has_cluster || version <= former || has_operator) {
         return CONCLAVE_WRONG_STAGE;
     }
-    uint64_t shut_out_ms = 0;
-    const bool was_shut_out =
-        context->head.state_version < STATE_VERSION_7 && internal_command->item_count == 2 &&
-        codec_get_u64(&internal_command->items[1], &shut_out_ms) == CONCLAVE_OK &&
-        shut_out_ms < context->head.time_ms;
     TRY(cluster_raise_version(context, slice_of_text(""), (uint32_t)version));
-    return was_shut_out ? pulse_make_up(context, shut_out_ms) : CONCLAVE_OK;
+    return former < STATE_VERSION_7 ? give_time_back(context, internal_command) : CONCLAVE_OK;
 }
 
 void raise_write_internal_command(struct buffer *buffer, uint32_t version, uint64_t shut_out_ms)

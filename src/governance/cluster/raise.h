@@ -18,9 +18,17 @@
 constexpr uint64_t RAISE_INTERNAL_TYPE = 8;
 
 /* The command is ignored if the version is not later than the present one, or if
- * raise_finds_operator finds a member. */
+ * raise_finds_operator finds a member. While raise_owes_time, it only gives the time back. */
 [[nodiscard]] enum conclave_code raise_apply(struct machine_context *context,
                                              const struct internal_command *internal_command);
+
+/* Call this when a member has raised the version by hand from `former`. Only the leader knows since
+ * when members were shut out, so its own raise may still follow once. */
+[[nodiscard]] enum conclave_code raise_note_by_hand(struct machine_context *context,
+                                                    uint32_t former);
+
+/* Sets `owes` to whether a raise by hand still waits for that of the leader. */
+[[nodiscard]] enum conclave_code raise_owes_time(struct kv_transaction *transaction, bool *owes);
 
 /* Sets `found` to whether a raise would give somebody the power `nodes`. Versions before 5 accept
  * any word as a role, so a member may have the role `operator` with another meaning. Under such a

@@ -35,6 +35,7 @@ struct audit {
     struct audit_replayed replayed;
     bool has_cluster; /* the genesis command has been read */
     bool wants_cluster;
+    bool raise_owes_time; /* members were shut out until a raise by hand, and got no time back */
     uint8_t wanted_id[AUTH_CLUSTER_ID_BYTES];
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct audit_checker checker;

@@ -36,6 +36,9 @@ enum conclave_code audit_raise_by_command(struct audit *audit, const struct audi
                                           const struct envelope *envelope)
 {
     const uint64_t rules = wanted_rules(envelope);
+    if (audit->links.rules < AUDIT_RULES_FAILURES && rules >= RULES_BY_ITSELF) {
+        audit->raise_owes_time = true;
+    }
     return rules > audit->links.rules ? raise_to(audit, rules, by->id) : CONCLAVE_OK;
 }
 
@@ -82,11 +85,12 @@ enum conclave_code audit_raise_follow(struct audit *audit, const struct audit_en
     struct codec_tree tree;
     TRY(codec_parse(&tree, entry->internal_commands[0]));
     const bool is_raise = value_u64(value_item(&tree.root, 0), 0) == RAISE_TYPE;
+    const uint64_t rules = is_raise ? value_u64(value_item(&tree.root, 1), 0) : 0;
+    const bool follows_hand = audit->raise_owes_time && rules == audit->links.rules;
     const bool names_outage = value_count(&tree.root) == 3 &&
-                              audit->links.rules < AUDIT_RULES_FAILURES;
+                              (follows_hand || audit->links.rules < AUDIT_RULES_FAILURES);
     const uint64_t shut_out_ms = names_outage ? value_u64(value_item(&tree.root, 2), UINT64_MAX)
                                               : UINT64_MAX;
-    const uint64_t rules = is_raise ? value_u64(value_item(&tree.root, 1), 0) : 0;
     codec_tree_close(&tree);
     const bool is_valid = rules >= RULES_BY_ITSELF && rules <= UINT32_MAX &&
                           rules > audit->links.rules && !would_give_power(audit);
@@ -94,11 +98,15 @@ enum conclave_code audit_raise_follow(struct audit *audit, const struct audit_en
         return audit_fault_at(audit, entry->index,
                               "the state machine version is not the one that this raise gives");
     }
-    if (!is_valid) {
+    if (!is_valid && !follows_hand) {
         return CONCLAVE_OK;
     }
     audit_part_begin(audit, PART_INTERNAL, 0);
-    TRY(raise_to(audit, rules, ""));
+    if (follows_hand) {
+        audit->raise_owes_time = false;
+    } else {
+        TRY(raise_to(audit, rules, ""));
+    }
     if (shut_out_ms < audit->times.now_ms) {
         TRY(audit_pulse_make_up(audit, shut_out_ms));
     }

@@ -137,6 +137,24 @@ static void the_time_that_members_were_shut_out_is_given_back(void **)
     assembly_expect("roof", "stage", "'rejected'");
 }
 
+static void the_leader_gives_it_back_once_after_a_raise_by_hand(void **)
+{
+    (void)adopt();
+    assembly_submit("ada", "roof", "");
+    assembly_vote("roof", "chair", "yes");
+    const uint64_t shut_out_ms = machine_now(&assembly);
+    assembly.time_ms += 3 * DAY_MS;
+    machine_ok(&assembly, "ada", "cluster.upgrade", "{'rules': 8}");
+    for (int i = 0; i < 2; i++) {
+        machine_add_internal_command(&assembly, "[8, 8, %llu]", (unsigned long long)shut_out_ms);
+        machine_apply_batch(&assembly, nullptr);
+    }
+    assembly_pass(HOUR_MS);
+    assembly_vote("roof", "ada bob", "no");
+    assembly_pass(2 * DAY_MS);
+    assembly_expect("roof", "stage", "'rejected'");
+}
+
 static void a_raise_by_hand_gives_one_notice_and_can_come_late(void **)
 {
     const size_t notices = adopt();
@@ -193,6 +211,7 @@ int main(void)
         AUDITED_ASSEMBLY_TEST(a_vote_goes_on_across_the_raise),
         PROOF_ONLY_ASSEMBLY_TEST(a_vote_goes_on_across_the_raise),
         AUDITED_ASSEMBLY_TEST(the_time_that_members_were_shut_out_is_given_back),
+        AUDITED_ASSEMBLY_TEST(the_leader_gives_it_back_once_after_a_raise_by_hand),
         AUDITED_ASSEMBLY_TEST(a_raise_by_hand_gives_one_notice_and_can_come_late),
         cmocka_unit_test_setup_teardown(a_program_that_is_too_old_says_so, assembly_open_audited,
                                         assembly_close),

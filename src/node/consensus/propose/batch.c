@@ -61,7 +61,7 @@ static bool anything_due(const struct replica *replica, uint64_t stamp_ms)
 {
     return replica->next_due_ms <= log_time_ms(replica, stamp_ms) &&
            replica->now_ms >= replica->due_retry_ms && may_propose_due(replica) &&
-           !consent_withholds_due(replica);
+           replica->next_due_ms <= consent_due_until_ms(replica);
 }
 
 /* --- Entries that take long to apply (work.h) --- */
@@ -229,7 +229,7 @@ static enum conclave_code find_due(struct replica *replica, struct kv_transactio
                                    struct batch_parts *parts, struct slice *closes,
                                    uint32_t *timers)
 {
-    uint64_t time_ms = log_time_ms(replica, parts->time_ms);
+    uint64_t time_ms = min_u64(log_time_ms(replica, parts->time_ms), consent_due_until_ms(replica));
     bool after_halt = false;
     TRY(set_aside_any(transaction, &after_halt));
     uint32_t closes_max = due_most(after_halt, work_closes_most(&replica->times));
@@ -408,7 +408,7 @@ static void propose_raise(struct replica *replica)
     [[gnu::cleanup(buffer_close)]] struct buffer raise;
     buffer_init(&raise, LIMIT_NOTICE_BYTES);
     raise_write_internal_command(&raise, upgrade_runs(replica, replica->config.node_id),
-                                 consent_shut_out_ms(replica));
+                                 replica->consents.shut_out_ms);
     const struct slice internal_command = buffer_slice(&raise);
     if (raise.status != CONCLAVE_OK) {
         return; /* the next event tries again */
@@ -529,7 +529,7 @@ void batch_propose(struct replica *replica)
 uint64_t batch_deadline_ms(const struct replica *replica)
 {
     if (replica->next_due_ms == UINT64_MAX || !may_append(replica) || !may_propose_due(replica) ||
-        batch_capped(replica) || consent_withholds_due(replica)) {
+        batch_capped(replica) || replica->next_due_ms > consent_due_until_ms(replica)) {
         return UINT64_MAX;
     }
     uint64_t due_ms = min_u64(pulses_due_ms(replica), replica->next_due_ms);

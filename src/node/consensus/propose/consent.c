@@ -163,11 +163,30 @@ static enum conclave_code find_waits(struct replica *replica)
     return code;
 }
 
+/* Forgets that members were shut out, once they have got the time back. */
+static enum conclave_code follow_owed_time(struct replica *replica)
+{
+    struct kv_transaction *transaction;
+    bool is_owed = true;
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    const enum conclave_code code = raise_owes_time(transaction, &is_owed);
+    kv_abort(transaction);
+    if (!is_owed) {
+        replica->consents.shut_out_ms = 0;
+    }
+    return code;
+}
+
 void consent_run(struct replica *replica)
 {
     struct consents *consents = &replica->consents;
     if (!is_behind(replica)) {
         consents->raise.is_wanted = false;
+        const enum conclave_code code = consents->shut_out_ms == 0 ? CONCLAVE_OK
+                                                                   : follow_owed_time(replica);
+        if (code != CONCLAVE_OK) {
+            replica_fail(replica, code, "cannot read whether members are owed time");
+        }
         return;
     }
     /* Until it has applied the log, a node cannot know which version is in force. */
@@ -181,6 +200,7 @@ void consent_run(struct replica *replica)
     host->consent(host->context, own);
     consents->raise.is_wanted = true;
     consents->raise.since_ms = own->since_ms;
+    consents->shut_out_ms = replica->state_version < STATE_VERSION_7 ? own->since_ms : 0;
     send_consent(replica, own);
     const enum conclave_code code = find_waits(replica);
     if (code != CONCLAVE_OK) {
@@ -190,34 +210,31 @@ void consent_run(struct replica *replica)
     }
 }
 
-uint64_t consent_shut_out_ms(const struct replica *replica)
+uint64_t consent_due_until_ms(const struct replica *replica)
 {
-    const struct replica_raise *raise = &replica->consents.raise;
-    return raise->is_wanted && replica->state_version < STATE_VERSION_7 ? raise->since_ms : 0;
-}
-
-bool consent_withholds_due(const struct replica *replica)
-{
-    const struct replica_raise *raise = &replica->consents.raise;
-    if (!is_behind(replica) || replica->state_version >= STATE_VERSION_7) {
-        return false;
+    const struct consents *consents = &replica->consents;
+    const struct replica_raise *raise = &consents->raise;
+    if (is_behind(replica) && replica->state_version < STATE_VERSION_7 && !raise->is_wanted) {
+        return 0; /* until consent_run has asked the host */
     }
-    if (!raise->is_wanted) {
-        return true; /* until consent_run has asked the host */
-    }
-    for (unsigned i = 0; i < raise->wait_count; i++) {
+    for (unsigned i = 0; raise->is_wanted && i < raise->wait_count; i++) {
         if (raise->waits[i].kind == REPLICA_WAIT_HOLD) {
-            return false; /* the operator wants the cluster to behave as under the old release */
+            return UINT64_MAX; /* the cluster shall behave as under the old release */
         }
     }
-    return raise->since_ms != 0 && replica->next_due_ms > raise->since_ms;
+    return consents->shut_out_ms == 0 ? UINT64_MAX : consents->shut_out_ms;
 }
 
 bool consent_is_reached(const struct replica *replica)
 {
     const struct consents *consents = &replica->consents;
-    return is_behind(replica) && consents->raise.is_wanted && consents->raise.wait_count == 0 &&
+    if (replica->state.applied_index < consents->proposed_index) {
+        return false;
+    }
+    if (!is_behind(replica)) {
+        return consents->shut_out_ms != 0; /* after a raise by hand */
+    }
+    return consents->raise.is_wanted && consents->raise.wait_count == 0 &&
            replica->now_ms < consents->next_ms &&
-           consents->checked_index == configuration_index(replica) &&
-           replica->state.applied_index >= consents->proposed_index;
+           consents->checked_index == configuration_index(replica);
 }

@@ -9,7 +9,8 @@
  * - The raise gives nobody a power.
  *
  * The programs of this release refuse members while their cluster is below STATE_VERSION_7. So the
- * leader lets no deadline pass meanwhile, and the raise gives that time back.
+ * leader lets no deadline pass meanwhile, and the raise gives that time back. After a raise by
+ * hand, the leader proposes its own raise all the same, which then only gives the time back.
  *
  * Nothing of this is stored, so a new leader or a restarted node needs no recovery.
  */
@@ -31,6 +32,7 @@ struct consents {
     uint64_t checked_index;  /* the configuration for which `raise` was found */
     uint64_t next_ms;        /* when this node asks its host again */
     uint64_t proposed_index; /* the last entry in which this node has proposed a raise */
+    uint64_t shut_out_ms;    /* since when members are owed time, or 0 */
 };
 
 /* Sends this node's consent and finds what the raise waits for, if it is time. */
@@ -39,11 +41,8 @@ void consent_run(struct replica *replica);
 void consent_received(struct replica *replica, uint64_t node_id,
                       const struct message_consent *message);
 
-/* Returns the log time from which members are shut out until the raise, or 0 if they are not. */
-uint64_t consent_shut_out_ms(const struct replica *replica);
-
-/* Returns true if the leader must not close the next poll or run the next timer. */
-bool consent_withholds_due(const struct replica *replica);
+/* Returns the latest deadline at which the leader may close a poll or run a timer. */
+uint64_t consent_due_until_ms(const struct replica *replica);
 
 /* Returns true if the leader should propose the raise now. */
 bool consent_is_reached(const struct replica *replica);
