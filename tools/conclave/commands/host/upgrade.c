@@ -114,10 +114,13 @@ static int look_at_version(struct cli *cli, struct cluster_rules *rules, struct 
 }
 
 /* Saves and verifies the log before a raise can follow, which cannot be undone. */
-static int back_up(struct cli *cli, const char *unit)
+static int back_up(struct upgrade *upgrade, const char *unit)
 {
+    struct cli *cli = upgrade->cli;
+    struct local_node node;
     struct cluster_rules rules = {};
     struct answer waits;
+    TRY(use_node(cli, unit, &node));
     TRY(look_at_version(cli, &rules, &waits));
     if (rules.in_force == 0 || rules.in_force >= STATE_VERSION_MAX) {
         return 0;
@@ -139,9 +142,6 @@ static int upgrade_node(struct upgrade *upgrade, const char *unit)
         return 0;
     }
     TRY(use_node(cli, unit, &node));
-    if (is_assembly_node(unit)) {
-        TRY(back_up(cli, unit));
-    }
     TRY(local_node_await(cli, &node, local_node_why_needed, &why));
     if (why != NULL) {
         const char *hint = scope_format(&cli->scope,
@@ -282,6 +282,7 @@ int host_run_upgrade(struct cli *cli)
         TRY(session_load_key(cli));
     }
     TRY(for_each_unit(&upgrade, others, upgrade_service));
+    TRY(for_each_unit(&upgrade, assemblies, back_up));
     TRY(for_each_unit(&upgrade, nodes, upgrade_node));
     TRY(for_each_unit(&upgrade, assemblies, renew_files));
     bool has_restarted = json_array_size(upgrade.restarted) > 0;
