@@ -112,6 +112,9 @@ class Club {
     await this.vote(LATE, id, 'no').catch((error) => {
       if (!/poll_closed|closed/.test(error.message)) throw error; // the verdict follows
     });
+    // The leader closes the poll in an entry after that of the last ballot.
+    const isOver = async () => (await this.ask('poll.get', { id: `${id}-vote` })).state !== 'open';
+    await until(isOver, PATIENCE_MS);
     const { outcome, outages } = await this.ask('decision.get', {
       poll: `${id}-vote`,
       question: id,
