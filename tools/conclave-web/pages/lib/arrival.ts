@@ -69,7 +69,9 @@ export function useArrival(path: string | undefined) {
       else if (location.hash.length > 1) {
         const element = anchored();
         element?.scrollIntoView();
-        focus(element);
+        const field = document.activeElement; // the reader may have reached it first
+        if (!(field instanceof HTMLInputElement && element?.closest('section')?.contains(field)))
+          focus(element);
         return element !== null;
       } else if (by === 'link') scrollTo(0, 0);
       return by !== 'history' || Math.abs(scrollY - scroll) < 2;
