@@ -98,7 +98,9 @@
     X(SET_ASIDE, "set_aside", 6, "the nodes could not apply the command: it was set aside")     \
     X(FORK, "fork", 1, "the cluster contradicts a checkpoint that it signed earlier")           \
     X(PREPARING, "preparing", 6, "the poll's trustees are still making its key")                \
-    X(TRUSTEES_CHANGED, "trustees_changed", 4, "the poll's trustees are not the known ones")
+    X(TRUSTEES_CHANGED, "trustees_changed", 4, "the poll's trustees are not the known ones")    \
+    X(BALLOT_OUTDATED, "ballot_outdated", 6, "another ballot of the member counts by now")      \
+    X(ANSWER_DROPPED, "answer_dropped", 6, "the ballot lacks an answer of the earlier one")
 
 enum conclave_code {
 #define X(name, wire, status, text) CONCLAVE_##name,

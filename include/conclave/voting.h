@@ -13,14 +13,15 @@ extern "C" {
 /* A ballot's answer to one question. Leave unused fields zero.
  *
  * The choice is "yes", "no" or "abstain", or a score: "8". If the question has options, name them
- * by their ids:
+ * by their ids or titles:
  *
  *   approval      "fox,owl", or "none" to approve none of them
  *   ranked, stv   "fox,owl=cat": the best first, with "=" between equal ones
  *   score         "fox:7,owl:3"
  *
- * An option with the id "yes", "no" or a number cannot be the whole choice, and a veto cannot name
- * options. In an ordinary poll, use conclave_submit for those. */
+ * If an option has a name like "none" or "abstain", write its exact id for the option, and "@none"
+ * or "@abstain" for the other meaning. A veto cannot name options, and withdrawing one takes
+ * another choice. In an ordinary poll, use conclave_submit for those. */
 struct conclave_answer {
     const char *question; /* the question's id */
     const char *choice;   /* see above; NULL: no choice, only a review */
@@ -31,7 +32,7 @@ struct conclave_answer {
 };
 
 /* Casts a ballot as the member of `key`. A ballot replaces the member's earlier ballot as a whole,
- * so it must repeat the answers that shall still count.
+ * so it must have all answers of that one. Otherwise it is refused with ANSWER_DROPPED.
  *
  * OK: the ballot is committed, which means durable on a majority. Otherwise the code and
  * conclave_last_failure give the reason: POLL_CLOSED, NOT_ON_ROLL or another refusal by the state
@@ -51,8 +52,7 @@ struct conclave_answer {
  * After UNKNOWN_OUTCOME the ballot may have been counted, or may be counted later. Vote again with
  * the same client: it resends the earlier ballot until the outcome is known, and casts the new one
  * afterwards. The new ballot then counts, or the earlier one if the policy makes ballots final.
- * Another client does not know the earlier ballot, which could then arrive last and replace the new
- * one. */
+ * A ballot that is delayed while the member votes elsewhere is refused with BALLOT_OUTDATED. */
 [[nodiscard]] enum conclave_code conclave_vote(struct conclave_client *client,
                                                const struct conclave_key *key, const char *poll,
                                                const struct conclave_answer *answers,

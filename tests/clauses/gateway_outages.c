@@ -125,6 +125,7 @@ STORY(a_group_that_never_had_a_gateway_has_no_such_outage)
 STORY(version_7_has_no_such_outage)
 {
     stage_restart_at(7);
+    write_in("policies.ranking", "tie", "'listed'");
     begin_with_gateway(3 * DAY);
     stop_for(2 * DAY);
     assert_int_equal(length_ms(), 7 * DAY);

@@ -249,19 +249,75 @@ STORY(winners_are_seated_although_their_track_is_gone)
     expect_holders("board", "m1 m2");
 }
 
+/* Lets the clerk retire a member by a track without a vote. */
+static void allow_striking(void)
+{
+    write_in("tracks", "strike",
+             "{'effects':[{'member.update':{'id':'$member','status':'retired'}}],"
+             "'steps':[{'name':'check','kind':'review','by':['clerk'],'approvals':1,'within':"
+             "86400000,'late':'reject'}]}");
+}
+
+static void strike(const char *member)
+{
+    propose("m7", "strike", TRACK("strike") ABOUT("%s"), member);
+    approve("ada", "strike");
+    wait_for(MOMENT);
+    expect_member(member, "status", "'retired'");
+}
+
 STORY(winners_without_a_seat_are_told_why)
 {
+    allow_striking();
     found("");
     open_vote(FIRST, "m1..m3");
     vote("m4", "['m1','m2']", FIRST);
     vote("m5", "['m1']", FIRST);
-    act("m1", "member.leave", "{}");
+    strike("m1");
     count_vote(FIRST, "['m1','m2','m3']");
     expect_holders("board", "m2 m3");
     expect_proposal("m1." FIRST, "step.reason", "'option_skipped'");
     assert_string_equal(
         words_skipped(answer_at(stage_ask("proposal.get", "{'id':'" FIRST "'}"), "election")),
         "m1 is no longer a member, and gets no seat");
+}
+
+/* m1 leads m2, who leads m3, who leads m4. */
+static void vote_down_the_list(void)
+{
+    found("");
+    open_vote(FIRST, "m1..m4");
+    vote("m5", "['m1']", FIRST);
+    vote("m6", "['m1','m2']", FIRST);
+    vote("m7", "['m1','m2','m3']", FIRST);
+}
+
+STORY(the_runner_up_follows_a_candidate_who_leaves)
+{
+    vote_down_the_list();
+    act("m1", "member.leave", "{}");
+    count_vote(FIRST, "['m1','m2','m3','m4']");
+    expect_holders("board", "m2..m4");
+}
+
+STORY(no_runner_up_follows_a_winner_whom_an_officer_removes)
+{
+    allow_striking();
+    vote_down_the_list();
+    strike("m1");
+    count_vote(FIRST, "['m1','m2','m3','m4']");
+    expect_holders("board", "m2 m3");
+}
+
+STORY(the_order_of_nomination_does_not_choose_between_tied_colleagues)
+{
+    write_in("groups.board", "cap", "1");
+    found("");
+    affiliate("m1 m2", "Acme");
+    open_vote(FIRST, "m1..m4");
+    vote("m5", "['m1','m2']", FIRST);
+    count_vote(FIRST, "['m1','m2','m3']");
+    expect_holders("board", "m3");
 }
 
 static void lower_seats_during_the_vote(void)

@@ -29,7 +29,7 @@ static void write_draft(const struct draft *draft)
     struct body body;
     struct codec_tree tree;
     body_init(&body);
-    draft_write(draft, 1767225600000, &body);
+    draft_write(draft, 1767225600000, NULL, &body);
     buffer_clear(&packed);
     enum conclave_code code = body_finish(&body, &packed);
     ASSERT(code == CONCLAVE_OK);

@@ -17,6 +17,7 @@
 #include "governance/member/member_table.h"
 #include "governance/member/silence.h"
 #include "governance/open_link/open_link.h"
+#include "governance/policy/policy_store.h"
 #include "governance/poll/meter_store.h"
 #include "governance/poll/roll_change.h"
 #include "governance/roster/cap.h"
@@ -224,6 +225,15 @@ static enum conclave_code load_task_due(const struct record *record)
     struct task_subject subject;
     enum conclave_code code = task_subject_load(record->transaction, record->value, &subject);
     return code == CONCLAVE_OK ? expect(subject.due_ms == load_be64(record->rest.data)) : code;
+}
+
+/* A raise can supersede a version that no command has named. The key is: id, 0, version. */
+static enum conclave_code load_policy(const struct record *record)
+{
+    struct policy_version policy;
+    const size_t id_size = record->rest.size - 1 - sizeof(uint32_t);
+    return policy_load(record->transaction, slice_of(record->rest.data, id_size),
+                       load_be32(record->rest.data + id_size + 1), &policy);
 }
 
 static enum conclave_code load_track_category(const struct record *record)
@@ -587,6 +597,8 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_AFFILIATION] = load_affiliation,
         [KEY_AFFILIATION_NAME] = load_number,
         [KEY_SILENCE] = load_silence,
+        [KEY_MEMBER_LEFT] = load_number,
+        [KEY_POLICY] = load_policy,
         [KEY_ABSENCE] = load_absence,
         [KEY_ELIGIBILITY] = load_eligibility,
         [KEY_CAP] = load_cap,

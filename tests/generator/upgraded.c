@@ -126,6 +126,12 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         {"cluster.describe", REFUSAL_NONE, REFUSAL_NONE},
         {"cluster.describe", REFUSAL_NONE, REFUSAL_SITE_FORM},
         {"cluster.describe", REFUSAL_NONE, REFUSAL_FORMER_SITES_FULL},
+        /* An stv count can end in a tie. */
+        {NULL, REFUSAL_POLICY_STV_TIE, REFUSAL_NONE},
+        /* A poll must be told from a proposal, and its ballot must say what is counted. */
+        {"poll.open", REFUSAL_NONE, REFUSAL_POLL_ID_OF_PROPOSAL},
+        {"poll.open", REFUSAL_NONE, REFUSAL_CANDIDATE_NOT_ACTIVE},
+        {"poll.open", REFUSAL_NONE, REFUSAL_NONE_UNCOUNTED},
         /* The trial has upgraded already, which is no error any more. */
         {"cluster.upgrade", REFUSAL_NONE, REFUSAL_NONE},
         {"cluster.upgrade", REFUSAL_VERSION_NOT_LATER, REFUSAL_NONE},

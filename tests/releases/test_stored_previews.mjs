@@ -21,7 +21,7 @@ test('a decision that has superseded one on another subject', async (t) => {
   await cluster.upgradeFrom(3);
 
   await cluster.json(['vote', 'first', 'q=no', '--yes']);
-  await cluster.json(['poll', 'close', 'first']);
+  await cluster.json(['poll', 'close', 'first', '--yes']);
   assert.equal((await show('nothing/q')).superseded_by, 'first/q');
   await cluster.json(
     'poll open again --title Again --for 1h --question q,proposal=Q,supersedes=lunch/q'.split(' '),
@@ -144,7 +144,7 @@ test('a recovery code restores a backup of preview 3, whose open poll is extende
     assert.match(await say('poll', 'show', 'budget'), EXTENDED);
     await say('vote', 'budget', 'no');
     assert.match(await say('audit'), /1 receipt|receipts 1/);
-    await say('poll', 'close', 'budget');
+    await say('poll', 'close', 'budget', '--yes');
     assert.match(await say('decision', 'show', 'budget/q'), EXTENDED);
     assert.match(await say('report'), EXTENDED);
     await say('backup', 'save', cluster.file('second'));

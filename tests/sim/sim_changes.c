@@ -73,12 +73,23 @@ bool sim_changes_candidates(const struct sim_model *model, struct sim_poll *poll
     for (uint32_t i = 0; i < unpack_size(options); i++) {
         const msgpack_object *id = unpack_get(unpack_item(options, i), "member");
         unsigned member = id == NULL ? SIM_NOBODY : sim_model_member(model, id);
-        if (id != NULL && member == SIM_NOBODY) {
+        if (id != NULL &&
+            (member == SIM_NOBODY || (model->rules >= 8 && model->members[member].revoked))) {
             return false;
         }
         poll->candidates[question][i] = id == NULL ? 0 : member + 1;
     }
     return true;
+}
+
+void sim_changes_mark_removed(const struct sim_model *model, struct sim_poll *poll)
+{
+    for (unsigned q = 0; poll->has_rules_8 && q < poll->question_count; q++) {
+        for (unsigned i = 0; i < SIM_OPTIONS; i++) {
+            const unsigned candidate = poll->candidates[q][i];
+            poll->removed[q][i] = candidate != 0 && model->members[candidate - 1].revoked;
+        }
+    }
 }
 
 /* A command, with what its ids name. */

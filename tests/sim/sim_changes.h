@@ -15,7 +15,10 @@ const char *sim_changes_command(struct sim *sim, struct buffer *body, unsigned m
 const char *sim_changes_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
                                const msgpack_object *body);
 
-/* Reads who stands for the options of a new poll's question. Returns false if one is unknown. */
+/* Marks the candidates of a closing poll whose seats stay empty. */
+void sim_changes_mark_removed(const struct sim_model *model, struct sim_poll *poll);
+
+/* Reads who stands for the options of a new poll's question. Returns false if one cannot. */
 bool sim_changes_candidates(const struct sim_model *model, struct sim_poll *poll, unsigned question,
                             const msgpack_object *map);
 

@@ -25,6 +25,13 @@ static bool meets(const struct sim_rule *rule, uint64_t votes, uint64_t of)
 
 /* --- Approval and scores --- */
 
+/* Returns whether a winner needs more votes than "none of these". */
+static bool counts_none(const struct sim_poll *poll, unsigned question)
+{
+    const struct sim_rule *rule = &poll->rules[question];
+    return poll->has_rules_8 && rule->approval && (!poll->is_secret || rule->most == 1);
+}
+
 /* Returns the total with which the votes of an option are compared. `answered` is the weight of the
  * voters who did not abstain. */
 static uint64_t whole_of(const struct sim_rule *rule, uint64_t answered, uint64_t abstained,
@@ -153,11 +160,14 @@ static void seat_by_votes(const struct sim_rule *rule, unsigned seats, struct si
 static void add_answer(const struct sim_rule *rule, unsigned options, const struct sim_voter *voter,
                        const struct sim_answer *given, struct sim_contest *result)
 {
+    bool is_empty = true;
     for (unsigned i = 0; i < options; i++) {
         uint64_t value = given->values[i];
+        is_empty = is_empty && value == 0;
         uint64_t times = rule->score ? value : rule->stv ? value == 1 : value > 0;
         result->votes[i] += times * voter->weight;
     }
+    result->none += is_empty ? voter->weight : 0;
     unsigned places = !rule->ranked ? 0 : options + (rule->none ? 1 : 0);
     for (unsigned x = 0; x < places; x++) {
         for (unsigned y = 0; y < places; y++) {
@@ -198,7 +208,8 @@ static void find_leaders(const struct sim_poll *poll, unsigned question,
                                 : result->votes[i] > 0 &&
                                       (!rule->none || beats_none(rule, result->pairs[i][options],
                                                                  result->pairs[options][i]));
-        result->passes[i] = result->passes[i] && !poll->withdrawn[question][i];
+        result->passes[i] = result->passes[i] && !poll->withdrawn[question][i] &&
+                            result->votes[i] > result->none;
     }
     if (rule->ranked) {
         put_in_order(result);
@@ -212,9 +223,10 @@ static void find_leaders(const struct sim_poll *poll, unsigned question,
 static const char *decide(const struct sim_gates *gates, const struct sim_contest *result,
                           bool passes)
 {
-    return !gates->quorum    ? "no_quorum"
-           : !passes         ? "failed"
-           : result->tied    ? "tied"
+    return !gates->quorum ? "no_quorum"
+           : !passes      ? "failed"
+           : result->tied ? "tied"
+           : result->leader_count > 0 && result->removed_leaders == result->leader_count ? "failed"
            : gates->rejects  ? "rejected_by_veto"
            : gates->revises  ? "to_revision"
            : !gates->experts ? "experts_missing"
@@ -235,7 +247,11 @@ void sim_contest_count(const struct sim_poll *poll, unsigned question, const str
             add_answer(rule, options, voter, given, result);
         }
     }
+    result->none = counts_none(poll, question) ? result->none : 0;
     find_leaders(poll, question, sums, figures->weight, result);
+    for (unsigned i = 0; i < result->leader_count; i++) {
+        result->removed_leaders += poll->removed[question][result->leaders[i]];
+    }
     bool passes = rule->stv && sums->all.scored[1] > 0 && strcmp(poll->state, "closed") != 0;
     for (unsigned i = 0; i < options; i++) {
         passes = passes || result->passes[i];
@@ -313,7 +329,10 @@ static bool votes_settled(const struct sim_poll *poll, unsigned question,
     for (unsigned i = 0; i < count_options(poll, question); i++) {
         bool leads = is_leader(result, i);
         uint64_t votes = result->votes[i] + (leads ? least : most);
-        if (votes_pass(rule, votes, answered, sums->all.abstain[1], figures->weight) != leads) {
+        uint64_t none = result->none + (leads && counts_none(poll, question) ? rest->weight : 0);
+        bool passes = votes > none &&
+                      votes_pass(rule, votes, answered, sums->all.abstain[1], figures->weight);
+        if (passes != leads) {
             if (leads || !full) {
                 return false;
             }

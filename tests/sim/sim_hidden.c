@@ -355,6 +355,8 @@ static void add_poll(struct sim *sim, const msgpack_object *body)
     hidden->round = 1;
     hidden->first_index = sim->model->index;
     hidden->is_secret = unpack_is(unpack_get(body, "hidden"), "secret");
+    poll->is_secret = hidden->is_secret;
+    poll->has_rules_8 = sim->model->rules >= 8;
     hidden->least = unpack_u64(unpack_get(body, "least"), 3);
     hidden->open_within_ms = unpack_u64(unpack_get(body, "open_within_ms"), 7 * DAY_MS);
     hidden->second_for_ms = unpack_u64(unpack_get(unpack_get(body, "second"), "for_ms"), 0);

@@ -14,6 +14,7 @@
 #include "sim/sim_write.h"
 
 #define PICK(array_) (array_)[draw(sim, sizeof(array_) / sizeof((array_)[0]))]
+#define TRANSFER     "transfer"
 #define SCORES       "scores" /* a policy for secret polls */
 
 static uint64_t draw(struct sim *sim, uint64_t bound)
@@ -106,6 +107,15 @@ static const char *write_setup(struct sim *sim, struct buffer *body)
         }
         return "cluster.set";
     }
+    if (sim_policy_of(sim->model, slice_of_text(TRANSFER)) == NULL) {
+        codec_write_map(body, 2);
+        pair(body, "id", TRANSFER);
+        codec_write_text(body, "policy");
+        codec_write_map(body, 2);
+        pair(body, "method", "stv");
+        pair(body, "tie", "listed");
+        return "policy.put";
+    }
     if (sim_policy_of(sim->model, slice_of_text(SCORES)) != NULL) {
         return NULL;
     }
@@ -130,7 +140,7 @@ static void write_question(struct sim *sim, struct buffer *body, unsigned number
                  {"approval", true},
                  {"ranked-election", true},
                  {SCORES, false},
-                 {"seats", true},
+                 {TRANSFER, true},
                  {SCORES, true},
                  {"unanimous", false},
                  {"policy-1", false},

@@ -238,6 +238,7 @@ void sim_model_add_poll(struct sim *sim, struct sim_poll *poll)
     ASSERT(model->poll_count < SIM_ALL_POLLS);
     poll->state = "open";
     poll->changed = true;
+    poll->has_rules_8 = model->rules >= 8;
     model->polls[model->poll_count++] = poll;
 }
 
@@ -343,6 +344,7 @@ void sim_model_end_poll(struct sim *sim, struct sim_poll *poll, const char *stat
     poll->state = state;
     poll->changed = true;
     if (strcmp(state, "closed") == 0) {
+        sim_changes_mark_removed(sim->model, poll);
         sim_delegation_carry(sim, poll, early);
     }
     if (!sim_is_bound(sim)) {

@@ -106,6 +106,8 @@ struct sim_stage_votes {
 struct sim_contest {
     uint64_t votes[SIM_OPTIONS]; /* approvals, sums of scores or first preferences */
     uint64_t of;
+    uint64_t none; /* the weight of the empty approvals, if a winner needs more */
+    unsigned removed_leaders;
     bool passes[SIM_OPTIONS];
     unsigned leaders[SIM_OPTIONS], leader_count; /* who has a seat, in the order of election */
     bool tied;                                   /* a seat depends on a tie */
@@ -171,9 +173,11 @@ struct sim_poll {
     /* Without a constitution (sim_outage.h): */
     uint64_t held_ms; /* an outage keeps it from closing early before this time */
     uint64_t beyond_ms, held_beyond_ms;
-    bool by_cluster;           /* it is the vote of a track */
-    bool is_bound;             /* it opened under a constitution */
-    bool is_audited;           /* only the auditor knows its outcome, and when it ends early */
+    bool by_cluster;  /* it is the vote of a track */
+    bool is_bound;    /* it opened under a constitution */
+    bool is_audited;  /* only the auditor knows its outcome, and when it ends early */
+    bool has_rules_8; /* it opened under version 8 or later */
+    bool is_secret;
     bool has_slate;            /* a track's vote on options, whose choices the model ignores */
     uint64_t call;             /* from 2 for a further call on an amendment; otherwise 0 */
     char category[SIM_NAME];   /* empty: none */
@@ -191,6 +195,7 @@ struct sim_poll {
     unsigned seats[SIM_QUESTIONS];                   /* only for questions with options */
     unsigned candidates[SIM_QUESTIONS][SIM_OPTIONS]; /* a member's number plus 1; 0: none */
     bool withdrawn[SIM_QUESTIONS][SIM_OPTIONS];
+    bool removed[SIM_QUESTIONS][SIM_OPTIONS]; /* the chair revoked the candidate before the close */
     unsigned extensions;
     unsigned char statements[SIM_QUESTIONS][SIM_MEMBERS]; /* by author */
     struct sim_voter voters[SIM_MEMBERS];

@@ -1,6 +1,7 @@
 /* Random policies, questions and answers with options, written from docs/reference/SEMANTICS.md. */
 #include <stdio.h>
 
+#include "sim/sim_constitution.h"
 #include "sim/sim_changes.h"
 #include "sim/sim_commands.h"
 #include "sim/sim_options.h"
@@ -94,7 +95,7 @@ bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, b
 {
     static const char letters[] = "abcd";
     static const char *const policies[] = {
-        "approval",  "ranked",    "ranked-election", "seats",          "contest-0", "contest-1",
+        "approval",  "ranked",    "ranked-election", "contest-0",      "contest-0", "contest-1",
         "contest-1", "contest-1", "choose-one",      "choose-several", "rank"};
     if (sim->model->rules < SIM_OPTIONS_FROM || sim_draw(sim, 3) == 0) {
         return false;
@@ -119,8 +120,9 @@ bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, b
     codec_write_array(body, count);
     for (uint32_t i = 0; i < count; i++) {
         const struct sim_proposal *proposal = of_proposals ? sim_agenda_add(sim, agenda) : NULL;
-        bool stands = proposal == NULL && sim->model->rules >= SIM_CHANGES_FROM &&
-                      first + i < sim->model->member_count;
+        /* The model does not follow how a membership ends under a constitution. */
+        bool stands = proposal == NULL && !sim->constitution->is_played &&
+                      sim->model->rules >= SIM_CHANGES_FROM && first + i < sim->model->member_count;
         codec_write_map(body, stands ? 3 : 2);
         if (stands) {
             pair(body, "member", sim->model->members[first + i].id);

@@ -7,12 +7,12 @@
 
 void sim_options_begin(struct sim_model *model)
 {
-    /* as docs/reference/SEMANTICS.md has them */
+    /* As docs/reference/SEMANTICS.md has them. `seats` is missing, because the model knows stv only
+     * with the listed order for ties. */
     static const struct sim_policy presets[] = {
         {"approval", {.approval = true, .base = 'd', .pass = {1, 2}, .max = 1}},
         {"ranked", {.ranked = true, .none = true, .pass = {1, 2}, .max = 1}},
         {"ranked-election", {.ranked = true, .skip = true, .pass = {1, 2}, .max = 1}},
-        {"seats", {.stv = true, .listed = true, .pass = {1, 2}, .max = 1}},
     };
     for (size_t i = 0; i < sizeof presets / sizeof presets[0]; i++) {
         ASSERT(model->policy_count < SIM_MEMBERS);

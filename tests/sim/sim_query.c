@@ -225,7 +225,7 @@ static void compare_result(const struct comparing *comparing, const struct sim_p
     bool passed = strcmp(figures->outcome, "passed") == 0;
     compare_leaders(comparing, unpack_get(map, "leading"), options, result);
     compare(comparing, "winners", unpack_size(unpack_get(map, "winners")),
-            passed ? result->leader_count : 0);
+            passed ? result->leader_count - result->removed_leaders : 0);
     if (rule->ranked) {
         compare_order(comparing, map, options, result);
     } else {

@@ -13,7 +13,9 @@
     F(number, NUMBER, OPTIONAL, 1, LIMIT_HIDDEN_BALLOTS, \
       "With `hidden`: above that of the member's last ballot in this round") \
     F(key, BYTES, OPTIONAL, 32, 32, "With `hidden`: the key that it is encrypted for") \
-    F(hidden, BYTES, OPTIONAL, 1, LIMIT_BALLOT_BYTES, "The encrypted ballot (version 5)")
+    F(hidden, BYTES, OPTIONAL, 1, LIMIT_BALLOT_BYTES, "The encrypted ballot (version 5)") \
+    F(replaces, NUMBER, OPTIONAL, 0, 0, \
+      "The `index` of the member's ballot that counts, or 0 if there is none (version 8)")
 
 #define BALLOT_COMMANDS(C) \
     C(ballot_cast, BALLOT_CAST, "ballot.cast", STATE_VERSION_2, VOTERS, \
@@ -21,7 +23,7 @@
       .details = "`imported.sha256` must be the hash of `bytes`. " \
                  "[SEMANTICS](SEMANTICS.md#ballots) has the rules. A ballot of a [sealed or " \
                  "secret poll](HIDDEN.md) has `number`, `key` and `hidden`, and no `answers`, " \
-                 "`by` or `imported`.", \
+                 "`by`, `imported` or `replaces`.", \
       .example = "{'poll': 'lunch', 'answers': [{'q': 'pizza', 'a': 'yes', 'why': 'Because'}]}")
 
 #define BALLOT_GET(F) \

@@ -34,7 +34,9 @@ static void carry_ballot(struct poll *poll, const struct closing_line *line,
             struct contest contest = poll_contest(poll, i);
             struct contest_answer options = ballot->options[i];
             options.vetoes = options.approvals = options.objections = 0; /* never delegated */
-            contest_add(&poll->sums[question->contest].carried, &contest, &options, line->carries);
+            struct contest_sums *carried = &poll->sums[question->contest].carried;
+            contest_add(carried, &contest, &options, line->carries);
+            contest_add_none(carried, &contest, &options, line->carries, true);
         }
     }
 }
@@ -102,14 +104,15 @@ static enum conclave_code count_ballots(struct machine_context *context, struct 
     return code;
 }
 
-static bool has_stv(const struct poll *poll)
+static uint32_t count_stv(const struct poll *poll)
 {
+    uint32_t count = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
         if (poll->questions[i].policy.rule.method == TALLY_STV) {
-            return true;
+            count++;
         }
     }
-    return false;
+    return count;
 }
 
 /* Allocates the result, and the lists of stv ballots, for the poll's questions with options. */
@@ -141,7 +144,7 @@ enum conclave_code closing_open(struct machine_context *context, struct poll *po
         poll_meter_clear_carried(poll);
     }
     TRY(prepare_contests(poll, closing));
-    if (!reads || (poll->delegation_steps == 0 && !has_stv(poll))) {
+    if (!reads || (poll->delegation_steps == 0 && count_stv(poll) == 0)) {
         return CONCLAVE_OK;
     }
     closing->has_papers = true;
@@ -200,6 +203,7 @@ enum conclave_code closing_decide(struct closing *closing, const struct poll *po
     if (asked->policy.rule.method == TALLY_STV && closing->has_papers) {
         struct contest contest = poll_conditions_contest(
             poll, question, poll_question_roll(poll, question).absent_halvings);
+        closing->papers[asked->contest].other_contests = count_stv(poll) - 1;
         TRY(stv_count(&contest, &closing->papers[asked->contest], closing->result));
     }
     poll_verdict_now(poll, question, verdict, closing->result);

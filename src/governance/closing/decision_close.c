@@ -4,6 +4,7 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/closing/closing.h"
+#include "governance/closing/leavers.h"
 #include "governance/closing/missed.h"
 #include "governance/closing/overrule.h"
 #include "governance/decision/in_force.h"
@@ -128,6 +129,9 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
     enum poll_closed_by by = end->by;
     ASSERT(poll->held && poll->state == POLL_STATE_OPEN && by != POLL_BY_NOBODY);
     ASSERT(context->head.open_polls > 0);
+    if (by != POLL_BY_CANCEL) {
+        TRY(leavers_settle(context, poll));
+    }
     TRY(poll_remove_due(context->transaction, poll));
     if (poll_is_hidden(poll)) {
         TRY(hidden_end(context, poll));

@@ -177,6 +177,9 @@ static enum conclave_code enter_version(struct machine_context *context, struct 
     if (begins_packs) {
         TRY(set_packs_begin(context));
     }
+    if (had_tables && version >= STATE_VERSION_8) {
+        TRY(policy_correct_presets(context, author));
+    }
     if (had_tables) {
         return reviews_changed(context); /* reviewers may have left unnoticed */
     }

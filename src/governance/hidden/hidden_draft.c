@@ -195,6 +195,25 @@ static void keep_full_time(struct poll *poll)
     }
 }
 
+/* Takes "none of these" off a ballot on which the most votes win, if the count cannot tell how many
+ * have chosen it. Refuses a question that has given it a title. */
+static enum conclave_code drop_uncounted_none(struct machine_context *context, struct poll *poll)
+{
+    for (uint32_t i = 0; poll->has_rules_8 && i < poll->question_count; i++) {
+        struct poll_question *question = &poll->questions[i];
+        const struct tally_rule *rule = &question->policy.rule;
+        if (rule->method != TALLY_APPROVAL || rule->pass.numerator > 0 ||
+            poll_reveals_none(poll, question)) {
+            continue;
+        }
+        if (!slice_is_text(question->none, POLL_NONE_TITLE)) {
+            return refuse(context, REFUSAL_NONE_UNCOUNTED, .question = question->id);
+        }
+        question->none = slice_of("", 0);
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code hidden_draft(struct machine_context *context, struct poll *poll,
                                 const struct roll_draft *roll, const struct hiding *asked)
 {
@@ -217,6 +236,7 @@ enum conclave_code hidden_draft(struct machine_context *context, struct poll *po
     TRY(check_roll(context, poll, roll));
     if (secret) {
         TRY(check_questions(context, poll));
+        TRY(drop_uncounted_none(context, poll));
     }
     TRY(trustees_named(context->transaction, &hidden->trustees));
     return hidden->trustees.count == 0

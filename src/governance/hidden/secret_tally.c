@@ -89,8 +89,14 @@ static void count_sums(struct poll *poll, uint32_t question, const struct secret
         poll->counts[question].tally.score_sum = totals.values[0] * weight;
     } else {
         add_voters(poll, question, TALLY_CHOSEN, totals.answered);
+        struct contest_sums *sums = &poll->sums[asked->contest].cast;
+        uint64_t approvals = 0;
         for (uint32_t i = 0; i < asked->option_count; i++) {
-            poll->sums[asked->contest].cast.votes[i] = totals.values[i] * weight;
+            sums->votes[i] = totals.values[i] * weight;
+            approvals += totals.values[i];
+        }
+        if (poll_contest(poll, question).counts_none && approvals < totals.answered) {
+            sums->none = (totals.answered - approvals) * weight;
         }
     }
     if (poll->metered) {

@@ -35,3 +35,35 @@ enum conclave_code member_set_out(struct machine_context *context, uint32_t memb
     return is_out ? store_put_empty(context->transaction, &key)
                   : store_remove_if_present(context->transaction, &key);
 }
+
+enum conclave_code member_note_left(struct machine_context *context, uint32_t member)
+{
+    if (context->head.state_version < STATE_VERSION_8) {
+        return CONCLAVE_OK;
+    }
+    struct key key;
+    key_of_u32(&key, KEY_MEMBER_LEFT, member);
+    return store_put_u32(context->transaction, &key, context->head.polls);
+}
+
+enum conclave_code member_find_exit(struct kv_transaction *transaction, struct slice id,
+                                    uint32_t poll, enum member_exit *exit)
+{
+    struct member member;
+    uint32_t number;
+    bool key_ended;
+    TRY(member_find(transaction, id, &number, &key_ended));
+    TRY(member_load(transaction, number, &member));
+    struct key key;
+    uint32_t last_poll = 0;
+    key_of_u32(&key, KEY_MEMBER_LEFT, number);
+    enum conclave_code code = store_get_u32(transaction, &key, &last_poll);
+    if (code == CONCLAVE_OK && last_poll >= poll) {
+        *exit = MEMBER_LEFT;
+    } else if (member.status == MEMBER_RETIRED || member.status == MEMBER_REVOKED) {
+        *exit = MEMBER_REMOVED;
+    } else {
+        *exit = MEMBER_STAYS;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}

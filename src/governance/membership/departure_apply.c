@@ -82,7 +82,8 @@ enum conclave_code member_apply_leave(struct machine_context *context,
         member_load_copy(context->transaction, command->author, &copy, &member);
     code = code == CONCLAVE_OK ? leave(context, command, &member, body.reason) : code;
     buffer_close(&copy);
-    return code;
+    TRY(code);
+    return member_note_left(context, command->author);
 }
 
 /* --- departure.record and departure.object --- */

@@ -2,6 +2,7 @@
 #include "common/base/state_version.h"
 #include "common/schema/member.h"
 #include "governance/member/member_key.h"
+#include "governance/member/out.h"
 #include "governance/membership/member_power.h"
 #include "governance/roster/member_change.h"
 #include "governance/state/body.h"
@@ -272,5 +273,8 @@ enum conclave_code member_apply_update(struct machine_context *context,
         code = update_member(context, command, &body, &before);
     }
     buffer_close(&record);
-    return code;
+    TRY(code);
+    const bool retires_self = command->enactment == nullptr && before.number == command->author &&
+                              slice_is_text(body.status, "retired");
+    return retires_self ? member_note_left(context, before.number) : CONCLAVE_OK;
 }

@@ -7,6 +7,7 @@
 #include "common/schema/member.h"
 #include "governance/delegation/delegation.h"
 #include "governance/member/invitation.h"
+#include "governance/member/out.h"
 #include "governance/membership/member_power.h"
 #include "governance/poll/roll_change.h"
 #include "governance/recovery/recovery_keys.h"
@@ -582,5 +583,9 @@ enum conclave_code member_apply_revoke(struct machine_context *context,
         code = member_revoke(context, &before, body.reason);
     }
     buffer_close(&record);
-    return code;
+    TRY(code);
+    const struct enactment *enactment = command->enactment;
+    bool leaves = enactment == nullptr ? before.number == command->author
+                                       : enactment->decision.size > 0;
+    return leaves ? member_note_left(context, before.number) : CONCLAVE_OK;
 }

@@ -319,6 +319,9 @@ static enum conclave_code write_change(struct machine_context *context, void *ar
     if (context->head.state_version >= STATE_VERSION_6 && before != NULL && enactment != NULL &&
         enactment->decision.size > 0 && plan->change->sets_status && !member_contributes(&after)) {
         TRY(member_set_out(context, after.number, true));
+        if (after.status == MEMBER_RETIRED) {
+            TRY(member_note_left(context, after.number));
+        }
         TRY(reviews_changed(context));
     }
     for (uint32_t i = 0; i < plan->leaves.count; i++) {

@@ -152,7 +152,8 @@ static enum conclave_code parse_tie(struct machine_context *context, const struc
     if (map->tie.data != NULL) {
         code = policy_read_name(context, "tie", ties, COUNT_OF(ties), map->tie, &tie);
     }
-    if (code == CONCLAVE_OK && policy->rule.method == TALLY_STV && tie != TALLY_TIE_LISTED) {
+    if (code == CONCLAVE_OK && policy->rule.method == TALLY_STV && tie != TALLY_TIE_LISTED &&
+        context->head.state_version < STATE_VERSION_8) {
         return refuse(context, REFUSAL_POLICY_STV_TIE);
     }
     policy->rule.tie = (enum tally_tie)tie;

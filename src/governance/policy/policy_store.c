@@ -123,8 +123,30 @@ enum conclave_code policy_begin_presets(struct machine_context *context, struct 
         struct slice id = slice_of_text(presets[i].id);
         key_of_id(&key, KEY_POLICY_ID, id);
         TRY(store_has(context->transaction, &key, &taken));
+        struct policy policy = presets[i].policy;
+        if (context->head.state_version >= STATE_VERSION_8) {
+            policy.rule.tie = TALLY_TIE_SAID;
+        }
         if (!taken) {
-            TRY(policy_insert(context, id, author, &presets[i].policy, &version));
+            TRY(policy_insert(context, id, author, &policy, &version));
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code policy_correct_presets(struct machine_context *context, struct slice author)
+{
+    size_t count;
+    const struct policy_preset *presets = policy_presets_4(&count);
+    for (size_t i = 0; !has_constitution(context) && i < count; i++) {
+        struct slice id = slice_of_text(presets[i].id);
+        struct policy_version stored;
+        TRY(policy_load(context->transaction, id, 0, &stored));
+        /* A chair cannot have written a rule for ties before the presets came. */
+        if (stored.version == 1 && stored.policy.rule.tie == TALLY_TIE_LISTED) {
+            struct policy policy = presets[i].policy;
+            policy.rule.tie = TALLY_TIE_SAID;
+            TRY(policy_insert(context, id, author, &policy, &stored.version));
         }
     }
     return CONCLAVE_OK;

@@ -37,4 +37,9 @@ enum conclave_code policy_adopt(struct machine_context *context, struct slice id
 enum conclave_code policy_begin_presets(struct machine_context *context, struct slice author)
     MUST_USE;
 
+/* Gives a new version to each unchanged preset that breaks ties by the listed order. Call it when
+ * version 8 comes into force. */
+[[nodiscard]] enum conclave_code policy_correct_presets(struct machine_context *context,
+                                                        struct slice author);
+
 #endif

@@ -73,6 +73,10 @@ enum conclave_code ballot_count_answers(struct machine_context *context, struct 
             struct contest contest = poll_contest(poll, i);
             (adds ? contest_add : contest_remove)(&poll->sums[question->contest].cast, &contest,
                                                   &ballot->options[i], voter->weight);
+            if (answer.choice == TALLY_CHOSEN) {
+                contest_add_none(&poll->sums[question->contest].cast, &contest, &ballot->options[i],
+                                 voter->weight, adds);
+            }
             poll->sums_dirty |= UINT64_C(1) << question->contest;
         }
     }

@@ -148,7 +148,7 @@ static bool has_changes(const struct poll *poll)
 {
     bool has = poll->extend_ms > 0 || poll->extensions > 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
-        has = has || poll->questions[i].withdrawn != 0;
+        has = has || poll->questions[i].withdrawn != 0 || poll->questions[i].removed != 0;
     }
     return has;
 }
@@ -161,6 +161,9 @@ static void encode_changes(struct buffer *buffer, const struct poll *poll)
     encode_u8(buffer, (uint8_t)poll->extensions);
     for (uint32_t i = 0; i < poll->question_count; i++) {
         encode_u32(buffer, poll->questions[i].withdrawn);
+        if (poll->has_rules_8) {
+            encode_u32(buffer, poll->questions[i].removed);
+        }
     }
 }
 
@@ -171,6 +174,7 @@ static void decode_changes(struct decoder *decoder, bool stored, struct poll *po
     poll->extensions = stored ? decode_u8(decoder) : 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
         poll->questions[i].withdrawn = stored ? decode_u32(decoder) : 0;
+        poll->questions[i].removed = stored && poll->has_rules_8 ? decode_u32(decoder) : 0;
     }
 }
 
@@ -217,7 +221,7 @@ void poll_encode(struct buffer *buffer, const struct poll *poll)
     encode_u8(buffer, (poll->early_close ? 1 : 0) | (poll->ends_when_complete ? 2 : 0) |
                           (poll->asks_time_back ? 4 : 0) | (poll->has_lost_time ? 8 : 0) |
                           (poll->was_restored ? 16 : 0) | (poll->ends_with_room ? 32 : 0) |
-                          (poll->presider_extends ? 64 : 0));
+                          (poll->presider_extends ? 64 : 0) | (poll->has_rules_8 ? 128 : 0));
     encode_u64(buffer, poll->min_open_ms);
     encode_u64(buffer, poll->roll_heads);
     encode_u64(buffer, poll->roll_weight);
@@ -286,6 +290,7 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     poll->was_restored = (closing & 16u) != 0;
     poll->ends_with_room = (closing & 32u) != 0;
     poll->presider_extends = (closing & 64u) != 0;
+    poll->has_rules_8 = (closing & 128u) != 0;
     poll->min_open_ms = decode_u64(&decoder);
     poll->roll_heads = decode_u64(&decoder);
     poll->roll_weight = decode_u64(&decoder);

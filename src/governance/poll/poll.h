@@ -21,6 +21,8 @@ static_assert(CONTEST_OPTIONS_MAX == LIMIT_OPTIONS, "polls have no wide contests
 #define POLL_NO_LABEL    0xffu
 #define POLL_CHANGES_ALL UINT32_MAX
 
+#define POLL_NONE_TITLE "None of these" /* unless a question has its own */
+
 #define VOTERS_BESIDE_RECUSED 2u /* so that nobody decides alone about the recused member */
 
 enum poll_state {
@@ -74,6 +76,7 @@ struct poll_question {
     uint32_t contest;  /* index into poll.sums: the number of earlier questions with options */
     struct policy policy;
     contest_set withdrawn; /* options that cannot win any more (workflow/command/poll_change.c) */
+    contest_set removed;   /* candidates whose seats stay empty (closing/leavers.h) */
     uint8_t veto_label;    /* index into poll.veto_classes, or POLL_NO_LABEL */
     uint8_t expert_label;  /* index into poll.domains, or POLL_NO_LABEL */
 };
@@ -155,6 +158,9 @@ struct poll {
     /* From STATE_VERSION_7 on, for a vote at a meeting (struct room_rules): */
     bool ends_with_room;   /* it is settled once all who are present have voted */
     bool presider_extends; /* `extend_ms` is for the presiding member, and not for a manager */
+    /* It opened under STATE_VERSION_8 or later. So "none of these" can win, and the count takes
+     * account of candidates who are no longer members. */
+    bool has_rules_8;
 
     /* The roll (the list of voters) and its totals, also frozen when the poll opens. */
     uint32_t roll; /* number of the poll that froze the roll: an earlier poll if it is shared */
@@ -252,6 +258,15 @@ static inline bool poll_hides_answers(const struct poll *poll)
 static inline uint64_t poll_close_time(const struct poll *poll)
 {
     return poll_is_hidden(poll) ? poll->hidden.closed_at_ms : poll->closed_at_ms;
+}
+
+/* Returns whether the count of a question tells how many voters approve no option. A secret count
+ * has only the sum of each option, from which that follows if a voter approves at most one. */
+static inline bool poll_reveals_none(const struct poll *poll, const struct poll_question *question)
+{
+    return question->policy.rule.method == TALLY_APPROVAL &&
+           (poll->hidden.hiding.mode != HIDING_SECRET || question->policy.rule.most == 1 ||
+            question->option_count == 1);
 }
 
 /* Returns the weight that each voter of a secret poll has. */

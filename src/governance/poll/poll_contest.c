@@ -17,10 +17,14 @@ struct contest poll_contest(const struct poll *poll, uint32_t question)
 {
     ASSERT(question < poll->question_count && poll->questions[question].option_count > 0);
     const struct poll_question *asked = &poll->questions[question];
+    /* The voters of an imported poll were not offered "none of these". */
+    const bool counts_none = poll->has_rules_8 && !poll->imported && poll_reveals_none(poll, asked);
     return (struct contest){.rule = &asked->policy.rule,
                             .options = asked->option_count,
                             .seats = asked->seats,
-                            .withdrawn = asked->withdrawn};
+                            .withdrawn = asked->withdrawn,
+                            .removed = asked->removed,
+                            .counts_none = counts_none};
 }
 
 uint32_t poll_option_find(const struct poll *poll, const struct poll_question *question,
@@ -226,6 +230,9 @@ static void copy_figures(const struct contest *contest, struct contest_sums *sum
             figures_copy(record, &sums->approvals[i], 1);
             figures_copy(record, &sums->objections[i], 1);
         }
+    }
+    if (contest->counts_none) {
+        figures_copy(record, &sums->none, 1);
     }
     for (uint32_t x = 0; x < places; x++) {
         for (uint32_t y = 0; y < places; y++) {

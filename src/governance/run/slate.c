@@ -55,6 +55,10 @@ enum conclave_code slate_load(struct kv_transaction *transaction, uint32_t propo
     if (!decoder_done(&decoder)) {
         slate->runoff_after = decode_u32(&decoder);
     }
+    for (uint32_t i = 0; i < slate->count && !decoder_done(&decoder); i++) {
+        slate->options[i].poll = decode_u32(&decoder);
+        slate->options[i].equals = decode_u8(&decoder);
+    }
     return decoder_done(&decoder) && version == SLATE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -69,11 +73,19 @@ enum conclave_code slate_save(struct machine_context *context, uint32_t proposal
         encode_slice(record, slice_of_text(slate->options[i].proposal));
         encode_slice(record, slice_of_text(slate->options[i].candidate));
     }
-    if (slate->won_in[0] != '\0' || slate->runoff_after != 0) {
+    bool has_polls = false;
+    for (uint32_t i = 0; i < slate->count; i++) {
+        has_polls = has_polls || slate->options[i].poll != 0;
+    }
+    if (slate->won_in[0] != '\0' || slate->runoff_after != 0 || has_polls) {
         encode_slice(record, slice_of_text(slate->won_in));
     }
-    if (slate->runoff_after != 0) {
+    if (slate->runoff_after != 0 || has_polls) {
         encode_u32(record, slate->runoff_after);
+    }
+    for (uint32_t i = 0; has_polls && i < slate->count; i++) {
+        encode_u32(record, slate->options[i].poll);
+        encode_u8(record, slate->options[i].equals);
     }
     key_of_u32(&key, KEY_SLATE, proposal);
     return store_put(context->transaction, &key, record);
@@ -168,16 +180,47 @@ static uint32_t best_of(const struct counted *counted, contest_set options)
     return best;
 }
 
-/* Sorts the options of the ballot: first the winners, then the others that passed, best first, and
- * then the rest. */
+/* Returns whether only the listed order could put one of two options before the other. In an stv
+ * count, it may have decided in which order the losers went out. */
+static bool are_tied(const struct counted *counted, uint32_t one, uint32_t other)
+{
+    const struct tally_rule *rule = &counted->poll->questions[0].policy.rule;
+    const contest_set leaders = contest_leaders(counted->result);
+    const bool leads = contest_set_has(&leaders, one);
+    if (rule->tie == TALLY_TIE_LISTED || leads != contest_set_has(&leaders, other)) {
+        return false;
+    }
+    return (rule->method == TALLY_STV && !leads) ||
+           (!did_better(counted, one, other) && !did_better(counted, other, one));
+}
+
+/* Records which options of the ballot are tied, for the case that a winner cannot be seated. */
+static void note_ties(struct slate *slate, const struct counted *counted)
+{
+    for (uint32_t i = 0; counted->poll->has_rules_8 && slate->from + i < slate->to; i++) {
+        uint8_t first = 0;
+        while (first < i && !are_tied(counted, first, i)) {
+            first++;
+        }
+        slate->options[slate->from + i].poll = counted->poll->number;
+        slate->options[slate->from + i].equals = first;
+    }
+}
+
+/* Sorts the options of the ballot: first the winners, then those that tie for a seat, then the
+ * others that passed, best first, and then the rest. */
 static void sort_ballot(struct slate *slate, const struct counted *counted)
 {
     const struct contest_result *result = counted->result;
+    const struct contest_tie *tie = contest_open_tie(result);
     const struct slate before = *slate;
     uint32_t count = (uint32_t)(slate->to - slate->from);
     contest_set left = UINT32_MAX >> (32u - count);
     for (uint32_t place = 0; place < count; place++) {
         contest_set passed = left & result->passes;
+        if (tie != nullptr && (left & tie->options) != 0) {
+            passed = left & tie->options;
+        }
         uint32_t next = place < result->leader_count ? result->leaders[place]
                         : passed != 0                ? best_of(counted, passed)
                                                      : contest_set_next(&left, 0);
@@ -363,6 +406,7 @@ enum conclave_code slate_counted(struct machine_context *context, const struct p
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
     ASSERT(poll->questions[0].option_count == (uint32_t)(slate.to - slate.from));
+    note_ties(&slate, &counted);
     if (is_runoff && slate.decided == 0) {
         TRY(draw_runoff(context->transaction, &slate, &counted, &is_runoff));
     } else {

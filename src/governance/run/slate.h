@@ -22,7 +22,15 @@
 struct slate_option {
     char proposal[LIMIT_ID_BYTES + 1];
     char candidate[LIMIT_ID_BYTES + 1]; /* a member's id; empty for a text */
+    uint32_t poll;  /* the number of its latest poll, if that has the rules of version 8; else 0 */
+    uint8_t equals; /* options of that poll with the same value here are tied */
 };
+
+static inline bool slate_options_tie(const struct slate_option *one,
+                                     const struct slate_option *other)
+{
+    return one->poll != 0 && one->poll == other->poll && one->equals == other->equals;
+}
 
 struct slate {
     uint32_t constitution; /* the version in force when it was drawn up */

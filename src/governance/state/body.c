@@ -75,15 +75,22 @@ enum conclave_code body_decode(struct machine_context *context, const struct com
     return decode(context, command, command->schema->fields(), body);
 }
 
-enum conclave_code body_decode_until(struct machine_context *context, const struct command *command,
-                                     const char *first_unknown, void *body)
+void body_fields_until(const struct command *command, const char *first_unknown,
+                       struct schema_field known[SCHEMA_FIELDS_MAX])
 {
     const struct schema_field *all = command->schema->fields();
-    struct schema_field known[SCHEMA_FIELDS_MAX] = {0};
+    memset(known, 0, SCHEMA_FIELDS_MAX * sizeof known[0]);
     for (size_t i = 0; strcmp(all[i].name, first_unknown) != 0; i++) {
         ASSERT(all[i + 1].name != NULL && i + 1 < SCHEMA_FIELDS_MAX);
         known[i] = all[i];
     }
+}
+
+enum conclave_code body_decode_until(struct machine_context *context, const struct command *command,
+                                     const char *first_unknown, void *body)
+{
+    struct schema_field known[SCHEMA_FIELDS_MAX];
+    body_fields_until(command, first_unknown, known);
     return decode(context, command, known, body);
 }
 

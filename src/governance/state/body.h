@@ -2,6 +2,7 @@
 #ifndef GOVERNANCE_BODY_H
 #define GOVERNANCE_BODY_H
 
+#include "common/schema/schema.h"
 #include "governance/state/context.h"
 
 /* Decodes and checks the body. `body` is the struct that the schema declares for the command, such
@@ -16,6 +17,10 @@ enum conclave_code body_decode(struct machine_context *context, const struct com
  * those after it. Refuses them as unknown, and leaves their members of `body` as they are. */
 enum conclave_code body_decode_until(struct machine_context *context, const struct command *command,
                                      const char *first_unknown, void *body) MUST_USE;
+
+/* Copies the descriptions of the command's fields before `first_unknown`, for schema_decode. */
+void body_fields_until(const struct command *command, const char *first_unknown,
+                       struct schema_field known[SCHEMA_FIELDS_MAX]);
 
 /* Refuses the number 2^64-1 anywhere in a body, from STATE_VERSION_5 on. Decoders use this value
  * for a number that is missing, so under earlier versions it can pass their range checks. */

@@ -40,6 +40,7 @@
  *   MEMBER_TABLE    chunk u32                   what rolls need of 256 members   member_table.c
  *   SUBSCRIPTION    member u32                  device key, hash of a secret     subscription.c
  *   MEMBER_OUT      member u32                  empty                            out.c
+ *   MEMBER_LEFT     member u32                  polls opened by then             out.c
  *   APPLICANT       member u32                  start time, latest proposal      applicant.c
  *   TRUSTEE         member u32                  its operator, its service        trustee.c
  *   TRUSTEES                                    their number, the named ones     trustee.c
@@ -358,6 +359,7 @@ enum key_space {
     KEY_EXPERT = 0xba,
     KEY_READY = 0xbb,
     KEY_SILENCE = 0xbc,
+    KEY_MEMBER_LEFT = 0xbd,
     KEY_LEFT_TRACK = 0x9a
 };
 

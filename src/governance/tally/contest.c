@@ -83,6 +83,18 @@ static void change_all(struct contest_sums *sums, const struct contest *contest,
     }
 }
 
+void contest_add_none(struct contest_sums *sums, const struct contest *contest,
+                      const struct contest_answer *answer, uint64_t weight, bool adds)
+{
+    bool is_none = contest->counts_none;
+    for (uint32_t i = 0; is_none && i < contest->options; i++) {
+        is_none = answer->values[i] == 0;
+    }
+    if (is_none) {
+        change(&sums->none, weight, adds);
+    }
+}
+
 void contest_add(struct contest_sums *sums, const struct contest *contest,
                  const struct contest_answer *answer, uint64_t weight)
 {
@@ -97,6 +109,7 @@ void contest_remove(struct contest_sums *sums, const struct contest *contest,
 
 void contest_sum(struct contest_sums *sums, const struct contest_sums *more)
 {
+    change(&sums->none, more->none, true);
     for (uint32_t i = 0; i < CONTEST_OPTIONS_MAX; i++) {
         change(&sums->votes[i], more->votes[i], true);
         change(&sums->vetoes[i], more->vetoes[i], true);

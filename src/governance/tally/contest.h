@@ -23,6 +23,8 @@ struct contest {
     uint32_t options;      /* number of options, 1..CONTEST_OPTIONS_MAX */
     uint32_t seats;        /* number of winners, 1..options */
     contest_set withdrawn; /* options that cannot win; rankings skip them */
+    contest_set removed;   /* options that are counted, but whose seats stay empty */
+    bool counts_none;      /* approval: a winner needs more votes than the empty answers have */
 };
 
 /* One voter's answer about the options of a contest, with vetoes and reviews.
@@ -45,6 +47,7 @@ struct contest_sums {
     uint64_t vetoes[CONTEST_OPTIONS_MAX]; /* by number of voters, not weight, as are the next two */
     uint64_t approvals[CONTEST_OPTIONS_MAX];
     uint64_t objections[CONTEST_OPTIONS_MAX];
+    uint64_t none; /* with `counts_none`: the weight of the answers that approve no option */
 };
 
 enum contest_tie_by {
@@ -112,6 +115,11 @@ void contest_add(struct contest_sums *sums, const struct contest *contest,
 void contest_remove(struct contest_sums *sums, const struct contest *contest,
                     const struct contest_answer *answer, uint64_t weight);
 
+/* Likewise for `sums->none`. Call it only if the voter has chosen among the options, because an
+ * abstention approves no option either. */
+void contest_add_none(struct contest_sums *sums, const struct contest *contest,
+                      const struct contest_answer *answer, uint64_t weight, bool adds);
+
 /* The votes of a contest in two parts: those cast directly, and those that delegates carried for
  * absent voters. */
 struct contest_parts {
@@ -122,8 +130,8 @@ struct contest_parts {
 
 /* Computes the outcome of the contest if the poll closed now. The first of these checks that
  * applies decides: quorum not met -> no_quorum; no option passes, or `none` wins -> failed; an
- * unresolved tie for a seat -> tied; vetoes against the winner -> rejected_by_veto or to_revision;
- * reviews of the winner -> experts_missing; otherwise passed.
+ * unresolved tie for a seat -> tied; all winners are removed -> failed; vetoes against the winner
+ * -> rejected_by_veto or to_revision; reviews of the winner -> experts_missing; otherwise passed.
  *
  * For stv, the caller first sets the figures of the count in `result` by stv_count (stv.h). While
  * an stv poll is open, its ballots are not read. So `result` is all zeros, and no option leads. */
@@ -158,6 +166,25 @@ void contest_explain(const struct contest_result *result, const struct contest *
  * stv, returns false only if the stages prove that it could not. */
 bool contest_tie_matters(const struct contest_result *result, const struct contest *contest,
                          const struct contest_tie *tie);
+
+/* Returns the tie for seats that no rule has resolved, or nullptr. */
+static inline const struct contest_tie *contest_open_tie(const struct contest_result *result)
+{
+    if (result->tie_count == 0 || result->ties[result->tie_count - 1].by != CONTEST_BY_NOBODY) {
+        return nullptr;
+    }
+    return &result->ties[result->tie_count - 1];
+}
+
+/* Returns `leaders` as a set. */
+static inline contest_set contest_leaders(const struct contest_result *result)
+{
+    contest_set leaders = CONTEST_SET_EMPTY;
+    for (uint32_t i = 0; i < result->leader_count; i++) {
+        contest_set_add(&leaders, result->leaders[i]);
+    }
+    return leaders;
+}
 
 /* Returns whether an option reached the quota of an stv count. */
 bool contest_has_quota(const struct contest_result *result, uint32_t option);

@@ -28,7 +28,7 @@ bool contest_votes_pass(const struct tally_rule *rule, uint64_t votes,
 {
     bool equal = rule->method == TALLY_APPROVAL && asks_half(rule) &&
                  votes == base->answered - votes;
-    return votes > 0 && !equal &&
+    return votes > base->none && !equal &&
            tally_share_reaches(votes, contest_base_of(rule, base), rule->pass, rule->comparison);
 }
 
@@ -124,7 +124,7 @@ contest_set contest_extreme(const uint64_t *votes, const contest_set *options, b
     return found;
 }
 
-static bool seat_by_votes(const struct contest *contest, const struct contest_sums *sums,
+static void seat_by_votes(const struct contest *contest, const struct contest_sums *sums,
                           struct contest_result *result)
 {
     contest_set left = result->passes;
@@ -134,7 +134,6 @@ static bool seat_by_votes(const struct contest *contest, const struct contest_su
         clear = seat_equals(contest, result, &best);
         contest_set_remove_all(&left, &best);
     }
-    return clear;
 }
 
 /* --- Schulze's method --- */
@@ -183,7 +182,7 @@ static contest_set unbeaten(const struct contest_result *result, const contest_s
     return best;
 }
 
-static bool seat_by_order(const struct contest *contest, struct contest_result *result)
+static void seat_by_order(const struct contest *contest, struct contest_result *result)
 {
     contest_set left = result->passes;
     bool clear = true;
@@ -195,7 +194,6 @@ static bool seat_by_order(const struct contest *contest, struct contest_result *
         clear = clear && seat_equals(contest, result, &best);
         contest_set_remove_all(&left, &best);
     }
-    return clear;
 }
 
 /* --- The outcome --- */
@@ -241,16 +239,23 @@ static void decide_support(const struct contest *contest, const struct contest_s
     }
 }
 
-static enum tally_outcome outcome_of(const struct tally_verdict *verdict, bool clear)
+static enum tally_outcome outcome_of(const struct contest *contest,
+                                     const struct contest_result *result)
 {
+    const struct tally_verdict *verdict = &result->verdict;
     if (!verdict->quorum_met) {
         return TALLY_NO_QUORUM;
     }
     if (!verdict->support_passes) {
         return TALLY_FAILED;
     }
-    if (!clear) {
+    if (contest_open_tie(result) != nullptr) {
         return TALLY_TIED;
+    }
+    contest_set winners = contest_leaders(result);
+    contest_set_remove_all(&winners, &contest->removed);
+    if (result->leader_count > 0 && contest_set_is_empty(&winners)) {
+        return TALLY_FAILED;
     }
     if (verdict->veto_rejects) {
         return TALLY_REJECTED_BY_VETO;
@@ -286,15 +291,15 @@ void contest_decide(const struct contest_parts *parts, const struct contest *con
     }
 #endif
     base.roll = tally_counted_of(base.roll, base.answered + base.abstained, roll->absent_halvings);
-    bool clear = true;
+    base.none = sums->none;
     if (rule->method == TALLY_RANKED) {
         result->passes = passing_ranks(contest, sums);
         find_paths(sums, contest->options, result);
-        clear = seat_by_order(contest, result);
+        seat_by_order(contest, result);
     } else if (rule->method != TALLY_STV) {
         result->of = contest_base_of(rule, &base);
         result->passes = passing_votes(contest, sums, &base);
-        clear = seat_by_votes(contest, sums, result);
+        seat_by_votes(contest, sums, result);
     }
     decide_gates(parts, contest, roll, result, &result->verdict);
     decide_support(contest, sums, result);
@@ -303,5 +308,5 @@ void contest_decide(const struct contest_parts *parts, const struct contest *con
         result->verdict.support_passes = base.answered > 0 &&
                                          (result->quota == 0 || result->of > 0);
     }
-    result->verdict.outcome = outcome_of(&result->verdict, clear);
+    result->verdict.outcome = outcome_of(contest, result);
 }

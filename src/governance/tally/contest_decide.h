@@ -9,6 +9,7 @@ struct contest_base {
     uint64_t answered; /* total weight of the voters who answered, without abstentions */
     uint64_t abstained;
     uint64_t roll;
+    uint64_t none; /* as in struct contest_sums */
 };
 
 /* Returns the total of which an option's votes are a share (approval and score). */

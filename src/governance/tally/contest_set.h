@@ -27,6 +27,7 @@ typedef struct {
 #define CONTEST_SET_WORDS(set) ((set)->words)
 
 #define contest_add         contest_wide_add
+#define contest_add_none    contest_wide_add_none
 #define contest_answer      contest_wide_answer
 #define contest_base_of     contest_wide_base_of
 #define contest_beats_none  contest_wide_beats_none
@@ -44,10 +45,12 @@ typedef struct {
 #define contest_tie_matters contest_wide_tie_matters
 #define contest_votes_pass  contest_wide_votes_pass
 #define stv_count           stv_wide_count
+#define stv_count_path      stv_wide_count_path
 #define stv_papers          stv_wide_papers
 #define stv_papers_add      stv_wide_papers_add
 #define stv_papers_close    stv_wide_papers_close
 #define stv_papers_open     stv_wide_papers_open
+#define stv_path            stv_wide_path
 
 #endif
 

@@ -84,13 +84,15 @@ static bool votes_settled(const struct contest *contest, const struct contest_su
     const struct tally_rule *rule = contest->rule;
     struct contest_base whole = *now;
     whole.answered += rest;
+    struct contest_base against = whole;
+    against.none += contest->counts_none ? rest : 0;
     uint64_t step = rule->method == TALLY_SCORE ? rule->score_max - rule->score_min : 1;
     uint32_t leaders = 0;
     uint64_t least = UINT64_MAX; /* votes of the weakest leader */
     for (uint32_t i = 0; i < result->leader_count; i++) {
         uint8_t leader = result->leaders[i];
         uint64_t votes = sums->votes[leader];
-        if (!contest_votes_pass(rule, votes + votes_of_rest(rule, rest, false), &whole)) {
+        if (!contest_votes_pass(rule, votes + votes_of_rest(rule, rest, false), &against)) {
             return false;
         }
         leaders |= 1u << leader;
@@ -149,8 +151,10 @@ bool contest_settled(const struct contest_parts *parts, const struct contest *co
     if (!result.verdict.quorum_met || result.verdict.outcome == TALLY_TIED) {
         return false;
     }
-    const struct contest_base base = {
-        .answered = cast->scored_weight, .abstained = cast->abstain_weight, .roll = roll->weight};
+    const struct contest_base base = {.answered = cast->scored_weight,
+                                      .abstained = cast->abstain_weight,
+                                      .roll = roll->weight,
+                                      .none = parts->cast->none};
     bool winners = contest->rule->method == TALLY_RANKED
                        ? order_settled(contest, parts->cast, outstanding->weight, &result)
                        : votes_settled(contest, parts->cast, &base, outstanding->weight, &result);

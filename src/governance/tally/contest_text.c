@@ -151,6 +151,9 @@ static void add_figures(struct text *text, const struct contest_result *result,
         return;
     }
     add_votes(text, contest, sums, ids);
+    if (sums->none > 0) {
+        add(text, ", none %" PRIu64, sums->none);
+    }
     add(text, " of %" PRIu64 ", pass %s %" PRIu32 "/%" PRIu32, result->of,
         rule->comparison == TALLY_GREATER ? ">" : ">=", rule->pass.numerator,
         rule->pass.denominator);
@@ -245,7 +248,7 @@ static void add_even_votes(struct text *text, const struct contest_result *resul
     for (uint32_t i = 0; (has_none || has_free_seat) && i < contest->options; i++) {
         uint64_t votes = has_none ? sums->pairs[i][contest->options] : sums->votes[i];
         uint64_t of = has_none ? votes + sums->pairs[contest->options][i] : result->of;
-        if (votes > 0 && !contest_set_has(&result->passes, i) &&
+        if (votes > 0 && votes >= sums->none && !contest_set_has(&result->passes, i) &&
             !contest_set_has(&contest->withdrawn, i) &&
             tally_share_reaches(votes, of, rule->pass, rule->comparison)) {
             contest_set_add(&even, i);
@@ -288,8 +291,10 @@ static void add_all(struct text *text, const struct contest_result *result,
         tally_explain(&result->verdict, contest->rule, gate);
         add(text, ", but %s", gate);
     }
-    if (text->wording >= CONTEST_WORDING_TIES && outcome != TALLY_TIED &&
-        !add_broken_ties(text, result, contest, ids)) {
+    if (!contest_set_is_empty(&contest->removed)) {
+        add_note(text, "removed, and so without a seat:", &contest->removed, ids);
+    } else if (text->wording >= CONTEST_WORDING_TIES && outcome != TALLY_TIED &&
+               !add_broken_ties(text, result, contest, ids)) {
         add_even_votes(text, result, contest, sums, ids);
     }
 }

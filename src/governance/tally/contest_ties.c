@@ -1,6 +1,13 @@
-/* Determines whether a tie may have decided a seat. See contest.h. */
+/* Determines whether a tie may have decided a seat. See contest.h, and stv_count in stv.h. */
+#include "common/base/memory.h"
+#include "common/base/numbers.h"
 #include "governance/tally/contest_decide.h"
 #include "governance/tally/stv.h"
+
+/* The paths of all stv contests of a poll together read at most this many papers. A count costs at
+ * least as much as PAPERS_LEAST of them, so there are at most 1,000 paths. */
+static constexpr uint64_t PAPERS_READ_MAX = 4 * LIMIT_STV_PAPERS;
+static constexpr uint64_t PAPERS_LEAST = PAPERS_READ_MAX / 1000;
 
 /* The state of an stv count when it met a tie. */
 struct moment {
@@ -53,12 +60,11 @@ bool contest_has_quota(const struct contest_result *result, uint32_t option)
            result->stages[result->stage_count - 1].votes[option] / STV_UNITS >= result->quota;
 }
 
-bool contest_tie_matters(const struct contest_result *result, const struct contest *contest,
-                         const struct contest_tie *tie)
+/* Returns false if the stages prove that the count comes to the same votes after any choice in this
+ * tie of an stv count. */
+static bool may_change_votes(const struct contest_result *result, const struct contest *contest,
+                             const struct contest_tie *tie)
 {
-    if (tie->stage < 2 || tie->stage > result->stage_count) {
-        return tie->by != CONTEST_BY_NOBODY;
-    }
     /* The next `moves` stages (exclusions or transfers of surplus) happen however the tie is
      * resolved. The tie only decides their order. */
     uint32_t before = tie->stage - 1u;
@@ -79,4 +85,125 @@ bool contest_tie_matters(const struct contest_result *result, const struct conte
         }
     }
     return false;
+}
+
+bool contest_tie_matters(const struct contest_result *result, const struct contest *contest,
+                         const struct contest_tie *tie)
+{
+    if (tie->stage < 2 || tie->stage > result->stage_count) {
+        return tie->by != CONTEST_BY_NOBODY;
+    }
+    if (tie->by == CONTEST_BY_LISTED && contest->rule->tie != TALLY_TIE_LISTED) {
+        return false; /* stv_count has tried the other choices */
+    }
+    return may_change_votes(result, contest, tie);
+}
+
+/* --- Trying all paths of an stv count --- */
+
+/* Leaves one choice to each tie of a counted path that cannot change the winners. A tie that only
+ * orders some transfers still can if a later tie matters, because earlier stages resolve that one.
+ * But an option without votes transfers nothing. */
+static void prune_path(const struct contest_result *result, const struct contest *contest,
+                       struct stv_path *path)
+{
+    bool later_matters = false;
+    for (uint32_t i = result->tie_count; i-- > 0;) {
+        const struct contest_tie *tie = &result->ties[i];
+        const uint64_t *votes = result->stages[tie->stage - 2].votes;
+        if (may_change_votes(result, contest, tie)) {
+            later_matters = true;
+        } else if (!later_matters || votes[contest_set_next(&tie->options, 0)] == 0) {
+            path->widths[i] = 1;
+        }
+    }
+}
+
+/* Moves on to the next path, as an odometer does. Returns false after the last one. */
+static bool advance_path(struct stv_path *path, uint32_t tie_count)
+{
+    for (uint32_t i = tie_count; i-- > 0;) {
+        if (++path->choices[i] < path->widths[i]) {
+            return true;
+        }
+        path->choices[i] = 0;
+    }
+    return false;
+}
+
+/* Ends the count before the tie with this index. The `open` options tie for the seats that the
+ * other leaders leave. */
+static void stop_at_tie(struct contest_result *result, const struct contest *contest,
+                        uint32_t index, const contest_set *open)
+{
+    contest_index sure = 0;
+    for (uint32_t i = 0; i < result->leader_count; i++) {
+        if (!contest_set_has(open, result->leaders[i])) {
+            result->leaders[sure++] = result->leaders[i];
+        }
+    }
+    result->leader_count = sure;
+    result->stage_count = result->ties[index].stage - 1;
+    result->tie_count = (contest_index)(index + 1);
+    result->ties[index] = (struct contest_tie){
+        .seats = (contest_index)(contest->seats - sure), .by = CONTEST_BY_NOBODY, .options = *open};
+}
+
+/* Counts `path` and the paths after it, and sets `open` to the options that win on some paths and
+ * not on others. Leaves `open` as it is if there are too many paths. */
+static enum conclave_code count_other_paths(const struct contest *contest,
+                                            const struct stv_papers *papers, struct stv_path *path,
+                                            const contest_set *winners, contest_set *open)
+{
+    /* Only a recount can have more options than a poll. */
+    const uint64_t width = (contest->options + LIMIT_OPTIONS - 1) / LIMIT_OPTIONS;
+    const uint64_t paths_max = PAPERS_READ_MAX / (papers->other_contests + 1) / (width * width) /
+                               max_u64(papers->count, PAPERS_LEAST);
+    struct contest_result *other = memory_allocate(sizeof *other);
+    enum conclave_code code = other == nullptr ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+    contest_set differing = CONTEST_SET_EMPTY;
+    for (uint64_t counted = 1; code == CONCLAVE_OK && counted < paths_max; counted++) {
+        code = stv_count_path(contest, papers, path, other);
+        if (code != CONCLAVE_OK) {
+            break;
+        }
+        const contest_set leaders = contest_leaders(other);
+        CONTEST_SET_EACH (i, &other->passes) {
+            if (contest_set_has(&leaders, i) != contest_set_has(winners, i)) {
+                contest_set_add(&differing, i);
+            }
+        }
+        prune_path(other, contest, path);
+        if (!advance_path(path, other->tie_count)) {
+            *open = differing;
+            break;
+        }
+    }
+    memory_free(other);
+    return code;
+}
+
+enum conclave_code stv_count(const struct contest *contest, const struct stv_papers *papers,
+                             struct contest_result *result)
+{
+    struct stv_path path = {};
+    TRY(stv_count_path(contest, papers, &path, result));
+    if (contest->rule->tie == TALLY_TIE_LISTED) {
+        return CONCLAVE_OK;
+    }
+    prune_path(result, contest, &path);
+    uint32_t first = 0; /* the tie at which the paths part */
+    while (first < result->tie_count && path.widths[first] == 1) {
+        first++;
+    }
+    if (!advance_path(&path, result->tie_count)) {
+        return CONCLAVE_OK;
+    }
+    const contest_set winners = contest_leaders(result);
+    contest_set open = moment_of(result, contest, result->ties[first].stage - 1u).continuing;
+    TRY(count_other_paths(contest, papers, &path, &winners, &open));
+    if (!contest_set_is_empty(&open)) {
+        stop_at_tie(result, contest, first, &open);
+    }
+    return CONCLAVE_OK;
 }

@@ -73,6 +73,7 @@ struct paper {
 struct count {
     const struct contest *contest;
     const struct stv_papers *papers;
+    struct stv_path *path;
     struct contest_result *result;
     struct paper *states;
     uint32_t lists[CONTEST_OPTIONS_MAX]; /* first paper of each option, or NO_PAPER */
@@ -128,7 +129,7 @@ static void move_papers(struct count *count, contest_index option, uint64_t surp
 
 /* Returns the option with the most votes, to transfer its surplus, or with the fewest votes, to
  * exclude it. The latest earlier stage at which tied options differ resolves a tie. If there is
- * none, the listed order does. Records the tie. */
+ * none, the path does. Records the tie. */
 static contest_index choose(struct count *count, const contest_set *options, bool most)
 {
     struct contest_result *result = count->result;
@@ -138,16 +139,20 @@ static contest_index choose(struct count *count, const contest_set *options, boo
         left = contest_extreme(result->stages[stage - 1].votes, &left, most);
     }
     uint32_t chosen = contest_set_next(&left, 0);
-    CONTEST_SET_EACH (i, &left) {
-        chosen = most ? chosen : i; /* to exclude, choose the option that is listed last */
-    }
     ASSERT(chosen < CONTEST_OPTIONS_MAX);
     if (contest_set_count(&equal) > 1) {
         ASSERT(result->tie_count < CONTEST_TIES_MAX);
+        const uint32_t width = contest_set_count(&left);
+        const uint32_t choice = count->path->choices[result->tie_count];
+        ASSERT(choice < width);
+        /* The listed order excludes the option that is listed last. */
+        for (uint32_t skip = most ? choice : width - 1 - choice; skip > 0; skip--) {
+            chosen = contest_set_next(&left, chosen + 1);
+        }
+        count->path->widths[result->tie_count] = (contest_index)width;
         struct contest_tie *tie = &result->ties[result->tie_count++];
         *tie = (struct contest_tie){.stage = (contest_index)(result->stage_count + 1),
-                                    .by = contest_set_count(&left) == 1 ? CONTEST_BY_EARLIER
-                                                                        : CONTEST_BY_LISTED,
+                                    .by = width == 1 ? CONTEST_BY_EARLIER : CONTEST_BY_LISTED,
                                     .out = !most,
                                     .options = equal};
         contest_set_add(&tie->chosen, chosen);
@@ -257,10 +262,11 @@ static contest_set ranked_options(const struct contest *contest, const struct st
     return ranked;
 }
 
-enum conclave_code stv_count(const struct contest *contest, const struct stv_papers *papers,
-                             struct contest_result *result)
+enum conclave_code stv_count_path(const struct contest *contest, const struct stv_papers *papers,
+                                  struct stv_path *path, struct contest_result *result)
 {
     ASSERT(contest->rule->method == TALLY_STV && papers->options == contest->options);
+    result->leader_count = result->tie_count = result->stage_count = 0;
     uint64_t valid;
     result->passes = ranked_options(contest, papers, &valid);
     ASSERT(valid <= LIMIT_STV_WEIGHT);
@@ -271,6 +277,7 @@ enum conclave_code stv_count(const struct contest *contest, const struct stv_pap
     }
     struct count count = {.contest = contest,
                           .papers = papers,
+                          .path = path,
                           .result = result,
                           .states = memory_allocate(papers->count * sizeof *count.states),
                           .continuing = result->passes,

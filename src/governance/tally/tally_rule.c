@@ -30,9 +30,6 @@ static const char *contest_fault(const struct tally_rule *rule)
     if (rule->method == TALLY_STV && (rule->has_veto || rule->has_experts)) {
         return "stv has neither vetoes nor reviews";
     }
-    if (rule->method == TALLY_STV && rule->tie != TALLY_TIE_LISTED) {
-        return "stv resolves ties by the listed order";
-    }
     bool has_pass = rule->method == TALLY_APPROVAL ||
                     (rule->method == TALLY_RANKED && rule->has_none);
     return has_pass ? pass_fault(rule) : NULL;

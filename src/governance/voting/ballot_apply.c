@@ -1,7 +1,8 @@
 /* Decides the command ballot.cast. Begin at cast_open, which has the rule for an ordinary ballot.
  *
  * The poll's count is updated with each ballot, so most polls close without reading their ballots.
- * A later ballot of the same member replaces the earlier one, in the store and in the count.
+ * A later ballot of the same member replaces the earlier one, in the store and in the count
+ * (revote.h).
  * Nothing is written until all checks have passed, because a refusal does not abort the
  * transaction. */
 #include <sodium.h>
@@ -13,8 +14,10 @@
 #include "governance/poll/ballot_by.h"
 #include "governance/poll/ballot_check.h"
 #include "governance/poll/ballot_count.h"
+#include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/state/query.h"
+#include "governance/voting/revote.h"
 
 #define TIMESTAMP_BYTES 64u
 
@@ -24,6 +27,7 @@ struct cast_body {
     uint64_t claimed_at_ms;
     const msgpack_object *imported;
     const msgpack_object *by; /* from STATE_VERSION_4 on */
+    uint64_t replaces;        /* from STATE_VERSION_8 on; SCHEMA_ABSENT: whichever ballot counts */
 };
 
 struct imported_body {
@@ -161,12 +165,16 @@ static enum conclave_code parse_cast(struct machine_context *context, const stru
         {"claimed_at", CODEC_U64, false, offsetof(struct cast_body, claimed_at_ms), 0, 0},
         {"imported", CODEC_MAP, false, offsetof(struct cast_body, imported), 0, 0},
         {"by", CODEC_MAP, false, offsetof(struct cast_body, by), 0, 0},
+        {"replaces", CODEC_U64, false, offsetof(struct cast_body, replaces), 0, 0},
     };
-    size_t field_count = COUNT_OF(fields);
-    if (context->head.state_version < STATE_VERSION_4) {
-        field_count--; /* the releases of these versions refuse `by` as an unknown field */
+    size_t field_count = COUNT_OF(fields); /* earlier versions refuse the last ones as unknown */
+    if (context->head.state_version < STATE_VERSION_8) {
+        field_count--;
     }
-    *body = (struct cast_body){.claimed_at_ms = UINT64_MAX};
+    if (context->head.state_version < STATE_VERSION_4) {
+        field_count--;
+    }
+    *body = (struct cast_body){.claimed_at_ms = UINT64_MAX, .replaces = SCHEMA_ABSENT};
     return codec_decode_map(command->envelope->body, fields, field_count, true, body,
                             &context->error);
 }
@@ -206,8 +214,9 @@ static enum conclave_code cast_hidden(struct machine_context *context,
     struct roll_voter voter;
     uint32_t number = 0;
     context->error.refusal.reason = REFUSAL_NONE;
-    TRY(schema_decode(command->schema->fields(), command->envelope->body, true, &body,
-                      &context->error));
+    struct schema_field fields[SCHEMA_FIELDS_MAX];
+    body_fields_until(command, "replaces", fields); /* a hidden ballot has `number` instead */
+    TRY(schema_decode(fields, command->envelope->body, true, &body, &context->error));
     TRY(poll_hold(context, body.poll, &poll));
     TRY(hidden_check_cast(context, poll, &body));
     const struct cast_body plain = {.poll = body.poll, .claimed_at_ms = body.claimed_at};
@@ -245,11 +254,19 @@ static enum conclave_code cast_open(struct machine_context *context, const struc
     struct ballot earlier;
     enum conclave_code code =
         ballot_load(context->transaction, poll->number, voter.member, &earlier);
+    const bool names_earlier = body->replaces != SCHEMA_ABSENT;
     if (code == CONCLAVE_NOT_FOUND) {
+        if (names_earlier) {
+            TRY(revote_check_current(context, poll, body->replaces, nullptr));
+        }
         return accept_ballot(context, command, poll, &voter, NULL, &ballot);
     }
     TRY(code);
     TRY(check_revote(context, poll, &earlier, &ballot));
+    if (names_earlier) {
+        TRY(revote_check_current(context, poll, body->replaces, &earlier));
+        TRY(revote_check_kept(context, poll, &earlier, &ballot, body->answers));
+    }
     ballot.number = earlier.number + 1;
     return accept_ballot(context, command, poll, &voter, &earlier, &ballot);
 }

@@ -6,12 +6,11 @@
 #include "governance/decision/poll_subjects.h"
 #include "governance/decision/replace.h"
 #include "governance/member/member.h"
+#include "governance/member/out.h"
 #include "governance/poll/straw.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/query.h"
 #include "governance/voting/poll_request.h"
-
-#define NONE_TITLE "None of these"
 
 struct option_body {
     struct slice id;
@@ -64,7 +63,7 @@ static enum conclave_code attach_proposal(struct machine_context *context, const
 
 /* Checks the fields that become the option's note (poll_note.h). `maps` are the question's options.
  * A member stands at most once, so that the opener cannot take the right to withdraw them all. */
-static enum conclave_code check_note(struct machine_context *context,
+static enum conclave_code check_note(struct machine_context *context, const struct poll *poll,
                                      const struct poll_question *question,
                                      const msgpack_object *maps, const struct option_body *body)
 {
@@ -91,7 +90,15 @@ static enum conclave_code check_note(struct machine_context *context,
                           .question = question->id);
         }
     }
-    return member_check_named(context, body->member);
+    TRY(member_check_named(context, body->member));
+    enum member_exit exit = MEMBER_STAYS;
+    if (poll->has_rules_8 && !poll->imported) {
+        TRY(member_find_exit(context->transaction, body->member, UINT32_MAX, &exit));
+    }
+    if (exit != MEMBER_STAYS) {
+        return refuse(context, REFUSAL_CANDIDATE_NOT_ACTIVE, .member = body->member);
+    }
+    return CONCLAVE_OK;
 }
 
 /* Reads the next of the question's options, which are `maps`. */
@@ -112,7 +119,7 @@ static enum conclave_code parse_option(struct machine_context *context, struct p
                          &context->error));
     TRY(check_id(context, "questions.options.id", body.id));
     TRY(check_text(context, "questions.options.title", body.title, 0, LIMIT_TITLE_BYTES));
-    TRY(check_note(context, question, maps, &body));
+    TRY(check_note(context, poll, question, maps, &body));
     if (slice_is_text(body.id, "none") || slice_is_text(body.id, "abstain")) {
         return refuse(context, REFUSAL_OPTION_RESERVED, .value = body.id, .question = question->id);
     }
@@ -204,7 +211,7 @@ static enum conclave_code parse_presentation(struct machine_context *context,
         check_text(context, "questions.none", body->none, 0, LIMIT_TITLE_BYTES);
     question->none = !has_none             ? slice_of("", 0)
                      : body->none.size > 0 ? body->none
-                                           : slice_of_text(NONE_TITLE);
+                                           : slice_of_text(POLL_NONE_TITLE);
     question->fixed_order = slice_is_text(body->order, "fixed");
     if (code == CONCLAVE_OK && body->order.data != NULL && !question->fixed_order &&
         !slice_is_text(body->order, "shuffled")) {

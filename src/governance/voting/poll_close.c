@@ -4,6 +4,7 @@
 #include "common/base/mutant.h"
 #include "common/schema/poll.h"
 #include "governance/closing/decision_close.h"
+#include "governance/closing/leavers.h"
 #include "governance/hidden/hidden.h"
 #include "governance/poll/straw.h"
 #include "governance/state/body.h"
@@ -30,9 +31,16 @@ enum conclave_code poll_close_due(struct machine_context *context, struct slice 
     if (poll->state != POLL_STATE_OPEN || context->head.time_ms < poll->due_ms) {
         return CONCLAVE_OK;
     }
+    const struct decision_end end = {.by = due_by(context, poll)};
+    if (end.by == POLL_BY_SETTLED && !poll_is_hidden(poll) && !poll->ends_with_room) {
+        bool is_open_again; /* without a candidate who has left, the missing ballots may matter */
+        TRY(leavers_withdraw(context, poll, &is_open_again));
+        if (is_open_again) {
+            return CONCLAVE_OK;
+        }
+    }
     struct buffer decisions;
     buffer_init(&decisions, KV_VALUE_BYTES);
-    const struct decision_end end = {.by = due_by(context, poll)};
     code = close_poll(context, poll, &end, &decisions);
     buffer_close(&decisions);
     return code;

@@ -22,6 +22,17 @@
 
 /* --- Checking --- */
 
+enum conclave_code poll_draft_spare_proposals(struct machine_context *context, struct slice id)
+{
+    struct key key;
+    bool is_taken = false;
+    key_of_id(&key, KEY_PROPOSAL, id);
+    if (context->head.state_version >= STATE_VERSION_8) {
+        TRY(store_has(context->transaction, &key, &is_taken));
+    }
+    return is_taken ? refuse(context, REFUSAL_POLL_ID_OF_PROPOSAL, .poll = id) : CONCLAVE_OK;
+}
+
 enum conclave_code poll_draft_place(struct machine_context *context, struct slice id)
 {
     if (context->head.open_polls >= LIMIT_OPEN_POLLS) {
@@ -48,6 +59,7 @@ enum conclave_code poll_draft_times(struct machine_context *context, struct poll
                       .limit_ms = LIMIT_POLL_DURATION_MS);
     }
     poll->constitution = context->head.constitution;
+    poll->has_rules_8 = context->head.state_version >= STATE_VERSION_8;
     poll->opened_at_ms = context->head.time_ms;
     poll->closes_at_ms = poll->opened_at_ms + length_ms;
     return CONCLAVE_OK;

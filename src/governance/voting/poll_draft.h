@@ -30,6 +30,11 @@ struct poll_draft_question {
 /* Refuses the poll if too many are open, or if its id is taken. */
 enum conclave_code poll_draft_place(struct machine_context *context, struct slice id) MUST_USE;
 
+/* Refuses the id of a proposal from STATE_VERSION_8 on, because people type it to reach that
+ * proposal's vote. */
+[[nodiscard]] enum conclave_code poll_draft_spare_proposals(struct machine_context *context,
+                                                            struct slice id);
+
 /* Sets when the poll opens and closes, and under which constitution. Refuses a poll that is too
  * long. */
 enum conclave_code poll_draft_times(struct machine_context *context, struct poll *poll,

@@ -243,6 +243,19 @@ static enum conclave_code parse_body(struct machine_context *context, const stru
                             body, &context->error);
 }
 
+/* Lets only the vote on a proposal have its id. The id in an effect was voted on, and stays valid.
+ */
+static enum conclave_code check_not_a_proposal(struct machine_context *context, struct slice id,
+                                               const struct poll *poll)
+{
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        if (slice_equal(poll->questions[i].proposal, id)) {
+            return CONCLAVE_OK;
+        }
+    }
+    return context->in_effect ? CONCLAVE_OK : poll_draft_spare_proposals(context, id);
+}
+
 static enum conclave_code parse_poll(struct machine_context *context, const struct command *command,
                                      struct poll *poll, struct roll_draft *roll)
 {
@@ -266,6 +279,7 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
     TRY(parse_delegation(context, &body, poll));
     TRY(parse_hiding(context, &body, &hiding));
     TRY(parse_questions(context, body.questions, poll));
+    TRY(check_not_a_proposal(context, body.id, poll));
     TRY(replace_check(context, poll));
     if (!has_constitution(context)) {
         TRY(parse_electorate(context, body.classes, poll));

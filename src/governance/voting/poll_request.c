@@ -40,6 +40,9 @@ static enum conclave_code choose_id(struct machine_context *context, struct slic
         memcpy(id + size, end, (size_t)end_size);
         *id_size = size + (size_t)end_size;
         code = poll_draft_place(context, slice_of(id, *id_size));
+        if (code == CONCLAVE_OK) {
+            code = poll_draft_spare_proposals(context, slice_of(id, *id_size));
+        }
         if (code != CONCLAVE_DUPLICATE_ID) {
             break;
         }

@@ -141,6 +141,41 @@ static enum conclave_code check_revote(const struct audit_polls *polls,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+static uint32_t reviewed_in(const struct audit_marks *marks)
+{
+    return marks->approvals | marks->objections;
+}
+
+/* Checks a ballot with the field `replaces`: it names the one that counts, and drops none of its
+ * answers and reviews. */
+static enum conclave_code check_replaced(const struct audit_polls *polls,
+                                         const struct audit_poll *poll, uint32_t member,
+                                         uint64_t replaces, const struct audit_ballot *now,
+                                         struct codec_error *error)
+{
+    struct audit_ballot before;
+    enum conclave_code code = audit_roll_ballot(polls, poll, member, &before);
+    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    if (replaces != (code == CONCLAVE_OK ? before.index : 0)) {
+        codec_error_set(error, "a ballot was accepted that does not name the one it replaces");
+        return CONCLAVE_BAD_REQUEST;
+    }
+    for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
+        const struct audit_answer *was = &before.answers[q];
+        const struct audit_contest *contest = &poll->questions[q].contest;
+        if ((was->choice != AUDIT_LEFT_OUT && now->answers[q].choice == AUDIT_LEFT_OUT) ||
+            (was->review != 0 && now->answers[q].review == 0) ||
+            (contest->options > 0 && (reviewed_in(&before.marks[contest->number]) &
+                                      ~reviewed_in(&now->marks[contest->number])) != 0)) {
+            codec_error_set(error, "a ballot was accepted that drops an answer of the earlier one");
+            return CONCLAVE_BAD_REQUEST;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
 /* Checks that the poll is open, and finds the author on its roll. */
 static enum conclave_code find_voter(const struct audit_polls *polls, const struct audit_poll *poll,
                                      uint32_t member, struct audit_moment moment,
@@ -210,6 +245,7 @@ enum conclave_code audit_ballot_read(const struct audit_poll *poll, const struct
     /* Only the part that the poll uses is cleared. */
     memset(ballot->answers, 0, poll->question_count * sizeof ballot->answers[0]);
     memset(ballot->marks, 0, poll->contest_count * sizeof ballot->marks[0]);
+    ballot->index = 0;
     TRY(check_provenance(poll, offer, error));
     for (uint32_t i = 0; i < value_count(offer->answers); i++) {
         TRY(parse_answer(poll, voter, value_item(offer->answers, i), ballot, error));
@@ -242,6 +278,11 @@ enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audi
     TRY(find_voter(polls, poll, author->number, moment, &voter, error));
     TRY(audit_ballot_read(poll, &voter, &offer, &ballot, error));
     TRY(check_revote(polls, poll, voter.member, ballot.answers, error));
+    const msgpack_object *replaces = value_get(body, "replaces");
+    if (replaces != nullptr) {
+        TRY(check_replaced(polls, poll, voter.member, value_u64(replaces, 0), &ballot, error));
+    }
+    ballot.index = moment.index;
     poll->cast_ms = moment.time_ms;
     return audit_roll_put_ballot(polls, poll, voter.member, &ballot);
 }

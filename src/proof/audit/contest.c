@@ -31,6 +31,7 @@ static void add_choice(const struct audit_rule *rule, const struct audit_contest
                        struct audit_result *result, uint32_t *ranked)
 {
     uint32_t places = contest->options + (rule->none ? 1 : 0);
+    uint32_t marked = 0;
     for (uint32_t x = 0; x < places; x++) {
         for (uint32_t y = 0; rule->method == AUDIT_METHOD_RANKED && y < places; y++) {
             result->pairs[x][y] += prefers(rule, marks->values[x], marks->values[y]) ? weight : 0;
@@ -39,9 +40,11 @@ static void add_choice(const struct audit_rule *rule, const struct audit_contest
             uint64_t votes = votes_of(rule, marks->values[x]) * weight;
             result->votes[x] += votes;
             result->carried[x] += carried ? votes : 0;
-            *ranked |= marks->values[x] != 0 ? 1u << x : 0;
+            marked |= marks->values[x] != 0 ? 1u << x : 0;
         }
     }
+    *ranked |= marked;
+    result->none += contest->counts_none && marked == 0 ? weight : 0;
 }
 
 static void add_gates(const struct audit_contest *contest, const struct audit_marks *marks,
@@ -106,6 +109,12 @@ static uint32_t add_up(const struct audit_roll *roll, const struct audit_rule *r
                        &ranked);
         }
     }
+    if (contest->counts_none && contest->has_only_sums) { /* each voter has at most one vote */
+        result->none = result->figures.scored[1];
+        for (uint32_t i = 0; i < contest->options; i++) {
+            result->none -= result->votes[i] < result->none ? result->votes[i] : result->none;
+        }
+    }
     return ranked;
 }
 
@@ -142,7 +151,8 @@ static bool may_win(const struct audit_rule *rule, const struct audit_contest *c
     case AUDIT_METHOD_STV:
         return audit_set_has(ranked, option);
     default:
-        return audit_count_passes(rule, votes, result->of,
+        return votes > result->none &&
+               audit_count_passes(rule, votes, result->of,
                                   figures->scored[1] + figures->carried.scored[1] - votes);
     }
 }
@@ -248,8 +258,10 @@ static void count(const struct audit_roll *roll, const struct audit_rule *rule,
         result->passes |= may_win(rule, contest, result, i, ranked) ? 1u << i : 0;
     }
     result->passes &= ~contest->withdrawn;
-    if (rule->method == AUDIT_METHOD_STV) {
-        audit_stv(roll, contest, question, result);
+    if (rule->method == AUDIT_METHOD_STV && rule->listed) {
+        audit_stv(roll, contest, question, &(struct audit_choices){}, result);
+    } else if (rule->method == AUDIT_METHOD_STV) {
+        audit_stv_untied(roll, contest, question, result);
     } else {
         if (rule->method == AUDIT_METHOD_RANKED) {
             audit_schulze(contest, result);
@@ -261,6 +273,9 @@ static void count(const struct audit_roll *roll, const struct audit_rule *rule,
     set_support(rule, contest, result);
     bool quorate = audit_count_quorate(roll, rule, &result->figures);
     const char *gates = pass_gates(roll, rule, contest, result);
+    if (result->leader_count > 0 && (audit_leaders(result) & ~contest->removed) == 0) {
+        gates = FAILED;
+    }
     result->figures.outcome = !quorate              ? NO_QUORUM
                               : result->passes == 0 ? FAILED
                               : result->tied        ? TIED
@@ -319,10 +334,7 @@ static bool votes_settled(const struct audit_rule *rule, const struct audit_cont
                     (rule->method == AUDIT_METHOD_SCORE ? rule->max - rule->min : 1);
     uint32_t always = now->passes & scenarios->favour.passes & scenarios->against.passes;
     uint32_t ever = now->passes | scenarios->favour.passes | scenarios->against.passes;
-    uint32_t winners = 0;
-    for (uint32_t i = 0; i < now->leader_count; i++) {
-        winners |= 1u << now->leaders[i];
-    }
+    uint32_t winners = audit_leaders(now);
     if ((winners & ~always) != 0) {
         return false;
     }

@@ -11,6 +11,10 @@ struct audit_contest {
     uint32_t seats;
     uint32_t number; /* index among the poll's questions with options, and into a ballot's marks */
     uint32_t withdrawn; /* bit mask of the options that were withdrawn */
+    uint32_t removed;   /* likewise, of the candidates whose seats stay empty */
+    bool counts_none;   /* approval: an option needs more votes than the empty answers have */
+    bool has_only_sums; /* the ballots are made up from the sums of a secret count */
+    uint32_t other_stv; /* the number of the poll's other stv questions */
 };
 
 enum audit_tie_by {
@@ -51,6 +55,7 @@ struct audit_result {
     uint64_t carried[LIMIT_OPTIONS]; /* the part of `votes` that delegates carried */
     /* Each option's vetoes and expert reviews, by number of voters, not by weight. */
     uint64_t vetoes[LIMIT_OPTIONS], approvals[LIMIT_OPTIONS], objections[LIMIT_OPTIONS];
+    uint64_t none;                   /* with `counts_none`: the weight of the empty answers */
     uint64_t of;                     /* the total of which an option's votes are a share */
     uint32_t passes;                 /* bit mask of the options that may win */
     uint32_t leaders[LIMIT_OPTIONS]; /* options with a seat by the count alone, in order */
@@ -91,6 +96,16 @@ static inline uint32_t audit_set_count(uint32_t set)
     return (uint32_t)__builtin_popcount(set);
 }
 
+/* Returns `leaders` as a bit mask. */
+static inline uint32_t audit_leaders(const struct audit_result *result)
+{
+    uint32_t leaders = 0;
+    for (uint32_t i = 0; i < result->leader_count; i++) {
+        leaders |= 1u << result->leaders[i];
+    }
+    return leaders;
+}
+
 /* Returns the ballot that counts for the voter. Returns NULL if there is none, or if it does not
  * choose among the options. */
 static inline const struct audit_marks *audit_marks_for(const struct audit_voter *voter,
@@ -105,8 +120,18 @@ static inline const struct audit_marks *audit_marks_for(const struct audit_voter
 /* schulze.c: computes paths and places from result->pairs, for the options in `passes`. */
 void audit_schulze(const struct audit_contest *contest, struct audit_result *result);
 
+/* How the ties of an stv count are broken if no earlier stage does it, by the index of the tie. */
+struct audit_choices {
+    uint32_t taken[AUDIT_TIES_MAX];    /* 0 is the choice of the listed order */
+    uint32_t possible[AUDIT_TIES_MAX]; /* set by the count */
+};
+
 /* stv.c: counts all stages. */
 void audit_stv(const struct audit_roll *roll, const struct audit_contest *contest,
-               unsigned question, struct audit_result *result);
+               unsigned question, struct audit_choices *choices, struct audit_result *result);
+
+/* stv_ties.c: counts with all choices, and finds a tie if they elect different options. */
+void audit_stv_untied(const struct audit_roll *roll, const struct audit_contest *contest,
+                      unsigned question, struct audit_result *result);
 
 #endif

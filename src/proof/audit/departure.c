@@ -20,9 +20,12 @@ static enum conclave_code end_membership(struct audit *audit, struct audit_perso
     const struct envelope envelope = {
         .kind = slice_of_text(is_revoked ? "member.revoke" : "member.update"), .body = &body};
     struct audit_case change = {.audit = audit, .envelope = &envelope, .author = person};
+    const size_t left_after_polls = person->left_after_polls; /* the caller knows whose act it is */
     audit_people_set_out(&audit->people, person, true);
-    return audit->constitution.file != NULL ? audit_holders_apply(&change)
-                                            : audit_record_member(&change);
+    TRY(audit->constitution.file != NULL ? audit_holders_apply(&change)
+                                         : audit_record_member(&change));
+    person->left_after_polls = left_after_polls;
+    return CONCLAVE_OK;
 }
 
 static bool is_officer(const struct audit *audit, const struct audit_person *person)
@@ -169,6 +172,7 @@ enum conclave_code audit_departure_apply(struct audit_case *command)
         return audit_action_wrong(&action, "%s", objection);
     }
     if (leaves) {
+        command->author->left_after_polls = audit->polls.count;
         TRY(end_membership(audit, command->author, !leaver_reads(audit, command->author)));
     }
     const struct audit_notice notice = {

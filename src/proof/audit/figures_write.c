@@ -215,10 +215,15 @@ static void write_result(const struct writing *writing)
     enum audit_method method = writing->question->rule.method;
     const char *outcome = result->figures.outcome;
     struct codec_map map = codec_map_begin(writing->buffer);
-    write_list(writing, "winners", result->leaders,
-               strcmp(outcome, "passed") == 0 ? result->leader_count : 0);
-    write_list(writing, "sure", result->leaders,
-               strcmp(outcome, "tied") == 0 ? result->leader_count : 0);
+    uint32_t seated[LIMIT_OPTIONS];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < result->leader_count; i++) {
+        if (!audit_set_has(writing->question->contest.removed, result->leaders[i])) {
+            seated[count++] = result->leaders[i];
+        }
+    }
+    write_list(writing, "winners", seated, strcmp(outcome, "passed") == 0 ? count : 0);
+    write_list(writing, "sure", seated, strcmp(outcome, "tied") == 0 ? count : 0);
     write_list(writing, "leading", result->leaders, result->leader_count);
     write_ties(writing);
     write_set(writing, "passes", result->passes);
@@ -232,6 +237,9 @@ static void write_result(const struct writing *writing)
         } else {
             codec_pair_u64(writing->buffer, "of", result->of);
         }
+    }
+    if (writing->question->contest.counts_none) {
+        codec_pair_u64(writing->buffer, "none", result->none);
     }
     codec_map_end(map);
 }

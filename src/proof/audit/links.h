@@ -27,6 +27,9 @@
 /* First version in which an outage or the removal of a host decides nothing. */
 #define AUDIT_RULES_FAILURES 7u
 
+/* First version in which neither the listed order, a late ballot nor an officer decides a vote. */
+#define AUDIT_RULES_BALLOTS 8u
+
 #define AUDIT_LINK_ID_BYTES (2u * LIMIT_ID_BYTES + 2u) /* "poll/question", with its NUL */
 #define AUDIT_UPHELD_MAX    100u /* most items in `upheld_by`; later ones are dropped */
 

@@ -105,12 +105,19 @@ enum conclave_code audit_record_member(struct audit_case *command)
     }
     if (slice_is_text(envelope->kind, "member.update")) {
         TRY(audit_people_update(&audit->people, envelope->body));
+        if (person != nullptr && person == command->author && command->enacted == nullptr &&
+            value_is(value_get(envelope->body, "status"), "retired")) {
+            person->left_after_polls = audit->polls.count;
+        }
         return audit_joining_check_chair(command, person);
     }
     if (person == command->author && command->enacted == NULL &&
         audit_recovery_guards(person, audit->times.now_ms)) {
         const struct audit_action action = audit_case_action(command);
         return audit_action_wrong(&action, "older keys could still stop the author's recovery");
+    }
+    if (person != nullptr && person == command->author && command->enacted == nullptr) {
+        person->left_after_polls = audit->polls.count;
     }
     if (person != NULL) {
         audit_delegations_revoke(&audit->polls.delegations, person->number);

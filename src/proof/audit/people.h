@@ -91,8 +91,9 @@ struct audit_person {
     uint64_t *recorded_ms; /* owned: when this officer has lately recorded departures */
     uint32_t recorded_count;
     bool revoked;
-    uint64_t since_ms; /* when the present membership began */
-    bool out;          /* blocks nothing, and votes for nobody else */
+    uint64_t since_ms;       /* when the present membership began */
+    bool out;                /* blocks nothing, and votes for nobody else */
+    size_t left_after_polls; /* how many had opened when the member left, or was voted out */
     uint64_t weight;
     bool active;
     bool applies; /* the member is an applicant */
@@ -155,6 +156,19 @@ enum conclave_code audit_people_copy(struct audit_people *people, const struct a
     MUST_USE;
 
 struct audit_person *audit_people_find(const struct audit_people *people, struct slice id);
+
+/* Returns true if the person has left, or was voted out, since the poll with this number opened. */
+static inline bool audit_person_has_left(const struct audit_person *person, uint32_t poll)
+{
+    return person->left_after_polls > poll;
+}
+
+/* Returns true if the person is retired or revoked, but has not left since that poll opened. */
+static inline bool audit_person_was_removed(const struct audit_person *person, uint32_t poll)
+{
+    bool stays = person->active || person->suspended || person->applies || person->historic;
+    return (person->revoked || !stays) && !audit_person_has_left(person, poll);
+}
 
 /* Returns the status as member.get has it. */
 const char *audit_people_status(const struct audit_person *person);

@@ -83,7 +83,11 @@ static enum conclave_code read_options(struct paged *heap, struct audit_poll *po
         return CONCLAVE_NO_MEMORY;
     }
     question->contest = (struct audit_contest){
-        .options = count, .seats = (uint32_t)seats, .number = poll->contest_count++};
+        .options = count,
+        .seats = (uint32_t)seats,
+        .number = poll->contest_count++,
+        .counts_none = poll->rules >= AUDIT_RULES_BALLOTS && !poll->imported &&
+                       question->rule.method == AUDIT_METHOD_APPROVAL};
     for (uint32_t i = 0; i < count; i++) {
         struct audit_option *option = &question->options[i];
         struct slice proposal = value_bytes(value_get(value_item(options, i), "proposal"));
@@ -295,6 +299,48 @@ static enum audit_absence find_absence(const struct audit_poll *poll,
                                                            : AUDIT_ABSENCE_NONE;
 }
 
+/* Sets how a question with options is counted, which depends on the rest of its poll. */
+static void prepare_contest(const struct audit_poll *poll, struct audit_question *question)
+{
+    struct audit_contest *contest = &question->contest;
+    contest->has_only_sums = poll->hidden != nullptr && poll->hidden->settings.mode == AUDIT_SECRET;
+    contest->counts_none &= !contest->has_only_sums || question->rule.most == 1 ||
+                            contest->options == 1;
+    contest->other_stv = 0;
+    for (unsigned q = 0; q < poll->question_count; q++) {
+        const struct audit_question *other = &poll->questions[q];
+        contest->other_stv += other != question && other->rule.method == AUDIT_METHOD_STV;
+    }
+}
+
+/* Withdraws the candidates who have left. Returns true if there were any. In a `final` count, also
+ * marks those of a poll that was opened by hand whom officers have removed. */
+static bool follow_leavers(struct audit_poll *poll, bool final)
+{
+    bool has_leavers = false;
+    if (poll->rules < AUDIT_RULES_BALLOTS || poll->imported) {
+        return false;
+    }
+    for (unsigned q = 0; q < poll->question_count; q++) {
+        struct audit_contest *contest = &poll->questions[q].contest;
+        for (uint32_t i = 0; i < contest->options; i++) {
+            const struct audit_person *candidate = poll->questions[q].options[i].candidate;
+            if (candidate == nullptr || audit_set_has(contest->withdrawn, i)) {
+                continue;
+            }
+            if (audit_person_has_left(candidate, poll->number)) {
+                contest->withdrawn |= 1u << i;
+                poll->questions[q].rule.early = false;
+                has_leavers = true;
+            } else if (final && (poll->constitution == 0 || poll->straw) &&
+                       audit_person_was_removed(candidate, poll->number)) {
+                contest->removed |= 1u << i;
+            }
+        }
+    }
+    return has_leavers;
+}
+
 /* Counts a question, and stores the count in `space` until its published decision is compared. */
 static enum conclave_code decide(const struct audit_polls *polls, const struct audit_poll *poll,
                                  const struct audit_sheet *sheet, unsigned q,
@@ -303,6 +349,7 @@ static enum conclave_code decide(const struct audit_polls *polls, const struct a
     struct audit_question *question = &poll->questions[q];
     struct audit_result result = {.leader_count = 0};
     struct buffer note;
+    prepare_contest(poll, question);
     audit_sheet_count(sheet, poll, q, &result);
     if (poll->uncounted != NULL) {
         result.figures.outcome = poll->uncounted;
@@ -312,11 +359,8 @@ static enum conclave_code decide(const struct audit_polls *polls, const struct a
         }
     }
     question->outcome = result.figures.outcome;
-    question->ranking = audit_rank(&question->contest, &result);
-    question->winners = 0;
-    for (uint32_t i = 0; i < result.leader_count; i++) {
-        question->winners |= 1u << result.leaders[i];
-    }
+    question->ranking = audit_rank(&question->rule, &question->contest, &result);
+    question->winners = audit_leaders(&result);
     buffer_init(&note, KV_VALUE_BYTES);
     buffer_append(&note, &result.figures, sizeof result.figures);
     enum conclave_code code = audit_figures_write(&note, polls->people, poll, sheet, q, &result);
@@ -372,6 +416,9 @@ enum conclave_code audit_polls_decide(struct audit_polls *polls, struct audit_po
 {
     struct audit_sheet sheet = {0};
     enum conclave_code code = CONCLAVE_OK;
+    if (state == AUDIT_POLL_CLOSED) {
+        (void)follow_leavers(poll, true);
+    }
     poll->state = state;
     poll->closed_index = moment.index;
     poll->closed_ms = moment.time_ms;
@@ -498,5 +545,9 @@ enum conclave_code audit_polls_close_due(struct audit_polls *polls, struct audit
     }
     bool due = moment.time_ms > poll->closes_ms;
     enum conclave_code code = due ? CONCLAVE_OK : find_settled(polls, poll, moment.time_ms, &due);
+    bool is_early = due && moment.time_ms <= poll->closes_ms && !poll->ends_with_room;
+    if (is_early && follow_leavers(poll, false)) {
+        return code; /* the missing ballots may matter again */
+    }
     return due ? audit_polls_decide(polls, poll, moment, AUDIT_POLL_CLOSED) : code;
 }

@@ -135,10 +135,12 @@ struct audit_attachment {
     enum audit_attaches kind;
     uint32_t revision;   /* of the main proposal, at the latest revision of this one */
     uint64_t step_index; /* of the log entry in which its present step began */
-    const struct audit_person *recused; /* the main proposal's recused member, or NULL */
-    uint32_t sponsors;                  /* of an option's newest revision */
-    bool declined;                      /* the candidate has withdrawn this nomination */
-    struct audit_authorship *earlier;   /* the next in the list audit_debate.newest */
+    const struct audit_person *recused;  /* the main proposal's recused member, or NULL */
+    uint32_t sponsors;                   /* of an option's newest revision */
+    bool declined;                       /* the candidate has withdrawn this nomination */
+    const struct audit_poll *counted_in; /* from version 8 on: its latest count, or NULL */
+    uint8_t equals;                      /* in that count, as in struct audit_ranking */
+    struct audit_authorship *earlier;    /* the next in the list audit_debate.newest */
 };
 
 /* The proposals that are attached to a main proposal. */

@@ -301,9 +301,11 @@ enum conclave_code audit_roll_put_ballot(const struct audit_polls *polls, struct
     size_t marks_bytes = poll->contest_count * sizeof ballot->marks[0];
     memcpy(value, ballot->answers, answers_bytes(poll));
     memcpy(value + answers_bytes(poll), ballot->marks, marks_bytes);
+    size_t size = answers_bytes(poll) + marks_bytes;
+    memcpy(value + size, &ballot->index, sizeof ballot->index);
     poll->cast_count++;
     return audit_note_write(polls->store, audit_note_key(AUDIT_SPACE_BALLOT, poll->number, member),
-                            slice_of(value, answers_bytes(poll) + marks_bytes));
+                            slice_of(value, size + sizeof ballot->index));
 }
 
 enum conclave_code audit_roll_ballot(const struct audit_polls *polls, const struct audit_poll *poll,
@@ -314,9 +316,11 @@ enum conclave_code audit_roll_ballot(const struct audit_polls *polls, const stru
     enum conclave_code code = audit_note_read(
         polls->store, audit_note_key(AUDIT_SPACE_BALLOT, poll->number, member), &value);
     if (code == CONCLAVE_OK) {
-        ASSERT(value.size >= answers_bytes(poll));
+        ASSERT(value.size >= answers_bytes(poll) + sizeof ballot->index);
+        size_t size = value.size - sizeof ballot->index;
         memcpy(ballot->answers, value.data, answers_bytes(poll));
-        memcpy(ballot->marks, value.data + answers_bytes(poll), value.size - answers_bytes(poll));
+        memcpy(ballot->marks, value.data + answers_bytes(poll), size - answers_bytes(poll));
+        memcpy(&ballot->index, value.data + size, sizeof ballot->index);
     }
     buffer_close(&value);
     return code;

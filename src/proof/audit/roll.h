@@ -30,6 +30,7 @@ enum conclave_code audit_roll_voter(const struct audit_polls *polls, const struc
 struct audit_ballot {
     struct audit_answer answers[LIMIT_QUESTIONS];
     struct audit_marks marks[LIMIT_QUESTIONS]; /* one for each question with options */
+    uint64_t index;                            /* of its log entry; only for a public ballot */
 };
 
 /* Stores a member's ballot, in place of an earlier one. */

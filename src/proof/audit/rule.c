@@ -9,6 +9,7 @@
 
 #define HALF_OF_HEADS .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 2}
 #define RULES_OPTIONS 4u /* first state machine version with questions with several options */
+#define RULES_TIES    8u /* first in which no preset breaks a tie by the listed order */
 
 /* The presets of docs/reference/SEMANTICS.md, "Presets". */
 static const struct audit_policy presets[] = {
@@ -353,11 +354,17 @@ enum conclave_code audit_policies_upgrade(struct audit_policies *policies, uint6
 {
     size_t count = rules >= RULES_OPTIONS ? sizeof options_presets / sizeof options_presets[0] : 0;
     for (size_t i = 0; i < count; i++) {
-        if (find(policies, slice_of_text(options_presets[i].id)) != NULL) {
-            continue;
+        struct audit_policy *policy = find(policies, slice_of_text(options_presets[i].id));
+        const bool is_new = policy == nullptr;
+        if (is_new) {
+            TRY(grow(policies));
+            policy = &policies->all[policies->count++];
+            *policy = options_presets[i];
         }
-        TRY(grow(policies));
-        policies->all[policies->count++] = options_presets[i];
+        if (rules >= RULES_TIES && policy->version == 1 && policy->rule.listed) {
+            policy->rule.listed = false;
+            policy->version = is_new ? 1 : 2;
+        }
     }
     return CONCLAVE_OK;
 }

@@ -20,6 +20,7 @@ struct count {
     const struct audit_roll *roll;
     const struct audit_contest *contest;
     unsigned question;
+    struct audit_choices *choices;
     struct audit_result *result;
     uint32_t in;    /* the options that can still receive papers */
     uint32_t moved; /* elected options whose surplus was transferred */
@@ -104,9 +105,10 @@ static uint32_t extreme(const struct audit_stage *stage, uint32_t set, bool most
 }
 
 /* Returns the option with the most or the fewest votes, for the next stage. The latest earlier
- * stage at which tied options differ resolves a tie. If there is none, the listed order does.
+ * stage at which tied options differ resolves a tie. If there is none, `choices` does.
  * Records the tie. */
-static uint32_t choose(struct audit_result *result, uint32_t set, bool most)
+static uint32_t choose(struct audit_result *result, struct audit_choices *choices, uint32_t set,
+                       bool most)
 {
     uint32_t stage = result->stage_count - 1;
     uint32_t equal = extreme(&result->stages[stage], set, most);
@@ -115,12 +117,18 @@ static uint32_t choose(struct audit_result *result, uint32_t set, bool most)
         equal = extreme(&result->stages[--stage], equal, most);
     }
     tie.by = audit_set_count(equal) > 1 ? AUDIT_TIE_BY_LISTED : AUDIT_TIE_BY_EARLIER;
-    uint32_t option = (uint32_t)(most ? __builtin_ctz(equal) : 31 - __builtin_clz(equal));
-    tie.chosen = 1u << option;
-    if (audit_set_count(tie.options) > 1) {
-        ASSERT(result->tie_count < AUDIT_TIES_MAX);
-        result->ties[result->tie_count++] = tie;
+    if (audit_set_count(tie.options) == 1) {
+        return (uint32_t)__builtin_ctz(equal);
     }
+    ASSERT(result->tie_count < AUDIT_TIES_MAX);
+    choices->possible[result->tie_count] = audit_set_count(equal);
+    uint32_t option = 0;
+    for (uint32_t i = 0; i <= choices->taken[result->tie_count]; i++) {
+        option = (uint32_t)(most ? __builtin_ctz(equal) : 31 - __builtin_clz(equal));
+        equal &= ~(1u << option);
+    }
+    tie.chosen = 1u << option;
+    result->ties[result->tie_count++] = tie;
     return option;
 }
 
@@ -179,7 +187,7 @@ static void transfer(struct count *count)
     const struct audit_stage *last = &result->stages[result->stage_count - 1];
     uint32_t surpluses = with_surplus(count);
     bool surplus = surpluses != 0;
-    uint32_t option = choose(result, surplus ? surpluses : count->in, surplus);
+    uint32_t option = choose(result, count->choices, surplus ? surpluses : count->in, surplus);
     struct transfer *next = &count->transfers[count->transfer_count++];
     if (surplus) {
         count->moved |= 1u << option;
@@ -195,9 +203,10 @@ static void transfer(struct count *count)
 }
 
 void audit_stv(const struct audit_roll *roll, const struct audit_contest *contest,
-               unsigned question, struct audit_result *result)
+               unsigned question, struct audit_choices *choices, struct audit_result *result)
 {
     struct count count = {.roll = roll,
+                          .choices = choices,
                           .contest = contest,
                           .question = question,
                           .result = result,

@@ -27,6 +27,7 @@ const struct shape shapes_of_gateway[] = {
         F("stages", LIST(TEXT), ""),
         F("marks", BY_KEY(TEXT), "What each option has achieved, such as `won`"),
         F("needed", TEXT, "The label of the threshold"),
+        MAY("electorate", TEXT, "Once it has ended, if anybody abstained or was represented"),
         MAY("conditions", LIST(TEXT), "How each condition of the tally stands"),
         F("vetoes", TEXT, ""),
         F("experts", TEXT, ""),

@@ -41,7 +41,7 @@ const struct shape shapes_of_policies[] = {
         MAY("most", NUMBER, "Only approval: options on one ballot, 1 to 32"),
         MAY("unranked", WORD("last or skip"), "Only ranked, and required there"),
         MAY("none", FLAG, "Only ranked: `none` can be ranked (default)"),
-        MAY("tie", WORD("said or listed"), "Only with options; default `said`; stv needs `listed`"),
+        MAY("tie", WORD("said or listed"), "Only with options; default `said`"),
         MAY("quorum", TUPLE(FRACTION, ITEM("of", WORD("heads or weight"))), ""),
         MAY("veto", OBJECT(
             F("class", TEXT, ""),

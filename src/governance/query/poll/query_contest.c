@@ -13,6 +13,7 @@ struct writing {
     const struct poll_option *options;
     const struct contest_result *result;
     struct contest_sums sums; /* direct and delegated votes together */
+    bool counts_none;
 };
 
 /* --- Options --- */
@@ -233,8 +234,9 @@ static void write_result(const struct writing *writing)
     uint32_t all = all_options(writing);
     codec_write_text(buffer, "result");
     struct codec_map map = codec_map_begin(buffer);
-    write_leaders(writing, "winners", outcome == TALLY_PASSED ? all : 0);
-    write_leaders(writing, "sure", outcome == TALLY_TIED ? all : 0);
+    uint32_t seated = all & ~writing->question->removed;
+    write_leaders(writing, "winners", outcome == TALLY_PASSED ? seated : 0);
+    write_leaders(writing, "sure", outcome == TALLY_TIED ? seated : 0);
     write_leaders(writing, "leading", all);
     write_ties(writing);
     write_set(writing, "passes", result->passes);
@@ -251,6 +253,9 @@ static void write_result(const struct writing *writing)
         write_figures(writing, method == TALLY_SCORE ? "sums" : "approvals", all,
                       writing->sums.votes);
         pair_u64(buffer, "of", result->of);
+    }
+    if (writing->counts_none) {
+        pair_u64(buffer, "none", writing->sums.none);
     }
     codec_map_end(map);
 }
@@ -281,7 +286,8 @@ void query_write_contest(struct buffer *buffer, const struct poll *poll, uint32_
                               .question = asked,
                               .options = poll_options(poll, asked),
                               .result = result,
-                              .sums = sums->cast};
+                              .sums = sums->cast,
+                              .counts_none = poll_contest(poll, question).counts_none};
     contest_sum(&writing.sums, &sums->carried);
     pair_u64(buffer, "seats", asked->seats);
     pair_string_or_nil(buffer, "none", asked->none);

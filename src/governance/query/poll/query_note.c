@@ -133,6 +133,9 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
         if (has_effects) {
             TRY(option_write_effects(query, option, question->proposal, buffer));
         }
+        if (contest_set_has(&question->removed, i)) {
+            pair_bool(buffer, "removed", true);
+        }
         if (withdrawn) {
             codec_write_text(buffer, "withdrawn");
             TRY(write_note(query, poll->number, NOTE_WITHDRAWAL, item, "reason", buffer));

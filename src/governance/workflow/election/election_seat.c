@@ -6,6 +6,7 @@
 #include "governance/group/election_plan.h"
 #include "governance/group/mandate.h"
 #include "governance/member/affiliation.h"
+#include "governance/member/out.h"
 #include "governance/roster/cap.h"
 #include "governance/roster/eligibility.h"
 #include "governance/roster/group_term.h"
@@ -107,8 +108,44 @@ static enum conclave_code check_winner(struct seating *seating, const struct mem
     return CONCLAVE_OK;
 }
 
+/* Refuses the candidate at this place of the slate if the later ones with the same result could
+ * take all free seats, or all that the cap allows. Only the listed order would then decide. */
+static enum conclave_code check_untied(struct seating *seating, uint32_t place, uint32_t seats,
+                                       const uint32_t *winners, uint32_t count)
+{
+    const struct slate *slate = &seating->slate;
+    const struct slice id = slice_of_text(slate->options[place].candidate);
+    struct member member;
+    uint32_t rivals[LIMIT_OPTIONS];
+    uint32_t rival_count = count;
+    memcpy(rivals, winners, count * sizeof winners[0]);
+    for (uint32_t i = place + 1; i < slate->ranked; i++) {
+        if (!slate_options_tie(&slate->options[place], &slate->options[i])) {
+            continue;
+        }
+        TRY(holders_find(&seating->holders, slice_of_text(slate->options[i].candidate), &member));
+        enum conclave_code code = check_winner(seating, &member, winners, count);
+        if (store_failed(code)) {
+            return code;
+        }
+        if (code == CONCLAVE_OK) {
+            rivals[rival_count++] = member.number;
+        }
+    }
+    if (rival_count == count) {
+        return CONCLAVE_OK;
+    }
+    TRY(holders_find(&seating->holders, id, &member));
+    enum conclave_code code = check_winner(seating, &member, rivals, rival_count);
+    if (store_failed(code) || (code == CONCLAVE_OK && rival_count < seats)) {
+        return code;
+    }
+    return refuse(seating->holders.context, REFUSAL_ELECTION_TIED, .member = id);
+}
+
 /* Goes down the ranking until the seats are filled, and marks each candidate as seated or skipped.
- * Writes nothing to the store. */
+ * The seat of one who is tied, or whom officers have removed, stays empty. Writes nothing to the
+ * store. */
 static enum conclave_code choose(struct seating *seating, uint32_t seats)
 {
     struct election *election = &seating->election;
@@ -118,20 +155,31 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
     /* An election that began before STATE_VERSION_6 can have lost seats meanwhile. */
     uint32_t won = holders->context->head.state_version >= STATE_VERSION_6 ? seating->slate.to : 0;
     for (uint32_t i = 0; i < seating->slate.ranked && (count < seats || i < won); i++) {
+        const struct slate_option *option = &seating->slate.options[i];
         struct member member;
-        TRY(holders_find(holders, slice_of_text(seating->slate.options[i].candidate), &member));
+        TRY(holders_find(holders, slice_of_text(option->candidate), &member));
         enum conclave_code code = count < seats
                                       ? check_winner(seating, &member, winners, count)
                                       : refuse(holders->context, REFUSAL_GROUP_NO_OPEN_SEAT,
                                                .group = group_name(&holders->group));
+        bool uses_seat = code == CONCLAVE_OK;
+        if (uses_seat) {
+            code = check_untied(seating, i, seats, winners, count);
+        } else if (count < seats && option->poll != 0) {
+            enum member_exit exit;
+            TRY(member_find_exit(holders->context->transaction, slice_of_text(option->candidate),
+                                 option->poll, &exit));
+            uses_seat = exit == MEMBER_REMOVED;
+        }
         if (store_failed(code)) {
             return code;
         }
         election->members[i] = member.number;
         *(code == CONCLAVE_OK ? &election->seated : &election->skipped) |= 1u << i;
-        if (code == CONCLAVE_OK) {
+        if (uses_seat) {
             winners[count++] = member.number;
-        } else {
+        }
+        if (code != CONCLAVE_OK) {
             election->reasons[i] = holders->context->error.refusal.reason;
         }
     }

@@ -337,6 +337,29 @@ static bool can_be_seated(struct audit *audit, const struct audit_election *elec
     return audit_cap_allows(audit, group, person, &election->stake, moment, alike);
 }
 
+/* Returns true if the person at this place of the slate would get no seat after the others with the
+ * same result. `used` has those whose seats are given away or stay empty. */
+static bool is_tied(struct audit *audit, const struct audit_authorship *proposal, uint32_t place,
+                    const struct winners *used, uint64_t seats)
+{
+    const struct audit_slate *slate = proposal->slate;
+    const struct audit_attachment *own = &slate->options[place]->attachment;
+    struct winners first = *used;
+    for (uint32_t i = place + 1; own->counted_in != nullptr && i < slate->passed; i++) {
+        const struct audit_attachment *other = &slate->options[i]->attachment;
+        struct audit_person *rival =
+            audit_people_find(&audit->people, audit_candidate(slate->options[i]));
+        if (other->counted_in == own->counted_in && other->equals == own->equals &&
+            can_be_seated(audit, &proposal->election, slate->moment, used, rival)) {
+            first.all[first.count++] = rival;
+        }
+    }
+    const struct audit_person *person =
+        audit_people_find(&audit->people, audit_candidate(slate->options[place]));
+    return first.count >= seats ||
+           !can_be_seated(audit, &proposal->election, slate->moment, &first, person);
+}
+
 static void choose(struct audit *audit, struct audit_authorship *proposal, struct winners *winners)
 {
     const struct audit_election *election = &proposal->election;
@@ -345,14 +368,23 @@ static void choose(struct audit *audit, struct audit_authorship *proposal, struc
         return;
     }
     uint64_t seats = count_seats(audit, election->group, &election->stake);
+    seats = seats < slate->running ? seats : slate->running;
+    struct winners used = {.count = 0};
     slate->chosen = 0;
-    for (uint32_t i = 0;
-         i < slate->passed && winners->count < slate->running && winners->count < seats; i++) {
+    for (uint32_t i = 0; i < slate->passed && used.count < seats; i++) {
+        const struct audit_poll *poll = slate->options[i]->attachment.counted_in;
         struct audit_person *person =
             audit_people_find(&audit->people, audit_candidate(slate->options[i]));
-        if (person != NULL && can_be_seated(audit, election, slate->moment, winners, person)) {
+        if (person == nullptr) {
+            continue;
+        }
+        const bool fits = can_be_seated(audit, election, slate->moment, &used, person);
+        if (fits && !is_tied(audit, proposal, i, &used, seats)) {
             winners->all[winners->count++] = person;
             slate->chosen |= 1u << i;
+        }
+        if (fits || (poll != nullptr && audit_person_was_removed(person, poll->number))) {
+            used.all[used.count++] = person;
         }
     }
 }

@@ -439,6 +439,11 @@ enum conclave_code audit_holders_apply(struct audit_case *command)
     bool was_taken = person != NULL && audit_groups_take(person);
     bool admits = slice_is_text(envelope->kind, "member.admit");
     bool by_effect = person != NULL && command->enacted != NULL;
+    if (by_effect && command->enacted->run.passed != nullptr &&
+        (slice_is_text(envelope->kind, "member.revoke") ||
+         (!person->revoked && value_is(value_get(envelope->body, "status"), "retired")))) {
+        person->left_after_polls = audit->polls.count;
+    }
     /* The aim is reached, so the member must stay the same. */
     if (by_effect && (person->revoked || (admits && !person->applies))) {
         audit_touch(audit, person);

@@ -329,6 +329,15 @@ void audit_slate_note_step(struct audit *audit, struct audit_authorship *proposa
     }
 }
 
+static void note_count(const struct audit_slate *slate, const struct audit_poll *poll)
+{
+    for (uint32_t i = 0; poll->rules >= AUDIT_RULES_BALLOTS && i < slate->running; i++) {
+        struct audit_attachment *option = &slate->options[slate->won + i]->attachment;
+        option->counted_in = poll;
+        option->equals = poll->questions[0].ranking.equals[i];
+    }
+}
+
 void audit_slate_count(struct audit_authorship *proposal, const struct audit_poll *poll)
 {
     const struct audit_question *question = &poll->questions[0];
@@ -339,6 +348,7 @@ void audit_slate_count(struct audit_authorship *proposal, const struct audit_pol
         return;
     }
     ASSERT(slate != NULL && slate->running == question->contest.options);
+    note_count(slate, poll);
     const struct audit_slate before = *slate;
     for (uint32_t i = 0; i < before.running; i++) {
         slate->options[before.won + i] = before.options[before.won + ranking->order[i]];
@@ -396,6 +406,7 @@ bool audit_slate_run_off(const struct audit *audit, struct audit_authorship *ele
     if (open == 0 || audit_set_count(losers) <= open) {
         return false;
     }
+    note_count(slate, poll);
     const struct audit_slate before = *slate;
     uint32_t next = before.won;
     slate->running = 0;
@@ -453,6 +464,9 @@ void audit_slate_end(struct audit *audit, struct audit_authorship *proposal, boo
 
 void audit_slate_release(const struct audit *audit, struct audit_authorship *proposal)
 {
+    for (uint32_t i = 0; proposal->slate != nullptr && i < proposal->slate->count; i++) {
+        proposal->slate->options[i]->attachment.counted_in = nullptr;
+    }
     paged_free(audit->rights.heap, proposal->slate);
     proposal->slate = NULL;
 }
