@@ -145,6 +145,10 @@ static void write_fields(const struct ballot_body *ballot, struct buffer *out)
     if (ballot->by != NULL) {
         write_by(out, ballot->by);
     }
+    if (ballot->replaces != NULL) {
+        codec_write_text(out, "replaces");
+        codec_write_u64(out, *ballot->replaces);
+    }
 }
 
 uint32_t ballot_body_write_fields(const struct ballot_body *ballot, struct buffer *out)

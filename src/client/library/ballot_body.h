@@ -46,6 +46,7 @@ struct ballot_body {
     void *context;
     /* the time of the vote on the voter's clock; NULL: none */
     const uint64_t *claimed_ms;
+    const uint64_t *replaces;                    /* see revote.h; NULL: none */
     const struct ballot_body_imported *imported; /* NULL: none */
     const struct ballot_body_by *by;             /* NULL: none */
     /* Writes `veto` after `review`, as conclave_vote does in all releases. The cluster ignores the

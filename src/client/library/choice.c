@@ -49,9 +49,31 @@ static struct slice consume_part(struct slice *rest, char separator)
     return part;
 }
 
-/* Writes "fox=owl,cat" as [["fox", "owl"], "cat"]. */
-static void write_list(struct slice text, struct buffer *body)
+/* An answer about options while it is written. */
+struct writing {
+    struct choice_names names;
+    struct buffer *body;
+    char *problem;
+};
+
+/* Writes the id that a word means. An unknown word stays, so the cluster refuses it with a reason.
+ */
+static void write_name(struct writing *writing, struct slice word)
 {
+    const struct choice_word found = choice_word_resolve(&writing->names, word);
+    if (found.meaning == CHOICE_AMBIGUOUS) {
+        memcpy(writing->problem, found.problem, sizeof found.problem);
+    }
+    codec_write_string(writing->body, found.meaning == CHOICE_OPTION
+                                          ? writing->names.ids[found.option]
+                                      : found.meaning == CHOICE_NONE ? slice_of_text("none")
+                                                                     : word);
+}
+
+/* Writes "fox=owl,cat" as [["fox", "owl"], "cat"]. */
+static void write_list(struct writing *writing, struct slice text)
+{
+    struct buffer *body = writing->body;
     uint32_t ranks = count_parts(text, ',');
     codec_write_array(body, ranks);
     for (uint32_t i = 0; i < ranks; i++) {
@@ -61,15 +83,16 @@ static void write_list(struct slice text, struct buffer *body)
             codec_write_array(body, equal);
         }
         for (uint32_t j = 0; j < equal; j++) {
-            codec_write_string(body, consume_part(&rank, '='));
+            write_name(writing, consume_part(&rank, '='));
         }
     }
 }
 
 /* Writes "fox:7,owl:3" as {"fox": 7, "owl": 3}. Ids may contain colons, so the last colon separates
  * the score. */
-static void write_pairs(struct slice text, struct buffer *body)
+static void write_pairs(struct writing *writing, struct slice text)
 {
+    struct buffer *body = writing->body;
     uint32_t count = count_parts(text, ',');
     codec_write_map(body, count);
     for (uint32_t i = 0; i < count; i++) {
@@ -80,7 +103,7 @@ static void write_pairs(struct slice text, struct buffer *body)
             (void)consume_part(&value, ':');
         }
         size_t size = (size_t)(value.data - pair.data);
-        codec_write_string(body, slice_of(pair.data, size > 0 ? size - 1 : pair.size));
+        write_name(writing, slice_of(pair.data, size > 0 ? size - 1 : pair.size));
         value = consume_part(&value, ','); /* without spaces */
         if (parse_number(value, &score)) {
             codec_write_u64(body, score);
@@ -90,31 +113,48 @@ static void write_pairs(struct slice text, struct buffer *body)
     }
 }
 
-/* --- The method of a question --- */
+/* --- A whole answer --- */
 
-/* Returns the method of a question with options, and nothing for any other question. */
-static struct slice find_method(const msgpack_object *poll, const char *question)
+/* Returns the question with this id if it has options, or else nullptr. */
+static const msgpack_object *find_question(const msgpack_object *poll, const char *id)
 {
     for (uint32_t i = 0; i < peek_count(poll, "questions"); i++) {
-        const msgpack_object *tally = peek_item(poll, "questions", i);
-        if (peek_is(tally, "question", question) && peek_count(tally, "options") > 0) {
-            return peek_text(tally, "method");
+        const msgpack_object *question = peek_item(poll, "questions", i);
+        if (peek_is(question, "question", id) && peek_count(question, "options") > 0) {
+            return question;
         }
     }
-    return slice_of("", 0);
+    return nullptr;
 }
 
-/* Writes a choice other than "yes", "no", "abstain" or a number. */
-static void write_typed(struct slice method, const char *choice, struct buffer *body)
+static void read_names(const msgpack_object *question, struct choice_names *names)
 {
-    if (method.size == 0) {
-        codec_write_text(body, choice); /* invalid: let the cluster refuse it with a reason */
-    } else if (slice_is_text(method, "score")) {
-        write_pairs(slice_of_text(choice), body);
-    } else if (slice_is_text(method, "approval") && strcmp(choice, "none") == 0) {
-        codec_write_array(body, 0);
+    names->has_none = peek_is(question, "method", "approval") ||
+                      peek_at(question, "none") != nullptr;
+    names->none_title = peek_text(question, "none");
+    while (names->count < LIMIT_OPTIONS && names->count < peek_count(question, "options")) {
+        const msgpack_object *option = peek_item(question, "options", (uint32_t)names->count);
+        names->ids[names->count] = peek_text(option, "id");
+        names->titles[names->count++] = peek_text(option, "title");
+    }
+}
+
+static void write_options(struct writing *writing, const msgpack_object *question,
+                          struct slice text)
+{
+    read_names(question, &writing->names);
+    const enum choice_meaning whole = choice_word_resolve(&writing->names, text).meaning;
+    if (whole == CHOICE_ABSTAIN) {
+        codec_write_text(writing->body, "abstain");
+    } else if (peek_is(question, "method", "score") && whole != CHOICE_AMBIGUOUS) {
+        write_pairs(writing, text);
+    } else if (whole == CHOICE_NONE && peek_is(question, "method", "approval")) {
+        codec_write_array(writing->body, 0);
+    } else if (whole != CHOICE_UNKNOWN) { /* one name, which may contain separators */
+        codec_write_array(writing->body, 1);
+        write_name(writing, text);
     } else {
-        write_list(slice_of_text(choice), body);
+        write_list(writing, text);
     }
 }
 
@@ -125,26 +165,41 @@ bool choice_is_plain(const char *choice)
            strcmp(choice, "no") == 0 || strcmp(choice, "abstain") == 0;
 }
 
-void choice_write(const msgpack_object *poll, const char *question, const char *choice,
-                  struct buffer *body)
+bool choice_has_options(const msgpack_object *poll)
 {
-    ASSERT(question != NULL && choice != NULL && body != NULL);
+    for (uint32_t i = 0; i < peek_count(poll, "questions"); i++) {
+        if (peek_count(peek_item(poll, "questions", i), "options") > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void choice_write(const msgpack_object *poll, const char *id, const char *choice,
+                  struct buffer *body, char problem[CHOICE_PROBLEM_BYTES])
+{
+    ASSERT(id != NULL && choice != NULL && body != NULL);
+    const msgpack_object *question = find_question(poll, id);
+    struct writing writing = {.body = body, .problem = problem};
     uint64_t score;
-    if (parse_number(slice_of_text(choice), &score)) {
+    if (question != nullptr) {
+        write_options(&writing, question, slice_of_text(choice));
+    } else if (parse_number(slice_of_text(choice), &score)) {
         codec_write_u64(body, score);
-    } else if (choice_is_plain(choice)) {
-        codec_write_text(body, choice);
     } else {
-        write_typed(find_method(poll, question), choice, body);
+        codec_write_text(body, choice); /* if it is invalid, the cluster gives the reason */
     }
 }
 
-void choice_write_review(const char *review, struct buffer *body)
+void choice_write_review(const msgpack_object *poll, const char *id, const char *review,
+                         struct buffer *body, char problem[CHOICE_PROBLEM_BYTES])
 {
-    ASSERT(review != NULL && body != NULL);
+    ASSERT(id != NULL && review != NULL && body != NULL);
+    struct writing writing = {.body = body, .problem = problem};
     if (strchr(review, ':') == NULL) {
         codec_write_text(body, review);
-    } else {
-        write_pairs(slice_of_text(review), body);
+        return;
     }
+    read_names(find_question(poll, id), &writing.names);
+    write_pairs(&writing, slice_of_text(review));
 }

@@ -57,6 +57,7 @@ struct conclave_client {
     const struct client_endpoint *winner; /* the rival that has ended the last try; NULL: none */
     const struct client_endpoint *lost;   /* the last endpoint that did not answer; NULL: none */
     unsigned lost_races;                  /* since the last successful call */
+    bool was_retried;                     /* the last answer came only after a failed try */
     uint64_t timeout_ms;
     uint32_t last_msgid;
     bool is_key_refused;       /* see client_key_is_refused */

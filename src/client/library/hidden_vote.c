@@ -232,12 +232,12 @@ static enum conclave_code make_secret(const struct hidden_vote *vote, const msgp
 
 /* Checks a parsed ballot, and appends it to `box` in encrypted form. */
 static enum conclave_code make_box(const struct hidden_vote *vote, struct slice plain,
-                                   const msgpack_object *ballot, struct buffer *box,
-                                   struct codec_error *error)
+                                   const msgpack_object *ballot, const msgpack_object *earlier,
+                                   struct buffer *box, struct codec_error *error)
 {
     const struct precheck_facts facts = {&vote->poll.tree.root,
                                          peek_item(&vote->roll.tree.root, "items", 0),
-                                         &vote->member.tree.root};
+                                         &vote->member.tree.root, earlier};
     const msgpack_object *answers = peek_at(ballot, "answers");
     const msgpack_object *by = peek_at(ballot, "by");
     ASSERT(answers != NULL);
@@ -260,16 +260,15 @@ static enum conclave_code make_box(const struct hidden_vote *vote, struct slice 
     return code;
 }
 
-/* Asks for the number of the member's next ballot. */
-static enum conclave_code read_number(const struct hidden_vote *vote, uint64_t *number)
+/* Asks for the member's ballot, which stays empty if there is none, and for the next number. */
+static enum conclave_code read_earlier(const struct hidden_vote *vote, struct peek *earlier,
+                                       uint64_t *number)
 {
     const struct hidden_request *request = &vote->request;
     const struct poll_query query = {"ballot.get", "poll",          request->poll,
                                      "member",     request->member, false};
-    struct peek ballot = {.tree.zone = NULL};
-    enum conclave_code code = poll_view_ask(vote->client, &query, &ballot);
-    *number = code == CONCLAVE_OK ? peek_number(&ballot.tree.root, "next_number") : 1;
-    peek_close(&ballot);
+    enum conclave_code code = poll_view_ask(vote->client, &query, earlier);
+    *number = code == CONCLAVE_OK ? peek_number(&earlier->tree.root, "next_number") : 1;
     if (code == CONCLAVE_NOT_FOUND) {
         client_clear_failure(vote->client);
         return CONCLAVE_OK;
@@ -294,18 +293,17 @@ static void write_body(const struct hidden_vote *vote, uint64_t number, struct s
     codec_map_end(map);
 }
 
-enum conclave_code hidden_vote_encrypt(const struct hidden_vote *vote, struct slice plain,
-                                       struct buffer *body)
+static enum conclave_code encrypt(const struct hidden_vote *vote, struct slice plain,
+                                  const msgpack_object *earlier, uint64_t number,
+                                  struct buffer *body)
 {
-    uint64_t number;
-    TRY(read_number(vote, &number));
     struct codec_tree tree = {.zone = NULL};
     struct codec_error error = {.text = ""};
     struct buffer box;
     buffer_init(&box, LIMIT_BALLOT_BYTES);
     enum conclave_code code = codec_parse(&tree, plain);
     if (code == CONCLAVE_OK) {
-        code = make_box(vote, plain, &tree.root, &box, &error);
+        code = make_box(vote, plain, &tree.root, earlier, &box, &error);
         wipe_value(&tree.root);
     }
     if (code == CONCLAVE_OK) {
@@ -320,5 +318,19 @@ enum conclave_code hidden_vote_encrypt(const struct hidden_vote *vote, struct sl
     sodium_memzero(&error, sizeof error);
     buffer_close(&box);
     codec_tree_close(&tree);
+    return code;
+}
+
+enum conclave_code hidden_vote_encrypt(const struct hidden_vote *vote, struct slice plain,
+                                       struct buffer *body)
+{
+    struct peek earlier = {};
+    uint64_t number;
+    enum conclave_code code = read_earlier(vote, &earlier, &number);
+    if (code == CONCLAVE_OK) {
+        code = encrypt(vote, plain, earlier.bytes.size > 0 ? &earlier.tree.root : nullptr, number,
+                       body);
+    }
+    peek_close(&earlier);
     return code;
 }

@@ -80,6 +80,18 @@ enum conclave_code old_cluster_check(struct conclave_client *client, uint64_t de
     return CONCLAVE_OK;
 }
 
+enum conclave_code old_cluster_reaches(struct conclave_client *client, uint64_t version,
+                                       bool *is_reached)
+{
+    const uint64_t deadline_ms = client_now_ms() + client->timeout_ms;
+    TRY(client_need_time(client, deadline_ms));
+    if (client->state_version < version) {
+        TRY(ask_version(client, "hello", deadline_ms));
+    }
+    *is_reached = client->state_version >= version;
+    return CONCLAVE_OK;
+}
+
 void old_cluster_accept(struct conclave_client *client)
 {
     client->accepts_old_cluster = true;

@@ -20,6 +20,11 @@ bool old_cluster_explain(uint64_t version, char message[OLD_CLUSTER_MESSAGE_BYTE
 [[nodiscard]] enum conclave_code old_cluster_check(struct conclave_client *client,
                                                    uint64_t deadline_ms);
 
+/* Finds out whether the cluster has reached a version. A client that knows a lower one asks again,
+ * because clusters raise their version while programs run. Fails as conclave_query does. */
+[[nodiscard]] enum conclave_code old_cluster_reaches(struct conclave_client *client,
+                                                     uint64_t version, bool *is_reached);
+
 /* Turns the check off, for the programs that an old cluster needs to get raised. */
 void old_cluster_accept(struct conclave_client *client);
 

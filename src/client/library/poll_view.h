@@ -21,7 +21,8 @@ enum poll_mode {
 /* How a poll takes ballots. Its mode never changes, and its round only grows. */
 struct poll_view {
     enum poll_mode mode;
-    uint32_t round; /* 0 for an ordinary poll */
+    uint32_t round;   /* 0 for an ordinary poll */
+    bool has_options; /* so conclave_vote needs the poll to understand an answer */
 };
 
 /* The polls in which a client has voted last. */

@@ -1,7 +1,7 @@
 /* See precheck.h. */
 #include "client/library/precheck.h"
 
-#include "client/library/peek.h"
+#include "client/library/choice.h"
 #include "common/ballot/form.h"
 
 struct reading {
@@ -95,16 +95,6 @@ static void take(void *context, uint32_t place, const struct form_answer *answer
     reading->answered |= UINT64_C(1) << place;
 }
 
-static bool has_options(const msgpack_object *poll)
-{
-    for (uint32_t i = 0; i < peek_count(poll, "questions"); i++) {
-        if (peek_count(peek_item(poll, "questions", i), "options") > 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Returns whether a question or an option has a new constitution among its effects. */
 static bool amends(const msgpack_object *item)
 {
@@ -143,17 +133,53 @@ static enum conclave_code check_missing_by(const struct reading *reading, struct
     return CONCLAVE_OK;
 }
 
+static bool has_answer(const msgpack_object *ballot, struct slice question)
+{
+    for (uint32_t i = 0; i < peek_count(ballot, "answers"); i++) {
+        if (slice_equal(peek_text(peek_item(ballot, "answers", i), "q"), question)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Refuses a ballot that leaves out a question which the earlier one answers, or may answer. The
+ * state machine cannot check that, because it reads hidden ballots only when it is too late. */
+static enum conclave_code check_kept(const struct reading *reading, struct codec_error *error)
+{
+    const struct precheck_facts *facts = reading->facts;
+    const bool is_readable = peek_count(facts->earlier, "answers") > 0 &&
+                             peek_at(facts->earlier, "revision") == nullptr;
+    for (uint32_t i = 0; i < count_up_to(facts->poll, "questions", LIMIT_QUESTIONS); i++) {
+        const struct slice id = peek_text(peek_item(facts->poll, "questions", i), "question");
+        if ((reading->answered >> i & 1u) != 0) {
+            continue;
+        }
+        if (is_readable && has_answer(facts->earlier, id)) {
+            return form_refuse(error, REFUSAL_ANSWER_DROPPED, .question = id,
+                               .field = slice_of_text("answer"));
+        }
+        if (!is_readable && peek_flag(facts->voter, "elector")) {
+            return form_refuse(error, REFUSAL_ANSWER_MAY_BE_DROPPED, .question = id);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code precheck_ballot(const struct precheck_facts *facts,
                                    const msgpack_object *answers, const msgpack_object *by,
                                    struct codec_error *error)
 {
     struct reading reading = {.facts = facts};
-    const struct form form = {peek_text(facts->poll, "id"), has_options(facts->poll), find, take,
-                              &reading};
+    const struct form form = {peek_text(facts->poll, "id"), choice_has_options(facts->poll), find,
+                              take, &reading};
     const struct form_by by_facts = {.poll = form.poll,
                                      .asked = peek_bytes(facts->poll, "asked"),
                                      .member = peek_text(facts->member, "id"),
                                      .model = peek_text(facts->member, "model")};
     TRY(form_check_answers(&form, answers, error));
+    if (facts->earlier != nullptr) {
+        TRY(check_kept(&reading, error));
+    }
     return by == NULL ? check_missing_by(&reading, error) : form_check_by(&by_facts, by, error);
 }

@@ -9,6 +9,8 @@ struct precheck_facts {
     const msgpack_object *poll;   /* the answer of poll.get */
     const msgpack_object *voter;  /* the voter's item of poll.roll */
     const msgpack_object *member; /* the answer of member.get for the voter */
+    /* the answer of ballot.get for the ballot that this one replaces; NULL: none */
+    const msgpack_object *earlier;
 };
 
 /* Checks the fields `answers` and `by` (NULL: none) of a ballot. Returns the code with which the

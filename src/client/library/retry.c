@@ -517,6 +517,7 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
             }
             *result = outcome.result;
             client->lost_races = 0;
+            client->was_retried = seen.failures > 0;
             client->round_trip_ms = outcome.round_trip_ms;
             return CONCLAVE_OK;
         }

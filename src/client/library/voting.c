@@ -7,6 +7,7 @@
 #include "client/library/choice.h"
 #include "client/library/client.h"
 #include "client/library/hidden_vote.h"
+#include "client/library/revote.h"
 #include "common/codec/reply.h"
 #include "common/codec/writer.h"
 
@@ -20,21 +21,27 @@ struct vote {
     const struct conclave_answer *answers;
     size_t answer_count;
     const msgpack_object *questions; /* the answer of poll.get; NULL: not read */
+    struct revote revote;
+    char problem[CHOICE_PROBLEM_BYTES]; /* about an ambiguous word; "": none */
 };
 
 static enum conclave_code fill_answer(void *context, size_t index, struct ballot_body_answer *out)
 {
-    const struct vote *vote = context;
+    struct vote *vote = context;
     const struct conclave_answer *answer = &vote->answers[index];
     ASSERT(answer->question != NULL);
     out->question = answer->question;
     out->why = answer->why;
     if (answer->choice != NULL) {
-        choice_write(vote->questions, answer->question, answer->choice, &out->choice);
+        choice_write(vote->questions, answer->question, answer->choice, &out->choice,
+                     vote->problem);
     }
     if (answer->review != NULL) {
-        choice_write_review(answer->review, &out->review);
+        choice_write_review(vote->questions, answer->question, answer->review, &out->review,
+                            vote->problem);
     }
+    /* The caller's `false` cannot be told from a field that it has forgotten, so it is no statement
+     * that a veto is withdrawn. */
     if (answer->veto) {
         codec_write_bool(&out->veto, true);
     }
@@ -65,9 +72,13 @@ static enum conclave_code write_plain(struct vote *vote, bool is_hidden, struct 
                                        .answer_count = vote->answer_count,
                                        .fill_answer = fill_answer,
                                        .context = vote,
+                                       .replaces = revote_field(&vote->revote),
                                        .is_veto_last = true,
                                        .is_hidden = is_hidden};
     ballot_body_write(&ballot, body);
+    if (vote->problem[0] != '\0') {
+        return client_fail(vote->client, CONCLAVE_BAD_ANSWER, NULL, vote->problem);
+    }
     return body->status == CONCLAVE_OK
                ? CONCLAVE_OK
                : client_fail(vote->client, body->status, NULL, conclave_code_text(body->status));
@@ -159,16 +170,32 @@ static enum conclave_code probe(const struct vote *vote)
     return code == CONCLAVE_BALLOT_EMPTY ? CONCLAVE_OK : code;
 }
 
+static enum conclave_code confirm_ordinary(const struct vote *vote)
+{
+    const struct poll_view view = {POLL_MODE_ORDINARY, 0, choice_has_options(vote->questions)};
+    TRY(poll_view_confirm_ordinary(vote->client, vote->poll, view));
+    poll_view_remember(vote->client, vote->poll, view);
+    return CONCLAVE_OK;
+}
+
+/* Writes a readable ballot, which names the one that it replaces. */
+static enum conclave_code write_ordinary(struct vote *vote, struct buffer *body)
+{
+    if (vote->revote.renewals == 0) {
+        TRY(revote_read(vote->client, vote->poll, vote->key->member, &vote->revote));
+    }
+    return write_plain(vote, false, body);
+}
+
 /* Writes the body of ballot.cast, which is encrypted if the poll is hidden. */
 static enum conclave_code write_body(struct vote *vote, struct buffer *body)
 {
-    static const struct poll_view ordinary = {POLL_MODE_ORDINARY, 0};
     const struct poll_view *known = poll_view_recall(vote->client, vote->poll);
     if (known != NULL && known->mode != POLL_MODE_ORDINARY) {
         return write_hidden(vote, body);
     }
-    if (known != NULL && !names_options(vote)) {
-        return write_plain(vote, false, body);
+    if (known != NULL && !known->has_options) {
+        return write_ordinary(vote, body);
     }
     struct peek poll = {.tree.zone = NULL};
     enum conclave_code code = read_poll(vote, &poll);
@@ -179,8 +206,8 @@ static enum conclave_code write_body(struct vote *vote, struct buffer *body)
     if (code == CONCLAVE_OK && poll_view_of(vote->questions).mode != POLL_MODE_ORDINARY) {
         code = write_hidden(vote, body);
     } else if (code == CONCLAVE_OK) {
-        code = poll_view_confirm_ordinary(vote->client, vote->poll, ordinary);
-        code = code == CONCLAVE_OK ? write_plain(vote, false, body) : code;
+        code = confirm_ordinary(vote);
+        code = code == CONCLAVE_OK ? write_ordinary(vote, body) : code;
     }
     vote->questions = NULL;
     peek_close(&poll);
@@ -202,32 +229,42 @@ static enum conclave_code write_body_as_voter(struct vote *vote, struct buffer *
     return code;
 }
 
+static enum conclave_code send_ballot(struct vote *vote, struct conclave_bytes *reply)
+{
+    struct conclave_client *client = vote->client;
+    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    struct buffer body;
+    buffer_init(&body, LIMIT_FRAME_BYTES);
+    *reply = (struct conclave_bytes){};
+    enum conclave_code code = write_body(vote, &body);
+    if (code == CONCLAVE_PROOF_NEEDED && client->secret_key == NULL) {
+        code = write_body_as_voter(vote, &body);
+    }
+    if (code == CONCLAVE_OK) {
+        code = conclave_submit(client, vote->key->member, vote->key->secret_key, "ballot.cast",
+                               body.data, body.size, nonce, reply);
+        if (code == CONCLAVE_UNKNOWN_OUTCOME) {
+            buffer_append(&client->ballot, client->command.data, client->command.size);
+        }
+    }
+    buffer_close(&body);
+    return code;
+}
+
 enum conclave_code conclave_vote(struct conclave_client *client, const struct conclave_key *key,
                                  const char *poll, const struct conclave_answer *answers,
                                  size_t answer_count)
 {
     ASSERT(client != NULL && key != NULL && poll != NULL);
     ASSERT(answers != NULL || answer_count == 0);
-    struct vote vote = {client, key, poll, answers, answer_count, NULL};
-    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    struct vote vote = {client, key, poll, answers, answer_count};
     struct conclave_bytes reply;
-    struct buffer body;
-    buffer_init(&body, LIMIT_FRAME_BYTES);
+    enum conclave_code code;
     client_clear_failure(client);
-    /* Settle first, because a hidden ballot needs a higher number than the earlier one. */
-    enum conclave_code code = settle_earlier(client);
-    code = code == CONCLAVE_OK ? write_body(&vote, &body) : code;
-    if (code == CONCLAVE_PROOF_NEEDED && client->secret_key == NULL) {
-        code = write_body_as_voter(&vote, &body);
-    }
-    if (code == CONCLAVE_OK) {
-        code = conclave_submit(client, key->member, key->secret_key, "ballot.cast", body.data,
-                               body.size, nonce, &reply);
-        if (code == CONCLAVE_UNKNOWN_OUTCOME) {
-            buffer_append(&client->ballot, client->command.data, client->command.size);
-        }
-    }
-    buffer_close(&body);
+    TRY(settle_earlier(client)); /* first, so that the new ballot can name the earlier one */
+    do {
+        code = send_ballot(&vote, &reply);
+    } while (code != CONCLAVE_OK && revote_renew(client, reply, &vote.revote));
     return code;
 }
 

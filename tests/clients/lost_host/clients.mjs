@@ -112,7 +112,7 @@ async function mcp(site, member, scope) {
   const env = site.environment(member, 'url');
   const client = await Client.start({
     command: CONCLAVE,
-    args: ['mcp', '--timeout', site.timeout],
+    args: ['mcp', '--confirm', 'never', '--timeout', site.timeout],
     env,
   });
   scope.after(() => client.server.kill('SIGKILL'));
@@ -151,7 +151,7 @@ async function notify(site, member, scope) {
 
 // The poll is sealed, and has a ballot. It is closed, and the trustees open it.
 const trustees = (site) => async (poll) => {
-  await site.conclave(['poll', 'close', poll]);
+  await site.conclave(['poll', 'close', poll, '--yes']);
   const isDecided = async () => (await site.conclave(['poll', 'show', poll])).state !== 'open';
   await until(`${poll} is decided`, isDecided);
 };

@@ -120,16 +120,20 @@ static const uint8_t reply_ok[] = {0x81, 0xa4, 'c', 'o', 'd', 'e', 0xa2, 'o', 'k
 /* The client first reads the poll, and this answer says that it is ordinary. */
 static const uint8_t ordinary_poll[] = {0x80};
 
+/* An answer of ballot.get: {"index": 7} */
+static const uint8_t ballot_at_7[] = {0x81, 0xa5, 'i', 'n', 'd', 'e', 'x', 7};
+
 static void ballots_have_the_protocols_form(void **state)
 {
     (void)state;
     static const struct fake_script script[] = {
         {.step = FAKE_ANSWER, .result = PACKED(ordinary_poll)},
         {.step = FAKE_HELLO},
+        {.step = FAKE_ANSWER, .result = PACKED(ballot_at_7)},
         {.step = FAKE_ANSWER, .result = PACKED(reply_ok)}};
     /* {poll: "lunch", answers: [{q: "pizza", a: "no", why: "fat", veto: true}, {q: "soup", a: 300},
-     * {q: "tea", review: "approve"}]} */
-    static const char body[] = "\x82\xa4poll\xa5lunch\xa7"
+     * {q: "tea", review: "approve"}], replaces: 7} */
+    static const char body[] = "\x83\xa4poll\xa5lunch\xa7"
                                "answers\x93"
                                "\x84\xa1q\xa5pizza\xa1"
                                "a\xa2no\xa3why\xa3"
@@ -137,7 +141,7 @@ static void ballots_have_the_protocols_form(void **state)
                                "\x82\xa1q\xa4soup\xa1"
                                "a\xcd\x01\x2c"
                                "\x82\xa1q\xa3tea\xa6review\xa7"
-                               "approve";
+                               "approve\xa8replaces\x07";
     static const struct conclave_answer answers[] = {
         {.question = "pizza", .choice = "no", .why = "fat", .veto = true},
         {.question = "soup", .choice = "300"},
@@ -169,11 +173,14 @@ static void a_ballot_in_doubt_is_settled_before_the_next(void **state)
     static const struct fake_script script[] = {
         {.step = FAKE_ANSWER, .result = PACKED(ordinary_poll)},
         {.step = FAKE_HELLO},
-        {.step = FAKE_HANG_UP}, /* received, but not answered */
+        {.step = FAKE_ERROR, .text = "not_found"}, /* ballot.get */
+        {.step = FAKE_HANG_UP},                    /* received, but not answered */
         {.step = FAKE_ERROR, .text = "not_active"},
         {.step = FAKE_HANG_UP}, /* the first ballot again, still not answered */
         {.step = FAKE_ERROR, .text = "not_active"},
-        {.step = FAKE_ANSWER, .result = PACKED(reply_ok)}};
+        {.step = FAKE_ANSWER, .result = PACKED(reply_ok)},
+        {.step = FAKE_HELLO}, /* before the first query on the new connection */
+        {.step = FAKE_ANSWER, .result = PACKED(reply_ok)}}; /* for all further requests */
     static const struct conclave_answer first = {.question = "pizza", .choice = "yes"};
     static const struct conclave_answer second = {.question = "pizza", .choice = "abstain"};
     struct conclave_key key = {.member = "ada"};
@@ -184,12 +191,49 @@ static void a_ballot_in_doubt_is_settled_before_the_next(void **state)
     assert_int_equal(conclave_vote(client, &key, "lunch", &second, 1), CONCLAVE_UNKNOWN_OUTCOME);
     assert_int_equal(conclave_vote(client, &key, "lunch", &second, 1), CONCLAVE_OK);
     assert_int_equal(conclave_vote(client, &key, "lunch", &second, 1), CONCLAVE_OK);
-    assert_int_equal(fake_node_request_count(node), 9);
-    for (size_t n = 2; n < 9; n++) {
-        assert_true(was_sent(node, n, n < 7 ? "yes" : "abstain"));
+    assert_int_equal(fake_node_request_count(node), 13);
+    for (size_t n = 3; n < 8; n++) {
+        assert_true(was_sent(node, n, "yes"));
     }
+    assert_true(was_sent(node, 10, "abstain")); /* each follows a ballot.get */
+    assert_true(was_sent(node, 12, "abstain"));
     conclave_close(client);
     fake_node_stop(node);
+}
+
+/* {"code": "ballot_outdated", "details": {"entry": 9}} */
+static const uint8_t reply_outdated[] = {0x82, 0xa4, 'c',  'o', 'd', 'e', 0xaf, 'b', 'a', 'l',
+                                         'l',  'o',  't',  '_', 'o', 'u', 't',  'd', 'a', 't',
+                                         'e',  'd',  0xa7, 'd', 'e', 't', 'a',  'i', 'l', 's',
+                                         0x81, 0xa5, 'e',  'n', 't', 'r', 'y',  9};
+
+/* Votes at a node that first does `first` with the ballot, and then refuses it as outdated. */
+static void expect_after(struct fake_script first, enum conclave_code expected,
+                         const char *last_replaces)
+{
+    const struct fake_script script[] = {{.step = FAKE_ANSWER, .result = PACKED(ordinary_poll)},
+                                         {.step = FAKE_HELLO},
+                                         {.step = FAKE_ANSWER, .result = PACKED(ballot_at_7)},
+                                         first,
+                                         {.step = FAKE_ANSWER, .result = PACKED(reply_outdated)},
+                                         {.step = FAKE_ANSWER, .result = PACKED(reply_ok)}};
+    static const struct conclave_answer answer = {.question = "pizza", .choice = "yes"};
+    struct conclave_key key = {.member = "ada"};
+    memcpy(key.secret_key, secret_key, sizeof secret_key);
+    struct fake_node *node = fake_node_start(SCRIPT(script));
+    struct conclave_client *client = client_of_one(node, ENOUGH_MS);
+    assert_int_equal(conclave_vote(client, &key, "lunch", &answer, 1), expected);
+    assert_true(was_sent(node, fake_node_request_count(node) - 1, last_replaces));
+    conclave_close(client);
+    fake_node_stop(node);
+}
+
+static void an_overtaken_ballot_is_signed_anew_but_no_delayed_one(void **)
+{
+    expect_after((struct fake_script){.step = FAKE_ANSWER, .result = PACKED(reply_outdated)},
+                 CONCLAVE_OK, "replaces\x09");
+    expect_after((struct fake_script){.step = FAKE_HANG_UP}, CONCLAVE_BALLOT_OUTDATED,
+                 "replaces\x07");
 }
 
 /* Expects the client to ask for the question's method, and then to send the answer in this form. */
@@ -340,6 +384,7 @@ int main(void)
         cmocka_unit_test(plain_keys_are_read),
         cmocka_unit_test(locked_keys_need_their_passphrase),
         cmocka_unit_test(ballots_have_the_protocols_form),
+        cmocka_unit_test(an_overtaken_ballot_is_signed_anew_but_no_delayed_one),
         cmocka_unit_test(a_ballot_in_doubt_is_settled_before_the_next),
         cmocka_unit_test(options_are_sent_as_the_method_wants),
         cmocka_unit_test(tallies_are_read),
