@@ -214,7 +214,7 @@ static const char *find_score_message(struct answer tally, uint64_t yes, uint64_
     return yes > no ? "decided.adopted" : "decided.not_adopted";
 }
 
-const char *account_summary(const struct account *account)
+static const char *summarize(const struct account *account)
 {
     struct answer tally = account->question.tally;
     struct scope *scope = tally.scope;
@@ -245,6 +245,16 @@ const char *account_summary(const struct account *account)
     const char *text =
         words_say(scope, id, "yes", words_figure(scope, yes), "no", words_figure(scope, no));
     return result_is_weighted(tally) ? words_say(scope, "decided.weighed", "text", text) : text;
+}
+
+const char *account_summary(const struct account *account)
+{
+    struct answer tally = account->question.tally;
+    const char *text = summarize(account);
+    const bool is_said = answer_is(tally, "verdict.outcome", "failed") && result_none_wins(tally);
+    return is_said || answer_is(tally, "verdict.outcome", "cancelled")
+               ? text
+               : words_note(tally.scope, text, words_none_votes(account->question));
 }
 
 const char *account_outcome(const struct account *account)
@@ -305,6 +315,8 @@ struct answer account_figures(const struct account *account)
         const char *line = as_shown(account, answer_text(figures, ""));
         words_add(lines, answer_contains(lines, "", line) ? "" : line);
     }
+    words_add(lines,
+              account->question.is_final ? words_electorate(tally, account->is_discreet) : "");
     if (result_has_options(tally) && result_is_weighted(tally)) {
         words_add(lines, words_say(tally.scope, "decided.weights"));
     }

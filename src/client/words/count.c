@@ -6,6 +6,7 @@
 #include "client/answer/phrase.h"
 #include "client/words/name.h"
 #include "client/words/words.h"
+#include "common/base/numbers.h"
 
 bool result_has_options(struct answer tally)
 {
@@ -98,12 +99,50 @@ static uint64_t figure_of(struct answer figures, const char *id)
 
 uint64_t result_voted(struct answer tally)
 {
+    if (answer_has(tally, "uncounted")) {
+        return answer_u64(tally, "ballots");
+    }
     return answer_u64(tally, "yes.0") + answer_u64(tally, "no.0") + answer_u64(tally, "abstain.0") +
            answer_u64(tally, "scored.0");
 }
 
+uint64_t result_none(struct answer tally)
+{
+    if (answer_at(tally, "result.none").json != NULL) {
+        return answer_u64(tally, "result.none");
+    }
+    /* Polls from before version 8 have no such figure. It follows if a voter can approve only one
+     * option. */
+    const bool is_single = answer_u64(tally, "rule.most") == 1 ||
+                           answer_count(tally, "options") == 1;
+    if (!result_is(tally, "approval") || !is_single || !answer_has(tally, "none")) {
+        return 0;
+    }
+    uint64_t left = result_answered(tally, "scored").weight;
+    answer_foreach (option, tally, "options") {
+        left -= min_u64(left,
+                        figure_of(answer_at(tally, "result.approvals"), answer_text(option, "id")));
+    }
+    return left;
+}
+
+bool result_none_wins(struct answer tally)
+{
+    const uint64_t none = answer_u64(tally, "result.none");
+    answer_foreach (option, tally, "options") {
+        if (!answer_has(option, "withdrawn") &&
+            result_votes(tally, answer_text(option, "id")) > none) {
+            return false;
+        }
+    }
+    return none > 0;
+}
+
 uint64_t result_votes(struct answer tally, const char *id)
 {
+    if (strcmp(id, RESULT_NONE) == 0) {
+        return result_none(tally);
+    }
     const char *path = result_is(tally, "approval") ? "result.approvals"
                        : result_is(tally, "score")  ? "result.sums"
                                                     : "result.first";
@@ -143,7 +182,7 @@ uint64_t result_needed(struct answer tally)
     needed = needed == 0 ? 1 : needed; /* zero support never passes */
     /* If at least half is needed, a tie between the votes for and against an option fails. */
     bool is_equal = result_is(tally, "approval") && asks_half && 2 * needed == answered;
-    return is_equal ? needed + 1 : needed;
+    return max_u64(is_equal ? needed + 1 : needed, answer_u64(tally, "result.none") + 1);
 }
 
 /* --- Stages of an stv count --- */

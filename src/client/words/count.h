@@ -44,12 +44,20 @@ bool result_is_weighted(struct answer tally);
 void result_order(struct answer tally, struct result_ids *ids);
 
 /* Returns how many members of the electorate answered the question. Experts outside the electorate
- * do not count, because they only review. */
+ * do not count, because they only review. If the ballots were never counted, returns their number.
+ */
 uint64_t result_voted(struct answer tally);
 
 /* Returns the figure by which options are compared: approvals, sum of scores, or first
  * preferences. */
 uint64_t result_votes(struct answer tally, const char *id);
+
+/* Returns the weight of the answers that approve no option, or 0 if the count does not reveal it.
+ */
+uint64_t result_none(struct answer tally);
+
+/* Returns whether no option can win, because none has more votes than "none of these". */
+bool result_none_wins(struct answer tally);
 
 /* Returns the part of result_votes that delegates cast on behalf of other members. */
 uint64_t result_carried(struct answer tally, const char *id);

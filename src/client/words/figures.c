@@ -68,6 +68,34 @@ const char *words_turnout(struct answer tally)
                      words_figure(scope, least(tally, "rule.quorum", "verdict.quorum.1")));
 }
 
+const char *words_electorate(struct answer tally, bool is_discreet)
+{
+    struct scope *scope = tally.scope;
+    const uint64_t roll = answer_u64(tally, "roll.heads");
+    const uint64_t voted = result_voted(tally);
+    const uint64_t abstained = answer_u64(tally, "abstain.0");
+    const uint64_t represented = result_voted(answer_at(tally, "carried"));
+    if (abstained + represented == 0 || voted + represented > roll) {
+        return "";
+    }
+    const char *members = words_figure(scope, roll);
+    const char *absent = words_figure(scope, roll - voted - represented);
+    if (represented == 0) {
+        return words_say(scope, "figures.electorate", "roll", members, "answered",
+                         words_figure(scope, voted - abstained), "abstained",
+                         words_figure(scope, abstained), "absent", absent);
+    }
+    if (is_discreet) {
+        return words_say(scope, "figures.electorate_discreet", "roll", members, "voted",
+                         words_figure(scope, voted), "represented",
+                         words_figure(scope, represented), "absent", absent);
+    }
+    return words_say(scope, "figures.electorate_proxies", "roll", members, "answered",
+                     words_figure(scope, voted - abstained), "abstained",
+                     words_figure(scope, abstained), "represented",
+                     words_figure(scope, represented), "absent", absent);
+}
+
 const char *words_support(struct answer tally)
 {
     struct scope *scope = tally.scope;
@@ -128,6 +156,37 @@ const char *words_experts(struct answer tally)
 
 /* --- Options --- */
 
+const char *words_none_votes(struct words_question question)
+{
+    struct scope *scope = question.tally.scope;
+    const uint64_t votes = result_none(question.tally);
+    return votes == 0
+               ? ""
+               : words_say(scope, "figures.option", "option", words_option(question, RESULT_NONE),
+                           "votes", words_figure(scope, votes));
+}
+
+/* Returns how the options of a ranking fare against "none of these", if anybody prefers that. */
+static const char *against_none(struct words_question question)
+{
+    struct answer tally = question.tally;
+    struct scope *scope = tally.scope;
+    struct answer duels = words_list(scope);
+    bool is_preferred = false;
+    answer_foreach (option, tally, "options") {
+        const char *id = answer_text(option, "id");
+        const uint64_t against = result_pair(tally, RESULT_NONE, id);
+        is_preferred = is_preferred || against > 0;
+        words_add(duels, words_say(scope, "figures.duel", "option", words_option(question, id),
+                                   "for", words_figure(scope, result_pair(tally, id, RESULT_NONE)),
+                                   "against", words_figure(scope, against)));
+    }
+    return is_preferred ? words_say(scope, "figures.against_none", "none",
+                                    words_option(question, RESULT_NONE), "items",
+                                    words_list_join(duels, words_comma()))
+                        : "";
+}
+
 /* Returns "apple 5, banana 4". */
 static const char *votes_by_option(struct words_question question)
 {
@@ -141,6 +200,7 @@ static const char *votes_by_option(struct words_question question)
                   words_say(scope, "figures.option", "option", words_option(question, ids.ids[i]),
                             "votes", words_figure(scope, result_votes(tally, ids.ids[i]))));
     }
+    words_add(figures, words_none_votes(question));
     const char *items = words_list_join(figures, words_comma());
     if (ids.count > FIGURES_SHOWN) {
         items =
@@ -201,7 +261,9 @@ const char *words_figures(struct words_question question)
         return "";
     }
     if (result_is(tally, "ranked")) {
-        return answer_count(order, "") > 1 ? places(question, order) : "";
+        return scope_join(tally.scope, "; ",
+                          answer_count(order, "") > 1 ? places(question, order) : "",
+                          against_none(question));
     }
     if (!result_is(tally, "stv")) {
         return answer_u64(tally, "result.of") > 0 ? sums(question) : "";

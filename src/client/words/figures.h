@@ -12,6 +12,14 @@ const char *words_voted_share(struct scope *scope, uint64_t voted, uint64_t roll
 /* Returns how many members voted, and whether they meet the quorum. */
 const char *words_turnout(struct answer tally);
 
+/* Counts each member of the electorate once: as one who answered, abstained, was represented, or
+ * did not vote. Returns "" if nobody abstained or was represented, because words_turnout then says
+ * it all. A discreet text does not let readers work out whether the delegates abstained. */
+const char *words_electorate(struct answer tally, bool is_discreet);
+
+/* Returns the votes for "none of these" with its name, or "" if there are none to show. */
+const char *words_none_votes(struct words_question question);
+
 /* Returns how much support a question without options has, and how much it needs. */
 const char *words_support(struct answer tally);
 

@@ -18,6 +18,29 @@ static bool has_sums(struct answer tally)
     return result_is(tally, "approval") || result_is(tally, "score");
 }
 
+/* Returns the leading options whose candidates an officer has removed, or else the other ones. */
+static struct answer find_leaders(struct answer tally, bool are_removed)
+{
+    struct answer ids = words_list(tally.scope);
+    answer_foreach (leader, tally, "result.leading") {
+        bool is_removed = false;
+        answer_foreach (option, tally, "options") {
+            is_removed = is_removed || (answer_is(option, "id", answer_text(leader, "")) &&
+                                        answer_has(option, "removed"));
+        }
+        words_add(ids, is_removed == are_removed ? answer_text(leader, "") : "");
+    }
+    return ids;
+}
+
+static const char *removals(struct words_question question)
+{
+    struct answer ids = find_leaders(question.tally, true);
+    return answer_count(ids, "") == 0
+               ? ""
+               : words_say(ids.scope, "result.removed", "options", words_options(question, ids));
+}
+
 /* Says why no option passed. */
 static const char *failure(struct words_question question)
 {
@@ -27,6 +50,9 @@ static const char *failure(struct words_question question)
     const char *text;
     if (has_sums(tally) && answer_u64(tally, "result.of") == 0) {
         text = words_say(scope, "result.no_votes");
+    } else if (result_none_wins(tally)) {
+        return words_say(scope, "result.none_leads", "none", words_option(question, RESULT_NONE),
+                         "votes", words_number(tally, "result.none"));
     } else if (has_sums(tally)) {
         const char *id = result_is(tally, "score") ? "result.lacks_points" : "result.lacks_votes";
         text = words_count(scope, id, result_needed(tally) > 0 ? result_needed(tally) : 1);
@@ -43,7 +69,7 @@ static const char *failure(struct words_question question)
  * and all titles if there are many options. */
 static const char *leaders(struct words_question question)
 {
-    struct answer leading = answer_at(question.tally, "result.leading");
+    struct answer leading = find_leaders(question.tally, false);
     if (question.names != WORDS_IDS_AND_TITLES || answer_count(leading, "") > TITLES_SHOWN) {
         return words_options(question, leading);
     }
@@ -124,7 +150,7 @@ static const char *ending(struct words_question question)
     struct answer tally = question.tally;
     struct scope *scope = tally.scope;
     struct answer outcome = answer_at(tally, "verdict.outcome");
-    size_t count = answer_count(tally, "result.leading");
+    size_t count = answer_count(find_leaders(tally, false), "");
     if (answer_is(outcome, "", "cancelled") || answer_is(outcome, "", "tied")) {
         return "";
     }
@@ -133,6 +159,9 @@ static const char *ending(struct words_question question)
     }
     if (result_is(tally, "stv") && !question.is_final) {
         return words_say(scope, "result.stv_open");
+    }
+    if (count == 0 && removals(question)[0] != '\0') {
+        return removals(question);
     }
     if (fails_by_conditions(tally)) {
         return words_say(scope, "result.all_dropped");
@@ -151,7 +180,7 @@ static const char *ending(struct words_question question)
         text = with_runoff(tally, explain_passed(tally, text));
     }
     text = scope_join(scope, "; ", words_note(scope, text, words_tie_note(tally)),
-                      words_seated_in_all(tally));
+                      removals(question), words_seated_in_all(tally));
     return scope_join(
         scope, "; ", text,
         scope_join(scope, "; ", words_seated_instead(tally), words_unenacted(question)));
@@ -205,7 +234,8 @@ struct answer words_result(struct words_question question)
     if (result_is(question.tally, "ranked")) {
         words_add_ranked(list, question);
     }
-    words_add(list, without_quota(question));
+    words_add(list,
+              answer_is(question.tally, "verdict.outcome", "tied") ? "" : without_quota(question));
     words_add_ties(list, question);
     return list;
 }
@@ -219,6 +249,9 @@ const char *words_mark(struct words_question question, const char *id)
     answer_foreach (option, tally, "options") {
         if (answer_is(option, "id", id) && answer_has(option, "withdrawn")) {
             return words_say(tally.scope, "result.mark_withdrawn");
+        }
+        if (answer_is(option, "id", id) && answer_has(option, "removed")) {
+            return words_say(tally.scope, "result.mark_removed");
         }
     }
     if (answer_has(answer_field(answer_at(tally, "dropped"), id), "")) {
