@@ -3366,6 +3366,8 @@ export type BallotCastBody = {
   key?: Bytes;
   /** The encrypted ballot (version 5) */
   hidden?: Bytes;
+  /** The `index` of the member's ballot that counts, or 0 if there is none (version 8) */
+  replaces?: number;
 };
 
 /** Allow old log entries to be archived */
@@ -3609,7 +3611,7 @@ export type PolicyMapInput = {
   unranked?: 'last' | 'skip';
   /** Only ranked: `none` can be ranked (default) */
   none?: boolean;
-  /** Only with options; default `said`; stv needs `listed` */
+  /** Only with options; default `said` */
   tie?: 'said' | 'listed';
   quorum?: [numerator: number, denominator: number, of: 'heads' | 'weight'];
   veto?: {
@@ -5395,7 +5397,7 @@ export type PolicyMapQuoted = {
   unranked?: 'last' | 'skip';
   /** Only ranked: `none` can be ranked (default) */
   none?: boolean;
-  /** Only with options; default `said`; stv needs `listed` */
+  /** Only with options; default `said` */
   tie?: 'said' | 'listed';
   quorum?: [numerator: Integer, denominator: Integer, of: 'heads' | 'weight'];
   veto?: {
@@ -8211,7 +8213,7 @@ export type PolicyMap = {
   unranked?: 'last' | 'skip';
   /** Only ranked: `none` can be ranked (default) */
   none?: boolean;
-  /** Only with options; default `said`; stv needs `listed` */
+  /** Only with options; default `said` */
   tie?: 'said' | 'listed';
   quorum?: [numerator: Integer, denominator: Integer, of: 'heads' | 'weight'];
   veto?: {
@@ -8375,6 +8377,8 @@ export type Option = {
     time: Time;
     reason: string;
   };
+  /** An officer has removed the candidate, so a seat won stays empty */
+  removed?: boolean;
 };
 
 export type Tie = {
@@ -8413,6 +8417,8 @@ export type Count = {
   sums?: Record<string, Integer>;
   /** Approval and score: the base */
   of?: Integer;
+  /** Approval: the weight of the empty lists, if a winner needs more */
+  none?: Integer;
   /** Ranked: the weight that prefers one to another */
   pairs?: Record<string, Record<string, Integer>>;
   /** Ranked: strengths */
@@ -8453,6 +8459,8 @@ export type TallyWords = {
   marks: Record<string, string>;
   /** The label of the threshold */
   needed: string;
+  /** Once it has ended, if anybody abstained or was represented */
+  electorate?: string;
   /** How each condition of the tally stands */
   conditions?: Array<string>;
   vetoes: string;

@@ -20,6 +20,7 @@ import { checkLetters, newMemberId } from './letters.ts';
 import { belongsTo, claimedCluster, isInLog } from './present_log.ts';
 import { patiently, Problem, refusal } from './problem.ts';
 import { fetchReceipt, storeReceipt, type Place } from './receipts.ts';
+import { isOvertaken, RENEWALS_MAX } from './revote.ts';
 import { send } from './send.ts';
 import { sign, type Kind } from './sign.ts';
 import type { KeyPair, Signer } from './signer.ts';
@@ -232,9 +233,20 @@ export class Conclave {
     return this.#patiently(() => this.#voter.ballot(poll, this.member, answer, voting));
   }
 
-  /** Casts a ballot: vote('lunch', 'yes'), or vote('lunch', [{ q: 'pizza', a: 'yes' }]). */
+  /**
+   * Casts a ballot: vote('lunch', 'yes'), or vote('lunch', [{ q: 'pizza', a: 'yes' }]). It throws
+   * `answer_dropped` unless it answers all that your earlier ballot does, and `ballot_outdated` if
+   * it was delayed while you voted elsewhere.
+   */
   async vote(poll: string, answer: Answer, voting?: Voting) {
-    return this.submit('ballot.cast', await this.ballot(poll, answer, voting));
+    for (let renewals = 0; ; renewals++) {
+      const command = await this.sign('ballot.cast', await this.ballot(poll, answer, voting));
+      try {
+        return (await this.#send(command, this.#signer, false)) as Accepted<'ballot.cast'>;
+      } catch (problem) {
+        if (renewals === RENEWALS_MAX || !isOvertaken(problem, command)) throw problem;
+      }
+    }
   }
 
   /**

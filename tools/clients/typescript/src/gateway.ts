@@ -55,7 +55,7 @@ export class Gateway {
   /** Returns the key that signs tokens, or null. It may change between two requests. */
   reader: () => Promise<Signer | null> = async () => null;
   /** What sign.ts last learned from the cluster. `at` is when it arrived, by performance.now(). */
-  known?: { cluster: string; epoch: string; time: number; at: number };
+  known?: { cluster: string; epoch: string; time: number; at: number; rules: number };
 
   constructor(transport: Transport) {
     this.#transport = transport;

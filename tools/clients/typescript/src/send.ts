@@ -50,12 +50,11 @@ async function attempt(gateway: Gateway, command: Bytes, { signer, hasCopies }: 
  * temporary, the outcome is unknown.
  */
 export function send(gateway: Gateway, command: Bytes, sending: Sending = {}): Promise<Api.Reply> {
-  let { hasCopies } = sending;
   return patiently(
-    () => attempt(gateway, command, { ...sending, hasCopies }),
+    () => attempt(gateway, command, sending),
     sending.patienceMs ?? PATIENCE_MS,
     (problem) => {
-      hasCopies = true;
+      copied.add(command);
       sending.onRetry?.(problem);
     },
   );

@@ -40,10 +40,18 @@ export function newNonce(
  * Loads the cluster's id, epoch and time, so that `sign` also works after the connection is lost.
  */
 export async function prepare(gateway: Gateway) {
-  const { cluster, epoch, time } = await gateway.get('', {});
-  gateway.known = { cluster, epoch, time: Number(time), at: performance.now() };
+  const { cluster, epoch, time, rules = 0 } = await gateway.get('', {});
+  const at = performance.now();
+  gateway.known = { cluster, epoch, time: Number(time), at, rules: Number(rules) };
   return gateway.known;
 }
+
+/** Like `prepare`, but returns what that has loaded earlier if the connection is lost. */
+export const prepareOrRecall = (gateway: Gateway) =>
+  prepare(gateway).catch((problem: unknown) => {
+    if (gateway.known) return gateway.known;
+    throw problem;
+  });
 
 /** Signs a command. The same bytes may be sent again: they take effect once. */
 export async function sign(
@@ -53,10 +61,7 @@ export async function sign(
   body: object,
   lifetimeMs = LIFETIME_MS,
 ): Promise<Bytes> {
-  const { cluster, epoch, time, at } = await prepare(gateway).catch((problem: unknown) => {
-    if (gateway.known) return gateway.known;
-    throw problem;
-  });
+  const { cluster, epoch, time, at } = await prepareOrRecall(gateway);
   const now = Math.round(time + performance.now() - at);
   const nonce = newNonce(now, epoch);
   return signEnvelope(key, [1, fromHex(cluster), member, nonce, now + lifetimeMs, kind, body]);

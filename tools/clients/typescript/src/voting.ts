@@ -4,7 +4,8 @@ import type * as Api from './answers.ts';
 import { fromHex, join, sha256, toHex } from './bytes.ts';
 import type { Gateway } from './gateway.ts';
 import type { Trustee } from './hidden/terms.ts';
-import { Problem, refusal } from './problem.ts';
+import { orNull, Problem, refusal } from './problem.ts';
+import { knowsReplaces } from './revote.ts';
 
 /** The answer to a poll's only question, or a list of answers that name their questions. */
 export type Answer = Api.ChoiceInput | Api.AnswerInput[];
@@ -65,7 +66,7 @@ export class Voter {
     const answers = answersTo(poll, answer, voting.why);
     const by = voting.by && { ...voting.by, question: fromHex(poll.asked ?? '') };
     this.#refuseDowngrade(id, poll, voting);
-    if (!poll.hidden) return { poll: id, answers, by };
+    if (!poll.hidden) return { poll: id, answers, by, replaces: await this.#replaced(id, member) };
     if (poll.hidden.phase === 'preparing') {
       const detail = `the trustees are still making the key of the poll "${id}"`;
       throw new Problem({ code: 'preparing', status: 503, detail });
@@ -85,7 +86,7 @@ export class Voter {
       (error: unknown) => {
         if (!(error instanceof BadAnswers)) throw error;
         const detail = `the rules of the poll "${id}" do not allow this ballot (${error.message})`;
-        throw refusal('bad_answer', detail);
+        throw refusal(error.message.endsWith('_dropped') ? 'answer_dropped' : 'bad_answer', detail);
       },
     );
   }
@@ -99,6 +100,15 @@ export class Voter {
       const detail = `no ballot was sent, because the poll "${id}" is ${poll.hidden.mode}`;
       throw refusal('hidden_poll', `${detail}: let \`vote\` or \`ballot\` encrypt it`);
     }
+  }
+
+  /** Returns the value of `replaces`: the log index of the member's ballot, or 0. */
+  async #replaced(poll: string, member: string) {
+    if (!(await knowsReplaces(this.#gateway))) return undefined;
+    const ballot = await orNull(
+      this.#gateway.get('polls/{poll}/ballots/{member}', { poll, member }),
+    );
+    return Number(ballot?.index ?? 0);
   }
 
   /**

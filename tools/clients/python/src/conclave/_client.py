@@ -23,6 +23,7 @@ from ._voter import Voter
 if TYPE_CHECKING:
     from . import answers as api
 
+_RENEWALS_MAX = 3  # how often `vote` signs a ballot anew
 _LIFETIME_MS = 3_600_000
 _QUESTION_MS = 300_000
 _LINK = re.compile(r"(?:(\S+)/|conclave:)join#([\w-]{22})(?:&\S*)?", re.ASCII)
@@ -168,10 +169,12 @@ class Conclave:
         return sign_command(key, self.cluster, nonce, now + _LIFETIME_MS, kind, body)
 
     def _deliver(self, signed: bytes, has_copies: bool) -> api.Reply[Any]:
+        return self._run(Delivery(self._gateways, self.key, signed, has_copies))
+
+    def _run(self, delivery: Delivery) -> api.Reply[Any]:
         def check(command: Command) -> None:
             self._voter.keep_secrecy(command.kind, command.body)
 
-        delivery = Delivery(self._gateways, self.key, signed, has_copies)
         try:
             return delivery.run(check)
         except Problem as problem:
@@ -218,7 +221,18 @@ class Conclave:
         `by` has the "model" that votes, its "version", and the SHA-256 of its "prompt" as bytes.
         `hidden="sealed"` sends no unencrypted ballot, whatever a gateway says about the poll.
         `trustees` also demands the trustees with this fingerprint, from `conclave poll key`.
+
+        It raises `answer_dropped` unless it answers all that your earlier ballot does, and
+        `ballot_outdated` if it was delayed while you voted elsewhere.
         """
+        for _ in range(_RENEWALS_MAX):
+            signed = self._sign("ballot.cast", self.ballot(poll, answer, **options))
+            delivery = Delivery(self._gateways, self.key, signed, has_copies=False)
+            try:
+                return self._run(delivery)
+            except Problem as problem:
+                if not delivery.is_overtaken(problem):
+                    raise
         return self.submit("ballot.cast", self.ballot(poll, answer, **options))
 
     def ballot(self, poll: str, answer: object, **options: Any) -> api.BallotCastBody:

@@ -56,6 +56,15 @@ class Delivery:
         self.command = command
         self._gateways, self._key, self._signed = gateways, key, signed
         self._has_copies = has_copies
+        self._tries = 0
+
+    def is_overtaken(self, problem: Problem) -> bool:
+        """Returns true if another ballot has just overtaken this one, so it may be signed anew.
+
+        A ballot that needed a second try may be older than the member's latest choice.
+        """
+        is_outnumbered = bool(problem.reply and problem.reply.get("reason") == "ballot_number")
+        return self._tries == 1 and (problem.code == "ballot_outdated" or is_outnumbered)
 
     def run(self, check: Callable[[Command], None]) -> Reply[Any]:
         """Returns the reply of an accepted command. If `check` raises, nothing is sent."""
@@ -95,6 +104,7 @@ class Delivery:
             return self._look_up(problem)
 
     def _post(self, gateway: Gateway) -> dict[str, Any]:
+        self._tries += 1
         try:
             reply, _ = self._gateways.ask(gateway, "commands", self._signed)
             if reply.get("code") != "ok":

@@ -110,6 +110,16 @@ def _check_by(question: Any, member: Any, by: Any) -> None:
     _demand(isinstance(prompt, bytes) and len(prompt) == 32, "the prompt in `by` is 32 bytes")
 
 
+def check_kept(poll: Any, voter: Any, answers: Any, earlier: Any) -> None:
+    """Raises if a question is left out which the earlier ballot answers, or may answer."""
+    if earlier.get("answers") and not earlier.get("revision"):
+        needed = [answer["q"] for answer in earlier["answers"]]
+    else:  # nobody can read it yet
+        needed = [question["question"] for question in poll["questions"] if voter["elector"]]
+    if left := [q for q in needed if all(answer["q"] != q for answer in answers)]:
+        raise Problem("answer_dropped", f"your earlier ballot counts: answer {left} too")
+
+
 def check_ballot(poll: Any, voter: Any, member: Any, answers: Any, by: Any) -> None:
     """Raises `bad_answer` if the ballot would be void. `voter` is the member's roll entry."""
     left = {question["question"]: question for question in poll["questions"]}

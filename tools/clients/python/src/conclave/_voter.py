@@ -11,7 +11,7 @@ from ._bytes import pack, unpack
 from ._gateways import Gateways
 from ._key import Key
 from ._problem import NotProven, Problem, UnknownSigners
-from ._rules import check_ballot
+from ._rules import check_ballot, check_kept
 from ._sealed import Terms, false_key
 
 if TYPE_CHECKING:
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 _ENCRYPTED_BALLOT = {"poll", "number", "key", "hidden"}
 _MODES = [None, "sealed", "secret"]
 _PAUSE_S = 0.25
+_REPLACES_VERSION = 8  # the first state machine version that knows the field
 
 
 def _answers_to(poll: api.Poll, answer: object, why: str | None) -> Any:
@@ -43,10 +44,15 @@ def _next_number(ballot: Any) -> int:
     return int(ballot.get("next_number", 1))
 
 
+def _ballot_path(id: str, key: Key) -> Any:
+    return f"polls/{quote(id)}/ballots/{quote(key.member)}"
+
+
 class Voter:
     def __init__(self, client: Conclave, gateways: Gateways) -> None:
         self._client, self._gateways = client, gateways
         self._ordinary: str | None = None  # the last poll that was found to take plain ballots
+        self._version = 0  # of the cluster's state machine, as it was last seen
         self._seen: dict[str, tuple[int, int]] = {}  # the mode and the round of hidden polls
         self._accepted: set[str] = set()  # the first trustees, and those that the caller has named
 
@@ -95,14 +101,33 @@ class Voter:
         body: api.BallotCastBody = {"poll": id, "answers": _answers_to(poll, answer, why)}
         if by is not None:
             body["by"] = by | {"question": bytes.fromhex(poll["asked"] or "")}
+        key = self._client.key
         if not poll.get("hidden"):
+            if key and self._knows_replaces():
+                body["replaces"] = int(self._earlier(id, key).get("index", 0))
             return body
-        if not (key := self._client.key):
+        if not key:
             raise Problem("usage", "a sealed ballot names its member: give a key to Conclave()")
         terms = self._terms(self._wait_for_key(poll), key, trustees)
-        self._check(poll, key.member, body)
+        earlier = self._earlier(id, key)
+        self._check(poll, key.member, body, earlier)
         box = terms.seal(key.member, body["answers"], body.get("by"))
-        return {"poll": id, "number": self._number(id, key), "key": terms.key, "hidden": box}
+        number = self._number(id, key, earlier)
+        return {"poll": id, "number": number, "key": terms.key, "hidden": box}
+
+    def _knows_replaces(self) -> bool:
+        if self._version < _REPLACES_VERSION:  # a cluster can raise it at any time
+            self._version = int(self._gateways.retry(self._gateways.hello).get("rules", 0))
+        return self._version >= _REPLACES_VERSION
+
+    def _earlier(self, id: str, key: Key) -> Any:
+        """Returns the member's ballot, which is empty if there is none."""
+        try:
+            return self._client.get(_ballot_path(id, key))
+        except Problem as problem:
+            if problem.code != "not_found":
+                raise
+            return {}
 
     def _wait_for_key(self, poll: Any) -> Any:
         id, deadline = poll["id"], time.monotonic() + self._gateways.patience
@@ -147,7 +172,7 @@ class Voter:
             raise false_key(error.message) from error
         return True
 
-    def _check(self, poll: api.Poll, member: str, body: api.BallotCastBody) -> None:
+    def _check(self, poll: api.Poll, member: str, body: api.BallotCastBody, earlier: Any) -> None:
         roll = self._client.get("polls/{id}/roll", {"id": poll["id"], "member": member})["items"]
         if not roll:
             raise Problem("not_on_roll", f"{member} is not on the roll of the poll {poll['id']}")
@@ -156,16 +181,14 @@ class Voter:
         except (TypeError, ValueError, OverflowError) as error:
             raise Problem("bad_request", "the ballot has a value that cannot be encoded") from error
         check_ballot(poll, roll[0], self._client.get("members/{id}", {"id": member}), answers, by)
+        if earlier:
+            check_kept(poll, roll[0], answers, earlier)
 
-    def _number(self, id: str, key: Key) -> int:
+    def _number(self, id: str, key: Key, earlier: Any) -> int:
         """Returns the next ballot's number. With a higher one, it could replace a later ballot."""
-        target: Any = f"polls/{quote(id)}/ballots/{quote(key.member)}"
-        try:
-            number = _next_number(self._client.get(target))
-        except Problem as problem:
-            if problem.code != "not_found":
-                raise
-            return 1
-        if self._gateways.is_disputed(target, key, lambda its: _next_number(its) >= number):
+        number, target = _next_number(earlier), _ballot_path(id, key)
+        if earlier and self._gateways.is_disputed(
+            target, key, lambda its: _next_number(its) >= number
+        ):
             raise NotProven("no ballot was sent: the gateways disagree on your earlier ballots")
         return number

@@ -954,7 +954,8 @@ Tally_AfterTie = TypedDict("Tally_AfterTie", {"next": Literal["vote", "step", "s
 Option = TypedDict("Option", {"id": str, "title": str, "proposal": Optional[str],
     "proposal_revision": Integer, "description": NotRequired[str], "member": NotRequired[str],
     "effects": NotRequired[list[Effect]], "replaces": NotRequired[list[str]],
-    "conditions": NotRequired[list[Condition]], "withdrawn": NotRequired[CommentGetAnswer_Hidden]})
+    "conditions": NotRequired[list[Condition]], "withdrawn": NotRequired[CommentGetAnswer_Hidden],
+    "removed": NotRequired[bool]})
 Tie = TypedDict("Tie", {"where": str, "options": list[str], "seats": NotRequired[Integer],
     "place": NotRequired[Integer], "by": NotRequired[Literal["nobody", "listed", "earlier stage"]],
     "to": NotRequired[list[str]], "out": NotRequired[list[str]]})
@@ -963,16 +964,16 @@ Stage = TypedDict("Stage", {"what": str, "votes": dict[str, Integer], "spent": I
 Count = TypedDict("Count", {"winners": list[str], "sure": list[str], "leading": list[str],
     "ties": list[Tie], "passes": list[str], "approvals": NotRequired[dict[str, Integer]],
     "sums": NotRequired[dict[str, Integer]], "of": NotRequired[Integer],
-    "pairs": NotRequired[dict[str, dict[str, Integer]]], "paths": NotRequired[dict[str, dict[str,
-    Integer]]], "order": NotRequired[list[list[str]]], "first": NotRequired[dict[str, Integer]],
-    "valid": NotRequired[Integer], "quota": NotRequired[Integer],
-    "stages": NotRequired[list[Stage]]})
+    "none": NotRequired[Integer], "pairs": NotRequired[dict[str, dict[str, Integer]]],
+    "paths": NotRequired[dict[str, dict[str, Integer]]], "order": NotRequired[list[list[str]]],
+    "first": NotRequired[dict[str, Integer]], "valid": NotRequired[Integer],
+    "quota": NotRequired[Integer], "stages": NotRequired[list[Stage]]})
 TallyWords = TypedDict("TallyWords", {"rule": list[str], "veto_warning": str, "outcome": str,
     "reason": str, "notes": NotRequired[str], "summary": NotRequired[str],
     "chosen": NotRequired[list[str]], "since": NotRequired[Time], "names": NotRequired[dict[str,
     str]], "explanation": list[str], "stages": list[str], "marks": dict[str, str], "needed": str,
-    "conditions": NotRequired[list[str]], "vetoes": str, "experts": str, "effects": list[str],
-    "option_effects": NotRequired[dict[str, list[str]]]})
+    "electorate": NotRequired[str], "conditions": NotRequired[list[str]], "vetoes": str,
+    "experts": str, "effects": list[str], "option_effects": NotRequired[dict[str, list[str]]]})
 Tally = TypedDict("Tally", {"question": str, "title": str, "proposal": Optional[str],
     "proposal_revision": Integer, "policy": str, "policy_version": Integer, "method": Method,
     "rule": PolicyMap, "ballots": Integer, "answers": Integer, "yes": Votes, "no": Votes,
@@ -1500,7 +1501,8 @@ BallotCastBody_By = TypedDict("BallotCastBody_By", {"model": str, "version": Not
 BallotCastBody = TypedDict("BallotCastBody", {"poll": str,
     "answers": NotRequired[list[AnswerInput]], "claimed_at": NotRequired[int],
     "imported": NotRequired[BallotCastBody_Imported], "by": NotRequired[BallotCastBody_By],
-    "number": NotRequired[int], "key": NotRequired[bytes], "hidden": NotRequired[bytes]})
+    "number": NotRequired[int], "key": NotRequired[bytes], "hidden": NotRequired[bytes],
+    "replaces": NotRequired[int]})
 BallotCastResult = TypedDict("BallotCastResult", {"ballot": Integer, "answered": Integer})
 ClusterArchiveBody = TypedDict("ClusterArchiveBody", {"before": int})
 ClusterArchiveResult = TypedDict("ClusterArchiveResult", {"before": Integer})

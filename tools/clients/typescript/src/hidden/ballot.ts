@@ -1,6 +1,6 @@
 // Makes the body of a ballot.cast for a sealed or secret poll.
 import type * as Api from '../answers.ts';
-import { refusalOf, type Author } from './check.ts';
+import { droppedBy, refusalOf, type Author } from './check.ts';
 import { sealedBallot } from './sealed.ts';
 import { secretBallot, type OnProgress } from './secret.ts';
 import type { Terms } from './terms.ts';
@@ -18,7 +18,7 @@ export async function hiddenBallot(
   answers: Api.AnswerInput[],
   onProgress?: OnProgress,
 ) {
-  const refusal = refusalOf(poll, author, answers);
+  const refusal = refusalOf(poll, author, answers) || droppedBy(poll, author, answers, earlier);
   if (refusal) throw new BadAnswers(refusal);
   const { member } = author.voter;
   return {

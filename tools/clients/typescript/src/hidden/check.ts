@@ -164,6 +164,21 @@ function needsBy(question: Api.Tally, { kind, model }: Author['member']) {
   return question.rule.by === 'required' && kind === 'model' && !isExcused;
 }
 
+/** Checks that no question is left out which the earlier ballot answers, or may answer. */
+export function droppedBy(
+  { questions }: Api.Poll,
+  { voter }: Author,
+  answers: Api.AnswerInput[],
+  earlier: Api.Ballot | null,
+) {
+  const left = questions.filter(({ question }) => !answers.some(({ q }) => q === question));
+  if (!earlier || left.length === 0) return '';
+  if (earlier.answers.length === 0 || earlier.revision)
+    return voter.elector ? 'answer_may_be_dropped' : '';
+  const isDropped = earlier.answers.some(({ q }) => left.some(({ question }) => question === q));
+  return isDropped ? 'answer_dropped' : '';
+}
+
 /** Returns why the poll would refuse these answers, or '' if it takes them. */
 export function refusalOf(poll: Api.Poll, author: Author, answers: Api.AnswerInput[]) {
   const { voter, member, by } = author;
