@@ -19,6 +19,13 @@ import {
   STRAW_POLLS,
   VOTE_MS,
 } from './support/accounts/cases.mjs';
+import {
+  DELEGATES,
+  drawBallots,
+  faultsInSum,
+  questionFor,
+  VOTERS,
+} from './support/accounts/generated.mjs';
 import { faultsIn } from './support/accounts/stranger.mjs';
 import { launch, open, sees, waitFor } from './support/browser.mjs';
 import { Chats } from './support/chats.mjs';
@@ -335,4 +342,88 @@ test('what people read is what was decided', { timeout: 900_000 }, async (t) => 
       [],
     );
   });
+});
+
+// --- Generated polls of every method and built-in policy ---
+
+const SEED = Number(process.env.CONCLAVE_SEED ?? 1);
+const QUICK_POLICIES = {
+  'yes-or-no': { method: 'yesno' },
+  'choose-one': { method: 'approval' },
+  'choose-several': { method: 'approval' },
+  rank: { method: 'ranked' },
+};
+
+async function holdPoll({ team, get }, id, policy, known, { hasOptions, delegates }) {
+  const questions = [{ id: 'q', title: id, policy, ...questionFor(known, hasOptions) }];
+  const delegation = delegates === DELEGATES ? { delegation: {} } : {};
+  await team.submit('chair', 'poll.open', {
+    id,
+    title: id,
+    questions,
+    open_for_ms: VOTE_MS,
+    ...delegation,
+  });
+  const [{ rule }] = (await get(`polls/${id}`)).questions;
+  const { mode, sections, min } = rule.rationale;
+  const why = mode === 'required' ? { why: sections.join('\n').padEnd(Number(min) + 1, '.') } : {};
+  const ballots = drawBallots(SEED, id, rule, hasOptions);
+  for (const [member, a] of Object.entries(ballots))
+    await team.submit(member, 'ballot.cast', { poll: id, answers: [{ q: 'q', a, ...why }] });
+  await team.submit('chair', 'poll.close', { id });
+  return { poll: id, id: 'q', ballots, delegates };
+}
+
+async function holdAllPolls(world) {
+  const scores = { method: 'score', min: 0, max: 5, pass: [1, 2, '>'] };
+  await world.team.submit('chair', 'policy.put', { id: 'scores', policy: scores });
+  const stored = (await world.get('policies')).items.map(({ id, policy }) => [id, policy]);
+  const polls = [];
+  for (const [policy, known] of [...stored, ...Object.entries(QUICK_POLICIES)])
+    for (const [end, delegates] of Object.entries({ direct: {}, proxies: DELEGATES })) {
+      const hasOptions = known.method === 'score' ? end === 'direct' : known.method !== 'yesno';
+      polls.push(
+        await holdPoll(world, `${policy}-${end}`, policy, known, { hasOptions, delegates }),
+      );
+    }
+  return polls;
+}
+
+async function readWholePage({ browser, site }) {
+  const page = await open(browser, site);
+  return async ({ poll }) => {
+    await page.goto(`${site}/polls/${poll}`);
+    await sees(page, 'How the votes fell');
+    await waitFor(page, 'the voters', () =>
+      [...document.querySelectorAll('summary')].some(({ innerText }) =>
+        /did not vote/.test(innerText),
+      ),
+    );
+    return page.$eval('main', ({ innerText }) => innerText);
+  };
+}
+
+test(`each member is in a result exactly once (seed ${SEED})`, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  const site = cluster.webUrl();
+  const get = async (route) => (await fetch(`${site}/api/v1/${route}`)).json();
+  const run = async (...words) => (await cluster.conclave(words)).out;
+  const world = { cluster, team, site, get, run, clock: {}, browser: await launch(t) };
+  for (const member of VOTERS) await team.admit(member, { roles: ['expert:technical'] });
+  for (const [member, to] of Object.entries(DELEGATES))
+    await team.submit(member, 'delegation.set', { to });
+  const polls = await holdAllPolls(world);
+  const names = ['decision show', 'poll show', 'record', 'agent', 'page of a decision'];
+  const readers = { ...RENDERINGS, 'page of a poll': { read: readWholePage } };
+  for (const name of [...names, 'page of a poll'])
+    await t.test(name, async (t) => {
+      const find = await readers[name].read(world, t);
+      const faults = [];
+      for (const poll of polls)
+        for (const fault of faultsInSum(await find(poll), poll))
+          faults.push(`${poll.poll} ${fault}`);
+      assert.deepEqual(faults, []);
+    });
 });

@@ -146,7 +146,7 @@ test('attached proposals', { timeout: 600_000 }, async (t) => {
   };
   const tool = async (name, given) => {
     const _meta = { 'io.modelcontextprotocol/protocolVersion': '2026-07-28', 'io.modelcontextprotocol/clientCapabilities': {} };
-    const { out } = await runAs('bob', ['mcp'], `${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given, _meta } })}\n`);
+    const { out } = await runAs('bob', ['mcp', '--confirm', 'never'], `${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given, _meta } })}\n`);
     const { content, structuredContent } = JSON.parse(out).result;
     return structuredContent ?? JSON.parse(content.at(-1).text);
   };

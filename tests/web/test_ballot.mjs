@@ -54,7 +54,8 @@ async function voteInTwoTaps({ page, site, team, get }) {
 
 async function rank({ page, site, team, get }) {
   const options = Object.entries(CANDIDATES).map(([id, title]) => ({ id, title }));
-  await ask(team, 'board', { title: 'Elect two to the board', policy: 'seats', winners: 2, options });
+  await team.submit('chair', 'policy.put', { id: 'listed', policy: { method: 'stv', tie: 'listed' } });
+  await ask(team, 'board', { title: 'Elect two to the board', policy: 'listed', winners: 2, options });
   await page.goto(`${site}/polls/board`);
   await sees(page, 'For ties, the options are listed in this order');
   assert.deepEqual(await page.$$eval('.rule bdi', (names) => names.map(({ textContent }) => textContent)), Object.values(CANDIDATES));
@@ -158,7 +159,7 @@ async function closeWhileTyping({ page, site, team }) {
   await press(page, 'Add a reason');
   await fillIn(page, 'Your reason (optional)', 'On second thought, no.');
   await team.submit('chair', 'poll.close', { id: 'fee' });
-  await sees(page, 'The vote ended before you cast this ballot');
+  await sees(page, 'The vote ended before you cast this change, so your earlier ballot counts.');
   assert.match(await textOf(page, '.unsent'), /On second thought, no\./);
   await waitFor(page, 'the notice in view, above the result', () => {
     const { top, bottom } = document.querySelector('.unsent').getBoundingClientRect();

@@ -54,7 +54,7 @@ async function openPollWithOptions({ ada, site, get }) {
   await fillIn(ada, 'Options', '猫头鹰\n猫');
   await press(ada, 'Add members as candidates');
   await pick(ada, 'Candidate', 'Menon', 'Ravi Menon');
-  await sees(ada, 'If nothing else breaks a tie, your order decides: 猫头鹰, 猫');
+  await sees(ada, 'A tie for a winner decides nothing.');
   await press(ada, 'Describe the options');
   await fillIn(ada, '猫', 'It sleeps all day');
   await choose(ada, 'How it is decided', 'ranked');

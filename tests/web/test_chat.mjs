@@ -85,7 +85,7 @@ test('announcements in chats', { timeout: 600_000 }, async (t) => {
     await once();
     everyChatShows(...opened('tea'));
     await cluster.json(['vote', 'lunch', 'pizza=yes', 'place=out']);
-    await cluster.conclave(['poll', 'close', 'lunch']); // refused if the last ballot has closed it
+    await cluster.conclave(['poll', 'close', 'lunch', '--yes']); // refused if the last ballot has closed it
     await cancel('tea');
     await once();
     await once();

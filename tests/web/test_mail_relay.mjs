@@ -108,7 +108,7 @@ test('the mailer and its relay', async (t) => {
   await t.test('the mailer starts again with the cluster', async () => {
     await cluster.local('down');
     await cluster.local('up');
-    await cluster.json(['poll', 'close', 'cups']);
+    await cluster.json(['poll', 'close', 'cups', '--yes']);
     await relay.next('ada@example.org', /^Result: New cups/);
   });
 });

@@ -254,7 +254,7 @@ test('mail survives the loss of the host', async (t) => {
       assert.equal(operator.alarms_to, OPERATOR);
       assert.deepEqual(relay.all('ida@example.org', /restored/), []);
       if (out === 'first') {
-        await hosts.json(['poll', 'close', 'tea'], { environment });
+        await hosts.json(['poll', 'close', 'tea', '--yes'], { environment });
         const result = await relay.next('ada@example.org', /tea/);
         assert.match(result.text, /restored from a backup.*is lost\.\nThe poll was extended to/s);
       }

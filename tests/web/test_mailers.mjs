@@ -131,7 +131,7 @@ test('three hosts share their mail', async (t) => {
     );
     await relay.listen();
 
-    await hosts.json(['poll', 'close', 'tea']);
+    await hosts.json(['poll', 'close', 'tea', '--yes']);
     assert.equal(await exists(3), true);
     await assembly.roles({ 2: ACTIVE, 3: STANDBY });
     await relay.next('ada@example.org', /Result.*tea/);
@@ -196,7 +196,7 @@ test('three hosts share their mail', async (t) => {
       ['node', 'mail'].forEach((part) => hosts.programs.get(`1 ${part}`).child.kill(name));
     signal('SIGSTOP');
     await ask(3, 'bob', 'change', { choices: { results: 'off' } });
-    await hosts.json(['poll', 'close', 'salt', '--endpoint', hosts.endpoint(2)]);
+    await hosts.json(['poll', 'close', 'salt', '--yes', '--endpoint', hosts.endpoint(2)]);
     await relay.next('alice@example.org', /Result.*salt/);
     await settled('alice', [2, 3]);
     signal('SIGCONT');

@@ -106,7 +106,7 @@ test('a vote on rival texts', { timeout: 600_000 }, async (t) => {
   const tool = async (name, given) => {
     const _meta = { 'io.modelcontextprotocol/protocolVersion': '2026-07-28', 'io.modelcontextprotocol/clientCapabilities': {} };
     const input = `${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given, _meta } })}\n`;
-    const { out } = await run(path.join(binaryDirectory, 'conclave'), ['mcp'], { input, environment: {
+    const { out } = await run(path.join(binaryDirectory, 'conclave'), ['mcp', '--confirm', 'never'], { input, environment: {
       CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_KEY: team.keyFile('bob'), CONCLAVE_RECEIPTS: 'off', XDG_DATA_HOME: path.join(cluster.directory, 'data') } });
     const { content, structuredContent, isError } = JSON.parse(out).result;
     assert.ok(!isError, content.at(-1).text);

@@ -236,9 +236,9 @@ async function elect({ site, page, as, ask, pass, vote }) {
   await page.goto(`${site}/proposals/${id}`);
   await looks(page, 'postal-election', 'Nominations are open until');
   assert.doesNotMatch(await page.$eval('.steps', ({ textContent }) => textContent), /meeting/);
-  await as('dan', 'delegate', 'ada');
+  await assert.rejects(as('dan', 'delegate', 'ada'), /no vote under the constitution counts deleg/);
   pass(14);
-  await vote(`${id}-vote`, { ada: 'ben', ben: 'ben' }); // with dan's proxy, this would be a quorum
+  await vote(`${id}-vote`, { ada: 'ben', ben: 'ben' });
   assert.equal((await ask('poll', 'show', `${id}-vote`)).quorum_missing, '1');
   await page.goto(`${site}/polls/${id}-vote`);
   await sees(page, '1 more vote is needed.');
@@ -260,7 +260,7 @@ async function elect({ site, page, as, ask, pass, vote }) {
     assert.equal((await ask('member', 'show', who)).groups.includes('board'), who !== 'cleo');
 }
 
-async function amendTwice({ site, page, ask, pass, vote }) {
+async function amendTwice({ site, page, as, ask, pass, vote }) {
   const propose = async (edit) => {
     await page.goto(`${site}/rules`);
     await edit();
@@ -283,6 +283,7 @@ async function amendTwice({ site, page, ask, pass, vote }) {
   await vote(`${first}-vote`, { ada: 'yes', ben: 'yes', cleo: 'yes' });
   pass(7);
   await until('version 2', async () => (await ask('constitution', 'show')).version === '2');
+  await as('dan', 'delegate', 'ada');
   pass(14); // its track has changed, so its discussion starts again
   await vote(`${second}-vote`, { ada: 'yes', ben: 'yes' }); // dan's proxy makes the quorum
   pass(7);

@@ -60,7 +60,7 @@ class Model extends AtCommandLine {
     const unset = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
     const client = await Client.start({
       command: CONCLAVE,
-      args: ['mcp', ...this.options],
+      args: ['mcp', '--confirm', 'auto', ...this.options],
       env: { ...unset, ...this.environment },
     });
     return client.call(tool, given).finally(() => client.close());

@@ -221,6 +221,14 @@ export function answersOf(questions: Api.Tally[], entries: Entries): Api.AnswerI
     });
 }
 
+/** Adds to the answers that they have no veto where the ballot that the member saw has one. */
+export const withdrawingVetoes = (answers: Api.AnswerInput[], seen: Api.Ballot | null) =>
+  answers.map((answer) => {
+    const veto = seen?.answers.find(({ q }) => q === answer.q)?.veto;
+    const isVeto = veto === true || vetoedIn(veto).length > 0;
+    return isVeto ? { veto: veto === true ? false : [], ...answer } : answer;
+  });
+
 /** Returns yes, no, an abstention or a score in words. */
 export function plainWords(question: Api.Tally | undefined, a: GivenValue) {
   if (a === 'yes') return t('Yes');

@@ -18,6 +18,14 @@ export const titleOf = ({ options, none, words }: OptionTally, id: string): stri
   options.find((option) => option.id === id)?.title ??
   (id === NONE && none ? noneWords(none) : id);
 
+/** Returns the weight of the answers that approve no option, or 0 if the count does not show it. */
+export function noneVotesOf({ result, rule, options, none, scored, carried }: OptionTally) {
+  if (result.none !== undefined) return Number(result.none);
+  if (!result.approvals || !none || (rule.most !== '1' && options.length > 1)) return 0;
+  const answered = Number(scored[1]) + Number(carried?.scored[1] ?? 0);
+  return Object.values(result.approvals).reduce((left, votes) => left - Number(votes), answered);
+}
+
 /** Returns the id that gives an option's face its colour, so that a candidate keeps theirs. */
 export const faceOf = ({ options }: OptionTally, id: string) =>
   options.find((option) => option.id === id)?.member ?? id;

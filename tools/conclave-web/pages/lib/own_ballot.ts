@@ -56,7 +56,7 @@ const withdrawalsIn = ({ questions }: Api.Poll) =>
 /** Loads the member's entry in the roll, their ballot or null, and their view of the questions. */
 export const useOwnBallot = (poll: Api.Poll, member: string) =>
   useLoaded(
-    `own ballot ${poll.id} ${member} ${withdrawalsIn(poll)}`,
+    member ? `own ballot ${poll.id} ${member} ${withdrawalsIn(poll)}` : null,
     () => loadOwn(poll, member),
     (event) => event.poll === poll.id && (event.member === member || event.type !== 'ballot.in'),
   );

@@ -113,14 +113,19 @@ const gather = (poll: Api.Poll, member: string) =>
     }
   }, Infinity);
 
-/** Returns the body of a ballot.cast with these answers. `poll` is what the voter has seen. */
+/**
+ * Returns the body of a ballot.cast with these answers. `poll` is what the voter has seen, and so
+ * is the ballot `seen`. Without that, it replaces the ballot that counts now.
+ */
 export async function encryptFor(
   poll: Api.Poll,
   id: string,
   answers: Api.AnswerInput[],
   onProgress: OnProgress,
+  seen?: Api.Ballot | null,
 ) {
-  const [{ terms, doubt }, { earlier, ...author }] = await gather(poll, id);
+  const [{ terms, doubt }, { earlier: counted, ...author }] = await gather(poll, id);
+  const earlier = seen === undefined ? counted : seen;
   if (doubt) throw new Problem({ code: 'trustees_changed', status: 422 }); // trustee_check.tsx asks
   try {
     return await hiddenBallot({ poll, terms, earlier }, author, answers, onProgress);
@@ -129,7 +134,9 @@ export async function encryptFor(
     throw new Error(
       error.message === 'by_missing'
         ? t('In this vote, an AI member must name its model. These pages cannot do that.')
-        : t('The rules of this vote do not allow this ballot ({code}).', { code: error.message }),
+        : error.message.endsWith('_dropped')
+          ? t('Please answer every question, because this replaces your whole earlier ballot.')
+          : t('The rules of this vote do not allow this ballot ({code}).', { code: error.message }),
       { cause: error },
     );
   }

@@ -2,6 +2,7 @@
 // counted ballot. A ballot that fits on its button is cast without a review.
 import type * as Api from 'conclave-client/answers.ts';
 import type { Problem } from 'conclave-client/problem.ts';
+import { isOutdated } from 'conclave-client/revote.ts';
 import { prepare } from 'conclave-client/sign.ts';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -37,7 +38,8 @@ import { Name } from './person.tsx';
 import { QuestionFields, VetoWarning } from './question.tsx';
 import { ReceiptOf } from './receipt.tsx';
 
-type Props = { poll: Api.Poll; voter: Api.Voter; entries: Entries };
+/** `ballot` is the one that counts, or null. */
+type Props = { poll: Api.Poll; voter: Api.Voter; entries: Entries; ballot: Api.Ballot | null };
 
 const TrusteeCheck = lazy(async () => (await import('./trustee_check.tsx')).TrusteeCheck);
 
@@ -50,7 +52,15 @@ export const OwnAnswers = ({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballo
   );
 
 /** Says whether the vote binds, and for whom else it counts. A straw poll has its own note. */
-function Terms({ poll, voter }: { poll: Api.Poll; voter: Api.Voter }) {
+export function Terms({
+  poll,
+  voter,
+  isCast,
+}: {
+  poll: Api.Poll;
+  voter: Api.Voter;
+  isCast?: boolean;
+}) {
   const { represents = [], represents_more: hasMore } = voter;
   const names = (
     <Listed
@@ -60,10 +70,13 @@ function Terms({ poll, voter }: { poll: Api.Poll; voter: Api.Voter }) {
     />
   );
   const mayCountForMore = hasMore ?? (represents.length > 0 && Number(poll.delegation?.steps) > 1);
-  if (poll.straw && represents.length === 0) return null;
+  // The built-in policies for quick questions have no version, and adopt nothing.
+  const binds =
+    !isCast && !poll.straw && poll.questions.some((each) => each.policy_version !== '0');
+  if (!binds && represents.length === 0) return null;
   return (
     <p class="small">
-      {!poll.straw && <b>{t('This vote is binding.')}</b>}{' '}
+      {binds && <b>{t('This vote is binding.')}</b>}{' '}
       {represents.length > 0 &&
         tx('Your vote also counts for {names}, unless they vote themselves.', { names })}{' '}
       {mayCountForMore && t('It may count for other members too.')}
@@ -106,13 +119,13 @@ function Audience({ poll: { hidden, words, about } }: { poll: Api.Poll }) {
 }
 
 /** Returns a function that signs and sends the ballot, and the notice if signing fails. */
-function useSigning({ poll, voter: { member }, entries }: Props) {
+function useSigning({ poll, voter: { member }, entries, ballot }: Props) {
   const [problem, setProblem] = useProblem();
   const [isBusy, setIsBusy] = useState(false);
   const sign = async () => {
     setIsBusy(true);
     setProblem(null);
-    await cast(poll, member, entries).catch(setProblem);
+    await cast(poll, member, entries, ballot).catch(setProblem);
     setIsBusy(false);
   };
   const failure = problem && (
@@ -189,20 +202,18 @@ function focusWrong(form: HTMLElement | null) {
 }
 
 function Form({
-  ballot,
   change,
   review,
   cancel,
   refusal,
   ...props
 }: Props & {
-  ballot: Api.Ballot | null;
   change: (entries: Entries) => boolean;
   review: () => void;
   cancel: () => void;
   refusal?: Problem;
 }) {
-  const { poll, voter, entries } = props;
+  const { poll, voter, entries, ballot } = props;
   const { sign, isBusy, failure } = useSigning(props);
   const form = useRef<HTMLFormElement>(null);
   const refused = refusal?.reply?.details?.question;
@@ -300,6 +311,12 @@ function stateWords({ hidden }: Api.Poll, sent: Cast | undefined) {
         ? t('This page keeps sending it. Keep it open.')
         : t('This page keeps sending it. If you close the page, it goes on when you return.'),
     ];
+  if (sent?.state === 'refused' && isOutdated(sent.problem))
+    return [
+      t(
+        'The ballot that waited here does not count, because you have voted since. This one counts:',
+      ),
+    ];
   if (sent?.state === 'refused') return [t('Your ballot was refused and does not count.')];
   return sent ? [t('Your ballot is on its way. It is not counted yet.')] : [];
 }
@@ -389,14 +406,15 @@ export function Ballot({
           />
         )
       ) : isReviewing ? (
-        <Review poll={poll} voter={voter} entries={entries} back={goBack} />
-      ) : ballot && !draft ? (
+        <Review poll={poll} voter={voter} entries={entries} ballot={ballot} back={goBack} />
+      ) : ballot && (!draft || isOutdated(sent?.problem)) ? (
         <>
           <h2>{t('Your vote')}</h2>
           <OwnAnswers poll={poll} ballot={ballot} />
           {isSecondRound(poll) && !ballot.revision && (
             <p>{t('This was your first answer. It counts unless you change it.')}</p>
           )}
+          <Terms poll={poll} voter={voter} isCast />
           <Counted poll={poll} ballot={ballot} />
           {!mayReplace(poll, ballot) ? (
             <p>{t('Your vote is final.')}</p>

@@ -1,5 +1,6 @@
 // The head of a decision: what we decided or whom we elected, the date, and a picture of the count.
 import type * as Api from 'conclave-client/answers.ts';
+import { useAnswer } from '../lib/answer.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import {
   faceOf,
@@ -70,7 +71,11 @@ function summaryOf(tally: Api.Tally) {
     !seatedOf(tally) &&
     !tally.tiebreaks?.length;
   return isPlain
-    ? t('{count} of {of} answered.', { count: Number(tally.answers), of: Number(tally.roll.heads) })
+    ? (tally.words?.electorate ??
+        t('{count} of {of} answered.', {
+          count: Number(tally.answers),
+          of: Number(tally.roll.heads),
+        }))
     : tally.words?.reason;
 }
 
@@ -109,14 +114,25 @@ export function Decided({ tally, time, title, decision }: Props) {
   );
 }
 
+function CancelReason({ poll: { id, questions } }: { poll: Api.Poll }) {
+  const params = { poll: id, question: questions[0].question };
+  const reason = useAnswer('decisions/{poll}/{question}', params).value?.reason;
+  return reason && tx('The reason: {reason}', { reason: <bdi>{reason}</bdi> });
+}
+
 /** Says when and how a poll ended, with the full date and the time zone. */
 export function Ended({ poll }: { poll: Api.Poll }) {
   const time = fullTime(Number(poll.hidden?.closed_at ?? poll.closed_at));
   const name = poll.closed_early && <Name id={poll.closed_early.by} />;
   if (poll.closed_by === 'cancelled')
-    return name
-      ? tx('{name} cancelled the vote on {time}.', { name, time })
-      : tx('The vote was cancelled on {time}.', { time });
+    return (
+      <>
+        {name
+          ? tx('{name} cancelled the vote on {time}.', { name, time })
+          : tx('The vote was cancelled on {time}.', { time })}{' '}
+        <CancelReason poll={poll} />
+      </>
+    );
   if (poll.closed_by === 'settled' && !poll.room_closes_from)
     return tx('The vote closed on {time}, when no further ballot could change it.', { time });
   return name

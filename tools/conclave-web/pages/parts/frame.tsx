@@ -143,7 +143,7 @@ function Connection({ leaderless }: { leaderless: boolean }) {
       {found && !lost && <p class="note good">{t('Connected again. This page is up to date.')}</p>}
       {halted && !lost && (
         <p class="note warn">
-          {t('Too few of our servers run, so votes are not counted now. You can still read.')}{' '}
+          {t('Too few of our servers run, so votes are not counted now, and pages cannot load.')}{' '}
           <a href="/cluster">{t('See the servers')}</a>
         </p>
       )}

@@ -7,6 +7,7 @@ import {
   isElection,
   isScheduling,
   NONE,
+  noneVotesOf,
   seatedOf,
   titleOf,
   type OptionTally,
@@ -103,7 +104,9 @@ const Race = ({
     {lanes.map(({ id, pieces, figure, note }) => (
       <li key={id}>
         <div class="runner">
-          {isElection(tally) && <Face id={faceOf(tally, id)} name={titleOf(tally, id)} />}
+          {isElection(tally) && id !== NONE && (
+            <Face id={faceOf(tally, id)} name={titleOf(tally, id)} />
+          )}
           <div>
             <b>
               <bdi>{titleOf(tally, id)}</bdi>
@@ -123,17 +126,21 @@ const Race = ({
 );
 
 const toneOf = (tally: OptionTally, id: string) =>
-  (seatedOf(tally) ?? tally.result.leading).includes(id) ? 'yes' : 'out';
+  (seatedOf(tally) ?? tally.result.leading).includes(id) &&
+  !tally.options.some((each) => each.id === id && each.removed)
+    ? 'yes'
+    : 'out';
 
 /** Shows the approvals, the average scores, or the first choices. */
 function Sums({ tally, open }: Props) {
   const { method, rule, carried } = tally;
   const { approvals, sums, first, of } = tally.result;
   const total = Number(of ?? Object.values(first ?? {}).reduce((sum, n) => sum + Number(n), 0));
-  const share = passingShare(rule);
+  const none = noneVotesOf(tally);
+  const mark = Math.max(passingShare(rule) * total, Number(tally.result.none ?? 0));
   const ids = isScheduling(tally) ? tally.options.map(({ id }) => id) : byResult(tally);
-  const lanes = ids.map((id): Lane => {
-    const size = Number(own(approvals ?? sums ?? first, id) ?? 0);
+  const lanes = (none > 0 ? [...ids, NONE] : ids).map((id): Lane => {
+    const size = id === NONE ? none : Number(own(approvals ?? sums ?? first, id) ?? 0);
     const count = method === 'score' ? 0 : Number(own(carried?.votes, id) ?? 0);
     return {
       id,
@@ -159,7 +166,7 @@ function Sums({ tally, open }: Props) {
         open={open}
         lanes={lanes}
         total={total}
-        mark={share > 0 ? share * total : undefined}
+        mark={mark > 0 ? mark : undefined}
       />
     </>
   );
@@ -169,7 +176,7 @@ function Sums({ tally, open }: Props) {
 function Duels({ tally, open }: Props) {
   const ids = byResult(tally).filter((id) => id !== NONE);
   const rivals = tally.none ? [...ids, NONE] : ids;
-  const lanes = ids.map((id): Lane => {
+  const lanes = rivals.map((id): Lane => {
     const size = rivals.filter((other) => other !== id && beats(tally, id, other)).length;
     return { id, pieces: [{ size, tone: toneOf(tally, id) }], figure: figureOf(size) };
   });

@@ -64,16 +64,17 @@ function Conditions({ tally: { conditions, words } }: { tally: Api.Tally }) {
 
 /** Says how many answered a question, and how many must. */
 function Answered({ tally }: { tally: Api.Tally }) {
-  const { rule, verdict, roll } = tally;
+  const { rule, verdict, roll, words } = tally;
   const needed = quorumOf(tally);
   const [count, of] = rule.quorum
     ? verdict.quorum.map(Number)
     : [Number(tally.answers), Number(roll.heads)];
   return (
     <p class="small">
+      {words?.electorate}{' '}
       {rule.quorum?.[2] === 'weight'
         ? t('A weight of {count} out of {of} answered.', { count, of })
-        : t('{count} of {of} answered.', { count, of })}{' '}
+        : !words?.electorate && t('{count} of {of} answered.', { count, of })}{' '}
       {needed > 0 && t('The quorum is {needed}.', { needed })}
     </p>
   );

@@ -5,9 +5,11 @@ import { tx } from '../lib/language.tsx';
 import { Name } from './person.tsx';
 
 /** Returns the trustees, the named ones first. */
-export const useTrustees = () =>
+export const useLoadedTrustees = () =>
   useAnswer('trustees', {}, ({ type }) => ['trustee.added', 'trustees.changed'].includes(type))
-    .value?.trustees ?? [];
+    .value?.trustees;
+
+export const useTrustees = () => useLoadedTrustees() ?? [];
 
 /** Warns if one member runs a majority of the trustees. */
 export function OneOperator({ trustees }: { trustees: Api.Trustee[] }) {

@@ -262,8 +262,9 @@ function Missing({ poll }: { poll: Api.Poll }) {
     about(poll),
     stepOf(poll),
   );
-  const count = Number(poll.roll.heads) - Number(poll.voted);
-  if (count === 0) return <p class="small">{t('Everybody has voted.')}</p>;
+  const represented = Number(poll.delegation?.carried[0] ?? 0);
+  const count = Number(poll.roll.heads) - Number(poll.voted) - represented;
+  if (count + represented === 0) return <p class="small">{t('Everybody has voted.')}</p>;
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
@@ -275,10 +276,12 @@ function Missing({ poll }: { poll: Api.Poll }) {
               },
               { count },
             )
-          : t(
-              { one: '{count} member did not vote', other: '{count} members did not vote' },
-              { count },
-            )}
+          : represented > 0
+            ? t('{represented} voted by proxy, and {count} did not vote', { represented, count })
+            : t(
+                { one: '{count} member did not vote', other: '{count} members did not vote' },
+                { count },
+              )}
       </summary>
       {open && (
         <Loaded from={loaded}>

@@ -26,7 +26,7 @@ import { Choice, IdInput, Input } from '../parts/input.tsx';
 import { Listed } from '../parts/listed.tsx';
 import { Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { WhoIsTold } from '../parts/remind.tsx';
-import { useTrustees } from '../parts/trustees.tsx';
+import { useLoadedTrustees } from '../parts/trustees.tsx';
 import { Writing } from '../parts/writing.tsx';
 import { HidingChoice, hidingFields, type HidingDraft, type Planned } from './chair_hiding.tsx';
 import { Kind, QUICK } from './chair_kind.tsx';
@@ -365,7 +365,7 @@ function Form({
     ? defined.filter(({ id }) => allowsAll || own.includes(id))
     : defined.filter(({ id }) => !isRole(id) && id !== 'members' && id !== 'applicants');
   const roll = useRoll(draft.classes);
-  const trustees = useTrustees().filter(({ named }) => named);
+  const trustees = useLoadedTrustees()?.filter(({ named }) => named);
   const planned: Planned = {
     questions: draft.questions.flatMap((question) => {
       const rule = policyOf(context, question.policy)?.policy;
@@ -419,7 +419,9 @@ function Form({
             groups={groups.map(({ id, title }) => [id, titleWords(id, title)])}
           />
         )}
-        <HidingChoice draft={draft} change={change} planned={planned} trustees={trustees} />
+        {trustees && (
+          <HidingChoice draft={draft} change={change} planned={planned} trustees={trustees} />
+        )}
         <More draft={draft} change={change} />
       </div>
       <div class="stack">
@@ -430,7 +432,7 @@ function Form({
           key={JSON.stringify(draft)}
           label={t('Open the vote')}
           main
-          command={() => commandOf(draft, context, hidingFields(draft, planned, trustees))}
+          command={() => commandOf(draft, context, hidingFields(draft, planned, trustees ?? []))}
           onDone={opened}
         >
           <p>

@@ -1,8 +1,8 @@
 // Home: what needs the member, what is under way, and what was decided.
-import { useEffect } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
-import { allPending } from '../lib/draft.ts';
+import { allPending, type Pending } from '../lib/draft.ts';
 import { readKept } from '../lib/kept.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
@@ -94,9 +94,10 @@ const Aside = () => (
 function ForMember({ member }: { member: string }) {
   const reader = useReader();
   const todo = useAnswer('todo', { member }, () => true);
+  const [outdated, setOutdated] = useState<Pending[]>([]);
   useEffect(() => {
     if (allPending(member).length > 0)
-      import('../lib/cast.ts').then(({ resume }) => resume(member));
+      import('../lib/cast.ts').then(({ resume }) => resume(member)).then(setOutdated);
   }, [member]);
   const me = reader.member;
   const items = useOwnItems(todo.value?.items);
@@ -123,6 +124,20 @@ function ForMember({ member }: { member: string }) {
           <p class="lead">{todo.value && needsOf(count, todo.value.more)}</p>
         )}
       </header>
+      {outdated.map(({ poll, title }) => (
+        <p class="note warn" role="status">
+          {tx(
+            'A ballot for {vote} waited in this browser. It does not count, because you have voted since.',
+            {
+              vote: (
+                <a href={`/${pathOf('polls', poll)}`}>
+                  <bdi>{title}</bdi>
+                </a>
+              ),
+            },
+          )}
+        </p>
+      ))}
       <div class="columns">
         <div class="stack wide">
           {meetings.length > 0 && (

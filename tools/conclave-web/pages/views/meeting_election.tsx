@@ -1,6 +1,7 @@
 // An election as an item of a meeting: who stands, who is left after a vote, and the count.
 import type * as Api from 'conclave-client/answers.ts';
 import { locale, t, tx } from '../lib/language.tsx';
+import { hasOptions, NONE, noneVotesOf, titleOf } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
 import type { Motion } from '../lib/sitting.ts';
 import { Listed } from '../parts/listed.tsx';
@@ -45,10 +46,11 @@ export function Candidates({ proposal: { step }, attached }: Motion) {
 }
 
 /** Shows each candidate's votes. */
-export function ElectionCount({ tally: { election, options = [], result } }: { tally: Api.Tally }) {
-  const approvals = result?.approvals;
-  if (!election || !approvals) return null;
-  const counts = options
+export function ElectionCount({ tally }: { tally: Api.Tally }) {
+  const approvals = tally.result?.approvals;
+  if (!tally.election || !approvals || tally.uncounted || !hasOptions(tally)) return null;
+  const none = noneVotesOf(tally);
+  const counts = tally.options
     .flatMap(({ id, member }) => (member ? { member, votes: Number(own(approvals, id) ?? 0) } : []))
     .sort((a, b) => b.votes - a.votes)
     .map(({ member, votes }) => (
@@ -56,6 +58,12 @@ export function ElectionCount({ tally: { election, options = [], result } }: { t
         <Name id={member} /> {votes.toLocaleString(locale)}
       </>
     ));
+  if (none > 0)
+    counts.push(
+      <>
+        <bdi>{titleOf(tally, NONE)}</bdi> {none.toLocaleString(locale)}
+      </>,
+    );
   return (
     <small class="notes">{tx('Votes: {counts}', { counts: <Listed items={counts} /> })}</small>
   );

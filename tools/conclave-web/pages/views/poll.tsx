@@ -4,7 +4,7 @@ import { isNotFound } from 'conclave-client/problem.ts';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useAnswer, type Loading } from '../lib/answer.ts';
 import { dismissCounted, useCast } from '../lib/cast.ts';
-import { useDraft } from '../lib/draft.ts';
+import { useDraft, type Entries } from '../lib/draft.ts';
 import { answersOf, entriesOf } from '../lib/entries.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { loadAllSentences, t, tx } from '../lib/language.tsx';
@@ -128,9 +128,10 @@ function YourVote({ poll }: Props) {
 function Unsent({ poll, member }: OwnProps) {
   const [draft, setDraft] = useDraft(member, poll);
   const sent = useCast(member, poll.id);
+  const own = useOwnBallot(poll, draft ? member : '').value;
   const notice = useRef<HTMLDivElement>(null);
   const isInDoubt = sent !== undefined && sent.state !== 'refused';
-  useLayoutEffect(() => notice.current?.focus(), [isInDoubt]);
+  useLayoutEffect(() => notice.current?.focus(), [isInDoubt, own === undefined]);
   if (!draft) return null;
   if (isInDoubt)
     return (
@@ -139,6 +140,10 @@ function Unsent({ poll, member }: OwnProps) {
       </p>
     );
   const entries = { ...entriesOf(poll.questions), ...draft };
+  const textOf = (each: Entries) => JSON.stringify(answersOf(poll.questions, each));
+  const ballot = own?.ballot;
+  if (!own || (ballot && textOf(entries) === textOf(entriesOf(poll.questions, ballot))))
+    return null;
   const answers = poll.questions.map(({ question: q }) => ({
     q,
     why: entries[q].why.trim(),
@@ -147,7 +152,11 @@ function Unsent({ poll, member }: OwnProps) {
   return (
     <div class="note warn unsent" role="alert" tabindex={-1} ref={notice}>
       <p>
-        <b>{t('The vote ended before you cast this ballot, so it does not count.')}</b>
+        <b>
+          {ballot
+            ? t('The vote ended before you cast this change, so your earlier ballot counts.')
+            : t('The vote ended before you cast this ballot, so it does not count.')}
+        </b>
       </p>
       <Answers poll={poll} answers={answers} />
       <p>
@@ -311,6 +320,11 @@ export function Poll({ id }: { id: string }) {
     return (
       <>
         <Heading title={t('Vote##a poll')} />
+        {(sent?.state === 'sending' || sent?.state === 'waiting') && (
+          <p class="note warn" role="status">
+            {t('Your ballot is not confirmed yet, so we do not know whether it counts.')}
+          </p>
+        )}
         {isNotFound(answer.problem) && <PollRestored poll={id} />}
         <Loaded from={answer}>{() => null}</Loaded>
         {answer.problem && (

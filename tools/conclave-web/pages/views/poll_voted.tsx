@@ -12,7 +12,7 @@ import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { deadlineOf } from '../lib/time.tsx';
 import { useWayBackDue } from '../lib/way_back.ts';
 import { Answers } from '../parts/answer.tsx';
-import { Counted, OwnAnswers } from '../parts/ballot.tsx';
+import { Counted, OwnAnswers, Terms } from '../parts/ballot.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { NextVoter } from '../parts/next_voter.tsx';
 import { Turnout } from '../parts/seats.tsx';
@@ -90,11 +90,12 @@ export function Voted({
         <h1 tabindex={-1} ref={heading}>
           {t('Your vote is in.')}
         </h1>
-        {sent.entries ? (
+        {sent.entries && (!ballot || poll.hidden) ? (
           <Answers poll={poll} answers={answers} />
         ) : (
           ballot && <OwnAnswers poll={poll} ballot={ballot} />
         )}
+        {own.value?.voter && <Terms poll={poll} voter={own.value.voter} isCast />}
         <SpareOffer />
         <p class="lead">
           {endWords(poll, mayChange)}{' '}

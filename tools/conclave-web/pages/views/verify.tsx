@@ -111,6 +111,14 @@ function Verdict(checked: Checked) {
   const { standing, proof, closes } = checked;
   const { command, code } = proof;
   const ballot = command && ballotIn(command);
+  const isAccepted = ballot && standing === 'present' && code === 'ok';
+  const counted = useAnswer(isAccepted ? 'polls/{poll}/ballots/{member}' : null, {
+    poll: ballot?.poll,
+    member: command?.author,
+  }).value;
+  const latest = counted?.revision ?? counted;
+  const isReplaced =
+    latest && (latest.index !== String(proof.index) || latest.position !== String(proof.position));
   const name = command && <Name id={command.author} />;
   const what = ballot
     ? tx('The record has the ballot of {name} on {vote}, exactly as it was signed.', {
@@ -127,7 +135,9 @@ function Verdict(checked: Checked) {
     standing instanceof Error
       ? ['warn', t('Proven in part.'), t('Whether the record still has it could not be checked.')]
       : {
-          present: ['good', t('Proven.')],
+          present: isReplaced
+            ? ['warn', t('Proven, but replaced.'), t('A later ballot counts instead of this one.')]
+            : ['good', t('Proven.')],
           foreign: ['warn', t('Proven in part.'), t('It is from another group.')],
           missing: [
             'bad',

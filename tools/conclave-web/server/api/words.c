@@ -147,6 +147,10 @@ static void add_to_tally(struct words_question question)
     }
     set(words, "marks", marks);
     set_text(words, "needed", words_needed(policy));
+    const char *electorate = question.is_final ? words_electorate(tally, false) : "";
+    if (electorate[0] != '\0') {
+        set_sentence(words, "electorate", electorate);
+    }
     if (answer_has(tally, "conditions")) {
         set_sentences(words, "conditions", words_tally_conditions(tally), "");
     }

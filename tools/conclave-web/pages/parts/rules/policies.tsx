@@ -110,7 +110,7 @@ function Method({ path, policy: { title, method, quorum } }: { path: Path; polic
     [MAJORITY, t('questions of yes or no')],
     [{ method: 'approval', pass: [0, 1, '>='] }, t('choosing among options')],
     [{ method: 'ranked' }, t('ranking options')],
-    [{ method: 'stv', tie: 'listed' }, t('electing several people')],
+    [{ method: 'stv' }, t('electing several people')],
     [{ method: 'score', min: 0, max: 5, pass: [3, 5, '>='] }, t('giving scores')],
   ];
   const startOf = (chosen: string) => starts.find(([start]) => start.method === chosen)?.[0];
