@@ -48,7 +48,7 @@ test('clients of three generations vote', { timeout: 600_000 }, async (t) => {
     await t.test(generation, async () => {
       const client = new Client({ name: 'test', version: '1' }, options);
       await client.connect(new Transport({
-        command: path.join(binaryDirectory, 'conclave'), args: ['mcp', '--key', key],
+        command: path.join(binaryDirectory, 'conclave'), args: ['mcp', '--confirm', 'never', '--key', key],
         env: { ...process.env, CONCLAVE_ENDPOINTS: cluster.endpoints(), XDG_DATA_HOME: path.join(cluster.directory, 'data') },
       }));
       const { tools } = await client.listTools();

@@ -14,7 +14,7 @@ const PROPOSAL_BYTES = 65_536; // the longest text of a proposal
 async function callOnce(cluster, member, name, given, { args = [], environment = {} } = {}) {
   const _meta = { 'io.modelcontextprotocol/protocolVersion': '2026-07-28', 'io.modelcontextprotocol/clientCapabilities': {} };
   const line = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given, _meta } });
-  const { out, signal, error } = await run(path.join(binaryDirectory, 'conclave'), ['mcp', ...args],
+  const { out, signal, error } = await run(path.join(binaryDirectory, 'conclave'), ['mcp', '--confirm', 'never', ...args],
     { input: `${line}\n`, environment: { ...environmentOf(cluster, member), ...environment } });
   if (signal === 'SIGKILL') return null;
   assert.ok(out, error);

@@ -62,7 +62,7 @@ test('a backup under load, all nodes destroyed, and the cluster restored', { tim
   };
 
   const quiet = await voteWhile('quiet', async () => {});
-  await conclave(0, ['poll', 'close', 'quiet']);
+  await conclave(0, ['poll', 'close', 'quiet', '--yes']);
   const firstEvents = ['watch', '--from', '1', '--json', '--count', String(2 * voterCount)]; // each member was admitted and voted
   const events = (await conclave(0, firstEvents)).out;
   const seconds = [];
@@ -328,7 +328,7 @@ test('a backup under load, all nodes destroyed, and the cluster restored', { tim
     await conclave(0, ['vote', 'load', 'q=yes', '--yes'], { ...newCluster, key: voters[0].key, environment: { CONCLAVE_RECEIPTS: directory('receipts') } });
     const [receipt] = visibleFiles(directory(`receipts/${newId}`));
     await conclave(0, ['verify', directory(`receipts/${newId}/${receipt}`), '--cluster', newId]);
-    await conclave(0, ['poll', 'close', 'load'], newCluster);
+    await conclave(0, ['poll', 'close', 'load', '--yes'], newCluster);
 
     // A joining node gets the old entries, too. All rebuilt states are the same.
     const peers = { peer: `127.0.0.1:${port + 4}`, client: `127.0.0.1:${port + 104}` };

@@ -26,7 +26,7 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
   const decide = async (poll, more = '') => {
     await json('poll', 'open', poll, '--title', poll, '--for', '1h', '--question', `q,policy=simple-majority,${more}title=Shall we?`);
     await json('vote', poll, 'q=yes', '--yes');
-    await cluster.conclave(['poll', 'close', poll, ...PATIENT]); // it may have closed by itself, because everybody has voted
+    await cluster.conclave(['poll', 'close', poll, '--yes', ...PATIENT]); // it may have closed by itself, because everybody has voted
     await json('decision', 'show', `${poll}/q`);
   };
   const night = (directory) => json('backup', 'save', '--incremental', directory);

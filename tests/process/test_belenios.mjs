@@ -99,7 +99,7 @@ async function vote(world, id, poll) {
 
 // Closes the poll, and expects that the cluster, the tool and the hand count agree. Returns the directory of the archive.
 async function closeAndCheck(t, { cluster }, id, poll) {
-  await cluster.json(['poll', 'close', id]);
+  await cluster.json(['poll', 'close', id, '--yes']);
   await until(`${id} is decided`, async () => (await cluster.json(['poll', 'show', id])).state === 'closed');
   poll.tally((await cluster.json(['tally', id])).questions[0]);
   const directory = path.join(cluster.directory, id);

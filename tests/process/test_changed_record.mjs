@@ -43,17 +43,17 @@ async function decideMuch(cluster, receipts) {
   await as('bob', 'vote', 'first', 'P-001=no', '--why', 'P-001=It is much too short.', '--veto', 'P-001', '--yes');
   await as('cyd', 'vote', 'first', 'P-001=yes', '--review', 'P-001=approve', '--yes');
   await chair('member', 'update', 'dan', '--status', 'suspended');
-  await chair('poll', 'close', 'first');
+  await chair('poll', 'close', 'first', '--yes');
   await open('second', '--question', 'q,title=Shall we?');
   for (const who of ['ada', 'bob', 'cyd']) await as(who, 'vote', 'second', 'yes', '--yes'); // answers the only question
-  await chair('poll', 'close', 'second');
+  await chair('poll', 'close', 'second', '--yes');
   await open('third', '--question', 'q,supersedes=second/q,title=Shall we still?');
   for (const who of ['ada', 'bob', 'cyd']) await as(who, 'vote', 'third', 'q=yes', '--yes');
-  await chair('poll', 'close', 'third');
+  await chair('poll', 'close', 'third', '--yes');
   for (const attempt of ['fourth', 'fifth']) {
     await open(attempt, '--question', 'q,supersedes=third/q,title=Shall we not?');
     for (const who of ['ada', 'bob', 'cyd']) await as(who, 'vote', attempt, 'q=no', '--yes');
-    await chair('poll', 'close', attempt);
+    await chair('poll', 'close', attempt, '--yes');
   }
   await open('off', '--question', 'q,title=What for?');
   await chair('poll', 'cancel', 'off', '--reason', 'nobody knows');

@@ -25,7 +25,7 @@ test('a bug in the auditor does not prevent a restore', { timeout: 600_000 }, as
   const ada = await cluster.admit('ada');
   for (const poll of ['one', 'two']) await cluster.json(['poll', 'open', poll, '--title', poll, '--for', '1h', '--question', 'q,policy=simple-majority,title=Q']);
   await cluster.json(['vote', 'one', 'q=yes', '--yes'], { key: ada });
-  const closed = await cluster.json(['poll', 'close', 'one']);
+  const closed = await cluster.json(['poll', 'close', 'one', '--yes']);
   await save('--incremental', 'parts');
   const request = await cluster.json(['key', 'request', 'ada', '--key', file('phone.key')]);
   await cluster.json(['key', 'add', request.request], { key: ada });

@@ -41,7 +41,7 @@ test('exports and backups', { timeout: 900_000 }, async (t) => {
 
   await t.test('some entries have their own decisions, and read no others', async (range) => {
     await open('b', 1);
-    const from = (await cluster.json(['poll', 'close', 'b'])).index;
+    const from = (await cluster.json(['poll', 'close', 'b', '--yes'])).index;
     await open('a', 2);
     await cluster.json(['poll', 'cancel', 'a', '--reason', 'Too early.']);
     await open('a-1', 1, '1s'); // its decisions come before those of "a", because "-" is less than "/"
@@ -49,7 +49,7 @@ test('exports and backups', { timeout: 900_000 }, async (t) => {
     const to = (await cluster.json(['decision', 'show', 'a-1/q0'])).index;
     for (const poll of ['0', 'a0', 'z']) {
       await open(poll, 60);
-      await cluster.json(['poll', 'close', poll]);
+      await cluster.json(['poll', 'close', poll, '--yes']);
     }
 
     const all = decisionsOf(await exported([]));

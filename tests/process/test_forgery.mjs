@@ -27,7 +27,7 @@ async function voted(t, closed, ballotChecks = 'receiver') {
   const { cluster: id } = await cluster.json(['cluster', 'show']);
   const receipts = visibleFiles(path.join(held, id)).map((name) => path.join(held, id, name));
   assert.equal(receipts.length, 2);
-  if (closed) await cluster.json(['poll', 'close', 'one']);
+  if (closed) await cluster.json(['poll', 'close', 'one', '--yes']);
   for (const node of [1, 2, 3]) await cluster.local('stop', String(node));
   return { cluster, held, receipts, places };
 }

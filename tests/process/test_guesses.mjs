@@ -177,7 +177,7 @@ test('the command line can be guessed', { timeout: 600_000 }, async (t) => {
       assert.equal(status, wanted, `${line}: ${error}`);
       assert.ok(error.includes(`hint: ${hint}`), `${line}: ${error}`);
     }
-    const refusal = JSON.parse((await conclave('poll close tee --json')).error);
+    const refusal = JSON.parse((await conclave('poll close tee --yes --json')).error);
     assert.equal(refusal.message, 'there is no poll "tee"');
     assert.equal(refusal.reply.message, refusal.message);
   });

@@ -231,7 +231,7 @@ test('after the remedies for a closing that was set aside, everything can be rea
 
   await restart(binaryDirectory, {});
   await text('poll', 'cancel', 'boom-1', '--reason', 'A bug');
-  await text('poll', 'close', 'boom-2');
+  await text('poll', 'close', 'boom-2', '--yes');
   for (const [id, state] of [['boom-1', 'cancelled'], ['boom-2', 'closed']]) {
     const poll = await cluster.json(['poll', 'show', id]);
     assert.deepEqual([poll.state, poll.closed_early], [state, null]);

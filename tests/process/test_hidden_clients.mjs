@@ -91,7 +91,7 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
   }
 
   async function startAgent(context, endpoints = cluster.endpoints()) {
-    const agent = await Client.start({ command: path.join(binaryDirectory, 'conclave'), args: ['mcp', '--key', keys.max, '--timeout', '60s'],
+    const agent = await Client.start({ command: path.join(binaryDirectory, 'conclave'), args: ['mcp', '--confirm', 'never', '--key', keys.max, '--timeout', '60s'],
       env: { CONCLAVE_ENDPOINTS: endpoints, ...environmentOf('max') } });
     context.after(() => agent.close());
     return agent;
@@ -137,7 +137,7 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     assert.match(await ok('ada', ['ballot', 'list', 'lunch']), /ada 2 1 \d+ \(hidden\) ben 1 1 \d+ \(hidden\)/);
     assert.match(await ok('ada', ['ballot', 'show', 'lunch', 'ada']), /answers hidden/);
 
-    assert.match(await ok('chair', ['poll', 'close', 'lunch']), /^ q passed closed lunch /);
+    assert.match(await ok('chair', ['poll', 'close', 'lunch', '--yes']), /^ q passed closed lunch /);
     assert.match(await ok('ada', ['ballot', 'show', 'lunch', 'max']), new RegExp(`model m1 .* q yes A model says ${MARK}`));
     assert.match(await ok('ada', ['decision', 'show', 'lunch/q']), /outcome passed kind sealed /);
     assert.match(await ok('ada', ['decision', 'show', 'lunch/q', '--format', 'madr']), /- the vote was sealed /);
@@ -208,7 +208,7 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     const replies = {};
     relay.change = (method, result) => { replies[method] = result; };
     await ok('ada', ['poll', 'key', 'blind'], { endpoints: relay.endpoint });
-    assert.match(await ok('chair', ['poll', 'close', 'blind']), /first round failed .*The first answers are public.* closed blind for its first round: it is open for revisions until 2/);
+    assert.match(await ok('chair', ['poll', 'close', 'blind', '--yes']), /first round failed .*The first answers are public.* closed blind for its first round: it is open for revisions until 2/);
     await isReady('blind', '2');
     assert.match(await ok('ada', ['todo']), /second round blind conclave vote blind/);
     const item = (await agent.call('todo')).items.find(({ read }) => read.tool === 'ballot_list');
@@ -230,7 +230,7 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     assert.deepEqual(submits(relay.take()), []);
     relay.change = () => {};
 
-    assert.match(await ok('chair', ['poll', 'close', 'blind']), /^ q passed closed blind /);
+    assert.match(await ok('chair', ['poll', 'close', 'blind', '--yes']), /^ q passed closed blind /);
     assert.match(await ok('ben', ['decision', 'show', 'blind/q']),
       /kind sealed, with one revision .* first round failed \(1 of 3 in favour, 2 needed\) changed ada: from no to yes /);
     assert.match(await ok('ben', ['ballot', 'list', 'blind']), /ada .* q=yes \(changed from q=no\)/);
@@ -257,10 +257,10 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
       traces.push(requests.map(({ method, params }) => [method, { ...params, timeout_ms: 0, command: params.command?.length }]));
     }
     assert.deepEqual(traces[0], traces[1]);
-    await refused('chair', ['poll', 'close', 'pet'], 6, /only when all have voted.* hint: wait for its deadline/);
+    await refused('chair', ['poll', 'close', 'pet', '--yes'], 6, /only when all have voted.* hint: wait for its deadline/);
     const typed = await typing('chair', 'vote pet', [[/\]: $/, ''], [/answers every question[^]*\]: $/, 'abstain'], [/Send this ballot.*: $/, 'y']]);
     assert.doesNotMatch(typed.out, /why\?/);
-    assert.match(await ok('chair', ['poll', 'close', 'pet']), /passed: fox closed pet/);
+    assert.match(await ok('chair', ['poll', 'close', 'pet', '--yes']), /passed: fox closed pet/);
     assert.deepEqual((await cluster.json(['tally', 'pet'])).questions[0].result.approvals, { fox: '3', owl: '1', cat: '1' });
     assert.match(await ok('ada', ['ballot', 'show', 'pet', 'ada']), /answers hidden/);
   });
@@ -269,7 +269,7 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     await open('mascot', '--secret', '--policy', 'ranked', ...OPTIONS);
     const rankings = { ada: 'owl,fox', ben: 'owl,cat=fox', max: 'cat', chair: 'abstain' };
     for (const [id, ranking] of Object.entries(rankings)) assert.match(await ok(id, ['vote', 'mascot', ranking]), /^Your ranking is published without your name/);
-    assert.match(await ok('chair', ['poll', 'close', 'mascot']), /passed: owl closed mascot/);
+    assert.match(await ok('chair', ['poll', 'close', 'mascot', '--yes']), /passed: owl closed mascot/);
     const listed = (await as('ada', ['ballot', 'rankings', 'mascot'])).out.trim().split('\n').slice(1).map((line) => line.trim().split(/\s+/)[2]);
     assert.deepEqual(listed.sort(), ['abstain', 'cat', 'owl,fox', 'owl,fox=cat']);
   });
@@ -283,7 +283,7 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     relay.change = (method, result) => { if (method === 'poll.get') Object.assign(result.questions[0].rule, { method: 'score', min: 0, max: 9 }); };
     for (const id of ['ben', 'max']) await ok(id, ['vote', 'spoilt', 'q=7'], { endpoints: relay.endpoint });
     relay.change = () => {};
-    assert.match(await ok('chair', ['poll', 'close', 'spoilt']), /q passed Void ballots, which do not count: 2\./);
+    assert.match(await ok('chair', ['poll', 'close', 'spoilt', '--yes']), /q passed Void ballots, which do not count: 2\./);
     assert.match(await ok('ada', ['decision', 'show', 'spoilt/q']), /ballots void ballots, which do not count: 2 .*delegates voted for 1 absent member/);
     assert.match(await ok('ada', ['poll', 'roll', 'spoilt']), /ben 1 yes void \(answer_not_yes_no\), by ada max 1 yes void \(answer_not_yes_no\) /);
     await refused('ada', ['ballot', 'show', 'spoilt', 'max'], 3, /void/);
@@ -417,10 +417,10 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     const early = await quick(['vote', 'waiting', 'yes']);
     assert.match(early.error, /still making its key[^]*conclave poll show waiting/);
     assert.match(await ok('ada', ['poll', 'show', 'waiting']), /state preparing .*no answer yet from trustee2 and trustee3; 2 trustees are needed/);
-    const closed = await quick(['poll', 'close', 'strict']);
+    const closed = await quick(['poll', 'close', 'strict', '--yes']);
     assert.match(oneLine(closed.out), /No answer yet from trustee2 and trustee3; .* closed strict, but it is not decided yet/);
     await refused('ada', ['vote', 'strict', 'yes'], 6, /has closed, and its trustees are opening it/);
-    assert.match(await ok('chair', ['poll', 'close', 'lost']), /q not opened closed lost/);
+    assert.match(await ok('chair', ['poll', 'close', 'lost', '--yes']), /q not opened closed lost/);
     assert.match(await ok('ada', ['decision', 'show', 'lost/q']), /outcome not opened .* turnout 1 of 4 voted .* the vote must be repeated/);
 
     const waiting = ok('ada', ['vote', 'waiting', 'yes']);

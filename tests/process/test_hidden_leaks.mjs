@@ -183,7 +183,7 @@ test('hidden answers are nowhere', { timeout: 900_000 }, async (t) => {
 
   let second;
   await t.test('while the first round is public, and the second is not', async () => {
-    await cluster.json(['poll', 'close', 'sealed']);
+    await cluster.json(['poll', 'close', 'sealed', '--yes']);
     second = await castMarked(world, 'sealed', 'the second round');
     const found = await searchAll(world, { ...first, ...second, ...secret });
     assertNowhere(found, { ...second, ...secret });
@@ -192,7 +192,7 @@ test('hidden answers are nowhere', { timeout: 900_000 }, async (t) => {
 
   await t.test('after the close, if they are secret', async () => {
     await cast({ ...world, keys: { idle: path.join(cluster.directory, 'idle.key') } }, 'secret', 'idle', { answer: 'abstain' });
-    for (const poll of ['sealed', 'secret']) await cluster.json(['poll', 'close', poll]);
+    for (const poll of ['sealed', 'secret']) await cluster.json(['poll', 'close', poll, '--yes']);
     assert.equal((await cluster.json(['poll', 'show', 'secret'])).state, 'closed');
     await until('trustee1 has erased its seed', () => !fs.existsSync(path.join(cluster.data, 'trustee1/polls/secret.poll')));
     const found = await searchAll(world, { ...second, ...secret, ...seedMark });

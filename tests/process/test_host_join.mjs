@@ -124,7 +124,7 @@ test('three hosts vote, and survive lost disks and the loss of the first host', 
 
   await t.test('no ballot is lost, and receipts and backups verify', async () => {
     await hosts.json(['vote', 'quiet', 'q=yes'], { as: 'eve' });
-    await hosts.conclave(['poll', 'close', 'quiet', '--timeout', '60s']); // the last ballot may have closed it
+    await hosts.conclave(['poll', 'close', 'quiet', '--yes', '--timeout', '60s']); // the last ballot may have closed it
     await hosts.until('the secret poll is counted', async () => (await hosts.json(['poll', 'show', 'quiet'])).state !== 'open');
     assert.equal((await hosts.json(['decision', 'show', 'quiet/q'])).tally.yes[0], '2');
     await hosts.json(['receipt', 'lunch', 'bob', '--out', hosts.file('bob.receipt')]);

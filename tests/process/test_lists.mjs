@@ -144,7 +144,7 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
     assert.match((await cluster.conclave(['proposal', 'show', 'P-3'])).out, /\nstep +in vote since \w+, poll P-3-vote, due /);
     const events = (await cluster.conclave(['watch', '--from', '1', '--for', '1s'])).out;
     assert.match(events, /proposal\.step P-3 track=quick step=talk kind=discussion due=20\d\d-\d\d-\d\d \d\d:\d\d:\d\dZ\n/);
-    await cluster.json(['poll', 'close', 'P-3-vote']);
+    await cluster.json(['poll', 'close', 'P-3-vote', '--yes']);
     const file = path.join(cluster.directory, 'export.jsonl');
     await cluster.conclave(['export', '--out', file]);
     assert.match((await cluster.conclave(['verify', '--export', file])).out, /0 ballots in 1 poll recounted, 1 published decision agrees/);
@@ -163,7 +163,7 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
     await cluster.json(['policy', 'put', 'any', write('policy.json', '{"method": "yesno", "pass": [1, 2, ">"]}')]);
     await cluster.json(['poll', 'open', 'tea', '--title', 'Tea', '--proposal', 'P-1', '--policy', 'any', '--for', '1h']);
     await cluster.json(['vote', 'tea', 'P-1=yes', '--yes', ...bob]);
-    await cluster.json(['poll', 'close', 'tea']);
+    await cluster.json(['poll', 'close', 'tea', '--yes']);
     const { result } = await cluster.json(['task', 'add', 'tea/P-1', 'Buy | it', '--owner', 'bob', '--due', 'in 2 weeks']);
     assert.equal(result.task, '1');
     await cluster.json(['task', 'add', 'P-1', 'Late', '--owner', 'bob', '--due', '1s', ...bob]);
@@ -210,7 +210,7 @@ questions:
     assert.match((await cluster.conclave(['todo', ...key('made/bob.key')])).out, /Lunch \(the ballot of ada counts for you/);
     assert.match((await cluster.conclave(['tally', 'lunch'])).out, /\n {4}delegations delegations count when the poll closes/);
     await cluster.json(['vote', 'lunch', 'yes', '--yes', ...key('keys/ada.key')]);
-    await cluster.json(['poll', 'close', 'lunch']);
+    await cluster.json(['poll', 'close', 'lunch', '--yes']);
     assert.match((await cluster.conclave(['poll', 'roll', 'lunch'])).out, /^bob +1 +yes +by ada /m);
     assert.deepEqual((await cluster.json(['delegate', 'bob', ...key('keys/ada.key')])).warnings,
       ['you are also the delegate of bob in the category food: if neither of you votes, nobody votes for you']);

@@ -61,7 +61,7 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
     assert.deepEqual(await firstWords('poll roll late --missing --limit 1'), [second]);
     const missing = await cluster.json(['poll', 'roll', 'late', '--missing', '--limit', '2']);
     assert.deepEqual([missing.items.map(({ member }) => member), missing.more], [[second, third], true]);
-    await cluster.json(['poll', 'close', 'late']);
+    await cluster.json(['poll', 'close', 'late', '--yes']);
   });
 
   await t.test('the log is the same backwards', async () => {

@@ -173,7 +173,7 @@ test('clients notice a second history', async (t) => {
   const signedSize = await allSigned();
   await cluster.json(touch, keeping('chair'));
   assert.equal(sizeOf(file(`chair/${id}/.checkpoint`)), signedSize);
-  const agent = await Agent.start({ command: path.join(binaryDirectory, 'conclave'), args: ['mcp'],
+  const agent = await Agent.start({ command: path.join(binaryDirectory, 'conclave'), args: ['mcp', '--confirm', 'never'],
     env: { CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_KEY: path.join(cluster.data, 'chair.key'), CONCLAVE_RECEIPTS: file('agent'), XDG_DATA_HOME: file('data') } });
   t.after(() => agent.close());
   await agent.call('comment_add', { on: 'poll/lunch', body: 'In the first history.' });

@@ -76,7 +76,7 @@ test('a member works with the fallbacks', async (t) => {
   });
 
   await t.test('exports and backups are written, and verify', async () => {
-    await cluster.json(['poll', 'close', 'tea']);
+    await cluster.json(['poll', 'close', 'tea', '--yes']);
     await conclave(['decision', 'export', 'decisions']);
     assert.ok(fs.readdirSync(path.join(home, 'decisions')).some((name) => name.includes('tea')));
     for (let round = 0; round < 2; round++) await conclave(['export', '--out', 'log.jsonl']);

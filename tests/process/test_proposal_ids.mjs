@@ -11,7 +11,7 @@ test("a proposal's id stands for its poll", { timeout: 600_000 }, async (t) => {
     cluster.json(line.split(' '), { directory: cluster.directory, ...options });
   const open = (poll, more) => json(`poll open ${poll} --title Poll --for 1h ${more}`);
   const ada = await cluster.admit('ada');
-  for (const id of ['P', 'Again', 'Fox', 'Owl', 'Cat', 'Shared', 'Waiting'])
+  for (const id of ['P', 'Again', 'Fox', 'Owl', 'Cat', 'Waiting'])
     await json(`proposal submit ${id} --title ${id} --body Text.`);
 
   await t.test('while its one poll is open, and afterwards', async () => {
@@ -21,7 +21,7 @@ test("a proposal's id stands for its poll", { timeout: 600_000 }, async (t) => {
     assert.equal(Number((await json('poll show P')).closes_at), closesAt + 3_600_000);
     await json('vote P yes --why Good.');
     await json('vote P P=yes --why Fine.', { key: ada });
-    await json('poll close P');
+    await json('poll close P --yes');
     await json('decision state P Done.');
     const withoutIndex = (text) => text.replace(/\(log \d+\)/g, '');
     const lines = [
@@ -104,25 +104,21 @@ test("a proposal's id stands for its poll", { timeout: 600_000 }, async (t) => {
     assert.equal((await json('poll show late')).ballots, '1');
   });
 
-  await t.test("a poll's own id wins, with a warning", async () => {
-    await open('real', '--proposal Shared');
+  await t.test('an id of two polls is refused with the choices', async () => {
+    const taken = await conclave('poll open Waiting --title Poll --for 1h');
+    assert.match(taken.error, /there is a proposal "Waiting", so a poll needs another id/);
     await open('Shared', '--question q,title=Other?');
-    for (const line of ['vote Shared yes --why Good.', 'tally Shared --json']) {
-      const { status, out, error } = await conclave(line);
-      assert.equal(status, 0, error);
-      assert.match(
-        error,
-        /warning: Shared is a poll and also a proposal.* the proposal's poll is real/,
-      );
-      assert.doesNotMatch(out, /warning/);
+    await json('proposal submit Shared --title Shared --body Text.');
+    await open('real', '--proposal Shared');
+    for (const line of ['vote Shared yes --why Good.', 'tally Shared']) {
+      const { status, error } = await conclave(line);
+      assert.equal(status, 3, error);
+      assert.match(error, /"Shared" is ambiguous: name one of poll\/Shared \(open\), real /);
     }
+    await json('vote poll/Shared yes --why Good.');
     assert.deepEqual(
-      [(await json('poll show Shared')).ballots, (await json('poll show real')).ballots],
+      [(await json('poll show poll/Shared')).ballots, (await json('poll show real')).ballots],
       ['1', '0'],
-    );
-    assert.equal(
-      JSON.parse((await conclave('tally Shared nothing --json')).error).code,
-      'not_found',
     );
   });
 

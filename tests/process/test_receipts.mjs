@@ -336,7 +336,8 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
     const client = await Client.connect(cluster.endpoint(await cluster.leader()));
     for (const command of change(commands).slice(FIRST_LEAVES)) {
       const reply = await client.call('submit', { command: Buffer.from(command.command, 'base64url') });
-      assert.equal(reply.code, command.code);
+      const isRevote = Number(command.body.replaces) > 0; // it names an index of the former log
+      assert.ok(reply.code === command.code || (isRevote && reply.code === 'ballot_outdated'), reply.code);
     }
     client.close();
     await until('as much of a record as before, signed', async () => {

@@ -224,12 +224,15 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     { cluster, programs: binaryDirectory, tag: 'tag-d', name: 'the new conclave' },
   );
 
+  // The built-in policy `stv` no longer leaves a tie to the order of the options. The changelog says so.
+  const tieRule = { 'policy list': ['.items[].policy.tie'], 'policy.list': ['.items[].policy.tie'] };
+
   await t.test("the release's conclave works under the latest state machine version", () => {
-    assertKept("the JSON output of the release's conclave with new nodes", outputsOf(model), outputsOf(underLatest()));
+    assertKept("the JSON output of the release's conclave with new nodes", outputsOf(model), outputsOf(underLatest()), tieRule);
   });
 
   await t.test('the new conclave has the flags, JSON output and exit statuses of the release', () => {
-    assertKept('the flags and the JSON output of the release', outputsOf(model), outputsOf(byNew()));
+    assertKept('the flags and the JSON output of the release', outputsOf(model), outputsOf(byNew()), tieRule);
   });
 
   await t.test("receipts that the new conclave saved verify with the release's", async () => {
@@ -238,7 +241,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
 
   await t.test('the methods of the release have the same answers', async () => {
     const [before, now] = await Promise.all([callAll(former, model), callAll(cluster, underLatest())]);
-    assertKept('the answers in the PROTOCOL.md of the release', before, now);
+    assertKept('the answers in the PROTOCOL.md of the release', before, now, tieRule);
   });
 
   await t.test('the HTTP routes and MCP tools of the release have the same answers', async () => {

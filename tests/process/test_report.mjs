@@ -20,7 +20,7 @@ test('all nodes give the same report', { timeout: 600_000 }, async (t) => {
   await cluster.json(['vote', 'tea', 'P-1=yes', '--why', 'P-1=All members like tea in the morning.'], { key: ada });
   for (const key of [cleo, dan]) await cluster.json(['vote', 'tea', 'P-1=yes'], { key });
   await cluster.json(['vote', 'tea', 'P-1=yes', '--why', 'P-1=All members like tea in the morning.'], { key: bob });
-  await cluster.json(['poll', 'close', 'tea']);
+  await cluster.json(['poll', 'close', 'tea', '--yes']);
 
   const report = async (node, environment, ...more) =>
     cluster.conclave(['report', '--stale', '--endpoint', cluster.endpoint(node), ...more], { environment });

@@ -59,7 +59,7 @@ test('three nodes: stopped, killed and started, one at a time and all at once', 
     await cluster.local('up');
     assert.deepEqual(await ballotsOf(cluster, 'p'), [['ada', 'yes'], ['bob', 'no']]);
     await cluster.json(['vote', 'p', 'q=abstain', '--yes'], { key: eve });
-    await cluster.json(['poll', 'close', 'p']);
+    await cluster.json(['poll', 'close', 'p', '--yes']);
     const decision = await cluster.json(['decision', 'show', 'p/q']);
     assert.equal(decision.outcome, 'failed'); // 1 of 2 decisive votes is not more than half
     assert.match(decision.text, /1\/2 > 1\/2: no/);

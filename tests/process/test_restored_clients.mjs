@@ -53,7 +53,11 @@ test('clients learn of a restore', async (t) => {
       return result.out + result.error;
     };
     const mcp = async () => {
-      const client = await Client.start({ command: program('conclave'), args: ['mcp'], env });
+      const client = await Client.start({
+        command: program('conclave'),
+        args: ['mcp', '--confirm', 'never'],
+        env,
+      });
       t.after(() => client.close());
       await client.call('todo');
       return client;
@@ -144,7 +148,7 @@ test('clients learn of a restore', async (t) => {
   await open('gone');
   await vote(ada, 'gone', 'yes');
   for (const voter of [chair, ada, bob]) await voter.does('vote', 'roof', 'no', '--no-receipt');
-  await chair.does('poll', 'close', 'roof');
+  await chair.does('poll', 'close', 'roof', '--yes');
   for (const [one, poll] of [
     [chair, 'roof'],
     [ada, 'roof'],
@@ -289,7 +293,7 @@ test('clients learn of a restore', async (t) => {
     assert.match(await chair.does('poll', 'show', 'roof'), proof);
     assert.match(await ada.does('vote', 'roof', 'yes', '--no-receipt'), proof);
     assert.match(await ada.exits(1, 'audit'), proof);
-    await cluster.json(['poll', 'close', 'roof']);
+    await cluster.json(['poll', 'close', 'roof', '--yes']);
     assert.match(
       JSON.parse(await ada.does('decision', 'show', 'roof/q', '--json')).warnings[0],
       proof,
@@ -319,7 +323,7 @@ test('clients learn of a restore', async (t) => {
     assert.match(await bob.exits(1, 'audit'), /in tea was lost in a restore; cast it again/);
     await vote(bob, 'tea', 'no');
     assert.match(await bob.does('audit'), /you have voted again/);
-    await cluster.json(['poll', 'close', 'tea']);
+    await cluster.json(['poll', 'close', 'tea', '--yes']);
     assert.equal((await ada.lost())['vote tea'], undefined);
   });
 

@@ -160,7 +160,9 @@ for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))
     cluster.environment = {};
     await cluster.start();
     await awaitRaise(cluster);
-    await expectContent(cluster, { ...expected, policies: [...new Set([...expected.policies, ...POLICIES_OF_VERSION_4])].sort() });
+    const corrects = expected.policies.includes('seats 1'); // version 8 takes the listed order out of this policy
+    const policies = [...new Set([...expected.policies, ...POLICIES_OF_VERSION_4])].map((each) => (corrects && each === 'seats 1' ? 'seats 2' : each));
+    await expectContent(cluster, { ...expected, policies: policies.sort() });
     await expectPrinted(cluster);
     const raised = path.join(cluster.directory, 'raised');
     await cluster.json(['export', '--out', raised]);
@@ -171,7 +173,7 @@ for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))
 
     await cluster.json(['poll', 'open', 'after', '--title', 'After', '--for', '1h', '--question', 'q,policy=simple-majority,title=Does it go on?']);
     await cluster.json(['vote', 'after', 'q=yes', '--yes']);
-    await cluster.json(['poll', 'close', 'after']);
+    await cluster.json(['poll', 'close', 'after', '--yes']);
     const roll = expected.members.filter((member) => !member.includes(' ')).length;
     await expectTallies(cluster, { tallies: { ...expected.tallies, 'after/q': `no_quorum: quorum 1/${roll} >= 1/2 of heads: no; 1 of ${roll} ballots` } });
     await expectPrinted(cluster);

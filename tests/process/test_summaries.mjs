@@ -25,7 +25,8 @@ test('summaries of results', { timeout: 600_000 }, async (t) => {
 
   await t.test('a seat that the listed order decided', async () => {
     const rook = await cluster.admit('rook');
-    await cluster.json(['poll', 'open', 'seat', '--title', 'Seat', '--option', 'oriel', '--option', 'pell', '--policy', 'seats', '--for', '1h']);
+    await cluster.json(['policy', 'put', 'listed', save('listed.json', '{"method": "stv", "tie": "listed"}')]);
+    await cluster.json(['poll', 'open', 'seat', '--title', 'Seat', '--option', 'oriel', '--option', 'pell', '--policy', 'listed', '--for', '1h']);
     await cluster.json(['vote', 'seat', 'oriel']);
     await cluster.json(['vote', 'seat', 'pell'], { key: rook });
     assert.match(await printed('poll', 'close', 'seat', '--yes'), /seat {2}passed: oriel \(tie broken by the listed order\)/);
@@ -41,22 +42,23 @@ test('summaries of results', { timeout: 600_000 }, async (t) => {
   await t.test('a cluster and --check name the same ties', async () => {
     const file = save('tie.blt', blt(3, [[3, 1], [2, 2, 3], [2, 3, 1]]));
     const [imported] = (await cluster.json(['import', 'election', file])).questions;
-    for (const { verdict, tiebreaks } of [imported, await counted(file)]) {
-      assert.equal(verdict.text, 'quota 4 of 7: c1; the listed order broke a tie of c2, c3');
-      assert.deepEqual(tiebreaks.map(({ out }) => out), [['c3']]);
-    }
+    // Without c2, c3 has 4 votes. Without c3, c1 has 5.
+    for (const { verdict } of [imported, await counted(file)]) assert.equal(verdict.text, 'quota 4 of 7: c1, c3 tied for 1 seat');
   });
 
   await t.test('300 candidates are counted, but not imported', async () => {
     // Each of the first 298 has one ballot, which then ranks c299. c300 has 200 ballots, and c299 has 2.
     const file = save('many.blt', blt(300, [...Array.from({ length: 298 }, (_, i) => [1, i + 1, 299]), [2, 299], [200, 300]]));
-    const { result } = await counted(file);
-    assert.deepEqual([result.winners, result.quota, result.stages.length], [['c299'], '251', 250]);
+    assert.equal((await counted(file)).verdict.outcome, 'tied'); // there are too many orders of exclusion to try
+    // Here they have 1,000 to 1,297 ballots. With those of the first 242, c299 has 2,000 + 271,161.
+    const untied = save('untied.blt', blt(300, [...Array.from({ length: 298 }, (_, i) => [1000 + i, i + 1, 299]), [2000, 299], [200_000, 300]]));
+    const { result } = await counted(untied);
+    assert.deepEqual([result.winners, result.quota, result.stages.length], [['c299'], '272127', 243]);
     const ranked = (await counted(file, '--method', 'ranked', '--unranked', 'last')).result;
     assert.deepEqual([ranked.winners, ranked.pairs.c299.c300, ranked.pairs.c300.c299, ranked.order.length], [['c299'], '300', '200', 3]);
     const { approvals, winners } = (await counted(file, '--method', 'approval')).result;
     assert.deepEqual([winners, approvals.c1, approvals.c299, approvals.c300], [['c299'], '1', '300', '200']);
-    assert.match(await printed('import', 'election', file, '--check'), /without the stages 2 to 240, which --json has/);
+    assert.match(await printed('import', 'election', untied, '--check'), /without the stages 2 to 233, which --json has/);
     assert.match(await printed('import', 'election', file, '--check', '--method', 'ranked', '--unranked', 'last'), /The first 8 of them/);
     const { status, error } = await cluster.conclave(['import', 'election', file]);
     assert.notEqual(status, 0);

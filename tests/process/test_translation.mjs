@@ -126,7 +126,7 @@ test('every front end shows the words of a translation', async (t) => {
   await cluster.json(['policy', 'put', 'marks', write('marks.json', { method: 'score', min: 0, max: 5, pass: [1, 2, '>='], veto })]);
   for (const poll of ['open', 'ended']) await cluster.json(['poll', 'open', poll, '--title', 'Logo', '--for', '1d', '--question', 'q,policy=marks,title=Logo']);
   await cluster.json(['vote', 'ended', 'q=1'], { key: ada });
-  await cluster.json(['poll', 'close', 'ended']);
+  await cluster.json(['poll', 'close', 'ended', '--yes']);
   const RULE = `Á${accent(' score of at most 1 by a member of the group')} guard ${accent('is also a veto.')}`;
   const OUTCOME = accent('rejected by veto');
   const REASON = `${accent('1 of 1 in the group')} guard ${accent('vetoed, 1 needed to reject it')}`;

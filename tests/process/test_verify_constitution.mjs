@@ -44,7 +44,7 @@ test('verify proves the constitution', { timeout: 600_000 }, async (t) => {
 
   await t.test('without one, it says that the chairs can overrule everything', async () => {
     await conclave(0, 'poll', 'open', 'early', '--title', 'E', '--for', '1h', '--question', 'q,policy=simple-majority,title=Q');
-    await conclave(0, 'poll', 'close', 'early');
+    await conclave(0, 'poll', 'close', 'early', '--yes');
     await save();
     assert.match(await conclave(0, 'backup', 'verify', 'parts'), /no constitution: the chairs can overrule everything/);
     assert.equal(await proven(), null);
@@ -61,7 +61,7 @@ test('verify proves the constitution', { timeout: 600_000 }, async (t) => {
     await submit('later');
     await carry('later');
     await conclave(0, 'poll', 'open', 'lunch', '--title', 'L', '--for', '1h', '--question', 'q,policy=all,title=Q');
-    await conclave(0, 'poll', 'close', 'lunch');
+    await conclave(0, 'poll', 'close', 'lunch', '--yes');
     await save();
     const constitution = await proven();
     assert.deepEqual(constitution.proven, ['cause', 'steps', 'effects', 'least_time', 'roll', 'seats', 'no_force', 'amendable', 'progress', 'notices']);

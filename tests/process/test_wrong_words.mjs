@@ -28,7 +28,7 @@ const cases = [
   [open('--for', '367d'), 2, /--for 367d: a poll is open for more than 0s and at most 366 days/],
   [open('--for', '1h', '--question', 'q,title=Q?'), 6, /question "q" comes twice/],
   [['poll', 'open', 'new', '--question', 'q,title=Q?', '--for', '1h'], 2, /the poll has no title: use --title TEXT /],
-  [['poll', 'open', 'new', '--title', 'T', '--question', 'q', '--for', '1h'], 6, /question "q" has neither a proposal nor a title/],
+  [['poll', 'open', 'new', '--title', 'T', '--question', 'q', '--question', 'r', '--for', '1h'], 6, /question "q" has neither a proposal nor a title/],
   [['poll', 'open', 'new', '--title', 'T', '--question', 'q,titel=Q?', '--for', '1h'], 2, /the parts are policy, proposal, supersedes and title/],
   [['policy', 'put', 'odd', 'odd.yaml'], 2, /unknown field "titel" .*\nhint: docs\/reference\/PROTOCOL\.md has the fields of policy\.put/],
   [open('--for', '1h', '--winners', '2'), 2, /--winners is for a question with options: add them with --option/],
@@ -177,8 +177,8 @@ test('the messages that the runbook explains are the current ones', { timeout: 6
     // in sequence, because each locks the data directory
     start('2', ...stopped).then(async (first) => [first, await start('3', ...stopped, '--bootstrap', path.join(secret.data, 'genesis'))]),
     start('3', ...stopped, '--tls-ca', file('ca.pem'), '--tls-certificate', file('node1.pem'), '--tls-key', file('node2.key')),
-    cluster.conclave(['poll', 'close', 'tea'], { key: here('stranger.key') }),
-    cluster.conclave(['poll', 'close', 'tea'], { key: ada }),
+    cluster.conclave(['poll', 'close', 'tea', '--yes'], { key: here('stranger.key') }),
+    cluster.conclave(['poll', 'close', 'tea', '--yes'], { key: ada }),
   ])).flat().map(({ out, error }) => out + error).join('\n').replace(/\d+/g, 'N');
   const [, section] = fs.readFileSync(path.join(sourceDirectory, 'docs/reference/OPERATING.md'), 'utf8').split('## What a message means\n');
   const explained = [...section.split('\n## ')[0].matchAll(/^\|`([^`]+)`\|/gm)].map((match) => match[1]);

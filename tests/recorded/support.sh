@@ -187,11 +187,12 @@ fold_json() { # breaks compact JSON into lines
 # Sends one request to `conclave mcp`, and prints the answer. A tool's answer has its content twice:
 # the copy as text is left out.
 mcp() { # METHOD PARAMS [OPTION...]
-    local hello='"protocolVersion":"2025-06-18","capabilities":{}'
+    local hello='"protocolVersion":"2025-06-18","capabilities":{}' unattended=(--confirm never)
+    [[ " ${*:3} " != *' --confirm '* ]] || unattended=()
     printf '{"jsonrpc":"2.0",%s}\n' \
         '"id":1,"method":"initialize","params":{'"$hello"',"clientInfo":{"name":"a","version":"1"}}' \
         '"method":"notifications/initialized"' '"id":2,"method":"'"$1"'","params":'"$2" |
-        conclave mcp "${@:3}" |
+        conclave mcp "${unattended[@]}" "${@:3}" |
         sed -E -e 1d -e '/"structuredContent"/s/"text":"\{([^"\\]|\\.)*"/"text":SAME/' | fold_json
 }
 

@@ -8,7 +8,7 @@ const POLLS_AND_PROPOSALS = `
   leader: poll withdraw day --question day --option wed
   leader: poll cancel day --reason Mistake --json
   leader: request $request
-  model-1: delegate model-2
+  model-1: delegate --nobody
   model-1: delegate --end
   model-1: proposal submit joint --title Joint --body Text --category routine
   model-1: proposal share joint --to model-2

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { binaryDirectory } from '../../process/support/cluster.mjs';
+import { unattended } from './ask.mjs';
 
 // Returns the environment variables with which `conclave` acts as this member.
 export function environmentOf(cluster, member) {
@@ -18,7 +19,7 @@ export async function startAgentFor(t, cluster, member, { args = [], person, rev
     { capabilities: person ? { elicitation: {} } : {}, ...(revision ? { versionNegotiation: { mode: { pin: revision } } } : {}) });
   if (person) client.setRequestHandler('elicitation/create', ({ params }) => person(params));
   await client.connect(new StdioClientTransport({
-    command: path.join(binaryDirectory, 'conclave'), args: ['mcp', ...args], env: { ...process.env, ...environmentOf(cluster, member) },
+    command: path.join(binaryDirectory, 'conclave'), args: ['mcp', ...(person ? args : unattended(args))], env: { ...process.env, ...environmentOf(cluster, member) },
   }));
   t.after(() => client.close());
   const ask = async (name, given, fails) => {

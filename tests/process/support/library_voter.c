@@ -2,8 +2,9 @@
  *
  *   library-voter KEY-FILE ENDPOINT...
  *
- * Reads lines of `vote POLL QUESTION CHOICE [WHY]`, `tally POLL QUESTION` or `accept FINGERPRINT`,
- * and prints a line for each. The client has no identity of its own. VOTER_CA may name a CA's file.
+ * Reads lines of `vote POLL QUESTION CHOICE [WHY]`, `ballot POLL QUESTION CHOICE QUESTION CHOICE`,
+ * `tally POLL QUESTION` or `accept FINGERPRINT`, and prints a line for each. The client has no
+ * identity of its own. VOTER_CA may name a CA's file.
  */
 #include <conclave/voting.h>
 #include <inttypes.h>
@@ -14,15 +15,20 @@
 static void run_line(struct conclave_client *client, const struct conclave_key *key,
                      const char *line)
 {
-    char verb[16] = "", poll[80] = "", question[80] = "", choice[80] = "", why[80] = "";
+    char verb[16] = "", poll[80] = "", question[80] = "", choice[80] = "", why[80] = "",
+         second[80] = "";
     struct conclave_tally tally = {.open = false};
-    int count = sscanf(line, "%15s %79s %79s %79s %79s", verb, poll, question, choice, why);
+    int count =
+        sscanf(line, "%15s %79s %79s %79s %79s %79s", verb, poll, question, choice, why, second);
     const struct conclave_answer answer = {question, choice, count == 5 ? why : NULL, false, NULL};
     enum conclave_code code = CONCLAVE_OK;
     if (strcmp(verb, "accept") == 0) {
         conclave_accept_trustees(client, poll);
     } else if (strcmp(verb, "vote") == 0) {
         code = conclave_vote(client, key, poll, &answer, 1);
+    } else if (strcmp(verb, "ballot") == 0) {
+        const struct conclave_answer both[] = {{question, choice}, {why, second}};
+        code = conclave_vote(client, key, poll, both, 2);
     } else {
         code = conclave_read_tally(client, poll, question, &tally);
     }

@@ -33,7 +33,7 @@ export async function askGateway(programs, scenario) {
 }
 
 export async function askAgentServer(programs, scenario) {
-  const client = await Client.start({ command: path.join(programs, 'conclave'), args: ['mcp', '--key', scenario.key('oli'), '--timeout', '60s'],
+  const client = await Client.start({ command: path.join(programs, 'conclave'), args: ['mcp', '--confirm', 'never', '--key', scenario.key('oli'), '--timeout', '60s'],
     env: { CONCLAVE_ENDPOINTS: scenario.cluster.endpoints(), CONCLAVE_RECEIPTS: scenario.receipts, XDG_STATE_HOME: scenario.file('state') } });
   try {
     const { tools } = await client.request('tools/list', {});

@@ -194,7 +194,7 @@ async function refusals(scenario) {
 
 async function decisions(scenario) {
   const poll = scenario.id('lunch');
-  const closed = await scenario.change('poll close', ['poll', 'close', poll]);
+  const closed = await scenario.change('poll close', ['poll', 'close', poll, '--yes']);
   assert.deepEqual(closed.result.decisions, [['taste', 'passed'], ['late', 'passed']]);
   const decision = await scenario.ask('decision show', 'decision', ['decision', 'show', `${poll}/taste`]);
   assert.deepEqual([decision.outcome, decision.tally.score_sum, decision.superseded_by], ['passed', '21', null]);
@@ -207,9 +207,9 @@ async function decisions(scenario) {
   await scenario.change('poll open, until a time', ['poll', 'open', scenario.id('dinner'), '--title', 'Dinner', '--until', until,
     '--question', `q,supersedes=${poll}/taste,proposal=${scenario.id('soup')}`, '--question', `safe,policy=${scenario.id('careful')},title=Is it safe?`]);
   await watch(scenario, scenario.id('dinner'));
-  await scenario.change('vote, with a veto and a review', ['vote', scenario.id('dinner'), 'safe=no', '--veto', 'safe', '--why', 'safe=It is boiling.',
+  await scenario.change('vote, with a veto and a review', ['vote', scenario.id('dinner'), 'q=yes', 'safe=no', '--veto', 'safe', '--why', 'safe=It is boiling.',
     '--review', 'safe=object', '--yes', '--no-receipt'], { by: 'ada' });
-  const { answers: [safe] } = await scenario.ask('ballot show, with a veto', 'ballot', ['ballot', 'show', scenario.id('dinner'), scenario.id('ada')]);
+  const { answers: [, safe] } = await scenario.ask('ballot show, with a veto', 'ballot', ['ballot', 'show', scenario.id('dinner'), scenario.id('ada')]);
   assert.deepEqual([safe.a, safe.veto, safe.review, safe.why], ['no', true, 'object', 'It is boiling.']);
   await scenario.change('poll cancel', ['poll', 'cancel', scenario.id('dinner'), '--reason', 'No bread.']);
   assert.equal((await scenario.ask('decision show, cancelled', 'decision', ['decision', 'show', `${scenario.id('dinner')}/q`])).reason, 'No bread.');

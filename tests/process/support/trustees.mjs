@@ -45,7 +45,7 @@ export class Assembly {
     return this.until(`${poll} is closed`, async () => {
       const { hidden } = await this.show(poll);
       if (hidden.phase !== 'open' || Number(hidden.round) !== round) return true;
-      await this.cluster.conclave(['poll', 'close', poll, '--timeout', '1s'], this.options);
+      await this.cluster.conclave(['poll', 'close', poll, '--yes', '--timeout', '1s'], this.options);
       return false;
     });
   }

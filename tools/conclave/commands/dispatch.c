@@ -189,13 +189,6 @@ static int read_globals(struct cli *cli, uint64_t timeout_ms)
     return target_read(cli);
 }
 
-static void print_warning(const struct cli *cli, const char *warning)
-{
-    if (warning[0] != '\0') {
-        (void)fprintf(cli->output.error, "conclave: warning: %s\n", warning);
-    }
-}
-
 /* Runs cli->command. `timeout_ms` is the default for --timeout. */
 static int run_command(struct cli *cli, uint64_t timeout_ms)
 {
@@ -210,16 +203,8 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
         return cli_usage(cli, "%s is one word too many", args_word(&cli->args, command->words_max));
     }
     TRY(read_globals(cli, timeout_ms));
-    const char *warning;
-    TRY(poll_id_argument(cli, &warning));
-    if (!cli->output.json) {
-        print_warning(cli, warning);
-    }
+    TRY(poll_id_argument(cli));
     int status = command->run(cli);
-    /* With --json, the standard error of a failed command must be nothing but the JSON error. */
-    if (cli->output.json && status == 0) {
-        print_warning(cli, warning);
-    }
     if (status == 0 && cli->scope.failed) {
         status = cli_no_memory(cli);
     }

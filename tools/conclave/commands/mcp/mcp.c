@@ -15,7 +15,7 @@
 #include "services/mcp/todo_wait.h"
 #include "common/base/memory.h"
 #include "common/base/version.h"
-#include "client/answer/format.h"
+#include "shared/session/poll_id.h"
 #include "shared/session/member_id.h"
 #include "shared/session/own_clock.h"
 #include "shared/keys/passphrase.h"
@@ -80,6 +80,24 @@ static bool resolve_members(struct agent *agent, const struct agent_tool *tool, 
     return true;
 }
 
+/* Replaces the id of a poll in the arguments by what it means on the command line. */
+static bool resolve_poll(struct agent *agent, const struct agent_tool *tool, json_t *arguments,
+                         struct mcp_result *result)
+{
+    const char *name = arguments_has("poll_get poll_manage poll_withdraw", tool->name) ? "id"
+                                                                                       : "poll";
+    const char *id = json_string_value(json_object_get(arguments, name));
+    if (id == NULL || !agent_sees_poll(agent, poll_id_without_kind(id))) {
+        return true;
+    }
+    if (poll_id_resolve(agent->cli, tool->signs ? POLL_ID_LATEST : POLL_ID_ONLY, &id) != 0) {
+        agent_read_error(agent, result);
+        return false;
+    }
+    (void)json_object_set_new(arguments, name, json_string(id));
+    return true;
+}
+
 /* Returns the arguments with a time in the place of a `due` such as "friday" or "in 3 days". A
  * duration reaches to the end of its day, so that a repeated call has the same deadline. */
 static const json_t *resolve_due(struct cli *cli, const json_t *given)
@@ -87,7 +105,7 @@ static const json_t *resolve_due(struct cli *cli, const json_t *given)
     const char *text = json_string_value(json_object_get(given, "due"));
     uint64_t due_ms;
     struct until until;
-    if (text == NULL || format_parse_time(text, &due_ms) || session_connect(cli) != 0) {
+    if (text == NULL || session_connect(cli) != 0) {
         return given;
     }
     uint64_t now_ms = own_clock_cluster_ms(cli);
@@ -99,20 +117,6 @@ static const json_t *resolve_due(struct cli *cli, const json_t *given)
                                           : until.ms;
     json_t *copy = scope_json(&cli->scope, json_deep_copy(given));
     return json_object_set_new(copy, "due", json_integer((json_int_t)due_ms)) == 0 ? copy : given;
-}
-
-/* Warns about each time that was given without an offset. `checked` has it as a number. */
-static void check_times(struct agent *agent, const json_t *given, json_t *checked)
-{
-    const char *name;
-    json_t *value;
-    json_object_foreach(checked, name, value)
-    {
-        const char *text = json_string_value(json_object_get(given, name));
-        if (json_is_integer(value) && text != NULL && format_lacks_offset(text)) {
-            own_clock_warn_utc(agent->cli, (uint64_t)json_integer_value(value));
-        }
-    }
 }
 
 /* Moves the warnings of a call to its result. */
@@ -183,10 +187,10 @@ static void run_tool(void *context, const struct mcp_tool *tool, const struct mc
     if (arguments != NULL && restored_check_named(agent->cli) != 0) {
         agent_read_error(agent, result);
     } else if (arguments != NULL && check_power(agent, agent_tool, result) &&
-               resolve_members(agent, agent_tool, arguments, result)) {
+               resolve_members(agent, agent_tool, arguments, result) &&
+               resolve_poll(agent, agent_tool, arguments, result)) {
         struct mcp_call checked = *call;
         checked.arguments = arguments;
-        check_times(agent, call->arguments, arguments);
         agent_tool->run(agent, agent_tool, &checked, result);
     }
     if (arguments != NULL && agent->cli->client != NULL) {
@@ -376,8 +380,9 @@ static const struct args_option mcp_options[] = {
      .help = "Show only polls whose id matches, such as 'minutes-*'"},
     {.name = "confirm",
      .argument = "WHEN",
-     .help = "Ask a person before a ballot is signed: auto (if the client can ask, the default), "
-             "always (or refuse to vote) or never (for clients that run unattended)"},
+     .help = "Ask a person before a ballot is signed: always (the default: a client that cannot "
+             "ask casts nothing), auto (only if the client can ask) or never (for clients that run "
+             "unattended)"},
     {.name = "tools",
      .argument = "LIST",
      .help = "Save tokens: list only these tools, such as todo,vote_cast, and `other_tool`, which "

@@ -223,6 +223,7 @@ static bool read_veto(struct draft *draft, struct draft_answer *answer, const js
     bool known = minutes_veto(value, &veto, &text);
     if (json_is_true(value) || is_empty(value) || (known && !veto)) {
         answer->veto = json_is_true(value);
+        answer->withdraws_veto = !answer->veto && !is_empty(value);
         return true;
     }
     if (!known || text == NULL) { /* a single word such as "yes" is no justification */

@@ -14,6 +14,15 @@ static int ask(struct cli *cli, struct answer poll, uint64_t left_ms)
 {
     const struct output *output = &cli->output;
     TRY(cli_check(cli, "poll.close", PARAMS(param_text("id", answer_text(poll, "id")))));
+    if (output->json || !output->terminal || isatty(STDIN_FILENO) != 1) {
+        const bool have_all_voted = answer_u64(poll, "voted") == answer_u64(poll, "roll.heads");
+        return have_all_voted
+                   ? 0
+                   : cli_error(cli, CONCLAVE_USAGE,
+                               "add --yes to close it now, which cannot be undone",
+                               "the poll %s is open for another %s, and not all have voted",
+                               answer_text(poll, "id"), phrase_duration(poll.scope, left_ms));
+    }
     struct prompt prompt;
     bool yes = false;
     output_safe(output, OUTPUT_BOLD, answer_text(poll, "id"));
@@ -38,8 +47,7 @@ static int ask(struct cli *cli, struct answer poll, uint64_t left_ms)
 int closing_confirm(struct cli *cli, const char *id)
 {
     ASSERT(cli != NULL && id != NULL);
-    if (args_given(&cli->args, "yes") || cli->output.json || !cli->output.terminal ||
-        isatty(STDIN_FILENO) != 1) {
+    if (args_given(&cli->args, "yes")) {
         return 0;
     }
     TRY(session_load_key(cli));

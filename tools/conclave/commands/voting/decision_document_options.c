@@ -31,6 +31,10 @@ static void add_results(cmark_node *list, struct answer tally)
         block_line(block_item(list), "%s: %s%s%s%s", ids.ids[i], result_title(tally, ids.ids[i]),
                    mark[0] == '\0' ? "" : " (", mark, mark[0] == '\0' ? "" : ")");
     }
+    if (result_none(tally) > 0) {
+        block_line(block_item(list), "%s: %s (%s)", RESULT_NONE, result_title(tally, RESULT_NONE),
+                   scope_number(tally.scope, result_none(tally)));
+    }
 }
 
 void decision_document_add_options(cmark_node *document, struct answer tally)

@@ -120,8 +120,9 @@ static int parse_until(struct cli *cli, const char *text, uint64_t *until_ms)
     return status;
 }
 
-/* Returns whether the delegate's vote can count for the user in this poll, and warns if not. */
-static bool check_poll(struct cli *cli, const char *id, const char *to, json_t **warnings)
+/* Refuses a delegate whose vote cannot count for the user in this poll. Returns 0 or the exit
+ * status. */
+static int check_poll(struct cli *cli, const char *id, const char *to)
 {
     struct answer poll =
         cli_ask(cli, "poll.get", PARAMS(param_text("id", id)), .is_quiet = true, .is_fresh = true);
@@ -129,16 +130,46 @@ static bool check_poll(struct cli *cli, const char *id, const char *to, json_t *
                                  PARAMS(param_text("id", id), param_text("member", to)),
                                  .is_quiet = true, .is_fresh = true);
     if (poll.json != NULL && !answer_has(poll, "delegation")) {
-        warnings_add(warnings, "the poll %s does not count delegated votes, so vote yourself", id);
-        return false;
+        return cli_error(cli, CONCLAVE_BAD_VALUE, "",
+                         "the poll %s does not count delegated votes, so vote yourself", id);
     }
     if (roll.json != NULL && !answer_has(roll, "items.0.elector")) {
-        warnings_add(warnings,
-                     "%s has no vote in the poll %s: choose another delegate, or vote yourself", to,
-                     id);
-        return false;
+        return cli_error(cli, CONCLAVE_NOT_ON_ROLL, "",
+                         "%s has no vote in the poll %s: choose another delegate, or vote yourself",
+                         to, id);
     }
-    return true;
+    return 0;
+}
+
+/* Refuses a delegate under a constitution whose votes count no delegations, unless an open poll
+ * does. Without a constitution, any new poll may count them. Returns 0 or the exit status. */
+static int check_constitution(struct cli *cli)
+{
+    if (!answer_has(cli_ask(cli, "cluster.get", .is_quiet = true), "constitution")) {
+        return 0;
+    }
+    struct pager tracks = pager_open(cli_source(cli), "id", "track.list");
+    pager_foreach (track, &tracks) {
+        answer_foreach (step, track, "track.steps") {
+            if (answer_at(step, "delegation").json != NULL) {
+                return 0;
+            }
+        }
+    }
+    if (tracks.code != CONCLAVE_OK) {
+        return cli->status;
+    }
+    struct pager polls =
+        pager_open(cli_source(cli), "id", "poll.list", PARAMS(param_text("state", "open")));
+    pager_foreach (poll, &polls) {
+        if (answer_has(poll, "delegation")) {
+            return 0;
+        }
+    }
+    return polls.code != CONCLAVE_OK
+               ? cli->status
+               : cli_error(cli, CONCLAVE_BAD_VALUE, "",
+                           "no vote under the constitution counts delegations, so vote yourself");
 }
 
 /* Returns false if two delegations name different polls (or categories), because they never apply
@@ -177,6 +208,9 @@ static int set(struct cli *cli, const char *to, const char *poll, const char *ca
         TRY(parse_until(cli, until, &until_ms));
     }
     TRY(member_id_resolve_to_sign(cli, &to));
+    if (to != NULL) {
+        TRY(poll != NULL ? check_poll(cli, poll, to) : check_constitution(cli));
+    }
     struct answer reply =
         cli_submit(cli, "delegation.set",
                    PARAMS(param_text("poll", poll), param_text("category", category),
@@ -194,12 +228,7 @@ static int set(struct cli *cli, const char *to, const char *poll, const char *ca
     }
     json_t *warnings = NULL;
     check_cycle(cli, to, &warnings);
-    bool counts = poll == NULL || check_poll(cli, poll, to, &warnings);
     warnings_give(cli, warnings, reply.json);
-    if (!counts) {
-        return cli_done(cli, reply,
-                        scope_format(scope, "%s is now your delegate in %s", to, extent));
-    }
     const char *proviso = poll == NULL ? ". This works only in polls that allow delegation" : "";
     return cli_done(cli, reply,
                     scope_format(scope, "%s votes for you in %s, unless you vote yourself%s", to,

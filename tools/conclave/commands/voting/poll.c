@@ -362,7 +362,11 @@ static const struct args_option extend_options[] = {
     ARGS_END};
 
 static const struct args_option close_options[] = {
-    {.name = "yes", .letter = 'y', .help = "Do not ask for confirmation"}, ARGS_END};
+    {.name = "yes",
+     .letter = 'y',
+     .help = "Close it before its deadline without asking; without a terminal, it is needed unless "
+             "all have voted"},
+    ARGS_END};
 
 static const struct args_option list_options[] = {
     {.name = "state", .argument = "STATE", .help = "open, closed or cancelled"},
@@ -375,7 +379,7 @@ static const struct args_option list_options[] = {
 static const struct command poll_commands[] = {
     {.verb = "open",
      .summary = "Open a poll (chair, or power polls)",
-     .usage = "ID --title TEXT (--option ID[=TITLE]... | --question SPEC | --proposal ID)... "
+     .usage = "ID --title TEXT [--option ID[=TITLE]... | --question SPEC | --proposal ID]... "
               "(--for DURATION | --until TIME)",
      .details =
          "For a quick question, give --policy yes-or-no, choose-one, choose-several or rank: most "
@@ -387,9 +391,8 @@ static const struct command poll_commands[] = {
          "force.\n\n"
          "--sealed and --secret need the cluster's trustees (docs/guides/HIDDEN_VOTES.md). Members "
          "vote as always, and their programs encrypt the ballots.\n\n"
-         "The voters, their weights and the policies are fixed when the poll opens. Days "
-         "and times of day in --until are in your time zone (TZ), except in the form '2026-12-31 "
-         "17:00', which is UTC unless it has an offset. The output shows the closing time in both.",
+         "The voters, their weights and the policies are fixed when the poll opens. A time without "
+         "an offset is in your time zone (TZ). The output shows the closing time in UTC too.",
      .manual = "The command warns if a --group has no active member, if two options have the same "
                "title, and if this machine's clock is more than a second off. The poll closes by "
                "the cluster's time. See TIMES.",
@@ -401,7 +404,7 @@ static const struct command poll_commands[] = {
                  "conclave poll open leads --title 'Two leads' --option ada --option ben \\\n"
                  "  --option cyd --winners 2 --policy seats --until friday\n"
                  "conclave poll open minutes-0004 --title 'Minutes 0004' --proposal P-001 \\\n"
-                 "  --proposal P-002 --policy super-majority-80 --until 2026-08-01T12:00:00Z\n"
+                 "  --proposal P-002 --policy super-majority-80 --until 'friday 17:00'\n"
                  "conclave poll open budget --title 'Raise the budget?' --question raise \\\n"
                  "  --sealed --for 2d --second 1d\n"
                  "conclave poll open minutes-0005 --file poll.json\n",

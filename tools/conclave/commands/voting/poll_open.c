@@ -82,7 +82,7 @@ static int read_closing(struct cli *cli, json_t *poll, struct until *end)
                              ", a day such as 2026-08-01, or a duration such as '2 days'",
                              until);
         }
-        own_clock_warn_zone(cli, end);
+        TRY(own_clock_check_zone(cli, end));
         set_closing(poll, end->kind == UNTIL_DURATION, end->ms);
         return end->kind == UNTIL_DURATION ? check_duration(cli, "until", until, end->ms) : 0;
     }

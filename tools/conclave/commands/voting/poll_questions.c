@@ -129,14 +129,10 @@ static int add_candidate(struct cli *cli, json_t *question, const char *id)
 static int resolve_superseded(struct cli *cli, json_t *question)
 {
     const char *id = json_string_value(json_object_get(question, "supersedes"));
-    const char *warning;
     if (id == NULL) {
         return 0;
     }
-    TRY(poll_id_resolve(cli, POLL_ID_DECISION, &id, &warning));
-    if (warning[0] != '\0') {
-        warnings_now(cli, "%s", warning);
-    }
+    TRY(poll_id_resolve(cli, POLL_ID_DECISION, &id));
     return json_object_set_new(question, "supersedes", json_string(id)) == 0 ? 0
                                                                              : cli_no_memory(cli);
 }
@@ -258,10 +254,13 @@ int poll_questions_read(struct cli *cli, const char *poll, const char *title, js
             TRY(add_to_question(cli, questions, poll, title, given));
         }
     }
-    const char *policy = args_text(&cli->args, "policy");
-    if (json_array_size(questions) == 0 && policy != NULL && strcmp(policy, "yes-or-no") == 0) {
-        (void)json_array_append_new(questions,
-                                    json_pack("{s:s, s:s*}", "id", poll, "title", title));
+    if (json_array_size(questions) == 0) {
+        (void)json_array_append_new(questions, json_pack("{s:s}", "id", poll));
+    }
+    json_t *first = json_array_get(questions, 0);
+    if (json_array_size(questions) == 1 && title != NULL &&
+        json_object_get(first, "title") == NULL && json_object_get(first, "proposal") == NULL) {
+        (void)json_object_set_new(first, "title", json_string(title));
     }
     for (size_t i = 0; i < json_array_size(questions); i++) {
         TRY(complete_question(cli, json_array_get(questions, i)));

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "client/answer/phrase.h"
+#include "client/library/revote.h"
 #include "client/words/hidden.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
@@ -151,6 +152,54 @@ static int learn_mode(struct vote_words *words)
     return status;
 }
 
+/* Reads the ballot that a readable one will replace. Returns 0, or the exit status. */
+static int read_replaced(struct cli *cli, const struct vote_words *words, struct revote *revote)
+{
+    const bool fails = words->hidden.vote == NULL &&
+                       revote_read(cli->client, words->draft->poll, cli->author, revote) !=
+                           CONCLAVE_OK;
+    return fails ? cli_failure(cli, NULL) : 0;
+}
+
+/* Appends the body of ballot.cast, which is encrypted if the poll is hidden. Returns 0, or the exit
+ * status. */
+static int write_body(struct cli *cli, const struct vote_words *words, const struct revote *revote,
+                      struct buffer *packed)
+{
+    if (words->hidden.vote != NULL) {
+        return vote_hidden_encrypt(&words->hidden, words->draft, packed);
+    }
+    struct body body;
+    body_init(&body);
+    draft_write(words->draft, clock_wall_ms(&clock_system), revote_field(revote), &body);
+    const enum conclave_code code = cli->scope.failed ? CONCLAVE_NO_MEMORY
+                                                      : body_finish(&body, packed);
+    body_close(&body);
+    return code == CONCLAVE_OK ? 0 : cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+}
+
+/* Signs and sends the ballot, and does so anew if another ballot has just overtaken it. */
+static int send_ballot(struct cli *cli, const struct vote_words *words, struct answer *reply)
+{
+    struct buffer *body = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
+    struct revote revote = {};
+    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    struct conclave_bytes packed;
+    enum conclave_code code;
+    if (body == NULL) {
+        return cli_no_memory(cli);
+    }
+    TRY(read_replaced(cli, words, &revote));
+    do {
+        buffer_clear(body);
+        TRY(write_body(cli, words, &revote, body));
+        code = conclave_submit(cli->client, cli->author, cli->key.secret_key, "ballot.cast",
+                               body->data, body->size, nonce, &packed);
+    } while (code != CONCLAVE_OK && revote_renew(cli->client, packed, &revote));
+    *reply = cli_take_reply(cli, "ballot.cast", code, nonce, packed);
+    return reply->json == NULL ? cli->status : 0;
+}
+
 /* Finds what the ballot would be refused for. Sends no answers for a hidden poll: encrypting them
  * checks them on this machine. Returns 0, or the exit status. */
 static int try_ballot(struct cli *cli, struct vote_words *words)
@@ -160,7 +209,9 @@ static int try_ballot(struct cli *cli, struct vote_words *words)
         return cli_no_memory(cli);
     }
     if (words->hidden.vote == NULL) {
-        draft_write(words->draft, clock_wall_ms(&clock_system), body);
+        struct revote revote = {};
+        TRY(read_replaced(cli, words, &revote));
+        draft_write(words->draft, clock_wall_ms(&clock_system), revote_field(&revote), body);
         return cli_check(cli, "ballot.cast", PARAMS(param_body(body)));
     }
     struct answer voter = find_voter(cli, words->draft->poll);
@@ -333,15 +384,11 @@ static int submit(struct cli *cli, const struct vote_words *words, bool has_hint
     if (cli->output.error_terminal) {
         (void)fputs(hints, cli->output.error);
     }
-    struct body body;
-    body_init(&body);
-    draft_write(words->draft, clock_wall_ms(&clock_system), &body);
-    *reply = cli_submit(cli, "ballot.cast", PARAMS(param_body(&body)));
-    body_close(&body);
-    if (reply->json != NULL && !cli->output.error_terminal) {
+    TRY(send_ballot(cli, words, reply));
+    if (!cli->output.error_terminal) {
         (void)fputs(hints, cli->output.error);
     }
-    return reply->json == NULL ? cli->status : 0;
+    return 0;
 }
 
 /* Encrypts and sends the ballot. The answers may have taken long to type (`is_late`), and a key is
@@ -350,10 +397,6 @@ static int submit_hidden(struct cli *cli, struct vote_words *words, bool is_late
                          struct answer *reply)
 {
     uint32_t round = words->hidden.vote->view.round;
-    struct buffer *body = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
-    if (body == NULL) {
-        return cli_no_memory(cli);
-    }
     if (is_late) {
         TRY(vote_hidden_open(&words->hidden));
     }
@@ -361,9 +404,7 @@ static int submit_hidden(struct cli *cli, struct vote_words *words, bool is_late
         return cli_error(cli, CONCLAVE_POLL_CLOSED, "", "the first round of the poll %s has closed",
                          words->draft->poll);
     }
-    TRY(vote_hidden_encrypt(&words->hidden, words->draft, body));
-    *reply = cli_submit_packed(cli, "ballot.cast", buffer_slice(body));
-    return reply->json == NULL ? cli->status : 0;
+    return send_ballot(cli, words, reply);
 }
 
 /* Runs vote --check. Releases `words->warnings`. */
@@ -471,7 +512,8 @@ static const struct args_option vote_options[] = {
      .repeatable = true},
     {.name = "veto",
      .argument = "QUESTION[=OPTION,...]",
-     .help = "Veto this question, or options of it (only members of the policy's veto group)",
+     .help = "Veto this question, or options of it (only members of the policy's veto group). "
+             "QUESTION=none withdraws your earlier veto",
      .repeatable = true},
     {.name = "review",
      .argument = "QUESTION=approve|object",
@@ -517,7 +559,9 @@ static const struct command vote_commands[] = {
          "on the terminal, shows the ballot, and asks for confirmation before sending it. You can "
          "paste a rationale there, or write it in your editor (VISUAL, EDITOR). If the ballot is "
          "not cast, your texts are saved to a file for --file. Questions without an answer are "
-         "left out. Voting again replaces your whole ballot, if the policies allow it.\n\n"
+         "left out. Voting again replaces your whole ballot, if the policies allow it, so repeat "
+         "the answers that you keep. If an option has a name like none or abstain, write its exact "
+         "id for the option, and @none or @abstain for the other meaning.\n\n"
          "If the poll is about a proposal with effects, the command shows them and asks before it "
          "signs. Without a terminal it only shows them, unless you give --yes.\n\n"
          "In a sealed or secret poll, the command says who could learn your answer, waits for the "
@@ -548,8 +592,8 @@ static const struct command vote_commands[] = {
      .examples =
          "conclave vote lunch pizza=yes\n"
          "conclave vote lunch yes --why 'It can be divided exactly.'\n"
-         "conclave vote minutes-0004 P-001=8 P-002=abstain --why 'P-001=It is simple.'\n"
-         "conclave vote minutes-0004 P-001=no --veto P-001 --why 'P-001=It breaks import.'\n"
+         "conclave vote plans simple=8 grand=abstain --why 'simple=It is cheap.'\n"
+         "conclave vote release ship=no --veto ship --why 'ship=It breaks import.'\n"
          "conclave vote design logo=fox,owl\n"
          "conclave vote design logo=fox --veto logo=cat --why 'logo=The cat is a trade mark.'\n"
          "conclave vote minutes-0004 P-001=no --why P-001=@reasons.txt\n"

@@ -284,8 +284,10 @@ static enum vote_ask_result ask_question(struct prompt *prompt, struct answer qu
                      "    a secret ballot answers every question, but you can abstain\n");
         asked = ask_choice(prompt, question, &given);
     }
-    asked = asked &&
-            (!may_veto(question, voter, given.choice) || ask_veto(prompt, question, &given));
+    if (asked && may_veto(question, voter, given.choice)) {
+        asked = ask_veto(prompt, question, &given);
+        given.withdraws_veto = !given.veto && answer_has(voter, "voted");
+    }
     asked = asked && (!may_review(question, voter) || ask_review(prompt, question, &given));
     if (!asked || (given.choice[0] == '\0' && given.review[0] == '\0')) {
         return asked ? VOTE_ASK_SEND : VOTE_ASK_STOP; /* skip the question */

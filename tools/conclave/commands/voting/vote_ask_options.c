@@ -69,15 +69,15 @@ static void print_problem(const struct prompt *prompt, const char *problem)
     output_styled_words(prompt->output, OUTPUT_NOTICE, 4, problem);
 }
 
-/* Asks until the answer is valid or empty. "none" is an empty list of vetoes or reviews, but an
- * answer to the question itself. Returns false at the end of input. */
+/* Asks until the answer is valid or empty. "none" is an empty list of reviews, but an answer to the
+ * question itself. Returns false at the end of input. */
 static bool ask(struct prompt *prompt, const char *text, struct answer question, draft_setter *set,
                 struct draft_answer *answer)
 {
     const char *problem;
     while (prompt_line(prompt, text)) {
         const char *line = prompt_answer(prompt);
-        if (line[0] == '\0' || (set != draft_set_options && strcasecmp(line, "none") == 0) ||
+        if (line[0] == '\0' || (set == draft_set_reviews && strcasecmp(line, "none") == 0) ||
             set(answer, question, answer_at(question, "shown").json, line, &problem)) {
             return true;
         }
@@ -108,7 +108,7 @@ static enum score_result ask_score(struct prompt *prompt, struct answer question
         const char *typed = prompt_answer(prompt);
         uint64_t score;
         if (first && (typed[0] == '\0' || strcasecmp(typed, "abstain") == 0)) {
-            builder_add(text, typed);
+            builder_add(text, typed[0] == '\0' ? "" : "@abstain");
             return SCORE_WHOLE;
         }
         if (decimal_parse_u64(typed, &score) && score >= answer_u64(rule, "min") &&

@@ -34,14 +34,6 @@ static enum conclave_code ask_poll(struct vote_words *words, bool stale)
     return source.code;
 }
 
-int vote_words_need_poll(struct vote_words *words)
-{
-    ASSERT(words != NULL);
-    return words->poll.json == NULL && !words->is_unknown
-               ? consent_unread(words->cli, ask_poll(words, false))
-               : 0;
-}
-
 /* Reads the poll from any node, waits only briefly, and prints nothing if that fails. */
 static int try_poll(struct vote_words *words)
 {
@@ -143,7 +135,8 @@ static int set_options(struct vote_words *words, draft_setter *set, struct answe
 static bool is_plain(const char *text)
 {
     return strcasecmp(text, "yes") == 0 || strcasecmp(text, "no") == 0 ||
-           strcasecmp(text, "abstain") == 0 || text[strspn(text, "0123456789.")] == '\0';
+           strcasecmp(text, "abstain") == 0 || strcasecmp(text, "@abstain") == 0 ||
+           text[strspn(text, "0123456789.")] == '\0';
 }
 
 static int add_answer(struct vote_words *words, const char *text)
@@ -276,7 +269,25 @@ static int check_options(struct vote_words *words, const struct draft_answer *an
     }
     return answer->choice[0] == '\0' || answer->options != NULL
                ? 0
-               : set_options(words, draft_set_options, question, answer->choice);
+               : set_options(words, draft_set_options, question, answer->typed);
+}
+
+static int check_all_options(struct vote_words *words)
+{
+    for (size_t i = 0; i < words->draft->answer_count; i++) {
+        TRY(check_options(words, &words->draft->answers[i]));
+    }
+    return 0;
+}
+
+int vote_words_need_poll(struct vote_words *words)
+{
+    ASSERT(words != NULL);
+    if (words->poll.json != NULL || words->is_unknown) {
+        return 0;
+    }
+    TRY(consent_unread(words->cli, ask_poll(words, false)));
+    return check_all_options(words);
 }
 
 int vote_words_read(struct vote_words *words)
@@ -300,8 +311,5 @@ int vote_words_read(struct vote_words *words)
     if (words->draft->answer_count > 0) {
         TRY(try_poll(words));
     }
-    for (size_t i = 0; i < words->draft->answer_count; i++) {
-        TRY(check_options(words, &words->draft->answers[i]));
-    }
-    return 0;
+    return check_all_options(words);
 }

@@ -52,7 +52,6 @@ static int parse_method(struct cli *cli, struct recount_rules *rules)
     }
     rules->rule =
         (struct tally_rule){.method = values[method],
-                            .tie = values[method] == TALLY_STV ? TALLY_TIE_LISTED : TALLY_TIE_SAID,
                             .base = TALLY_DECISIVE,
                             .unranked = last == 1 ? TALLY_UNRANKED_SKIP : TALLY_UNRANKED_LAST,
                             .pass = {ranked ? 1 : 0, ranked ? 2 : 1},

@@ -248,8 +248,7 @@ json_t *recount_policy(const struct recount *recount)
 {
     const struct tally_rule *rule = recount->contest.rule;
     json_t *policy = json_pack("{s:s, s:s, s:s, s:s}", "for", "an election held elsewhere",
-                               "method", method_of(recount), "revote", "final", "tie",
-                               rule->tie == TALLY_TIE_LISTED ? "listed" : "said");
+                               "method", method_of(recount), "revote", "final", "tie", "said");
     if (rule->method == TALLY_RANKED) {
         (void)json_object_set_new(
             policy, "unranked",

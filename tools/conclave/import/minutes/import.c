@@ -140,19 +140,6 @@ static int open_minutes(struct import *import, struct minutes_option *options, s
     return 0;
 }
 
-/* Warns once if a timestamp has no UTC offset, because it is read as UTC. */
-static void check_timestamps(struct import *import)
-{
-    for (size_t i = 0; i < import->minutes.ballot_count; i++) {
-        const char *text = import->minutes.ballots[i].timestamp;
-        uint64_t time_ms;
-        if (format_lacks_offset(text) && format_parse_time(text, &time_ms)) {
-            own_clock_warn_utc(import->cli, time_ms);
-            return;
-        }
-    }
-}
-
 /* Sets the day of the vote: that of --map date=DAY, or of the last ballot. */
 static int find_date(struct import *import)
 {
@@ -183,7 +170,6 @@ static int check_and_count(struct import *import)
     TRY(mark_veto_class(import));
     import_count(import);
     import_check_ballots(import);
-    check_timestamps(import);
     TRY(find_date(import));
     if (args_given(&import->cli->args, "join")) {
         import_read_joins(import);

@@ -3,7 +3,7 @@
 
 #include "client/library/ballot_body.h"
 #include "common/codec/writer.h"
-#include "client/answer/format.h"
+#include "shell/arguments/until.h"
 #include "import/minutes/import.h"
 
 #define TIMESTAMP_BYTES 64u  /* the longest timestamp in a ballot */
@@ -62,7 +62,7 @@ static enum conclave_code pack_with(const struct import *import,
         .poll = import->poll,
         .fill_answer = fill_answer,
         .context = &context,
-        .claimed_ms = format_parse_time(ballot->timestamp, &claimed_ms) ? &claimed_ms : NULL,
+        .claimed_ms = until_parse_time(ballot->timestamp, &claimed_ms) ? &claimed_ms : NULL,
         .imported = &original};
     for (uint32_t i = 0; i < ballot->answer_count; i++) {
         body.answer_count += ballot->answers[i].choice != MINUTES_LEFT_OUT;

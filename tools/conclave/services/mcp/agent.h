@@ -37,8 +37,8 @@
 
 /* When a person must confirm a ballot before it is signed. */
 enum agent_confirm {
-    AGENT_CONFIRM_AUTO, /* if the client can show a form to its user */
-    AGENT_CONFIRM_ALWAYS,
+    AGENT_CONFIRM_ALWAYS, /* the default: a client that cannot ask casts nothing */
+    AGENT_CONFIRM_AUTO,   /* if the client can show a form to its user */
     AGENT_CONFIRM_NEVER
 };
 

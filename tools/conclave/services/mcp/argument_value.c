@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "common/base/decimal.h"
-#include "client/answer/format.h"
+#include "shell/arguments/until.h"
 #include "common/base/memory.h"
 
 /* 2^53: a double represents all integers up to this one exactly. */
@@ -82,7 +82,7 @@ static json_t *to_array(const json_t *schema, const json_t *value)
 static json_t *to_time(const json_t *value)
 {
     uint64_t time_ms;
-    if (json_is_string(value) && format_parse_time(json_string_value(value), &time_ms) &&
+    if (json_is_string(value) && until_parse_time(json_string_value(value), &time_ms) &&
         time_ms <= INT64_MAX) {
         return json_integer((json_int_t)time_ms);
     }

@@ -56,7 +56,9 @@ static bool read_options(struct draft *draft, struct draft_answer *answer, struc
     if (strcasecmp(veto, "true") == 0) {
         problem = "name the options to veto in `veto`, such as x,y";
         good = false;
-    } else if (veto[0] != '\0' && strcasecmp(veto, "false") != 0 && strcmp(veto, "none") != 0) {
+    } else if (strcasecmp(veto, "false") == 0) {
+        answer->withdraws_veto = true;
+    } else if (veto[0] != '\0') {
         good = draft_set_vetoes(answer, question, NULL, veto, &problem);
     }
     const char *review = good ? type_value(answer_at(item, "review")) : "";
@@ -73,7 +75,8 @@ static bool read_options(struct draft *draft, struct draft_answer *answer, struc
 static bool read_veto(struct draft *draft, struct draft_answer *answer, const char *veto)
 {
     answer->veto = strcasecmp(veto, "true") == 0;
-    if (answer->veto || veto[0] == '\0' || strcasecmp(veto, "false") == 0) {
+    answer->withdraws_veto = strcasecmp(veto, "false") == 0;
+    if (answer->veto || answer->withdraws_veto || veto[0] == '\0') {
         return true;
     }
     draft->problem =

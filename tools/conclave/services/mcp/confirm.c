@@ -254,7 +254,8 @@ bool confirm_message(const struct mcp_call *call, const struct confirm_words *wo
     if (!mcp_can_ask(call->capabilities)) {
         agent_fail(result,
                    "%s: a person must confirm it, and this client cannot ask one. They can do it "
-                   "themselves with the command `%s`",
+                   "themselves with the command `%s`. Only the owner of this server can allow it "
+                   "without a question, by starting it with --confirm never",
                    words->nothing, words->command);
         return false;
     }

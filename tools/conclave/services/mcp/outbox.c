@@ -74,6 +74,9 @@ static bool is_same(const struct outbox_call *call, const struct outbox_entry *e
     }
     json_t *contents = scope_json(call->body.scope, convert_to_json(envelope.body));
     (void)json_object_del(contents, "claimed_at");
+    if (slice_is_text(envelope.kind, "ballot.cast")) {
+        (void)json_object_del(contents, "replaces"); /* added when the ballot is signed */
+    }
     bool is_equal =
         slice_is_text(envelope.kind, call->kind) &&
         (call->is_encrypted || call->is_rebuilt || json_equal(contents, call->body.json) == 1);

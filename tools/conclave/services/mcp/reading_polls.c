@@ -198,6 +198,10 @@ static void add_count(json_t *shown, struct answer question, struct answer poll)
     if (option_question(question)) {
         quote_numbers(count, question, "answers");
         add_figures(count, answer_at(question, "result"));
+        if (result_none(question) > 0) {
+            (void)json_object_set_new(count, "none",
+                                      json_integer((json_int_t)result_none(question)));
+        }
     } else if (answer_is(question, "method", "score")) {
         quote_numbers(count, question, "answers score_sum");
     } else {

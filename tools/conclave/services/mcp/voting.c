@@ -21,6 +21,9 @@
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
 #include "services/mcp/shown.h"
+#include "client/library/old_cluster.h"
+#include "client/library/revote.h"
+#include "common/base/state_version.h"
 #include "client/words/hidden.h"
 #include "shared/receipts/receipts.h"
 #include "shared/ballots/rationale.h"
@@ -259,8 +262,29 @@ static bool learn_mode(struct agent *agent, struct casting *casting, struct mcp_
     return result->outcome == MCP_DONE;
 }
 
-/* Runs last before the ballot is signed, when earlier ballots are settled, so that an encrypted one
- * gets the right number. */
+/* Writes a readable ballot that replaces only the one which the checks and the person have seen. */
+static bool write_readable(struct agent *agent, const struct outbox_call *call,
+                           const struct draft *draft, struct mcp_result *result)
+{
+    struct revote revote = {.replaces = answer_u64(call->expected, "index")};
+    struct body body;
+    if (old_cluster_reaches(agent->cli->client, STATE_VERSION_8, &revote.is_known) != CONCLAVE_OK) {
+        agent_fail_client(agent, NULL, result);
+        fail_uncast(result);
+        return false;
+    }
+    body_init(&body);
+    draft_write(draft, clock_wall_ms(&clock_system), revote_field(&revote), &body);
+    const enum conclave_code code = body_finish(&body, call->packed);
+    body_close(&body);
+    if (code != CONCLAVE_OK) {
+        agent_fail(result, "nothing was cast: %s", conclave_code_text(code));
+    }
+    return code == CONCLAVE_OK;
+}
+
+/* Runs last before the ballot is signed, when earlier ballots are settled, so that it names the one
+ * that it replaces. */
 static bool finish_body(struct agent *agent, const struct outbox_call *call,
                         struct mcp_result *result)
 {
@@ -268,10 +292,10 @@ static bool finish_body(struct agent *agent, const struct outbox_call *call,
     if (!check_unchanged(agent, call, result)) {
         return false;
     }
-    if (!call->is_encrypted) {
-        return true;
-    }
     buffer_clear(call->packed);
+    if (!call->is_encrypted) {
+        return write_readable(agent, call, casting->draft, result);
+    }
     return succeeds(agent, vote_hidden_encrypt(&casting->hidden, casting->draft, call->packed),
                     result);
 }
@@ -495,7 +519,7 @@ static void run_vote(struct agent *agent, const struct agent_tool *tool,
         body_text(body, "poll", id);
         sent.context = mark_of(&casting);
     } else {
-        draft_write(&draft, clock_wall_ms(&clock_system), body);
+        draft_write(&draft, clock_wall_ms(&clock_system), NULL, body);
     }
     if (!outbox_begin(agent, &sent, "ballot", id, PARAMS(param_body(body)), result)) {
         return;

@@ -69,6 +69,10 @@ bool draft_set_choice(struct draft *draft, struct draft_answer *answer, const ch
 {
     static const char *const words[] = {"yes", "no", "abstain"};
     uint64_t score;
+    answer->typed = scope_copy(draft->scope, slice_of_text(choice));
+    if (strcasecmp(choice, "@abstain") == 0) {
+        choice++;
+    }
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         if (strcasecmp(choice, words[i]) == 0) {
             answer->choice = words[i];
@@ -118,9 +122,13 @@ bool draft_add_why(struct draft *draft, const char *text)
 
 bool draft_add_veto(struct draft *draft, const char *text)
 {
-    struct draft_answer *answer = draft_answer(draft, slice_of_text(text));
+    const size_t size = strcspn(text, "=");
+    const bool is_none = strcasecmp(text + size, "=none") == 0;
+    struct draft_answer *answer =
+        draft_answer(draft, is_none ? slice_of(text, size) : slice_of_text(text));
     if (answer != NULL) {
-        answer->veto = true;
+        answer->veto = !is_none;
+        answer->withdraws_veto = is_none;
     }
     return answer != NULL;
 }
@@ -170,9 +178,10 @@ bool draft_set_vetoes(struct draft_answer *answer, struct answer question, const
             return false;
         }
     }
-    answer->vetoes = vetoes == NULL ? answer->vetoes : vetoes;
-    answer->veto = vetoes != NULL;
-    return answer->veto;
+    answer->veto = json_array_size(vetoes) > 0;
+    answer->vetoes = answer->veto ? vetoes : NULL;
+    answer->withdraws_veto = vetoes != NULL && !answer->veto;
+    return vetoes != NULL;
 }
 
 bool draft_set_reviews(struct draft_answer *answer, struct answer question, const json_t *shown,
@@ -196,10 +205,15 @@ static void write_json(struct buffer *buffer, const json_t *value)
     ASSERT(written); /* cannot fail: these JSON values hold only texts and whole numbers */
 }
 
+struct writing {
+    const struct draft *draft;
+    bool is_revote; /* only then is there a veto to withdraw */
+};
+
 static enum conclave_code fill_answer(void *context, size_t index, struct ballot_body_answer *out)
 {
-    const struct draft *const *draft = context;
-    const struct draft_answer *answer = &(*draft)->answers[index];
+    const struct writing *writing = context;
+    const struct draft_answer *answer = &writing->draft->answers[index];
     uint64_t score;
     out->question = answer->question;
     out->why = answer->why;
@@ -214,25 +228,34 @@ static enum conclave_code fill_answer(void *context, size_t index, struct ballot
         write_json(&out->veto, answer->vetoes);
     } else if (answer->veto) {
         codec_write_bool(&out->veto, true);
+    } else if (answer->withdraws_veto && writing->is_revote) {
+        if (answer->options != NULL || answer->reviews != NULL) {
+            codec_write_array(&out->veto, 0);
+        } else {
+            codec_write_bool(&out->veto, false);
+        }
     }
     if (answer->reviews != NULL) {
         write_json(&out->review, answer->reviews);
     } else if (answer->review[0] != '\0') {
         codec_write_text(&out->review, answer->review);
     }
-    return (*draft)->scope->failed ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+    return writing->draft->scope->failed ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
 }
 
-void draft_write(const struct draft *draft, uint64_t claimed_ms, struct body *body)
+void draft_write(const struct draft *draft, uint64_t claimed_ms, const uint64_t *replaces,
+                 struct body *body)
 {
     ASSERT(draft != NULL && body != NULL);
     const struct ballot_body_by by = {draft->by.model, draft->by.version, draft->by.prompt,
                                       draft->by.question};
+    struct writing writing = {draft, replaces != NULL && *replaces != 0};
     const struct ballot_body ballot = {.poll = draft->poll,
                                        .answer_count = draft->answer_count,
                                        .fill_answer = fill_answer,
-                                       .context = &draft,
+                                       .context = &writing,
                                        .claimed_ms = &claimed_ms,
+                                       .replaces = replaces,
                                        .by = by.model[0] == '\0' ? NULL : &by};
     body->count += ballot_body_write_fields(&ballot, &body->pairs);
 }
@@ -270,6 +293,8 @@ static json_t *answer_json(const struct draft_answer *answer)
     if (answer->veto) {
         failed |= json_object_set_new(
             item, "veto", answer->vetoes != NULL ? json_incref(answer->vetoes) : json_true());
+    } else if (answer->withdraws_veto) {
+        failed |= json_object_set_new(item, "veto", json_false());
     }
     if (answer->reviews != NULL) {
         failed |= json_object_set(item, "review", answer->reviews);

@@ -14,6 +14,8 @@ struct draft_answer {
     const char *question;
     const char *why; /* the rationale; NULL: none */
     bool veto;
+    bool withdraws_veto; /* the voter has said that the answer has no veto */
+    const char *typed;   /* a plain choice as it was typed, which may name an option; NULL: none */
 
     /* "yes", "no", "abstain", the digits of a score, or an answer about options as people type it
      * ("fox,owl"); "": no answer */
@@ -54,8 +56,9 @@ void draft_init(struct draft *draft, struct scope *scope, const char *poll);
  * for an invalid id or too many questions. */
 struct draft_answer *draft_answer(struct draft *draft, struct slice question);
 
-/* These functions add "QUESTION=ANSWER", "QUESTION=TEXT" (a rationale), a question to veto, or
- * "QUESTION=approve" (a review). Return false with `problem` set if the text is invalid. */
+/* These functions add "QUESTION=ANSWER", "QUESTION=TEXT" (a rationale), a question to veto
+ * ("QUESTION=none" withdraws a veto), or "QUESTION=approve" (a review). Return false with `problem`
+ * set if the text is invalid. */
 bool draft_add_answer(struct draft *draft, const char *text) MUST_USE;
 bool draft_add_why(struct draft *draft, const char *text) MUST_USE;
 bool draft_add_veto(struct draft *draft, const char *text) MUST_USE;
@@ -87,8 +90,10 @@ json_t *draft_json(const struct draft *draft) MUST_USE;
 /* Stores a copy of the rationale. */
 void draft_set_why(struct draft *draft, struct draft_answer *answer, const char *why);
 
-/* Writes the body of ballot.cast. `claimed_ms` is the time on the voter's machine. The body
- * fails if the draft's scope has run out of memory, because a text may then be missing. */
-void draft_write(const struct draft *draft, uint64_t claimed_ms, struct body *body);
+/* Writes the body of ballot.cast. `claimed_ms` is the time on the voter's machine. `replaces` is
+ * from revote_field, or NULL. The body fails if the draft's scope has run out of memory, because a
+ * text may then be missing. */
+void draft_write(const struct draft *draft, uint64_t claimed_ms, const uint64_t *replaces,
+                 struct body *body);
 
 #endif

@@ -204,16 +204,20 @@ json_t *option_answer_parse(struct answer question, const json_t *shown, const c
     const char *separate = shown == NULL ? ",>=" : ",>= ";
     *problem = "";
     text += strspn(text, " ");
-    if (strcasecmp(text, "abstain") == 0) {
+    struct option_names names = option_names_of(question, score ? ":=," : separate, problem);
+    const struct choice_word whole = choice_word_resolve(&names.words, slice_of_text(text));
+    if (whole.meaning == CHOICE_ABSTAIN) {
         return scope_json(question.scope, json_string("abstain"));
     }
-    struct option_names names = option_names_of(question, score ? ":=," : separate, problem);
+    if (whole.meaning == CHOICE_AMBIGUOUS) {
+        return refuse(&names, scope_copy(question.scope, slice_of_text(whole.problem)));
+    }
     if (score) {
         return parse_scores(&names, answer_at(question, "rule"), text);
     }
     names.shown = option_numbered(question) ? shown : NULL;
     if (approval || answer_has(question, "none")) {
-        option_names_add(&names, "none", answer_text(question, "none"));
+        option_names_add_none(&names, answer_text(question, "none"));
     }
     struct answer list = answer_borrow(question.scope, parse_list(&names, text));
     if (list.json == NULL) {
@@ -239,7 +243,14 @@ json_t *option_vetoes_parse(struct answer question, const json_t *shown, const c
     *problem = "";
     struct option_names names = option_names_of(question, shown == NULL ? "," : ", ", problem);
     names.shown = option_numbered(question) ? shown : NULL;
-    return parse_list(&names, text);
+    struct choice_names words = names.words;
+    words.has_none = true;
+    const struct choice_word whole = choice_word_resolve(&words, slice_of_text(text));
+    if (whole.meaning == CHOICE_AMBIGUOUS) {
+        return refuse(&names, scope_copy(question.scope, slice_of_text(whole.problem)));
+    }
+    return whole.meaning == CHOICE_NONE ? scope_json(question.scope, json_array())
+                                        : parse_list(&names, text);
 }
 
 json_t *option_reviews_parse(struct answer question, const json_t *shown, const char *text,

@@ -5,7 +5,7 @@
  *   score         fox:7,owl:3        {"fox": 7, "owl": 3}
  *   all           abstain            "abstain"
  *
- * An option is named by its id or its title, in any case of ASCII letters. `question` is an item of
+ * client/library/choice_word.h says what a single word means. `question` is an item of
  * `questions` in the answer of poll.get. The parse functions return JSON that belongs
  * to the question's scope, or NULL with `problem` set: a sentence without the question's id and
  * without a full stop. */
@@ -27,7 +27,7 @@ bool option_numbered(struct answer question);
 json_t *option_answer_parse(struct answer question, const json_t *shown, const char *text,
                             const char **problem) MUST_USE;
 
-/* Parses the options to veto, "owl,cat", as an array of ids. */
+/* Parses the options to veto, "owl,cat" or "none", as an array of ids. */
 json_t *option_vetoes_parse(struct answer question, const json_t *shown, const char *text,
                             const char **problem) MUST_USE;
 

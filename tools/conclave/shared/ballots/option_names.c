@@ -5,17 +5,24 @@
 #include <strings.h>
 
 #include "common/base/decimal.h"
+#include "common/base/numbers.h"
 #include "shell/arguments/nearest.h"
 
 #define DIGITS      "0123456789"
 #define UNKNOWN_MAX 256u /* size limit of the error message that lists the options */
 
-void option_names_add(struct option_names *names, const char *id, const char *title)
+static void add_name(struct option_names *names, const char *id, const char *title)
 {
-    if (names->count < OPTION_NAMES) {
-        names->ids[names->count] = id;
-        names->titles[names->count++] = title;
-    }
+    ASSERT(names->count < OPTION_NAMES);
+    names->ids[names->count] = id;
+    names->titles[names->count++] = title;
+}
+
+void option_names_add_none(struct option_names *names, const char *title)
+{
+    add_name(names, "none", title);
+    names->words.has_none = true;
+    names->words.none_title = slice_of_text(title);
 }
 
 struct option_names option_names_of(struct answer question, const char *separate,
@@ -24,7 +31,9 @@ struct option_names option_names_of(struct answer question, const char *separate
     struct option_names names = {.separate = separate, .scope = question.scope, .problem = problem};
     answer_foreach (option, question, "options") {
         if (option_index < LIMIT_OPTIONS) {
-            option_names_add(&names, answer_text(option, "id"), answer_text(option, "title"));
+            add_name(&names, answer_text(option, "id"), answer_text(option, "title"));
+            names.words.ids[option_index] = slice_of_text(names.ids[option_index]);
+            names.words.titles[names.words.count++] = slice_of_text(names.titles[option_index]);
         }
     }
     return names;
@@ -41,33 +50,11 @@ static bool ends(const struct option_names *names, const char *next, bool spaced
 
 /* Returns the length of the name if `text` begins with it, or 0. */
 static size_t match(const struct option_names *names, const char *text, const char *name,
-                    bool any_case, bool spaced)
+                    bool spaced)
 {
     size_t size = strlen(name);
-    bool same = (any_case ? strncasecmp(text, name, size) : strncmp(text, name, size)) == 0;
+    bool same = strncasecmp(text, name, size) == 0;
     return size > 0 && same && ends(names, text + size, spaced) ? size : 0;
-}
-
-/* Finds the longest name with which `text` begins. `kind` selects the names: 0 for ids, 1 for ids
- * in any case, 2 for titles. Names can contain separators: "Mon, 3 May". Sets `count` to the number
- * of options with this name. */
-static size_t find_longest(const struct option_names *names, const char *text, unsigned kind,
-                           bool spaced, size_t *longest, size_t *count)
-{
-    size_t found = 0;
-    *longest = 0;
-    *count = 0;
-    for (size_t i = 0; i < names->count; i++) {
-        size_t size =
-            match(names, text, kind == 2 ? names->titles[i] : names->ids[i], kind > 0, spaced);
-        if (size > *longest) {
-            *longest = size;
-            *count = 0;
-            found = i;
-        }
-        *count += size > 0 && size == *longest;
-    }
-    return found;
 }
 
 /* If the text begins with the number of an option, returns the option's id. Otherwise returns
@@ -97,27 +84,36 @@ static const char *find_number(const struct option_names *names, const char *tex
     return NULL;
 }
 
-/* If the text begins with the number, the id or the title of an option, returns the option's id.
- * Otherwise returns NULL. If `spaced`, the longest name counts, so that "none of these" is a title
- * and not the id "none". Sets `size` to the length of the name, and `count` to the number of
- * options with this name. */
+/* Returns the length of the longest id or title with which the text begins, or 0. Names can contain
+ * separators, as in "Mon, 3 May". */
+static size_t measure_name(const struct option_names *names, const char *text, bool spaced)
+{
+    size_t longest = names->words.has_none ? match(names, text, "@none", spaced) : 0;
+    for (size_t i = 0; i < names->count; i++) {
+        longest = max_u64(longest, match(names, text, names->ids[i], spaced));
+        longest = max_u64(longest, match(names, text, names->titles[i], spaced));
+    }
+    return longest;
+}
+
+/* Returns the id of the option with whose number or name the text begins, and sets `size` to the
+ * length of that. Returns NULL otherwise, and sets the problem if the name is ambiguous. */
 static const char *find(const struct option_names *names, const char *text, bool spaced,
-                        size_t *size, size_t *count)
+                        size_t *size)
 {
     *size = 0;
-    *count = 0;
-    const char *id = find_number(names, text, spaced, size);
-    for (unsigned kind = 0; kind < 3 && (id == NULL || spaced); kind++) {
-        size_t longest;
-        size_t same;
-        size_t found = find_longest(names, text, kind, spaced, &longest, &same);
-        if (longest > *size) {
-            id = names->ids[found];
-            *size = longest;
-            *count = same;
-        }
+    const char *numbered = find_number(names, text, spaced, size);
+    const size_t name_size = measure_name(names, text, spaced);
+    if (name_size == 0 || (numbered != NULL && (!spaced || name_size <= *size))) {
+        return numbered;
     }
-    return id;
+    *size = name_size;
+    const struct choice_word word = choice_word_resolve(&names->words, slice_of(text, name_size));
+    if (word.meaning == CHOICE_AMBIGUOUS) {
+        *names->problem = scope_copy(names->scope, slice_of_text(word.problem));
+        return NULL;
+    }
+    return word.meaning == CHOICE_OPTION ? names->ids[word.option] : "none";
 }
 
 /* Returns the message that no option has this name. It names the most similar option, or the first
@@ -153,16 +149,12 @@ static const char *explain_unknown(const struct option_names *names, const char 
 const char *option_names_consume(const struct option_names *names, const char **at)
 {
     size_t size;
-    size_t count;
     *at += strspn(*at, " ");
-    const char *id = find(names, *at, false, &size, &count);
-    if (id == NULL && strchr(names->separate, ' ') != NULL) {
-        id = find(names, *at, true, &size, &count);
+    const char *id = find(names, *at, false, &size);
+    if (size == 0 && strchr(names->separate, ' ') != NULL) {
+        id = find(names, *at, true, &size);
     }
-    if (count > 1) {
-        *names->problem = scope_format(
-            names->scope, "several options are called \"%.*s\": write the id, such as %s",
-            (int)(size < 64 ? size : 64), *at, id);
+    if (id == NULL && size > 0) {
         return NULL;
     }
     if (id == NULL) {

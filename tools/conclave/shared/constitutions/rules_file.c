@@ -112,11 +112,14 @@ static bool read_ms(const struct reading *reading, enum form_type type, struct v
     if (type == FORM_DURATION) {
         return until_parse_duration(text, ms);
     }
+    const struct tree_node *zone = child_named(reading->tree, value.map, "zone");
+    if (zone == NULL) {
+        return until_parse_time(text, ms);
+    }
     if (!format_parse_time(text, ms)) {
         return false;
     }
-    const struct tree_node *zone = child_named(reading->tree, value.map, "zone");
-    if (zone != NULL && format_lacks_offset(text)) {
+    if (format_lacks_offset(text)) {
         *ms = meeting_clock_from_local(text_of(reading, zone), *ms);
     }
     return true;

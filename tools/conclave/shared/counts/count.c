@@ -195,6 +195,11 @@ static void print_count(const struct output *output, struct answer tally, bool f
         print_answers(output, tally);
         print_conditions(output, tally);
     }
+    const char *electorate = words_electorate(tally, false);
+    if (final && electorate[0] != '\0' && !answer_is(tally, "policy", "")) { /* no recount */
+        count_name(output, "members");
+        output_words(output, COUNT_TEXT, electorate);
+    }
     if (!answer_is(tally, "verdict.outcome", "hidden")) {
         print_outcome(output, tally, final, label);
     }

@@ -157,6 +157,9 @@ void count_bars(const struct output *output, struct answer tally, bool final)
     bars.of = has_line ? answer_u64(tally, "result.of") : answer_u64(tally, "scored.1");
     bars.needed = has_line && bars.of > 0 ? result_needed(tally) : 0;
     result_order(tally, &bars.ids);
+    if (result_none(tally) > 0 && bars.ids.count < RESULT_IDS_MAX) {
+        bars.ids.ids[bars.ids.count++] = RESULT_NONE;
+    }
     measure(&bars);
     for (size_t i = 0; i < bars.ids.count; i++) {
         print_option(&bars, bars.ids.ids[i]);

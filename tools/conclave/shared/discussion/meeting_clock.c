@@ -174,13 +174,7 @@ static int parse_beginning(struct cli *cli, const char *text, uint64_t now_ms,
                          text);
     }
     if (until.whole_day) {
-        /* A date with dashes plus a time of day is read as UTC, so the hint shows another form. */
-        bool has_dashes = strchr(text, '-') != NULL;
-        return cli_usage(cli, "--at %s: the time of day is missing, as in '%s 16:00'", text,
-                         has_dashes ? "31.12.2026" : text);
-    }
-    if (until.assumes_utc && args_given(&cli->args, "zone")) {
-        until = (struct until){.kind = UNTIL_LOCAL_TIME, .ms = until.ms};
+        return cli_usage(cli, "--at %s: the time of day is missing, as in '%s 16:00'", text, text);
     }
     int status = own_clock_check_zone(cli, &until);
     clock->is_local = until.kind == UNTIL_LOCAL_TIME;

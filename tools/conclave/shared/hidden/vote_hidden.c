@@ -162,7 +162,7 @@ int vote_hidden_encrypt(const struct vote_hidden *hidden, const struct draft *dr
     int status = 0;
     body_init(&fields);
     buffer_init(&plain, LIMIT_FRAME_BYTES);
-    draft_write(draft, 0, &fields);
+    draft_write(draft, 0, NULL, &fields);
     enum conclave_code code = cli->scope.failed ? CONCLAVE_NO_MEMORY : body_finish(&fields, &plain);
     if (code != CONCLAVE_OK) {
         status = cli_error(cli, code, NULL, "%s", conclave_code_text(code));

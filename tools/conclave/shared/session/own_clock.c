@@ -32,37 +32,10 @@ void own_clock_zone(char zone[TIMEZONE_BYTES])
     }
 }
 
-void own_clock_warn_utc(struct cli *cli, uint64_t time_ms)
-{
-    ASSERT(cli != NULL);
-    time_t seconds = (time_t)(time_ms / 1000u);
-    struct tm typed;
-    struct tm local;
-    char digits[64];
-    tzset();
-    if (gmtime_r(&seconds, &typed) == NULL || localtime_r(&seconds, &local) == NULL ||
-        local.tm_gmtoff == 0) {
-        return;
-    }
-    (void)strftime(digits, sizeof digits,
-                   typed.tm_sec == 0 ? "%Y-%m-%dT%H:%M" : "%Y-%m-%dT%H:%M:%S", &typed);
-    const char *read = until_local_time(&cli->scope, time_ms);
-    typed.tm_isdst = -1;
-    (void)mktime(&typed); /* finds the offset at which local clocks show these digits */
-    long minutes = labs(typed.tm_gmtoff) / 60;
-    warnings_now(cli,
-                 "%s has no offset, so it is read as UTC, which is %s. For your time zone write "
-                 "%s%c%02ld:%02ld, and for UTC %sZ",
-                 digits, read, digits, typed.tm_gmtoff < 0 ? '-' : '+', minutes / 60, minutes % 60,
-                 digits);
-}
-
 void own_clock_warn_zone(struct cli *cli, const struct until *until)
 {
     ASSERT(cli != NULL && until != NULL);
-    if (until->assumes_utc) {
-        own_clock_warn_utc(cli, until->ms);
-    } else if (until->kind == UNTIL_LOCAL_TIME && until_unknown_zone() != NULL) {
+    if (until->kind == UNTIL_LOCAL_TIME && until_unknown_zone() != NULL) {
         warnings_now(cli,
                      "this machine does not know the time zone TZ=%s: days and times of day are "
                      "read as UTC",
@@ -81,7 +54,6 @@ int own_clock_check_zone(struct cli *cli, const struct until *until)
                          "UTC, such as 2026-12-31T16:00Z",
                          zone);
     }
-    own_clock_warn_zone(cli, until);
     return 0;
 }
 

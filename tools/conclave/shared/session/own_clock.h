@@ -14,12 +14,7 @@ uint64_t own_clock_cluster_ms(struct cli *cli);
 /* Writes the user's time zone for reports, or "UTC" if this machine does not know it. */
 void own_clock_zone(char zone[TIMEZONE_BYTES]);
 
-/* Warns that a time without an offset was read as UTC, if the user's time zone differs from UTC at
- * that time. The warning says how to write the same digits as a local time. */
-void own_clock_warn_utc(struct cli *cli, uint64_t time_ms);
-
-/* Warns if a time that the user has typed was read as UTC: because it has no offset, or because
- * this machine does not know the time zone in TZ. */
+/* Warns if a local time was read as UTC, because this machine does not know the time zone in TZ. */
 void own_clock_warn_zone(struct cli *cli, const struct until *until);
 
 /* Like own_clock_warn_zone, but refuses a local time if the time zone is not known. Returns 0 or

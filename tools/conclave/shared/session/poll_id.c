@@ -11,6 +11,8 @@
 /* A lookup gets only a part of --timeout, so an unreachable cluster is not awaited twice. */
 #define TIMEOUT_PARTS 4u
 
+static const char KIND[] = "poll/";
+
 /* `decision check` is missing, because it must find a proposal's decision in the proven state. */
 static const struct {
     const char *command;
@@ -105,8 +107,7 @@ static bool add_votes(struct source *source, struct answer proposal, struct choi
 }
 
 /* Collects what the id can mean, unless it stays as typed. Returns false if a query failed. */
-static bool find_choices(struct cli *cli, const char *id, struct choices *choices,
-                         const char **warning)
+static bool find_choices(struct cli *cli, const char *id, struct choices *choices)
 {
     /* A poll's id never changes, so any node may confirm it. That keeps the usual case cheap. */
     struct source source = *cli_source(cli);
@@ -127,30 +128,37 @@ static bool find_choices(struct cli *cli, const char *id, struct choices *choice
     if (poll.json == NULL) {
         return proposal.json != NULL || source.code == CONCLAVE_UNKNOWN_PROPOSAL;
     }
-    if (proposal.json != NULL && !answer_is(proposal, "poll", id)) {
-        *warning = answer_format(proposal, "{id} is a poll and also a proposal: this is the poll"
-                                           "[, and the proposal's poll is {poll}]");
+    const bool is_ambiguous = answer_has(proposal, "poll") && !answer_is(proposal, "poll", id);
+    if (is_ambiguous && choices->meaning != POLL_ID_DECISION) {
+        add_choice(choices, scope_format(&cli->scope, "%s%s", KIND, id), "",
+                   answer_text(poll, "state"));
+        add_choice(choices, answer_text(proposal, "poll"), "", "the vote on the proposal");
     }
     answer_foreach (question, poll, "questions") {
         if (choices->meaning == POLL_ID_DECISION) {
             add_choice(choices, id, answer_text(question, "question"), answer_text(poll, "state"));
         }
     }
-    return true;
+    return !is_ambiguous || choices->meaning != POLL_ID_DECISION ||
+           add_votes(&source, proposal, choices);
 }
 
-int poll_id_resolve(struct cli *cli, enum poll_id_meaning meaning, const char **id,
-                    const char **warning)
+const char *poll_id_without_kind(const char *text)
 {
-    ASSERT(cli != NULL && id != NULL && *id != NULL && warning != NULL);
+    return strncmp(text, KIND, strlen(KIND)) == 0 ? text + strlen(KIND) : text;
+}
+
+int poll_id_resolve(struct cli *cli, enum poll_id_meaning meaning, const char **id)
+{
+    ASSERT(cli != NULL && id != NULL && *id != NULL);
     struct choices choices = {.meaning = meaning, .list = builder_begin(&cli->scope)};
-    *warning = "";
     if (!envelope_id_valid(slice_of_text(*id))) {
+        *id = meaning == POLL_ID_DECISION ? *id : poll_id_without_kind(*id);
         return 0;
     }
     TRY(session_connect(cli));
     conclave_set_timeout(cli->client, cli->timeout_ms / TIMEOUT_PARTS + 1);
-    bool is_known = find_choices(cli, *id, &choices, warning);
+    bool is_known = find_choices(cli, *id, &choices);
     conclave_set_timeout(cli->client, cli->timeout_ms);
     if (!is_known) {
         return cli->identify_status;
@@ -185,10 +193,9 @@ static const char **find_argument(struct args *args, const char *option)
     return NULL;
 }
 
-int poll_id_argument(struct cli *cli, const char **warning)
+int poll_id_argument(struct cli *cli)
 {
     const char *command = scope_join(&cli->scope, " ", cli->group->name, cli->command->verb);
-    *warning = "";
     for (size_t i = 0; i < sizeof arguments / sizeof arguments[0]; i++) {
         enum poll_id_meaning meaning = arguments[i].meaning;
         const char **id = find_argument(&cli->args, arguments[i].option);
@@ -198,7 +205,7 @@ int poll_id_argument(struct cli *cli, const char **warning)
         if (strcmp(command, "decision show") == 0 && cli->args.word_count == 2) {
             meaning = POLL_ID_ONLY; /* the question is the second word */
         }
-        return poll_id_resolve(cli, meaning, id, warning);
+        return poll_id_resolve(cli, meaning, id);
     }
     return 0;
 }

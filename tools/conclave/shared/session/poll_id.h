@@ -1,6 +1,7 @@
 /* Finds the poll or the decision that a typed id means, so that a proposal's id can stand for them.
  *
- * A poll with exactly this id always wins. Otherwise the id is looked up as a proposal. The lookups
+ * An id that is a poll's, and also that of a proposal with another poll, is ambiguous. "poll/ID"
+ * names that poll. The lookups
  * are brief and silent: if one fails, the id stays as typed, and the command reports the failure as
  * it would without them. The functions return 0, or the exit status of an error that they have
  * reported, such as an ambiguous id. */
@@ -18,13 +19,13 @@ enum poll_id_meaning {
     POLL_ID_DECISION
 };
 
-/* Points `*id` to what it means, which is valid as long as `cli`. Sets `warning` to a text if both
- * a poll and a proposal have the id, and the poll is not that proposal's latest. Otherwise to "".
- */
-int poll_id_resolve(struct cli *cli, enum poll_id_meaning meaning, const char **id,
-                    const char **warning) MUST_USE;
+/* Points `*id` to what it means, which is valid as long as the scope of `cli`. */
+int poll_id_resolve(struct cli *cli, enum poll_id_meaning meaning, const char **id) MUST_USE;
+
+/* Returns ID for "poll/ID", and any other text as it is. */
+const char *poll_id_without_kind(const char *text);
 
 /* Resolves the argument in cli->args with which cli->command names a poll or a decision, if any. */
-int poll_id_argument(struct cli *cli, const char **warning) MUST_USE;
+int poll_id_argument(struct cli *cli) MUST_USE;
 
 #endif

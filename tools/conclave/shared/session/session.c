@@ -237,6 +237,8 @@ static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, c
         : answer_is(reply, "reason", "secret_close_early")
             ? "wait for its deadline: an early count could show how the first members voted. "
               "`conclave poll roll POLL --missing` lists the others"
+        : code == CONCLAVE_ANSWER_DROPPED ? "`conclave ballot show POLL` shows your ballot, and "
+                                            "--veto QUESTION=none withdraws a veto"
         : code == CONCLAVE_UNKNOWN_POLICY && strcmp(kind, "poll.open") == 0
             ? "name one with --policy ID: `conclave policy list` shows all policies"
         : code == CONCLAVE_UNKNOWN_PROPOSAL && strcmp(kind, "task.add") == 0
@@ -263,10 +265,17 @@ struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice 
     }
     enum conclave_code code = conclave_submit(cli->client, cli->author, cli->key.secret_key, kind,
                                               body.data, body.size, nonce, &packed);
+    return cli_take_reply(cli, kind, code, nonce, packed);
+}
+
+struct answer cli_take_reply(struct cli *cli, const char *kind, enum conclave_code code,
+                             const uint8_t nonce[CONCLAVE_NONCE_BYTES],
+                             struct conclave_bytes packed)
+{
     cli->request[0] = '\0';
     if (conclave_last_command(cli->client).size > 0) {
         (void)snprintf(cli->request, sizeof cli->request, "%s:%s", cli->author,
-                       scope_hex(&cli->scope, slice_of(nonce, sizeof nonce)));
+                       scope_hex(&cli->scope, slice_of(nonce, CONCLAVE_NONCE_BYTES)));
     }
     struct answer reply = answer_borrow(&cli->scope, NULL);
     if (packed.size > 0) {

@@ -51,6 +51,11 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
 /* Likewise for a packed body. The key must be loaded, and the client open. */
 struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
 
+/* The second half of cli_submit_packed, for a caller that has called conclave_submit itself. */
+struct answer cli_take_reply(struct cli *cli, const char *kind, enum conclave_code code,
+                             const uint8_t nonce[CONCLAVE_NONCE_BYTES],
+                             struct conclave_bytes packed) MUST_USE;
+
 /* Ask whether the cluster would accept a command, which is not signed. Report a refusal, and return
  * its exit status. Return 0 if a suspended member may not ask. A busy node
  * is a failure only with --check. */

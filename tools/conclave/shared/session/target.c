@@ -88,6 +88,30 @@ static bool is_group(const struct cli *cli, const char *const *names)
     return false;
 }
 
+/* Refuses to run an agent as whichever login is current, because each login becomes the current
+ * one. A server that `conclave agent` has started takes its login from there. */
+static int check_single_login(struct cli *cli)
+{
+    const bool is_server = is_group(cli, (const char *const[]){"mcp", NULL}) &&
+                           target_variable(cli, "CONCLAVE_MCP_CONFIG") == NULL;
+    if ((!is_server && !is_group(cli, (const char *const[]){"agent", NULL})) ||
+        target_setting(cli, "key", "CONCLAVE_KEY") != NULL) {
+        return 0;
+    }
+    struct contexts logins;
+    struct builder names = builder_begin(&cli->scope);
+    TRY(contexts_read_all(cli, &logins));
+    for (size_t i = 0; i < logins.count; i++) {
+        builder_add_item(&names, ", ", logins.items[i].name);
+    }
+    return logins.count < 2
+               ? 0
+               : cli_error(cli, CONCLAVE_USAGE, "name the agent's login with --context NAME",
+                           "this machine has several logins (%s), and an agent must not vote as "
+                           "somebody else",
+                           names.text);
+}
+
 /* Finds the name of the command's context, and leaves it NULL if there is none. */
 static int choose_context(struct cli *cli, const char **name)
 {
@@ -107,9 +131,11 @@ static int choose_context(struct cli *cli, const char **name)
     *name = option != NULL ? option : target_variable(cli, "CONCLAVE_CONTEXT");
     /* A link can be for any assembly, so `join` uses a context only if the user names it. */
     bool is_join = is_group(cli, (const char *const[]){"join", NULL});
-    return *name != NULL || is_join || named_endpoints(cli) != NULL
-               ? 0
-               : contexts_read_current(cli, name);
+    if (*name != NULL || is_join || named_endpoints(cli) != NULL) {
+        return 0;
+    }
+    TRY(check_single_login(cli));
+    return contexts_read_current(cli, name);
 }
 
 static int read_context(struct cli *cli)

@@ -219,13 +219,30 @@ bool until_parse_duration(const char *text, uint64_t *duration_ms)
     return *text == '\0' && format_parse_duration(brief, duration_ms);
 }
 
+bool until_parse_time(const char *text, uint64_t *time_ms)
+{
+    if (!format_parse_time(text, time_ms)) {
+        return false;
+    }
+    if (!format_lacks_offset(text)) {
+        return true;
+    }
+    const time_t typed = (time_t)(*time_ms / 1000u);
+    const uint64_t fraction_ms = *time_ms % 1000u;
+    struct tm parts;
+    if (gmtime_r(&typed, &parts) == NULL || !local_ms(&parts, time_ms)) {
+        return false;
+    }
+    *time_ms += fraction_ms;
+    return true;
+}
+
 bool until_parse(const char *text, uint64_t now_ms, struct until *until)
 {
     ASSERT(text != NULL && until != NULL);
     tzset();
     until->kind = UNTIL_LOCAL_TIME;
     until->whole_day = true;
-    until->assumes_utc = false;
     if (parse_date(text, &until->ms) || parse_dotted_date(text, &until->ms, &until->whole_day) ||
         parse_day_name(text, now_ms, &until->ms, &until->whole_day)) {
         return true;
@@ -238,9 +255,8 @@ bool until_parse(const char *text, uint64_t now_ms, struct until *until)
         until->kind = UNTIL_DURATION;
         return true;
     }
-    until->kind = UNTIL_TIME;
-    until->assumes_utc = format_lacks_offset(text);
-    return format_parse_time(text, &until->ms);
+    until->kind = format_lacks_offset(text) ? UNTIL_LOCAL_TIME : UNTIL_TIME;
+    return until_parse_time(text, &until->ms);
 }
 
 /* Parses "6 months" or "1 year" as the time from `now_ms` to the same day of that month in UTC, or

@@ -7,27 +7,28 @@
 #include "common/base/assert.h"
 #include "client/answer/scope.h"
 
-/* Examples of a full time for help texts and errors. They leave out "2026-12-31 17:00", which looks
- * like a local time but is in UTC. */
+/* Examples of a full time for help texts and errors. */
 #define UNTIL_EXAMPLES \
-    "'friday 17:00' or '31.12.2026 17:00' in your time zone, or 2026-12-31T17:00+01:00"
+    "'friday 17:00' or '2026-12-31 17:00' in your time zone, or 2026-12-31T17:00+01:00"
 
 enum until_kind {
-    UNTIL_TIME, /* a full time: UTC unless it has an offset */
-    /* a day or a time of day, in the user's time zone unless it has an offset */
+    UNTIL_TIME, /* a full time with an offset */
+    /* any other day or time, in the user's time zone unless it has an offset */
     UNTIL_LOCAL_TIME,
     UNTIL_DURATION /* a duration, such as from the opening of a poll */
 };
 
 struct until {
     enum until_kind kind;
-    bool whole_day;   /* a day without a time of day: `ms` is its end */
-    bool assumes_utc; /* a full time without an offset */
+    bool whole_day; /* a day without a time of day: `ms` is its end */
     /* The time in ms since 1970, or the duration. Ballots at exactly this time still count. */
     uint64_t ms;
 };
 
-/* Parses a full time (format_parse_time), a day, a time of day or a duration.
+/* Like format_parse_time, but a time without an offset is in the user's time zone. */
+bool until_parse_time(const char *text, uint64_t *time_ms) MUST_USE;
+
+/* Parses a full time (until_parse_time), a day, a time of day or a duration.
  *
  * A day ("2026-12-31", "31.12.2026", "friday", "today", "tomorrow") means its last millisecond. A
  * time of day ("17:00", "5pm") may follow the name of a day or a date with dots ("friday 17:00",

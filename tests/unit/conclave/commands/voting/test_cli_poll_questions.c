@@ -68,7 +68,6 @@ static void faults_are_usage_errors(void **state)
 {
     (void)state;
     static const char *const cases[] = {
-        "--policy|ranked",                          /* no question */
         "--question|a,title=A?|--winners|2",        /* no options */
         "--proposal|P-1|--option|x=X",              /* the question is about one proposal */
         "--option|a red fox",                       /* no id */

@@ -90,8 +90,8 @@ static void expect_ballot(const struct draft *draft, const char *expected)
     assert_true(draft_read_json(&again, ballot));
     body_init(&first);
     body_init(&second);
-    draft_write(draft, 1, &first);
-    draft_write(&again, 1, &second);
+    draft_write(draft, 1, NULL, &first);
+    draft_write(&again, 1, NULL, &second);
     assert_int_equal(first.pairs.size, second.pairs.size);
     assert_memory_equal(first.pairs.data, second.pairs.data, first.pairs.size);
     body_close(&first);

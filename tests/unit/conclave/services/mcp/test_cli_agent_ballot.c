@@ -46,7 +46,8 @@ static void yes_no_and_scores(void **state)
     (void)state;
     expect("{'question': 'plain', 'answer': 'Yes', 'veto': 'true', 'why': 'So.'}",
            "{'q': 'plain', 'a': 'yes', 'veto': true, 'why': 'So.'}");
-    expect("{'question': 'plain', 'answer': 8.0, 'veto': false}", "{'q': 'plain', 'a': 8}");
+    expect("{'question': 'plain', 'answer': 8.0, 'veto': false}",
+           "{'q': 'plain', 'a': 8, 'veto': false}");
     expect("{'question': 'plain', 'review': 'Object'}", "{'q': 'plain', 'review': 'object'}");
     expect("{'question': 'plain', 'answer': ['yes', 'no']}",
            "plain=yes,no: an answer is yes, no, abstain or a whole number");
@@ -80,7 +81,8 @@ static void vetoes_and_reviews_of_options(void **state)
            "{'q': 'rank', 'a': ['owl'], 'veto': ['fox'], 'review': {'fox': 'object'}}");
     expect("{'question': 'rank', 'answer': 'owl', 'veto': 'fox', 'review': 'fox:object'}",
            "{'q': 'rank', 'a': ['owl'], 'veto': ['fox'], 'review': {'fox': 'object'}}");
-    expect("{'question': 'rank', 'answer': 'owl', 'veto': false}", "{'q': 'rank', 'a': ['owl']}");
+    expect("{'question': 'rank', 'answer': 'owl', 'veto': false}",
+           "{'q': 'rank', 'a': ['owl'], 'veto': false}");
     expect("{'question': 'rank', 'answer': 'owl', 'veto': true}",
            "rank: name the options to veto in `veto`, such as x,y");
 }

@@ -233,7 +233,8 @@ static void vetoes_and_reviews_name_options(void **state)
                                            "fox:Approve,owl:object", &problem);
     text = option_answer_text(answer_borrow(&scope, reviews));
     assert_string_equal(text, "fox:approve,owl:object");
-    assert_null(option_vetoes_parse(answer_borrow(&scope, question), NULL, "none", &problem));
+    vetoes = option_vetoes_parse(answer_borrow(&scope, question), NULL, "none", &problem);
+    assert_true(json_is_array(vetoes) && json_array_size(vetoes) == 0);
     assert_null(option_reviews_parse(answer_borrow(&scope, question), NULL, "fox:maybe", &problem));
     assert_string_equal(problem, "the review of fox is approve or object, as in fox:approve");
     json_t *order = json_of(shown);

@@ -403,6 +403,8 @@ static void carried_votes_are_told_apart(void **state)
            "    b  B  ██████████░░░░░░░░░░░░░░░░░░░░│░░░░░░░░░░  1\n"
            "    c  C  ██████████░░░░░░░░░░░░░░░░░░░░│░░░░░░░░░░  1\n"
            "                                        │ 3 of 4 needed\n"
+           "    members     of 4 members, 3 answered and 0 abstained in person, 1 voted by\n"
+           "                proxy, and 0 did not vote\n"
            "    outcome     passed\n"
            "    why         a won: no other option has the 3 votes that are needed\n"
            "\n"

@@ -53,7 +53,7 @@ static void the_past_is_read_backwards(void **state)
         {BERLIN, "1.12.2026", true, 1796079600000},
         {BERLIN, "thursday 4:30 pm", true, 1796916600000},
         {BERLIN, "3:30 pm", true, 1797517800000},
-        {BERLIN, "2026-08-01T12:00", false, 1785585600000},
+        {BERLIN, "2026-08-01T12:00", false, 1785578400000},
     };
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         uint64_t time_ms;

@@ -55,6 +55,8 @@ static void days_last_until_their_end(void **state)
         {BERLIN, "next thursday 16:30", 1798126200000},
         {BERLIN, "31.12.2026", 1798757999999},
         {BERLIN, "31.12.2026 17:00", 1798732800000},
+        {BERLIN, "2026-12-31 17:00", 1798732800000},
+        {BERLIN, "2026-08-01T14:00:00.250", 1785585600250},
         {BERLIN, "Fri 5pm", 1797609600000},
         {BERLIN, "friday 5:30 PM", 1797611400000},
         {BERLIN, "5pm", 1797523200000},
@@ -69,12 +71,11 @@ static void days_last_until_their_end(void **state)
     }
 }
 
-/* Expects a full time without an offset to be UTC in every time zone. */
-static void full_times_are_utc(void **state)
+static void an_offset_overrules_the_zone(void **state)
 {
     (void)state;
-    static const char *const texts[] = {"2026-08-01T12:00:00Z", "2026-08-01T12:00",
-                                        "2026-08-01 12:00", "2026-08-01T14:00:00+02:00"};
+    static const char *const texts[] = {"2026-08-01T12:00:00Z", "2026-08-01 12:00Z",
+                                        "2026-08-01T14:00:00+02:00"};
     use_zone(BERLIN);
     for (size_t i = 0; i < COUNT_OF(texts); i++) {
         struct until until;
@@ -226,7 +227,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(days_last_until_their_end),
-        cmocka_unit_test(full_times_are_utc),
+        cmocka_unit_test(an_offset_overrules_the_zone),
         cmocka_unit_test(durations_are_read_in_words),
         cmocka_unit_test(deadlines_count_months_by_the_calendar),
         cmocka_unit_test(other_words_are_refused),

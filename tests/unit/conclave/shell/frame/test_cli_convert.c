@@ -155,7 +155,7 @@ static json_t *body_of_draft(const struct draft *draft)
     struct buffer packed;
     body_init(&body);
     buffer_init(&packed, 1 << 20);
-    draft_write(draft, 5, &body);
+    draft_write(draft, 5, NULL, &body);
     assert_int_equal(body_finish(&body, &packed), CONCLAVE_OK);
     json_t *value = convert_packed_to_json(buffer_slice(&packed));
     assert_string_equal(convert_text(value, "claimed_at"), "5");

@@ -64,7 +64,7 @@ policies:
                      conditions: ["present >= 1/4 of roll else no_quorum"]}
   second-vote: {title: Second vote, method: approval, hidden: secret-if-possible, pass: [1, 2, ">"]}
   choice: {title: Choice, method: approval, pass: [0, 1, ">="]} # for straw polls
-  ranking: {title: Ranking, method: stv, tie: listed} # for straw polls
+  ranking: {title: Ranking, method: stv} # for straw polls
 
 # EDIT: no proxies count. To allow them, add `delegation: {quorum: true, most: 2}` to the steps of
 # the kind `vote`, except in a secret election. `most` is how many proxies one member can carry.
