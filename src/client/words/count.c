@@ -300,14 +300,24 @@ static bool has_share(struct answer tally, uint64_t votes, uint64_t of)
            votes >= result_least(answer_at(tally, "rule.pass"), of);
 }
 
+static bool has_even_votes(struct answer tally, const char *id)
+{
+    if (result_is(tally, "ranked")) {
+        const uint64_t above = result_pair(tally, id, RESULT_NONE);
+        return above == result_pair(tally, RESULT_NONE, id) && has_share(tally, above, 2 * above);
+    }
+    const uint64_t votes = result_votes(tally, id);
+    return votes >= answer_u64(tally, "result.none") &&
+           has_share(tally, votes, answer_u64(tally, "result.of"));
+}
+
 bool result_fails_by_tie(struct answer tally)
 {
+    if (answer_count(tally, "result.leading") > 0) {
+        return false; /* it failed for another reason, such as a winner who was removed */
+    }
     answer_foreach (option, tally, "options") {
-        const char *id = answer_text(option, "id");
-        uint64_t above = result_pair(tally, id, RESULT_NONE);
-        if (result_is(tally, "ranked")
-                ? above == result_pair(tally, RESULT_NONE, id) && has_share(tally, above, 2 * above)
-                : has_share(tally, result_votes(tally, id), answer_u64(tally, "result.of"))) {
+        if (!answer_has(option, "withdrawn") && has_even_votes(tally, answer_text(option, "id"))) {
             return true;
         }
     }

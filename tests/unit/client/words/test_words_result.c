@@ -76,6 +76,24 @@ static void a_tie_does_not_pass(void **state)
                   true, "['no option has the 3 votes that are needed: a tie does not pass']");
 }
 
+/* a has the share that the rule asks for, but loses to "none of these", or is removed. */
+static void other_failures_are_not_called_ties(void **state)
+{
+    (void)state;
+    static const char *const results[] = {
+        "{'approvals': {'a': 1}, 'none': 4, 'of': 5}",
+        "{'approvals': {'a': 5}, 'leading': ['a'], 'of': 5}",
+    };
+    for (size_t i = 0; i < sizeof results / sizeof *results; i++) {
+        json_t *tally =
+            machine_json("{'method': 'approval', 'rule': {'pass': [0, 1, '>']}, " OPTIONS
+                         "'verdict': {'outcome': 'failed'}, 'result': %s}",
+                         results[i]);
+        assert_string_equal(words_tie_note(answer_own(&scope, tally)), "");
+        scope_clear(&scope);
+    }
+}
+
 /* There are 7 ballots, and 3 of them approve a. More than half is needed, which is 4. */
 static void nothing_passes(void **state)
 {
@@ -309,6 +327,7 @@ int main(void)
         cmocka_unit_test(the_listed_order_resolves_a_tie),
         cmocka_unit_test(stv_names_ties_and_a_missed_quota),
         cmocka_unit_test(a_tie_does_not_pass),
+        cmocka_unit_test(other_failures_are_not_called_ties),
         cmocka_unit_test(nothing_passes),
         cmocka_unit_test(seats_stay_open),
         cmocka_unit_test(nobody_compared_the_first_ones),
