@@ -109,12 +109,12 @@ static bool add_votes(struct source *source, struct answer proposal, struct choi
 /* Collects what the id can mean, unless it stays as typed. Returns false if a query failed. */
 static bool find_choices(struct cli *cli, const char *id, struct choices *choices)
 {
-    /* A poll's id never changes, so any node may confirm it. That keeps the usual case cheap. */
+    /* A poll's id never changes, so any node may confirm it. A proposal of that id may be new. */
     struct source source = *cli_source(cli);
     source.is_stale = true;
     struct answer poll = look_up(&source, "poll.get", id);
+    source.is_stale = cli->stale;
     if (source.code == CONCLAVE_UNKNOWN_POLL) {
-        source.is_stale = cli->stale;
         poll = look_up(&source, "poll.get", id);
     }
     if (poll.json == NULL && source.code != CONCLAVE_UNKNOWN_POLL) {
