@@ -322,9 +322,9 @@ endforeach()
 set(GENERATOR_MUTANTS
     "endless_meeting_stored|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read|--seed=34"
     "audit_accepts_max_weight|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight|--seed=21"
-    "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=250"
-    "audit_ends_endless_meeting|proof/audit/meeting_series.c|was over|for the auditor a meeting without an end is over|--seed=52"
-    "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category|--seed=30"
+    "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=333"
+    "audit_ends_endless_meeting|proof/audit/meeting_series.c|was over|for the auditor a meeting without an end is over|--seed=97"
+    "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category|--seed=57"
     "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on|--seed=3"
     "amendment_needs_voters|governance/workflow/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=115"
     "absent_vote_forgotten|governance/workflow/workflow.c|is on no to-do list|an amendment that lacked voters is on no to-do list|--bound"

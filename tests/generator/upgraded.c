@@ -128,6 +128,8 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         {"cluster.describe", REFUSAL_NONE, REFUSAL_FORMER_SITES_FULL},
         /* An stv count can end in a tie. */
         {NULL, REFUSAL_POLICY_STV_TIE, REFUSAL_NONE},
+        /* The built-in policies that left a tie to the listed order get a new version. */
+        {"policy.put", REFUSAL_NONE, REFUSAL_NONE},
         /* A poll must be told from a proposal, and its ballot must say what is counted. */
         {"poll.open", REFUSAL_NONE, REFUSAL_POLL_ID_OF_PROPOSAL},
         {"poll.open", REFUSAL_NONE, REFUSAL_CANDIDATE_NOT_ACTIVE},
