@@ -215,7 +215,7 @@ static void write_result(const struct writing *writing)
     enum audit_method method = writing->question->rule.method;
     const char *outcome = result->figures.outcome;
     struct codec_map map = codec_map_begin(writing->buffer);
-    uint32_t seated[LIMIT_OPTIONS];
+    uint32_t seated[LIMIT_OPTIONS] = {};
     uint32_t count = 0;
     for (uint32_t i = 0; i < result->leader_count; i++) {
         if (!audit_set_has(writing->question->contest.removed, result->leaders[i])) {
