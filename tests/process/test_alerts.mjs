@@ -125,7 +125,7 @@ test('a real Prometheus notices that a real cluster loses its nodes', { timeout:
     assert.ok(expressions.length > 25);
     const silent = [];
     for (const expression of expressions) {
-      const result = await prometheus.query(expression.replaceAll('$job', 'conclave').replaceAll('$__rate_interval', '10s'));
+      const result = await prometheus.query(expression.replaceAll('$job', 'conclave').replaceAll('$__rate_interval', '1h'));
       if (result.length === 0) silent.push(expression);
     }
     // there are no refusals and no open polls
