@@ -128,9 +128,8 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         {"cluster.describe", REFUSAL_NONE, REFUSAL_FORMER_SITES_FULL},
         /* An stv count can end in a tie. */
         {NULL, REFUSAL_POLICY_STV_TIE, REFUSAL_NONE},
-        /* The built-in policies that left a tie to the listed order get a new version. */
-        {"policy.put", REFUSAL_NONE, REFUSAL_NONE},
-        /* A poll must be told from a proposal, and its ballot must say what is counted. */
+        /* A poll cannot have another proposal's id, an inactive candidate or an uncounted "none".
+         */
         {"poll.open", REFUSAL_NONE, REFUSAL_POLL_ID_OF_PROPOSAL},
         {"poll.open", REFUSAL_NONE, REFUSAL_CANDIDATE_NOT_ACTIVE},
         {"poll.open", REFUSAL_NONE, REFUSAL_NONE_UNCOUNTED},
@@ -152,9 +151,8 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
     return false;
 }
 
-/* Returns whether the item at this offset says that a review lacks reviewers. Version 4 says so
- * only once. Version 5 notices new reviewers, and says it again when they are no longer enough. */
-static bool lacks_reviewers(const struct output *output, size_t offset)
+/* Returns whether the event or reply at this offset has a field with this text. */
+static bool item_has(const struct output *output, size_t offset, const char *key, const char *text)
 {
     for (size_t at = 0, size; at < output->bytes.size; at += sizeof size + size) {
         memcpy(&size, output->bytes.data + at, sizeof size);
@@ -162,9 +160,9 @@ static bool lacks_reviewers(const struct output *output, size_t offset)
             struct codec_tree tree;
             struct slice item = slice_of(output->bytes.data + at + sizeof size, size);
             ASSERT(codec_parse(&tree, item) == CONCLAVE_OK);
-            bool lacks = value_is(value_get(&tree.root, "why"), "no_reviewers");
+            bool has = value_is(value_get(&tree.root, key), text);
             codec_tree_close(&tree);
-            return lacks;
+            return has;
         }
     }
     return false;
@@ -199,7 +197,13 @@ static void compare(struct history *history, const struct batch_parts *parts,
                      after->commands[position].outcome)) {
         return;
     }
-    if (lacks_reviewers(after, alike)) {
+    /* Version 4 says only once that a review lacks reviewers. Version 5 notices new reviewers, and
+     * says it again when they are no longer enough. */
+    if (item_has(after, alike, "why", "no_reviewers")) {
+        return;
+    }
+    /* Version 8 adds a version to this built-in policy, so later ones have another number. */
+    if (item_has(after, alike, "policy", "seats")) {
         return;
     }
     show("before the upgrade:", before);
