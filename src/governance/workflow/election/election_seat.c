@@ -144,8 +144,8 @@ static enum conclave_code check_untied(struct seating *seating, uint32_t place, 
 }
 
 /* Goes down the ranking until the seats are filled, and marks each candidate as seated or skipped.
- * The seat of one who is tied, or whom officers have removed, stays empty. Writes nothing to the
- * store. */
+ * A seat stays empty if candidates tie for it, or if an officer has removed its winner. Writes
+ * nothing to the store. */
 static enum conclave_code choose(struct seating *seating, uint32_t seats)
 {
     struct election *election = &seating->election;

@@ -1,10 +1,9 @@
 /* Finds the poll or the decision that a typed id means, so that a proposal's id can stand for them.
  *
- * An id that is a poll's, and also that of a proposal with another poll, is ambiguous. "poll/ID"
- * names that poll. The lookups
- * are brief and silent: if one fails, the id stays as typed, and the command reports the failure as
- * it would without them. The functions return 0, or the exit status of an error that they have
- * reported, such as an ambiguous id. */
+ * An id is ambiguous if it names both a poll and a proposal that is voted on in another poll.
+ * "poll/ID" always means the poll. The lookups are brief and silent: if one fails, the id stays as
+ * typed, and the command reports the failure as it would without them. The functions return 0, or
+ * the exit status of an error that they have reported, such as an ambiguous id. */
 #ifndef CONCLAVE_POLL_ID_H
 #define CONCLAVE_POLL_ID_H
 
