@@ -25,7 +25,7 @@ const edits = [
   ['leader: {seats: 1, initial: []}', 'leader: {seats: 1, term: 365d}'],
   ['reviewer: {seats: 1, initial: []}', 'reviewer: {seats: 1, initial: [bob]}'],
   ['expert:technical: {initial: []}', 'expert:technical: {initial: [bob, cyd, chair]}'],
-  ['reads: public', 'trustees: [trustee1, trustee2, trustee3]\nreads: public'],
+  ['\ngroups:\n', '\ntrustees: [trustee1, trustee2, trustee3]\ngroups:\n'],
   ['at_least: 1d', 'at_least: 1s'],
   ['at_least: 7d', 'at_least: 10m'],
   ['policy: unanimous, open_for: 14d', 'policy: unanimous, open_for: 10m'],

@@ -88,7 +88,7 @@ test('one command sets a team up', async (t) => {
       [dee.kind, dee.model, dee.affiliation, dee.specialization, dee.hours, dee.classes, dee.roles],
       ['model', 'aria-2', 'Acme', 'networks', '5', ['architects'], ['expert:technical']],
     );
-    assert.match((await cluster.conclave(['constitution', 'show'])).out, /^reads: members #/m);
+    assert.equal((await cluster.json(['cluster', 'show'])).reads, 'members');
     assert.match(await refusal(found(`${LIST}eve,,,,,\n`, '--yes')), /has a constitution already/);
     const swapped = LIST.replace('ada,leader', 'ada,').replace('architects', 'leader');
     assert.match(await refusal(found(swapped, '--yes')), /has a constitution already/);

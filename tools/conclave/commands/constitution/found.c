@@ -44,14 +44,9 @@ static int read_labels(struct cli *cli, struct answer held)
 }
 
 /* Reads --file or the template, and fills in the offices. */
-static int read_rules(struct cli *cli, struct founding *founding, struct answer cluster)
+static int read_rules(struct cli *cli, struct founding *founding)
 {
-    /* Nobody has edited the template, so it must not publish a cluster that only members read. */
     const char *text = template_text("team");
-    const char *reads = strstr(text, "\nreads: public");
-    ASSERT(reads != NULL);
-    text = scope_format(&cli->scope, "%.*s\nreads: %s%s", (int)(reads - text), text,
-                        answer_text(cluster, "reads"), reads + strlen("\nreads: public"));
     TRY(args_given(&cli->args, "file") ? rules_file_read(cli, &founding->blank)
                                        : rules_file_take(cli, &founding->blank, text));
     struct answer held = answer_own(&cli->scope, json_object());
@@ -140,7 +135,7 @@ static int prepare(struct cli *cli, struct founding *founding)
     }
     founding->leaves = answer_is(founder, "status", "active") &&
                        answer_field(founding->voters, cli->author).json == NULL;
-    TRY(read_rules(cli, founding, cluster));
+    TRY(read_rules(cli, founding));
     TRY(check(cli, founding, cluster));
     founding->plan = planner_found(cli_source(cli), answer_at(founding->in_force, "file"),
                                    founding->filled.file, founding->voters,

@@ -8,7 +8,6 @@
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Governor # EDIT
-reads: public
 default_category: proposal
 
 groups:

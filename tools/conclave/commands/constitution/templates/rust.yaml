@@ -7,7 +7,6 @@
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: The RFC process # EDIT
-reads: public
 
 groups:
   lang: {initial: []} # EDIT: each team has a group here, and four tracks below

@@ -13,7 +13,6 @@
 # the track `amend` below, with the consent of all members:  conclave constitution propose FILE
 
 title: Core infrastructure and governance team # EDIT
-reads: public # EDIT: `public` lets anybody read the cluster, and `members` only members
 
 # A group is a named set of members, its holders. `seats` limits their number. `initial` lists the
 # ids of the first holders, as in `initial: [ada, bob]`. Members who already have a class or role
