@@ -311,14 +311,13 @@ static bool has_way_out(const struct audit_workflow_run *run)
     return value_get(value_get(run->step.map, "routes"), "no_meeting") != NULL;
 }
 
-bool audit_convening_has_failed(const struct audit *audit, const struct audit_authorship *election)
+bool audit_convening_may_give_up(const struct audit *audit, const struct audit_authorship *election)
 {
     const struct audit_workflow_run *run = &election->run;
     const struct audit_stake *stake = &election->election.stake;
     const msgpack_object *need = value_get(run->step.map, "meeting");
     const bool waits = run->step.kind == AUDIT_STEP_VOTE ? run->poll == NULL : run->awaits_meeting;
-    if (!has_way_out(run) || !waits || audit_floor_of(election) != NULL ||
-        !lacks_meeting(audit, election)) {
+    if (!has_way_out(run) || !waits || audit_floor_of(election) != NULL) {
         return false;
     }
     const struct slice name = value_bytes(value_get(need, "name"));
@@ -335,6 +334,11 @@ bool audit_convening_has_failed(const struct audit *audit, const struct audit_au
         }
     }
     return true;
+}
+
+bool audit_convening_has_failed(const struct audit *audit, const struct audit_authorship *election)
+{
+    return audit_convening_may_give_up(audit, election) && lacks_meeting(audit, election);
 }
 
 void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal)

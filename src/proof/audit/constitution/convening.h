@@ -40,7 +40,13 @@ struct audit_sitting *audit_convening_overtime(const struct audit_rights *rights
 bool audit_convening_goes_on(const struct audit *audit, const struct audit_sitting *sitting,
                              const struct audit_authorship *proposal);
 
-/* Returns true if an election's step has the route `no_meeting`, and must take it now. */
+/* Returns true if an election's step waits, has the route `no_meeting`, and no meeting comes in
+ * time for it. If a meeting is running all the same, the order of the timers decides whether the
+ * step begins there or takes the route. */
+bool audit_convening_may_give_up(const struct audit *audit,
+                                 const struct audit_authorship *election);
+
+/* Returns true if the step must take that route now, because no suitable meeting is running. */
 bool audit_convening_has_failed(const struct audit *audit, const struct audit_authorship *election);
 
 /* Handles the beginning of a step. A discussion waits if no suitable meeting is running. */

@@ -429,7 +429,10 @@ static enum conclave_code end_by_itself(struct change *change)
     if (run->state != AUDIT_RUN_ACTIVE) {
         return unfounded(change, "had ended already");
     }
-    if (audit_convening_has_failed(change->audit, change->proposal)) {
+    uint32_t no_meeting = audit_route(&change->track, run->place, "no_meeting");
+    if (audit_convening_has_failed(change->audit, change->proposal) ||
+        (audit_convening_may_give_up(change->audit, change->proposal) &&
+         ends_as(change, word_for(no_meeting, "no_meeting")))) {
         return leave(change, "no_meeting");
     }
     if (audit_attached_is_released(change->proposal) && !ends_as(change, "done")) {

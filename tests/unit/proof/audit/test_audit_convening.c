@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "proof/audit/core.h"
 #include "unit/support/sittings.h"
 
 #define FIRST (20 * DAY)
@@ -108,6 +109,31 @@ static void attendance_that_was_impossible_is_disputed(void **state)
           machine_submit(&audited, "cy", "meeting.attend", "{'id':'m'}"));
 }
 
+/* The seat is vacant, so the election does not wait for a meeting. No timer runs between the start
+ * of the step `floor` and the meeting, which is running when the election gives it up. */
+static void an_election_may_give_up_a_meeting_that_has_just_begun(void **state)
+{
+    (void)state;
+    audited_adopt(
+        "'powers':{'meetings':['clerk']},'groups':{'jury':{'seats':1,'term':31536000000}},"
+        "'policies':{'pick':{'method':'approval','pass':[0,1,'>=']}},'tracks':{"
+        "'nominate':{'effects':[{'option.add':{'member':'$member'}}],'steps':[]},"
+        "'election':{'elects':{'group':'jury','before':864000000},'steps':["
+        "{'name':'talk','kind':'discussion','at_least':86400000,'at_most':86400000,"
+        "'late':'next','takes':['nominate']},"
+        "{'name':'floor','kind':'vote','policy':'pick','open_for':300000," AT_MEETING ","
+        "'routes':{'passed':'enact','no_meeting':'vote'}},"
+        "{'name':'vote','kind':'vote','policy':'pick','open_for':86400000}]}}");
+    sittings_call("m", FIRST, "");
+    tracks_run_until(&audited, audited.time_ms + HOUR);
+    const char *election = audit_first_proposal(auditor)->id;
+    tracks_pass(&audited, DAY);
+    tracks_expect_steps(&audited, election, "talk done, floor");
+    tracks_pass(&audited, FIRST + 1 - audited.time_ms);
+    tracks_run_until(&audited, FIRST + HOUR);
+    tracks_expect_steps(&audited, election, "talk done, floor no_meeting, vote rejected");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -118,6 +144,7 @@ int main(void)
         AUDITED_TEST(a_debate_at_the_meeting_of_another_group_is_disputed),
         AUDITED_TEST(a_vote_that_misses_its_meeting_is_disputed),
         AUDITED_TEST(attendance_that_was_impossible_is_disputed),
+        AUDITED_TEST(an_election_may_give_up_a_meeting_that_has_just_begun),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
