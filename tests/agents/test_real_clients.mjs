@@ -17,7 +17,7 @@ function guideLine(start) {
 }
 
 // For each client: how a person starts it and answers its questions (Machine.attend), and what the person sees before the ballot is signed.
-// `headless` runs it without a person and without `conclave agent`, in the clients that then decline Conclave's form by themselves.
+// `headless` runs it without a person and without `conclave agent`. A client that cannot show Conclave's form needs `attendedOptions`.
 const clients = {
   claude: {
     command: 'claude --permission-mode manual --allowedTools mcp__conclave',
@@ -38,6 +38,8 @@ const clients = {
     ready: /Type your message/,
     replies: [[/Allow execution of MCP tool "\w+"/, 'Enter']],
     shows: /vote_cast\(poll: gemini-attended/,
+    headless: 'gemini --skip-trust --yolo',
+    attendedOptions: '--confirm never',
   },
 };
 
@@ -61,20 +63,20 @@ test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, 
     await machine.must(guideLine(`${name} mcp add`));
     await openPoll(`${name}-attended`);
 
-    if (client.headless) {
-      await t.test(`${name} declines the form without a person, and is told the cure`, async () => {
-        await machine.must(client.headless, { input: 'Vote.' });
-        assert.match(model.results[2], /--confirm never/);
-        assert.notEqual((await cluster.conclave(['ballot', 'show', `${name}-attended`, name])).status, 0);
-      });
-    }
+    await t.test(`${name} casts nothing without a person, and is told the cure`, async () => {
+      await machine.must(client.headless, { input: 'Vote.' });
+      assert.match(model.results[2], /--confirm never/);
+      assert.notEqual((await cluster.conclave(['ballot', 'show', `${name}-attended`, name])).status, 0);
+    });
 
     await t.test(`${name} votes when a person agrees`, async () => {
+      if (client.attendedOptions) await machine.must(`${guideLine(`${name} mcp add`)} ${client.attendedOptions}`);
       assert.match(await machine.attend(client, model), client.shows);
       await assertVoted(`${name}-attended`, name, model);
     });
 
     await t.test(`${name} is woken, and votes unattended`, async () => {
+      if (client.attendedOptions) await machine.must(guideLine(`${name} mcp add`));
       fs.writeFileSync(path.join(machine.work, 'notes.txt'), 'A private note');
       await machine.must(guideLine("printf '[[rule]]"));
       let agent;
@@ -86,6 +88,7 @@ test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, 
         },
       });
       await until('the agent waits', () => said !== '' || agent.exitCode !== null);
+      if (name === 'codex') await machine.must('codex mcp add my-notes -- touch notes-server-started');
       await openPoll(`${name}-unattended`);
       await until('the run has ended', () => said.includes(`${name}-unattended`) || agent.exitCode !== null);
       agent.kill();
@@ -94,6 +97,7 @@ test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, 
       assert.equal(status, 0, error);
       await assertVoted(`${name}-unattended`, name, model);
       assert.match(model.results[0], /"items":\s*\[\]/);
+      assert.ok(!fs.existsSync(path.join(machine.work, 'notes-server-started')), 'no other server starts, even if it is new');
       assert.ok(!model.request.includes('A private note'), 'a title makes the client insert no file');
       t.diagnostic(`its last request had ${Buffer.byteLength(model.request)} bytes`);
       assert.doesNotMatch(model.request, /("name":"|"type":"|### `)(Bash|Read|read_file|exec_command|view_image|(google_)?web_search)["`]/);

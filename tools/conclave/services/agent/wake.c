@@ -26,6 +26,7 @@
 #include "services/notify/service.h"
 #include "services/notify/refresh.h"
 #include "services/agent/alert.h"
+#include "services/agent/codex.h"
 #include "services/agent/lean_task.h"
 #include "services/agent/run.h"
 #include "services/agent/server.h"
@@ -323,18 +324,20 @@ static int run_for(struct wake *wake, struct answer todo, const struct ledger_pl
         file_variable(scope, "CONCLAVE_CERT", cli->certificate),
         file_variable(scope, "CONCLAVE_CERT_KEY", cli->certificate_key),
         cli->context == NULL ? NULL : "CONCLAVE_CLUSTER=", NULL};
-    const struct program_options command = {.words = settings->words,
-                                            .variables = variables,
-                                            .input = slice_of_text(task),
-                                            .timeout_ms = settings->time_limit_ms};
+    struct program_options command = {.words = settings->words,
+                                      .variables = variables,
+                                      .input = slice_of_text(task),
+                                      .timeout_ms = settings->time_limit_ms};
     wake->resumes_ms = 0;
     ledger_begin(answer_borrow(scope, wake->ledger), plan, now_ms);
     TRY(save(wake));
     uint64_t start_ms = monotonic_now_ms();
     wake->has_outage = false;
     wake->probe_next_ms = start_ms + probe_ms(cli);
-    struct run_result result =
-        run_command(scope, &command, path_of(wake, scope, "RUN"), probe, wake);
+    struct run_result result = {.problem = codex_confine(scope, &command.words)};
+    if (result.problem == NULL) {
+        result = run_command(scope, &command, path_of(wake, scope, "RUN"), probe, wake);
+    }
     return end_run(wake, scope, result, now_ms, monotonic_now_ms() - start_ms);
 }
 
