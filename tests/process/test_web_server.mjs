@@ -171,6 +171,20 @@ test('the web server', { timeout: 600_000 }, async (t) => {
     await until('closed streams are not counted', async () => await gateway.metric('conclave_web_streams') === 0);
   });
 
+  await t.test('plain HTTP behind a proxy is served to that proxy alone', async (t) => {
+    const gateway = await Gateway.start(t, cluster, ['--proxies', '127.0.0.2']);
+    const get = (localAddress, target) => gateway.exchange(
+      `GET ${target} HTTP/1.1\r\nHost: localhost\r\nX-Forwarded-For: 127.0.0.2\r\nConnection: close\r\n\r\n`,
+      undefined, net.connect({ port: gateway.port, host: '127.0.0.1', localAddress }));
+    await until('it is ready for everybody', async () => status(await get('127.0.0.3', '/readyz')) === 200);
+    assert.equal(status(await get('127.0.0.3', '/livez')), 200);
+    for (const target of ['/', '/api/v1/members']) assert.equal(status(await get('127.0.0.2', target)), 200, target);
+    for (const target of ['/', '/api/v1/members', '/api/v1/events']) {
+      assert.match(await get('127.0.0.3', target), /^HTTP\/1.1 403 [^]*`proxies` does not include 127\.0\.0\.3\./, target);
+    }
+    assert.equal(await gateway.metric('conclave_web_refused_total{reason="plain"}'), 3);
+  });
+
   await t.test('limits', async (t) => {
     const gateway = await Gateway.start(t, cluster, ['--connections', '16', '--streams', '3', '--address-requests', '4', '--proxies', '127.0.0.1']);
     const from = (address, target = '/') => `GET ${target} HTTP/1.1\r\nHost: localhost\r\nX-Forwarded-For: 6.6.6.6, ${address}\r\n\r\n`;

@@ -161,6 +161,7 @@ static void write_requests(struct exposition *to, const struct http_metrics *met
     static const char *const reasons[HTTP_REFUSALS] = {
         [HTTP_REFUSED_INVALID] = "reason=\"invalid\"",
         [HTTP_REFUSED_HOST] = "reason=\"host\"",
+        [HTTP_REFUSED_PLAIN] = "reason=\"plain\"",
         [HTTP_REFUSED_RATE] = "reason=\"rate\"",
         [HTTP_REFUSED_CONNECTIONS] = "reason=\"connections\"",
         [HTTP_REFUSED_STREAMS] = "reason=\"streams\"",

@@ -62,7 +62,8 @@ struct http_options {
     /* A request for one of these has its root instead. A name may occur with several roots. */
     const struct http_site *sites;
     size_t site_count;
-    /* Proxies that may name the client's address in X-Forwarded-For. */
+    /* Proxies that may name the client's address in X-Forwarded-For. If there are any, and the
+     * server has no TLS, other clients get only health checks. */
     const struct http_network *proxies;
     size_t proxy_count;
     const char *certificate, *key; /* PEM files for TLS; both NULL: no TLS */
@@ -96,6 +97,7 @@ void http_stop(struct http_server *server, void (*stopped)(void *context), void 
 enum http_refusal {
     HTTP_REFUSED_INVALID,     /* a request that is not valid HTTP */
     HTTP_REFUSED_HOST,        /* a host name that is not configured */
+    HTTP_REFUSED_PLAIN,       /* an unencrypted request that has bypassed the proxies */
     HTTP_REFUSED_RATE,        /* too many requests of one address */
     HTTP_REFUSED_CONNECTIONS, /* too many connections of one address */
     HTTP_REFUSED_STREAMS,     /* too many streams */

@@ -50,6 +50,27 @@ static void refuse_host(struct http_server *server, struct http_request *request
                               "with the setting `hosts`.\n"));
 }
 
+/* Returns whether a client has connected directly to a server that leaves encryption to proxies. */
+static bool bypasses_proxies(const struct http_server *server, const struct connection *connection)
+{
+    return server->options->proxy_count > 0 && server->connections.tls == NULL &&
+           !connection->proxy;
+}
+
+/* Names the client's address, which an operator needs if the client is the proxy after all. */
+static void refuse_plain(struct http_server *server, struct http_request *request,
+                         const struct http_address *client)
+{
+    char address[HTTP_ADDRESS_TEXT_BYTES];
+    http_address_write(client, address);
+    metric_add(&server->metrics.refused[HTTP_REFUSED_PLAIN], 1);
+    const char *text = scope_format(http_scope(request),
+                                    "This server answers unencrypted requests only for its reverse "
+                                    "proxy, and its setting `proxies` does not include %s.\n",
+                                    address);
+    http_answer(request, 403, "text/plain; charset=utf-8", slice_of_text(text));
+}
+
 static bool is_probe(const struct http_options *options, const char *path)
 {
     return options->is_probe != NULL && options->is_probe(path);
@@ -68,10 +89,13 @@ static void receive(struct evhttp_request *raw, void *context)
     struct http_address client;
     request_client(request, &client);
     struct quota *quota = server->connections.quota;
-    bool any_host = options->any_host || is_probe(options, http_path(request));
+    bool is_check = is_probe(options, http_path(request));
+    bool any_host = options->any_host || is_check;
     const char *problem = check_request(raw, any_host);
     if (problem != NULL) {
         refuse(server, request, HTTP_REFUSED_INVALID, CONCLAVE_BAD_REQUEST, problem);
+    } else if (!is_check && bypasses_proxies(server, connection)) {
+        refuse_plain(server, request, &client);
     } else if (!any_host &&
                !check_host(http_header(request, "Host"), options->hosts, server->loopback)) {
         refuse_host(server, request);
