@@ -35,8 +35,8 @@ x-setup: &setup
     - --name=${ASSEMBLY:-conclave}
     - --officer=${OFFICER:?set OFFICER in .env to the member id of the first officer}
     - --reads=${READS:-members}
-    - --nodes=100
-    - --for=3650d
+    - --nodes=10
+    - --for=365d
 
 x-first-hosts: &first-hosts
   CONCLAVE_FIRST_HOSTS: node1 node2 node3
@@ -146,8 +146,8 @@ services:
   web:
     <<: *container
     entrypoint: [conclave-container, gateway]
-    environment: {<<: *endpoints, PROXIES: '${PROXIES:-}'}
-    ports: ['${PUBLISH:-8443}:8443']
+    environment: {<<: *endpoints, PROXIES: '${PROXIES:-}', PUBLISH: '${PUBLISH:-}'}
+    ports: ['${PUBLISH:-${PROXIES:+127.0.0.1:}8443}:8443']  # with PROXIES, the port is not encrypted
     volumes: ['web:/data/web', 'tmp:/var/tmp']
     depends_on: *after-setup1
     healthcheck:

@@ -31,6 +31,7 @@ test('the life of a Compose project', async (t) => {
     'three nodes found and join, the gateway encrypts once PROXIES is gone, and the officer votes through it': async () => {
       await compose.up({ PROXIES: '10.0.0.0/8' });
       await voters(3);
+      assert.match(await compose.shell('docker compose config web'), /host_ip: 127\.0\.0\.1\n\s+target: 8443/);
       await compose.down();
       await compose.up();
       assert.deepEqual(await voters(3), [1, 2, 3]);

@@ -23,6 +23,7 @@ test('the chart passes lint, and refuses wrong values', async () => {
     ['hive', 'founding.officer=alice,mail.relay=smtps://smtp.example.org:465', /needs mail.from/],
     ['hive', 'founding.officer=alice,mail.from=a@example.org,mail.relay=smtps://a:b@example.org', /relay/],
     ['hive', 'founding.officer=alice,offsite.copyTo=store:hive', /needs offsite.secret/],
+    ['hive', `founding.officer=alice,ingress.host=${HOST}`, /set proxies/],
     ['a'.repeat(25), 'founding.officer=alice', /at most 24/],
   ]) {
     const { status, error } = await run('helm', ['template', release, chart, '--set', values]);
@@ -107,7 +108,7 @@ test('the life of a release', async (t) => {
     'it installs under Pod Security, with rights to one Secret': async () => {
       for (const kind of ['PodMonitor', 'PrometheusRule']) await defineType(kubernetes, kind);
       await until('the types', () => kubernetes.call('GET', '/apis/monitoring.coreos.com/v1').then((group) => group?.resources.length === 2));
-      notes = await kubernetes.helm('install', 'hive', chart, '--set', `founding.officer=alice,ingress.host=${HOST},minReadySeconds=0`);
+      notes = await kubernetes.helm('install', 'hive', chart, '--set', `founding.officer=alice,ingress.host=${HOST},proxies={10.79.0.0/24},minReadySeconds=0`);
       await until('three pods', async () => (await kubernetes.call('GET', 'pods')).items.length === 3);
       await assert.rejects(kubernetes.call('POST', 'pods', { metadata: { name: 'root' }, spec: { containers: [{ name: 'root', image: 'any' }] } }), /PodSecurity/);
       for (const [verb, object, answer] of [['patch', 'secret/hive-token', 'yes'], ['get', 'secret/hive-tls', 'no'], ['create', 'secrets', 'no']]) {
@@ -209,7 +210,7 @@ test('the life of a release', async (t) => {
       assert.match(await wait('a refusal', () => pod(0)?.failures[0]), /cannot read the Secret/);
       await upgrade('replicas=5');
       await wait('another refusal', () => /no token is stored, but a node runs at hive-1.hive/.test(pod(0).failures.at(-1)));
-      const renewed = await assembly.conclave(['cluster', 'token', '--nodes', '100', '--for', '3650d', '--json']);
+      const renewed = await assembly.conclave(['cluster', 'token', '--nodes', '10', '--for', '365d', '--json']);
       await must('bash', ['-c', "jq '{stringData: {token}}' | kubectl patch secret hive-token --patch-file /dev/stdin"],
         { input: renewed, environment: kubernetes.environment });
       assert.deepEqual(await voters(5), [2, 3, 4, 5, 7]);

@@ -4,7 +4,7 @@ import test from 'node:test';
 import { Assembly } from './support/mailers.mjs';
 
 const ALICE = 'alice@example.org';
-const RENEW = 'cluster token --nodes 100 --for 3650d';
+const RENEW = 'cluster token --nodes 10 --for 365d';
 
 test('a change of officers', async (t) => {
   const assembly = await Assembly.foundHosts(t, [1], ['--alarm-after', '2']);

@@ -25,8 +25,8 @@ founding:
   operator: ''
   operatorKey: ''  # the output of `conclave key show --public`
   # Each new pod and each lost volume uses the join token once.
-  tokenNodes: 100
-  tokenDays: 3650
+  tokenNodes: 10
+  tokenDays: 365
 
 # To continue from a backup instead of founding a new assembly: that on the first pod's volume, or
 # else the off-site copy.
@@ -38,8 +38,9 @@ restore:
 # http://localhost:8080, for `kubectl port-forward`.
 site: ''
 
-# The networks of the ingress controller. The gateway trusts their X-Forwarded-For.
-proxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10]
+# Required with site or ingress.host: the addresses or networks from which the ingress controller
+# connects. The gateway serves only them and `kubectl port-forward`, and trusts their X-Forwarded-For.
+proxies: []
 
 ingress:
   host: ''  # without a host there is no Ingress

@@ -3,7 +3,7 @@
 #include "client/words/time.h"
 
 /* These commands renew the join token. The catalogue would take their braces for placeholders. */
-#define NEW_TOKEN "conclave cluster token --nodes 100 --for 3650d"
+#define NEW_TOKEN "conclave cluster token --nodes 10 --for 365d"
 static const char RENEW_IN_COMPOSE[] = NEW_TOKEN " | docker compose run --rm -T setup1 token";
 static const char RENEW_IN_HELM[] = NEW_TOKEN
     " --json | jq '{stringData: {token}}' | "

@@ -28,6 +28,14 @@ http://localhost:8080
 {{- end -}}
 {{- end -}}
 
+{{/* `kubectl port-forward` connects from the pod's own loopback address. */}}
+{{- define "conclave.proxies" -}}
+{{- if and (or .Values.site .Values.ingress.host) (not .Values.proxies) -}}
+{{- fail "set proxies to the addresses or networks of your ingress controller, as in --set 'proxies={10.244.0.0/16}'" -}}
+{{- end -}}
+{{- append (.Values.proxies | default list) "127.0.0.1" | uniq | join "," -}}
+{{- end -}}
+
 {{/* The variables of the off-site copy. A missing Secret must not keep the pod's node from being ready. */}}
 {{- define "conclave.offsite" -}}
 {{- $offsite := .Values.offsite | default dict -}}

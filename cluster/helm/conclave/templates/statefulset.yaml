@@ -58,7 +58,7 @@ spec:
           args:
             - --site={{ include "conclave.site" . }}
             - --web-listen=0.0.0.0:8080
-            - --proxies={{ join "," .Values.proxies }}
+            - --proxies={{ include "conclave.proxies" . }}
             - --
             - --name={{ $founding.name | default $name }}
             - {{ required "set founding.officer to the member id of the first officer, such as alice" $founding.officer | printf "--officer=%s" | quote }}
