@@ -29,6 +29,13 @@ enum conclave_code member_apply_subscribe(struct machine_context *context,
     return store_put(context->transaction, &key, record);
 }
 
+enum conclave_code subscription_end(struct machine_context *context, uint32_t member)
+{
+    struct key key;
+    key_of_u32(&key, KEY_SUBSCRIPTION, member);
+    return store_remove_if_present(context->transaction, &key);
+}
+
 enum conclave_code subscription_write(const struct query *query, const struct member *member)
 {
     struct key key;

@@ -3,6 +3,7 @@
 #include "common/base/mutant.h"
 #include "common/schema/recovery.h"
 #include "governance/member/member_key.h"
+#include "governance/member/subscription.h"
 #include "governance/membership/member_key_apply.h"
 #include "governance/poll/roll_change.h"
 #include "governance/recovery/recovery.h"
@@ -225,6 +226,9 @@ static enum conclave_code grant(struct machine_context *context, const struct me
                                   recovery->until_ms));
     }
     TRY(member_device_add(context, member->number, slice_of(key, MEMBER_KEY_BYTES), NOBODY));
+    if (context->head.state_version >= STATE_VERSION_8) {
+        TRY(subscription_end(context, member->number));
+    }
     TRY(recovery_save(context, member, recovery));
     TRY(roll_change_tell(context, member->number, ROLL_CHANGE_RECOVERED));
     return recovery_emit(context, member, "granted", key, NOBODY, recovery->until_ms);

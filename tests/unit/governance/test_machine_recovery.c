@@ -474,6 +474,27 @@ static void version_5_knows_no_leaving(void **state)
     machine_close(&audited);
 }
 
+/* Returns whether dee's calendar keeps its address through a recovery under this version. */
+static bool address_survives(unsigned version)
+{
+    audited_set_up_at(version);
+    appoint_chairs();
+    EXPECT("ok", "dee", "member.subscribe", "{'hash':'%s'}", machine_real_key("any 32 bytes"));
+    recover("new");
+    json_t *member = machine_ask(&audited, "member.get", "{'id':'dee'}");
+    bool survives = json_object_get(member, "subscription") != NULL;
+    json_decref(member);
+    assert_int_equal(keys_finish(NULL), 0);
+    return survives;
+}
+
+static void a_recovery_ends_the_address_of_the_calendar(void **state)
+{
+    (void)state;
+    assert_true(address_survives(7));
+    assert_false(address_survives(8));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -498,6 +519,7 @@ int main(void)
         AUDITED_TEST(the_auditor_requires_the_confirmed_key),
         AUDITED_TEST(the_auditor_requires_the_wait),
         AUDITED_TEST(the_new_key_signs_in_the_entry_that_grants_it),
+        cmocka_unit_test(a_recovery_ends_the_address_of_the_calendar),
         cmocka_unit_test(version_4_knows_none_of_it),
         cmocka_unit_test(version_5_knows_no_leaving),
     };
