@@ -233,6 +233,15 @@ test('login and contexts', async (t) => {
     assert.deepEqual([again.name, again.state, again.key], [asked.name, 'signed_in', laptop.file('keys/garden-club-2.key')]);
   });
 
+  await t.test('at a terminal, a new code ends the old one only when it is kept', async () => {
+    const codes = async () => (await ada.json(['key', 'list', 'ada'])).spares.filter(({ purpose }) => purpose === 'code').map(({ key }) => key);
+    const old = await codes();
+    assert.match((await ada.atTerminal('key code', [['[y/N]', 'n']])).out, /Your old code still works/);
+    assert.deepEqual(await codes(), old);
+    const [code] = /(\w{4}-){6}\w{4}/.exec((await ada.atTerminal('key code', [['[y/N]', 'y']])).out);
+    assert.equal((await new User(club, 'tablet').json(['login', url, '--ca', ca, '--code'], { input: code })).state, 'signed_in');
+  });
+
   await t.test('a stranger asks once with an open link', async () => {
     const dan = new User(club, 'dan');
     const { link } = await club.json(['link', 'open', '--site', url]);

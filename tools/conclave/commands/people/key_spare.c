@@ -2,11 +2,13 @@
 #include "commands/people/key_spare.h"
 
 #include <sodium.h>
+#include <unistd.h>
 
 #include "common/auth/derived_key.h"
 #include "commands/people/enrol.h"
 #include "commands/people/key_device.h"
 #include "commands/people/link.h"
+#include "shell/terminal/prompt.h"
 
 /* Registers a spare key of the author, and wipes it. */
 static struct answer submit_spare(struct cli *cli, const char *purpose, struct auth_key *key,
@@ -43,14 +45,47 @@ static int add_spare(struct cli *cli, const char *purpose, struct auth_key *key,
     return 0;
 }
 
+/* Sets `has` to whether the author has a recovery code. */
+static int has_code(struct cli *cli, bool *has)
+{
+    TRY(session_load_key(cli));
+    struct answer member = cli_ask(cli, "member.get", PARAMS(param_text("id", cli->author)));
+    *has = false;
+    answer_foreach (spare, member, "spares") {
+        *has = *has || answer_is(spare, "purpose", "code");
+    }
+    return member.json == NULL ? cli->status : 0;
+}
+
+/* Shows a new code, and lets it end the old one only when its owner has kept it. Wipes `key`. */
+static int replace_code(struct cli *cli, struct auth_key *key, const char *code)
+{
+    output_print(&cli->output, OUTPUT_PLAIN,
+                 "%s\n\nThis code is shown only now. Whoever has it can sign in as you.\n", code);
+    if (!prompt_agrees(&cli->output, "Have you kept it? Then it replaces your old code. [y/N]: ")) {
+        auth_key_wipe(key);
+        output_print(&cli->output, OUTPUT_PLAIN,
+                     "Nothing was sent. Your old code still works, and the new one does not.\n");
+        return conclave_code_exit_status(CONCLAVE_IO);
+    }
+    return cli_done(cli, submit_spare(cli, "code", key, false), "the new code works now");
+}
+
 int key_spare_code(struct cli *cli)
 {
     uint8_t secret[LETTERS_SECRET_BYTES];
     struct auth_key key;
+    bool must_ask = false;
+    if (cli->output.terminal && !cli->output.json && isatty(STDIN_FILENO)) {
+        TRY(has_code(cli, &must_ask));
+    }
     randombytes_buf(secret, sizeof secret);
     auth_key_derive(&key, "code", slice_of(secret, sizeof secret));
     const char *code = letters_code(&cli->scope, secret);
     sodium_memzero(secret, sizeof secret);
+    if (must_ask) {
+        return replace_code(cli, &key, code);
+    }
     return add_spare(cli, "code", &key, code,
                      "It is shown only now. Whoever has it can sign in as you.", false);
 }
