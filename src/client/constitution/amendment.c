@@ -93,7 +93,14 @@ struct answer planner_amendment(struct source *source, struct answer body, bool 
         .json;
     if (source->code == CONCLAVE_NOT_ACTIVE) {
         struct answer changes = planner_differences(before, file);
-        return view_of(planner_rewordings(before, file), changes, words_list(file.scope), changes);
+        struct answer dangers = words_list(file.scope);
+        if (answer_is(file, "reads", "public")) { /* only a private group refuses that query */
+            words_add(dangers, words_say(file.scope, "plan.danger.opens"));
+        }
+        struct answer lines = words_list(file.scope);
+        words_add_all(lines, changes);
+        words_add_all(lines, dangers);
+        return view_of(planner_rewordings(before, file), changes, dangers, lines);
     }
     struct answer plan = planner_make(source, before, file, "");
     struct answer dangers = plan.json == NULL ? plan : planner_new_dangers(source, before, plan);

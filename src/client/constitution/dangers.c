@@ -219,6 +219,10 @@ struct answer dangers_rows(const struct planning *planning)
     const struct findings findings = {planning, &planning->census,
                                       answer_own(scope, json_object())};
     struct answer rows = words_list(scope);
+    note(&findings,
+         answer_is(planning->cluster, "reads", "members") &&
+             answer_is(planning->census.file, "reads", "public"),
+         "opens", "");
     planning_foreach_route (route, planning) {
         check_route(&findings, route);
     }

@@ -123,14 +123,12 @@ static bool say_displaced(const struct planning *planning, struct source *source
     return items.code == CONCLAVE_OK;
 }
 
+/* The opposite change is a danger (dangers.c). */
 static void say_reads(const struct planning *planning, struct answer list)
 {
-    struct answer file = planning->census.file;
-    if (answer_has(file, "reads") &&
-        !answer_is(planning->cluster, "reads", answer_text(file, "reads"))) {
-        words_add(list,
-                  words_say(list.scope, answer_is(file, "reads", "public") ? "plan.reads.public"
-                                                                           : "plan.reads.members"));
+    if (answer_is(planning->census.file, "reads", "members") &&
+        answer_is(planning->cluster, "reads", "public")) {
+        words_add(list, words_say(list.scope, "plan.reads.members"));
     }
 }
 

@@ -516,6 +516,7 @@ static const struct {
     {REFUSAL_FILE_BASE_OTHER, "bad_value", "file_base_other", "{'got':7}"},
     {REFUSAL_FILE_CONFLICT, "wrong_stage", "file_conflict", "{'field':'title','current':4}"},
     {REFUSAL_FILE_UNDER_VOTE, "wrong_stage", "file_under_vote", "{'proposal':'P-7'}"},
+    {REFUSAL_FILE_OPENS, "bad_value", "file_opens", "{}"},
     {REFUSAL_FILE_REPLACES_NOTHING, "wrong_stage", "file_replaces_nothing", "{}"},
     {REFUSAL_FILE_NEEDS_UPGRADE, "unknown_kind", "file_needs_upgrade", "{'current':4}"},
     {REFUSAL_FILE_LARGE, "too_large", "file_large", "{'got':7,'limit':64}"},

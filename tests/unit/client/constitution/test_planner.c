@@ -144,9 +144,9 @@ static void an_amendment_says_what_happens_to_proposals_and_labels(void **state)
                 "policies':{" MAJORITY "},'tracks':{" AMEND
                 "," TRACK("same", DAY) "," TRACK("slow", DAY "0") "}}"),
         "");
+    assert_string_equal(answer_text(plan, "dangers.0.code"), "opens");
     assert_string_equal(
         words_list_join(answer_at(plan, "consequences"), "\n"),
-        "Anybody will be able to read the cluster, without being a member.\n"
         "The vote on C goes on under the old rules.\n"
         "The proposal B starts again, or returns to its author if it no longer fits.\n"
         "The proposal D is withdrawn, because the file lacks its track.\n"

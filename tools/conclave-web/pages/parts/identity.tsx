@@ -108,7 +108,7 @@ function Readers({ cluster }: Props) {
           <p>
             {isPublic
               ? t('Visitors must then sign in. What they have already copied stays with them.')
-              : t('All earlier votes, names and comments become public too.')}
+              : t('All earlier names, texts and open ballots become public too.')}
           </p>
         </Act>
       )}

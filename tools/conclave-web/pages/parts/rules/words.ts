@@ -87,8 +87,12 @@ export const powersOf = (rules: Rules) => [
 /** Says why a node refuses the rules, and in which part. */
 export function refusalWords(
   rules: Rules,
-  { place, message }: NonNullable<Api.Preview['refusal']>,
+  { place, message, reason }: NonNullable<Api.Preview['refusal']>,
 ) {
+  if (reason === 'file_opens')
+    return t(
+      'These rules would let anybody read. That is a choice of its own: first adopt the other changes, and then change only who can read.',
+    );
   const title = valueAt(rules, [...place.slice(0, 2), 'title']);
   const part = typeof title === 'string' && title ? title : place.join(' / ');
   return part ? t('Please check “{part}”: {reason}', { part, reason: message }) : message;
