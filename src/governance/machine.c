@@ -15,6 +15,7 @@
 #include "governance/internal_command.h"
 #include "governance/member/author.h"
 #include "governance/member/member_key.h"
+#include "governance/member/reading.h"
 #include "governance/set_aside.h"
 #include "governance/state/head.h"
 #include "governance/state/parts.h"
@@ -260,6 +261,11 @@ enum conclave_code machine_author(struct kv_transaction *transaction, struct sli
     out->roles = member_roles(&member, under_constitution);
     if (member.status == MEMBER_APPLICANT && member.kind == MEMBER_SERVICE) {
         out->roles |= ROLE_SET(ROLE_SERVICE);
+    }
+    bool reading_ended = false;
+    TRY(reading_has_ended(transaction, &member, &reading_ended));
+    if (reading_ended) { /* only the reads of common/auth/voter_reads.h remain */
+        out->roles = ROLE_SET(ROLE_SUSPENDED);
     }
     if (member.status == MEMBER_TRUSTEE) {
         struct trustee trustee;

@@ -256,13 +256,14 @@ STORY(officer_retires_no_candidate_who_has_become_an_applicant)
 
 STORY(leaving_a_club_ends_reading_at_once)
 {
+    act("ada", "cluster.set", "{'reads':'members'}");
     admit("bob cy m1");
     seat("board", "ada bob cy");
     adopt("club");
     propose("m1", "recall", TRACK("recall") ABOUT("bob"));
     vote("m1", "yes", "recall");
     leave("m1");
-    expect_member("m1", "status", "'revoked'");
+    expect_member("m1", "reading_ended", "true");
     settle("recall", "ada", "bob");
     expect_result("recall", "passed 2/3"); /* the ballot stays */
 }

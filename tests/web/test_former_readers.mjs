@@ -1,4 +1,4 @@
-// Tries every method and every path as a suspended voter, and again after that member is expelled.
+// Tries every method and every path as a suspended voter, as a retired one, and as an expelled one.
 import assert from 'node:assert/strict';
 import { sign } from 'node:crypto';
 import fs from 'node:fs';
@@ -36,7 +36,7 @@ async function allowed(names, ask) {
   return found.sort();
 }
 
-test('the reads of a suspended and of an expelled member', async (t) => {
+test('the reads of a suspended, a retired and an expelled member', async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const [team, session] = [1, 2].map(() => new Team(cluster.data, cluster.portBase + 101));
   t.after(() => [team, session].forEach((each) => each.close()));
@@ -95,6 +95,27 @@ test('the reads of a suspended and of an expelled member', async (t) => {
   }
   assert.deepEqual(await pathsAbout('other'), ['/cluster']);
   assert.notEqual(await get('/polls/own?id=other'), 'ok');
+
+  await team.submit('chair', 'member.update', { id: 'sam', status: 'active' });
+  await until('the gateway knows it', async () => (await get('/polls/other')) === 'ok');
+  const stream = await fetch(`${api}/events`, { headers });
+  assert.equal(stream.status, 200);
+  await team.submit('chair', 'member.update', { id: 'sam', status: 'retired' });
+  await open('later');
+  assert.doesNotMatch(await stream.text(), /later/);
+  for (const ask of [atNode, atGateway]) {
+    assert.equal(await ask('poll.get', { id: 'own' }), 'ok');
+    assert.equal(await ask('poll.get', { id: 'later' }), 'not_active');
+  }
+  await team.submit('chair', 'poll.cancel', { id: 'own', reason: 'Done' });
+  await until('the gateway knows it', async () => (await get('/cluster')) === 'not_active');
+  for (const ask of [atNode, atGateway]) {
+    const others = { id: 'own', poll: 'own', member: 'chair', author: 'chair' };
+    assert.deepEqual(await allowed(METHODS, (method) => ask(method, others)), []);
+    assert.equal(await ask('record.receipt', places.sam), 'ok');
+    assert.equal(await ask('record.receipt', places.chair), 'not_active');
+  }
+  assert.deepEqual(await pathsAbout('own'), []);
 
   await team.submit('chair', 'member.revoke', { id: 'sam' });
   await until('the gateway knows it', async () => (await get('/polls/own')) === 'proof_needed');

@@ -89,6 +89,9 @@ static const char *event_words(struct answer notice, const char *by, const char 
         return by[0] != '\0' ? words_say(scope, "notices.upgrade_by", "by", by, "version", version)
                              : words_say(scope, "notices.upgrade", "version", version);
     }
+    if (answer_is(notice, "kind", "departure")) {
+        return words_say(scope, "process.departed", "member", by);
+    }
     if (answer_is(notice, "kind", "dispute")) {
         return words_say(scope, "notices.dispute", "by", by);
     }

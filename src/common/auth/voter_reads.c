@@ -12,22 +12,22 @@ static const struct voter_read {
     const char *prefix; /* of the subject */
     const char *id;     /* the parameter with the rest of the subject, or NULL */
 } reads[] = {
-    {"hello", NULL, VOTER_SUBJECT_ANY, NULL},
+    {"hello", NULL, VOTER_SUBJECT_OWN, NULL},
     {"cluster.get", NULL, VOTER_SUBJECT_ANY, NULL}, /* has the ids from before a restore */
     {"constitution.get", NULL, VOTER_SUBJECT_RULES, NULL},
     {"constitution.list", NULL, VOTER_SUBJECT_RULES, NULL},
-    {"member.get", "id", VOTER_SUBJECT_ANY, NULL},
-    {"todo", "member", VOTER_SUBJECT_ANY, NULL},
-    {"poll.waiting", "member", VOTER_SUBJECT_ANY, NULL},
-    {"request", "author", VOTER_SUBJECT_ANY, NULL},
+    {"member.get", "id", VOTER_SUBJECT_OWN, NULL},
+    {"todo", "member", VOTER_SUBJECT_OWN, NULL},
+    {"poll.waiting", "member", VOTER_SUBJECT_OWN, NULL},
+    {"request", "author", VOTER_SUBJECT_OWN, NULL},
     {"poll.get", NULL, "poll/", "id"},
     {"poll.key", NULL, "poll/", "id"},
     {"poll.roll", "member", "poll/", "id"},
     {"ballot.get", "member", "poll/", "poll"},
     {"proposal.get", NULL, "proposal/", "id"},
     /* The query refuses a mixture of its three forms. The third has `index`. */
-    {"record.receipt", "member", "poll/", "poll"},
-    {"record.receipt", "author", VOTER_SUBJECT_ANY, NULL},
+    {"record.receipt", "member", VOTER_SUBJECT_OWN, NULL},
+    {"record.receipt", "author", VOTER_SUBJECT_OWN, NULL},
 };
 
 /* Returns a parameter, or nil. The query refuses repeated ones. */

@@ -23,7 +23,7 @@
 
 #define NOTICE_KINDS \
     "constitution, amendment, call, effect, term, restore, act, manager, dispute, renewal, cap, " \
-    "absence, election, not_enacted, outage or upgrade"
+    "absence, election, not_enacted, outage, upgrade or departure"
 
 #define NOTICE_ADDED(F) \
     F(notice, NUMBER, REQUIRED, 0, 0, "Its number, from 1") \

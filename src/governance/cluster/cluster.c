@@ -7,6 +7,7 @@
 #include <sodium.h>
 
 #include "common/base/state_version.h"
+#include "governance/cluster/former_members.h"
 #include "governance/cluster/hosting.h"
 #include "governance/cluster/node_trustees.h"
 #include "governance/cluster/raise.h"
@@ -293,6 +294,7 @@ enum conclave_code cluster_raise_version(struct machine_context *context, struct
     }
     if (former < STATE_VERSION_8 && version >= STATE_VERSION_8) {
         TRY(correct_ballot_checks(context, !had_repairs));
+        TRY(former_members_begin(context));
     }
     if (version >= STATE_VERSION_8) {
         const struct notice notice = {.kind = NOTICE_UPGRADE, .by = author, .version = version};

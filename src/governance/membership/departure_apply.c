@@ -5,6 +5,7 @@
 #include "governance/group/group.h"
 #include "governance/group/group_record.h"
 #include "governance/member/out.h"
+#include "governance/member/reading.h"
 #include "governance/membership/member_key_apply.h"
 #include "governance/notice/notice.h"
 #include "governance/recovery/departure.h"
@@ -62,12 +63,13 @@ static enum conclave_code leave(struct machine_context *context, const struct co
         TRY(check_not_last(context));
         TRY(constitution_load(context->transaction, 0, &constitution));
     }
-    if (constitution.revokes_leavers != 0) {
+    if (constitution.revokes_leavers != 0 && context->head.state_version < STATE_VERSION_8) {
         TRY(member_revoke(context, member, reason));
     } else {
         TRY(retire(context, member));
     }
-    return notice_add_act(context, command->envelope);
+    TRY(notice_add_act(context, command->envelope));
+    return reading_spare_founder(context, member);
 }
 
 enum conclave_code member_apply_leave(struct machine_context *context,
@@ -203,7 +205,11 @@ static enum conclave_code follow_wait(struct machine_context *context, const str
         return departure_enter(context, member->id, &departure, DEPARTURE_WAITING);
     }
     TRY(departure_end(context, member->id, "departed"));
-    return retire(context, member);
+    TRY(retire(context, member));
+    if (context->head.state_version < STATE_VERSION_8) {
+        return CONCLAVE_OK;
+    }
+    return notice_add(context, &(struct notice){.kind = NOTICE_DEPARTURE, .by = member->id});
 }
 
 enum conclave_code departure_timer(struct machine_context *context, uint32_t number)

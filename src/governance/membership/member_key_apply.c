@@ -585,7 +585,9 @@ enum conclave_code member_apply_revoke(struct machine_context *context,
     buffer_close(&record);
     TRY(code);
     const struct enactment *enactment = command->enactment;
-    bool leaves = enactment == nullptr ? before.number == command->author
-                                       : enactment->decision.size > 0;
+    if (enactment != nullptr && enactment->decision.size > 0) {
+        return member_note_voted_out(context, before.number, enactment);
+    }
+    const bool leaves = enactment == nullptr && before.number == command->author;
     return leaves ? member_note_left(context, before.number) : CONCLAVE_OK;
 }

@@ -6,6 +6,8 @@
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/member/out.h"
+#include "governance/member/reading.h"
+#include "governance/proposal/proposal.h"
 #include "governance/roster/eligibility.h"
 #include "governance/roster/holder.h"
 #include "governance/roster/member_change.h"
@@ -303,6 +305,15 @@ static bool same_fields(const struct member *a, const struct member *b)
            labels_equal(&a->classes, &b->classes) && labels_equal(&a->roles, &b->roles);
 }
 
+enum conclave_code member_note_voted_out(struct machine_context *context, uint32_t member,
+                                         const struct enactment *enactment)
+{
+    struct proposal proposal;
+    TRY(member_note_left(context, member));
+    TRY(proposal_load(context->transaction, enactment->proposal, &proposal));
+    return reading_note_proposal(context, member, proposal.number);
+}
+
 /* Writes the member's own fields first, because a new status can allow groups. */
 static enum conclave_code write_change(struct machine_context *context, void *argument)
 {
@@ -320,7 +331,7 @@ static enum conclave_code write_change(struct machine_context *context, void *ar
         enactment->decision.size > 0 && plan->change->sets_status && !member_contributes(&after)) {
         TRY(member_set_out(context, after.number, true));
         if (after.status == MEMBER_RETIRED) {
-            TRY(member_note_left(context, after.number));
+            TRY(member_note_voted_out(context, after.number, enactment));
         }
         TRY(reviews_changed(context));
     }

@@ -45,4 +45,9 @@ enum conclave_code invitation_left_to_recover(struct kv_transaction *transaction
                                               uint32_t state_version, const struct member *member,
                                               bool *admits) MUST_USE;
 
+/* Records that a vote has retired or revoked the member. */
+[[nodiscard]] enum conclave_code member_note_voted_out(struct machine_context *context,
+                                                       uint32_t member,
+                                                       const struct enactment *enactment);
+
 #endif

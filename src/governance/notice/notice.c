@@ -25,10 +25,10 @@ RECORD_FUNCTIONS(notice_record, NOTICE_RECORD)
 
 const char *notice_kind_name(enum notice_kind kind)
 {
-    static const char *const names[] = {"constitution", "amendment",   "call",   "effect",
-                                        "term",         "restore",     "act",    "manager",
-                                        "dispute",      "renewal",     "cap",    "absence",
-                                        "election",     "not_enacted", "outage", "upgrade"};
+    static const char *const names[] = {
+        "constitution", "amendment",   "call",    "effect",  "term",     "restore",
+        "act",          "manager",     "dispute", "renewal", "cap",      "absence",
+        "election",     "not_enacted", "outage",  "upgrade", "departure"};
     ASSERT(kind >= NOTICE_CONSTITUTION && kind < NOTICE_KIND_END);
     return names[kind - NOTICE_CONSTITUTION];
 }

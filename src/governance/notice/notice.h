@@ -22,6 +22,7 @@ enum notice_kind {
     NOTICE_NOT_ENACTED, /* a proposal has passed, but could not take effect */
     NOTICE_OUTAGE,      /* deadlines have moved after an outage */
     NOTICE_UPGRADE,     /* `version` is the state machine version that is now in force */
+    NOTICE_DEPARTURE,   /* the recorded departure of `by` has taken effect */
     NOTICE_KIND_END
 };
 

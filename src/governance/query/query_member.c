@@ -9,9 +9,11 @@
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
 #include "governance/member/out.h"
+#include "governance/member/reading.h"
 #include "governance/member/subscription.h"
 #include "governance/query/member_filter.h"
 #include "governance/query/poll/has_vote.h"
+#include "governance/run/workflow_run.h"
 #include "governance/trustee/trustee.h"
 
 static void pair_key_or_nil(struct buffer *buffer, const char *name, bool has, const uint8_t *key)
@@ -167,6 +169,25 @@ static enum conclave_code write_held(const struct query *query, const struct mem
     return powers_write_held(query->transaction, member, now_ms, query->answer);
 }
 
+/* Writes whether a former member still reads, and the proposal that has ended the membership. */
+static enum conclave_code write_ending(const struct query *query, const struct member *member)
+{
+    bool reading_ended = false;
+    bool is_former = false;
+    uint32_t proposal = 0;
+    TRY(reading_has_ended(query->transaction, member, &reading_ended));
+    TRY(reading_is_former(query->transaction, member, &is_former, &proposal));
+    if (reading_ended) {
+        pair_bool(query->answer, "reading_ended", true);
+    }
+    if (proposal != 0) {
+        struct workflow_run run;
+        TRY(workflow_run_load(query->transaction, proposal, nullptr, &run));
+        pair_string(query->answer, "ended_by", run.id);
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code query_member_get(const struct query *query)
 {
     struct member_get_params params;
@@ -180,6 +201,7 @@ enum conclave_code query_member_get(const struct query *query)
     bool is_out;
     TRY(member_is_out(query->transaction, number, &is_out));
     query_begin_shape(query);
+    TRY(write_ending(query, &member));
     if (params.votes_on.size > 0) {
         TRY(has_vote_write(query, &member, params.votes_on));
     }

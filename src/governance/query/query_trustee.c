@@ -1,6 +1,7 @@
 /* The query trustee.list. */
 #include "common/schema/trustee.h"
 #include "governance/cluster/node_trustees.h"
+#include "governance/member/reading.h"
 #include "governance/query/query_member.h"
 
 /* The trustees of the present nodes. */
@@ -28,6 +29,11 @@ static enum conclave_code add_item(const struct query *query, const struct hoste
     pair_string(&page->item, "operator", runs_it.id);
     pair_bool(&page->item, "named", named);
     pair_bool(&page->item, "in_service", trustee_in_service(&trustee));
+    bool operator_left = false;
+    TRY(reading_is_former(query->transaction, &runs_it, &operator_left, nullptr));
+    if (operator_left) {
+        pair_bool(&page->item, "operator_left", true);
+    }
     if (place < hosted->list.count) {
         pair_u64(&page->item, "node", hosted->node_ids[place]);
     }

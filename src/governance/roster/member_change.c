@@ -6,6 +6,7 @@
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
 #include "governance/member/out.h"
+#include "governance/member/reading.h"
 #include "governance/member/silence.h"
 #include "governance/notice/notice.h"
 #include "governance/poll/roll_change.h"
@@ -94,6 +95,7 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
     context->head.active_chairs += member_is_active_chair(after) ? 1 : 0;
     context->head.member_changes += changes.count;
     TRY(member_save(context, after));
+    TRY(reading_follow_status(context, before, after));
     if (changes.count > 0) {
         TRY(member_table_put(context, after));
     }

@@ -4,6 +4,7 @@
 #include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "governance/meeting/meeting_queue.h"
+#include "governance/member/reading.h"
 #include "governance/run/attached_index.h"
 #include "governance/run/election_record.h"
 #include "governance/run/lapse.h"
@@ -277,12 +278,32 @@ static enum conclave_code update_lists(struct machine_context *context, struct w
     return code;
 }
 
+enum conclave_code workflow_run_is_application(struct kv_transaction *transaction,
+                                               const struct workflow_run *run, bool *is_application)
+{
+    *is_application = false;
+    if (run->admits == 0 || run->main != 0) {
+        return CONCLAVE_OK;
+    }
+    struct track_version version;
+    TRY(track_load(transaction, run->track, run->version, nullptr, &version));
+    *is_application = version.track.admits;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code workflow_run_save(struct machine_context *context, struct workflow_run *run)
 {
     bool is_5 = context->head.state_version >= STATE_VERSION_5;
     if (run->floor != FLOOR_NONE && (run->state != RUN_ACTIVE || run->stuck != STUCK_NOT)) {
         run->floor = FLOOR_NONE;
         TRY(meeting_queue_look_at(context, context->head.time_ms));
+    }
+    if (run->state == RUN_REJECTED && (run->lists & 1u << LIST_APPLICATIONS) != 0) {
+        bool is_application = false;
+        TRY(workflow_run_is_application(context->transaction, run, &is_application));
+        if (is_application) {
+            TRY(reading_refuse(context, run->author, run->number));
+        }
     }
     TRY(update_lists(context, run, lists_of(run, is_5)));
     if (run->main != 0) {

@@ -231,6 +231,12 @@ enum conclave_code workflow_run_track_at(struct kv_transaction *transaction,
                                          const struct workflow_run *run, uint32_t number,
                                          struct track_version *version) MUST_USE;
 
+/* Sets `is_application` to whether the run is on a track that admits its author, and has not done
+ * so. Under a constitution, `admits` is also set for an applicant's other proposals. */
+[[nodiscard]] enum conclave_code workflow_run_is_application(struct kv_transaction *transaction,
+                                                             const struct workflow_run *run,
+                                                             bool *is_application);
+
 /* Write and read a step that has ended. `number` is its place in the history, from 1. */
 enum conclave_code past_step_save(struct machine_context *context, uint32_t proposal,
                                   uint32_t number, const struct past_step *past) MUST_USE;

@@ -94,7 +94,7 @@ static bool has_vote(struct rpc *rpc, struct slice member, const char *subject)
 bool access_admits(struct rpc *rpc, struct slice member, role_set roles)
 {
     return (roles & ROLES_OF_SESSIONS) != 0 ||
-           (roles == ROLE_SET(ROLE_SUSPENDED) && has_vote(rpc, member, VOTER_SUBJECT_ANY));
+           (roles == ROLE_SET(ROLE_SUSPENDED) && has_vote(rpc, member, VOTER_SUBJECT_OWN));
 }
 
 /* Returns the current roles of the session. Ends the session of a member who may no longer have
@@ -170,7 +170,7 @@ static enum conclave_code decide(struct rpc *rpc, struct rpc_connection *connect
     return rv;
 }
 
-/* Allows a read that a ballot of the suspended member needs, and refuses any other request. */
+/* Allows the reads that remain to a suspended or former member, and refuses any other request. */
 static bool check_suspended(struct rpc_request *request)
 {
     struct slice member = slice_of(request->connection->member, request->connection->member_size);
@@ -182,7 +182,9 @@ static bool check_suspended(struct rpc_request *request)
     rate_limit_charge_answer(request, 0, since_us);
     if (!allowed) {
         answer_refuse_code(request, CONCLAVE_NOT_ACTIVE,
-                           "a suspended member reads only the open polls in which they can vote");
+                           "your membership is suspended or has ended, or your application was "
+                           "refused: you read only your own matters and the polls in which you can "
+                           "still vote");
     }
     return allowed;
 }

@@ -34,7 +34,7 @@ void access_event(struct rpc *rpc, struct slice event);
 void access_check_watchers(struct rpc *rpc);
 
 /* Returns whether a member with these roles may have a session. A suspended member may as long as
- * an open poll has them on its roll. */
+ * an open poll has them on its roll, and a former member always. */
 bool access_admits(struct rpc *rpc, struct slice member, role_set roles);
 
 #endif

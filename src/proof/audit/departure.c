@@ -90,11 +90,13 @@ static const char *object_to_leave(const struct audit *audit, const struct audit
     return "nobody else could run the group";
 }
 
-static bool leaver_reads(const struct audit *audit, const struct audit_person *person)
+/* Returns whether a member who leaves is retired, and not revoked. */
+static bool leaver_retires(const struct audit *audit, const struct audit_person *person)
 {
     const struct audit_file *file = audit->constitution.file;
     const msgpack_object *reads = file == NULL ? NULL : value_get(file->map, "leavers_read");
-    return person->active && (reads == NULL || value_true(reads));
+    return person->active &&
+           (audit->links.rules >= AUDIT_RULES_BALLOTS || reads == NULL || value_true(reads));
 }
 
 static bool is_under_way(const struct audit_departure *departure, uint64_t now_ms)
@@ -173,7 +175,7 @@ enum conclave_code audit_departure_apply(struct audit_case *command)
     }
     if (leaves) {
         command->author->left_after_polls = audit->polls.count;
-        TRY(end_membership(audit, command->author, !leaver_reads(audit, command->author)));
+        TRY(end_membership(audit, command->author, !leaver_retires(audit, command->author)));
     }
     const struct audit_notice notice = {
         .kind = "act", .by = command->author->id, .command = action.kind};
@@ -214,6 +216,12 @@ enum conclave_code audit_departure_follow(struct audit *audit, const struct audi
         return CONCLAVE_OK;
     }
     person->departure.first = person->departure.second = NULL;
-    return strcmp(event->word, "departed") == 0 ? end_membership(audit, person, !person->active)
-                                                : CONCLAVE_OK;
+    if (strcmp(event->word, "departed") != 0) {
+        return CONCLAVE_OK;
+    }
+    if (audit->links.rules >= AUDIT_RULES_BALLOTS) {
+        TRY(audit_expect_notice(audit,
+                                (struct audit_notice){.kind = "departure", .by = person->id}));
+    }
+    return end_membership(audit, person, !person->active);
 }

@@ -13,7 +13,12 @@ const struct shape shapes_of_members[] = {
         MAY("subscription", OBJECT(F("key", BYTES(32), ""), F("hash", BYTES(32), "")),
             "The `member.subscribe` in force, and the key that signed it"),
         MAY("out", FLAG, "The member is [out](SEMANTICS.md#members-who-are-out)"),
-        MAY("has_vote", FLAG, "From version 6 on: an open poll on `votes_on` has this voter"),
+        MAY("reading_ended", FLAG,
+            "The group is private, and the member's [reading](MEMBERSHIP.md#who-reads) has ended"),
+        MAY("ended_by", ID, "The proposal that has ended the membership, or the refused application"),
+        MAY("has_vote", FLAG,
+            "From version 6 on: an open poll on `votes_on` has this voter, or it is among the own "
+            "matters of a member whose reading has ended"),
         MAY("in_service", FLAG, "Of a trustee: it is named, or a poll still needs it"),
         MAY("inactive_in", LIST(TEXT), "Under a constitution: groups, as an inactive holder"),
         MAY("groups", LIST(TEXT), "Under a constitution: the groups that the member holds now"),
@@ -83,6 +88,7 @@ const struct shape shapes_of_members[] = {
         F("operator", ID, "The member who added it, or admitted its node"),
         MAY("node", NUMBER, "The present node on whose host it runs"),
         F("named", FLAG, "It is a trustee of later polls"),
+        MAY("operator_left", FLAG, "Its operator is a former member"),
         F("in_service", FLAG, "It is named, or a poll still needs it")),
 
     BODY("member.invite", F("people", LIST(NAMED("invitee")), "")),

@@ -7,6 +7,7 @@
 #include "common/base/decimal.h"
 #include "common/base/state_version.h"
 #include "common/schema/texts.h"
+#include "governance/member/reading.h"
 #include "governance/poll/roll.h"
 #include "governance/proposal/proposal.h"
 #include "governance/query/poll/open_polls.h"
@@ -70,9 +71,9 @@ static enum conclave_code find_place(const struct query *query, struct slice sub
 }
 
 /* Checks the poll of the member's own command, or of a trustee's confirmation, whose receipt proves
- * the poll's key. */
+ * the poll's key. A former member may have the receipts of all their own commands. */
 static enum conclave_code check_command(const struct query *query, const struct member *member,
-                                        struct slice subject)
+                                        struct slice subject, bool is_former)
 {
     uint64_t index = 0;
     uint64_t position = 0;
@@ -83,32 +84,66 @@ static enum conclave_code check_command(const struct query *query, const struct 
     enum conclave_code code = query_command(query, index, (uint32_t)position, &bytes, &envelope);
     if (code == CONCLAVE_OK) {
         struct slice poll = texts_bytes(texts_field(envelope.body, "poll"));
-        bool is_needed = slice_equal(envelope.author, member->id) ||
-                         slice_is_text(envelope.kind, "trustee.confirm");
-        code = is_needed ? check_poll(query, member, &poll, false) : CONCLAVE_NOT_FOUND;
+        const bool is_own = slice_equal(envelope.author, member->id);
+        if (!is_own && !slice_is_text(envelope.kind, "trustee.confirm")) {
+            code = CONCLAVE_NOT_FOUND;
+        } else if (!is_own || !is_former) {
+            code = check_poll(query, member, &poll, false);
+        }
         envelope_close(&envelope);
     }
     buffer_close(&bytes);
     return code;
 }
 
+/* Returns NOT_FOUND unless the subject is the proposal that has made the member a former one, or
+ * the poll that has decided it. */
+static enum conclave_code check_result(const struct query *query, const struct member *member,
+                                       const struct subject *subject)
+{
+    bool is_former = false;
+    uint32_t number = 0;
+    struct workflow_run run;
+    struct proposal proposal;
+    TRY(reading_is_former(query->transaction, member, &is_former, &number));
+    TRY(workflow_run_load(query->transaction, number, nullptr, &run));
+    TRY(proposal_load(query->transaction, run.id, &proposal));
+    const struct slice id = subject->kind == SUBJECT_PROPOSAL ? proposal.id : proposal.poll;
+    return slice_equal(id, subject->id) ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
+}
+
+static enum conclave_code check_subject(const struct query *query, const struct member *member,
+                                        struct slice subject)
+{
+    bool is_former = false;
+    TRY(reading_has_ended(query->transaction, member, &is_former));
+    const bool is_own = slice_is_text(subject, VOTER_SUBJECT_OWN);
+    if (is_own && is_former) {
+        return CONCLAVE_OK;
+    }
+    const bool by_cluster = slice_is_text(subject, VOTER_SUBJECT_RULES);
+    if (is_own || by_cluster || slice_is_text(subject, VOTER_SUBJECT_ANY)) {
+        return check_poll(query, member, nullptr, by_cluster);
+    }
+    struct subject parsed;
+    if (!subject_parse(subject, &parsed)) {
+        return check_command(query, member, subject, is_former);
+    }
+    const enum conclave_code code = parsed.kind == SUBJECT_PROPOSAL
+                                        ? check_proposal(query, member, parsed.id)
+                                        : check_poll(query, member, &parsed.id, false);
+    return code == CONCLAVE_NOT_FOUND && is_former ? check_result(query, member, &parsed) : code;
+}
+
 enum conclave_code has_vote_write(const struct query *query, const struct member *member,
                                   struct slice subject)
 {
     struct machine_head head;
-    struct subject parsed;
     TRY(head_load(query->transaction, &head));
     if (head.state_version < STATE_VERSION_6) {
         return CONCLAVE_OK;
     }
-    const bool by_cluster = slice_is_text(subject, VOTER_SUBJECT_RULES);
-    const bool is_any = by_cluster || slice_is_text(subject, VOTER_SUBJECT_ANY);
-    enum conclave_code code = is_any ? check_poll(query, member, NULL, by_cluster)
-                              : !subject_parse(subject, &parsed)
-                                  ? check_command(query, member, subject)
-                              : parsed.kind == SUBJECT_PROPOSAL
-                                  ? check_proposal(query, member, parsed.id)
-                                  : check_poll(query, member, &parsed.id, false);
+    const enum conclave_code code = check_subject(query, member, subject);
     pair_bool(query->answer, "has_vote", code == CONCLAVE_OK);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

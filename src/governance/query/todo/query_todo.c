@@ -13,6 +13,7 @@
 #include "common/base/state_version.h"
 #include "common/schema/todo.h"
 #include "governance/member/member.h"
+#include "governance/member/reading.h"
 #include "governance/query/query_member.h"
 #include "governance/query/proposal/query_matter.h"
 #include "governance/query/todo/todo.h"
@@ -264,9 +265,12 @@ static enum conclave_code collect(const struct query *query, uint32_t number,
     todo.state_version = head.state_version;
     todo.has_constitution = head.constitution > 0;
     todo.is_chair = !todo.has_constitution && member_is_active_chair(&member);
-    /* A suspended member reads this list (common/auth/voter_reads.h), and can act on nothing else.
-     */
-    bool is_brief = member.status == MEMBER_SUSPENDED && head.state_version >= STATE_VERSION_6;
+    /* Suspended and former members read this list (common/auth/voter_reads.h), so it must show
+     * them nothing else. */
+    bool reading_ended = false;
+    TRY(reading_has_ended(query->transaction, &member, &reading_ended));
+    const bool is_brief = reading_ended || (member.status == MEMBER_SUSPENDED &&
+                                            head.state_version >= STATE_VERSION_6);
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++) {
         list->source++;
         if (!is_brief || sources[i] == todo_polls || sources[i] == todo_recoveries) {

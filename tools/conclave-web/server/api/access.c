@@ -76,7 +76,7 @@ void access_close_reads(struct access *access)
 {
     if (access->openness != OPENNESS_CLOSED) {
         access->openness = OPENNESS_CLOSED;
-        stream_end_of("");
+        stream_end_of(nullptr);
     }
 }
 

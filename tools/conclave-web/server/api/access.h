@@ -84,7 +84,7 @@ bool access_learn(struct access *access, const struct signer *signer, uint64_t g
 /* Notes that a member or the settings may have changed. */
 void access_changed(struct access *access);
 
-/* Notes that only members may read, and ends the streams of strangers. */
+/* Notes that only members may read, and ends all streams, so that their readers are checked. */
 void access_close_reads(struct access *access);
 
 void access_close(struct access *access);

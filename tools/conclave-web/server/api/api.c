@@ -115,6 +115,10 @@ static void end_access(struct access *access, struct slice message)
         } else if (answer_is(event, "type", "cluster.changed") &&
                    answer_is(event, "reads", "members")) {
             access_close_reads(access);
+        } else if (access->openness != OPENNESS_PUBLIC &&
+                   (answer_is(event, "type", "constitution.adopted") ||
+                    answer_is(event, "type", "cluster.upgraded"))) {
+            stream_end_of(nullptr); /* either may end the reading of former members */
         }
     }
     if (scope.failed) { /* the events are unknown, so reads may now need a token */
@@ -136,7 +140,9 @@ void api_event(struct gateway *gateway, uint64_t index, struct slice message)
         }
         access_changed(&api->access);
     } else if (contains(message, "{\"type\":\"member.changed\"") ||
-               contains(message, "{\"type\":\"cluster.changed\"")) {
+               contains(message, "{\"type\":\"cluster.changed\"") ||
+               contains(message, "{\"type\":\"cluster.upgraded\"") ||
+               contains(message, "{\"type\":\"constitution.adopted\"")) {
         access_changed(&api->access);
         end_access(&api->access, message);
     }

@@ -17,6 +17,9 @@ struct dated_key {
 static role_set role_of(struct answer member)
 {
     const char *status = answer_text(member, "status");
+    if (answer_has(member, "reading_ended")) { /* only the reads of voter_reads.h remain */
+        return ROLE_SET(ROLE_SUSPENDED);
+    }
     if (strcmp(status, "applicant") == 0 && answer_is(member, "kind", "service")) {
         return ROLE_SET(ROLE_APPLICANT) | ROLE_SET(ROLE_SERVICE);
     }

@@ -209,7 +209,7 @@ static void end_among(struct reader *readers, const char *member)
 {
     for (struct reader *reader = readers; reader != NULL;) {
         struct reader *next = reader->next;
-        if (reader->request != NULL && strcmp(reader->member, member) == 0) {
+        if (reader->request != NULL && (member == nullptr || strcmp(reader->member, member) == 0)) {
             http_stream_end(reader->request);
         }
         reader = next;

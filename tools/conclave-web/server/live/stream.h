@@ -11,7 +11,7 @@
 /* Answers GET /api/v1/events. */
 void stream_open(struct gateway *gateway, struct http_request *request);
 
-/* Ends the streams of a member, or those without a token (""). Their readers reconnect, and the
+/* Ends the streams of a member, or all if `member` is null. Their readers reconnect, and the
  * gateway checks again whether they may read. */
 void stream_end_of(const char *member);
 /* Queues a request for events that arrived before the feed was ready. */
