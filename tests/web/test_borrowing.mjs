@@ -217,6 +217,7 @@ test('one phone serves three members for a whole meeting', { timeout: 600_000 },
   const file = path.join(cluster.directory, 'club.yaml');
   await cluster.json(['constitution', 'new', file, '--template', 'club']);
   fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace('initial: []', 'initial: [chair]'));
+  await cluster.json(['cluster', 'set', '--reads', 'members']);
   await cluster.json(['constitution', 'apply', file, '--yes']);
   const site = cluster.webUrl();
   const page = await open(await launch(t), site);

@@ -91,11 +91,12 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
     await press(chair, 'Review the draft');
     await press(chair, 'Adopt these rules');
     await sees(chair, 'Version 1, in force');
-    const { groups, meetings, reads } = await fileInForce();
+    const { groups, meetings } = await fileInForce();
     const end = new Date(Number(meetings.annual.at));
     end.setDate(end.getDate() + 7);
     const initial = ['ada', 'ben'].map((id) => ({ id, until: String(end.setHours(23, 59)) }));
-    assert.deepEqual([groups.board.initial, groups.board.seats, reads], [initial, '2', 'members']);
+    assert.deepEqual([groups.board.initial, groups.board.seats], [initial, '2']);
+    assert.equal((await cluster.json(['cluster', 'show'])).reads, 'public'); // as before the adoption
   });
 
   await t.test('a member proposes an amendment, which changes only what was edited', async () => {

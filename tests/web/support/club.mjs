@@ -126,7 +126,7 @@ export async function fillClub(cluster, relay) {
   const templates = JSON.parse(fs.readFileSync(path.join(sourceDirectory, 'tools/conclave-web/pages/lib/templates.json'), 'utf8'));
   const file = decode(Buffer.from(templates.club, 'base64url'));
   file.groups.board.initial = board;
-  await as(ada, 'constitution.apply', { file: { ...file, title: 'Rules of Example Gardens' } });
+  await as(ada, 'constitution.apply', { file: { ...file, title: 'Rules of Example Gardens', reads: 'members' } });
   await discuss(team);
   await as(carla, 'member.recover', { id: hugo, ...newKey(team, hugo) });
   const key = newKey(team, jonas);
