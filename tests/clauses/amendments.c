@@ -395,3 +395,22 @@ STORY(a_successor_who_leaves_does_not_void_a_recall)
     expect_holders("board", "");
     expect_last_notice("not_enacted", "only");
 }
+
+STORY(only_an_amendment_of_reads_alone_opens_a_private_group)
+{
+    act("ada", "cluster.set", "{'reads':'members'}");
+    found(VOTE("vote"));
+    /* Another title and `reads`, as in a template or in the file of another group. */
+    const char *body = amended("", "title", "'Other'");
+    const char *file = strchr(strstr(body, "file"), '{') + 1;
+    const char *mixed = TEXT("%.*s'reads':'public',%s", (int)(file - body), body, file);
+    REFUSED("file_opens", act("ada", "constitution.apply", "%s", mixed));
+    REFUSED("file_opens", amend("m1", "mixed", mixed));
+    amend("m1", "title", new_title());
+    amend("m2", "open", based("", "reads", "'public'"));
+    settle("title", ALL, "");
+    expect_answer("cluster.get", "{}", "reads", "'members'");
+    settle("open", ALL, "");
+    expect_answer("cluster.get", "{}", "reads", "'public'");
+    expect_rule("title", "'New'");
+}

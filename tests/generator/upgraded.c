@@ -133,6 +133,8 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         {"poll.open", REFUSAL_NONE, REFUSAL_POLL_ID_OF_PROPOSAL},
         {"poll.open", REFUSAL_NONE, REFUSAL_CANDIDATE_NOT_ACTIVE},
         {"poll.open", REFUSAL_NONE, REFUSAL_NONE_UNCOUNTED},
+        /* A file opens a private group only if it changes nothing else. */
+        {NULL, REFUSAL_NONE, REFUSAL_FILE_OPENS},
         /* The trial has upgraded already, which is no error any more. */
         {"cluster.upgrade", REFUSAL_NONE, REFUSAL_NONE},
         {"cluster.upgrade", REFUSAL_VERSION_NOT_LATER, REFUSAL_NONE},

@@ -183,6 +183,55 @@ static enum conclave_code adopt_tracks(struct machine_context *context, struct a
 
 /* --- The whole file --- */
 
+/* Returns whether `whole` (NULL: missing) has every rule that `part` has. Ignores the order of
+ * keys, and the file's key `reads`. The decoder of MessagePack limits the depth of this recursion.
+ */
+static bool has_rules_of(const msgpack_object *whole, const msgpack_object *part, bool is_file)
+{
+    if (whole == NULL || whole->type != part->type) {
+        return false;
+    }
+    if (part->type == MSGPACK_OBJECT_ARRAY) {
+        bool has = whole->via.array.size == part->via.array.size;
+        for (uint32_t i = 0; has && i < part->via.array.size; i++) {
+            has = has_rules_of(&whole->via.array.ptr[i], &part->via.array.ptr[i], false);
+        }
+        return has;
+    }
+    if (part->type != MSGPACK_OBJECT_MAP) {
+        return msgpack_object_equal(*whole, *part);
+    }
+    for (uint32_t i = 0; i < file_count(part); i++) {
+        struct slice key = file_name(part, i);
+        const msgpack_object *value = &part->via.map.ptr[i].val;
+        /* Each client computes the `changes` of a time zone from its own copy of tzdata. */
+        bool is_computed = slice_is_text(key, "changes") && value->type == MSGPACK_OBJECT_ARRAY;
+        bool is_ignored = is_file ? slice_is_text(key, "reads") : is_computed;
+        if (!is_ignored && !has_rules_of(file_find(whole, key), value, false)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Refuses a file that opens a private group, unless it is an amendment of `reads` alone. So a
+ * template, or a file from another group, cannot publish the group along with its rules. */
+static enum conclave_code check_opening(struct machine_context *context, const struct file *file)
+{
+    uint32_t in_force = context->head.constitution - 1; /* the file already has its number */
+    struct slice packed;
+    struct codec_tree before;
+    if (in_force == 0) {
+        return refuse(context, REFUSAL_FILE_OPENS);
+    }
+    TRY(constitution_load_part(context->transaction, in_force, CONSTITUTION_FILE, &packed));
+    TRY(codec_parse(&before, packed));
+    bool is_alone = has_rules_of(&before.root, file->map, true) &&
+                    has_rules_of(file->map, &before.root, true);
+    codec_tree_close(&before);
+    return is_alone ? CONCLAVE_OK : refuse(context, REFUSAL_FILE_OPENS);
+}
+
 static enum conclave_code adopt_reads(struct machine_context *context, struct file *file)
 {
     enum cluster_reads reads;
@@ -195,6 +244,9 @@ static enum conclave_code adopt_reads(struct machine_context *context, struct fi
     TRY(cluster_load(context->transaction, &cluster));
     if (cluster.reads == reads) {
         return CONCLAVE_OK;
+    }
+    if (reads == CLUSTER_READS_PUBLIC && context->head.state_version >= STATE_VERSION_8) {
+        TRY(check_opening(context, file));
     }
     TRY(cluster_set_reads(context, reads));
     return cluster_report_settings(context);

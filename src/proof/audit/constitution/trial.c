@@ -170,7 +170,10 @@ static enum conclave_code try_amendment(const struct audit_case *effect, struct 
         fits = value_u64(value_get(value_at(meetings, i), "at"), 0) <=
                trial->times.now_ms + LIMIT_MEETING_AHEAD_MS;
     }
-    if (!fits) {
+    /* A file that opens a private group is refused if it changes anything else. */
+    bool may_open = value_is(value_get(case_field(effect, "file"), "reads"), "public") &&
+                    !value_is(value_get(file->map, "reads"), "public");
+    if (!fits || may_open) {
         return MAY_FAIL;
     }
     *next->map = *case_field(effect, "file");
