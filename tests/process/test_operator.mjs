@@ -12,7 +12,7 @@ const forChairs = (key) => [
   ['member', 'update', 'ops', '--status', 'active'],
   ['member', 'update', 'ops', '--status', 'active', '--add-role', 'chair'],
   ['poll', 'open', 'coup', '--title', 'Coup', '--question', 'q,title=Q?', '--for', '1h'],
-  ['cluster', 'set', '--reads', 'public'],
+  ['cluster', 'set', '--reads', 'public', '--yes'],
   ['trustee', 'name', 'nodes'],
 ];
 

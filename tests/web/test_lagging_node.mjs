@@ -70,7 +70,7 @@ test('a group closes its reads', async (t) => {
     assert.equal(await statusOf(`${api}/polls`), 401);
     node.fail = withoutQuorum;
     node.take();
-    await cluster.json(['cluster', 'set', '--reads', 'public']);
+    await cluster.json(['cluster', 'set', '--reads', 'public', '--yes']);
     await until('the gateway has asked in vain', async () => {
       assert.equal(await statusOf(`${api}/polls`), 401);
       return node.requests.some(({ method }) => withoutQuorum(method));

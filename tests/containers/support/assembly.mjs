@@ -90,7 +90,7 @@ export class Assembly {
     assert.equal((await this.askMailer('bob', 'change', { address: `${name}@bücher.example`, zone: 'Asia/Calcutta' })).zone, 'Asia/Calcutta');
     const { links } = await until('the mail to bob', () => relay.mails.find(({ to }) => to.startsWith(name)));
     assert.ok(links.some((link) => link.startsWith(`${site}/`)), links.join(' '));
-    await this.conclave(['cluster', 'set', '--reads', 'public']);
+    await this.conclave(['cluster', 'set', '--reads', 'public', '--yes']);
     await until('the calendar', async () => /^BEGIN:VCALENDAR/.test((await request({ ...this.gateway(), path: '/api/v1/calendar' })).text));
     await this.conclave(['cluster', 'set', '--reads', 'members']);
   }

@@ -12,6 +12,7 @@
 #include "commands/cluster/cluster_upgrade.h"
 #include "client/answer/format.h"
 #include "client/words/group.h"
+#include "shared/proposals/consent.h"
 #include "shared/session/session.h"
 
 static int run_show(struct cli *cli)
@@ -110,6 +111,33 @@ static int check_confirm_joins(struct cli *cli, const char *text)
                : cli_usage(cli, "--confirm-joins %s: not on or off", text);
 }
 
+static int print_opening(struct cli *cli, const struct output *output, struct answer lines)
+{
+    (void)cli;
+    output_styled_words(output, OUTPUT_NOTICE, 0, answer_text(lines, "0"));
+    return 0;
+}
+
+/* Says what becomes public, and asks. Under a constitution the cluster refuses the command. */
+static int confirm_opening(struct cli *cli)
+{
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
+    }
+    if (answer_is(cluster, "reads", "public") || answer_has(cluster, "constitution")) {
+        return 0;
+    }
+    struct consent consent = {.subject = words_list(&cli->scope),
+                              .print = print_opening,
+                              .question = "Let anybody read?",
+                              .flags = "--yes",
+                              .why = "this opens a private group",
+                              .what = "what becomes public"};
+    words_add(consent.subject, words_say(&cli->scope, "plan.danger.opens"));
+    return consent_obtain(cli, &consent);
+}
+
 static int run_set(struct cli *cli)
 {
     const char *reads = args_text(&cli->args, "reads");
@@ -130,6 +158,9 @@ static int run_set(struct cli *cli)
     }
     if (joins != NULL) {
         TRY(check_confirm_joins(cli, joins));
+    }
+    if (reads != NULL && strcmp(reads, "public") == 0) {
+        TRY(confirm_opening(cli));
     }
     struct answer reply = cli_submit(
         cli, "cluster.set",
@@ -183,6 +214,7 @@ static const struct args_option set_options[] = {
     {.name = "confirm-joins",
      .argument = "WHEN",
      .help = "on: a second officer must confirm each join of an invited member; or off"},
+    {.name = "yes", .letter = 'y', .help = "Open a private group without being asked"},
     ARGS_END};
 
 static const struct command cluster_commands[] = {
