@@ -23,6 +23,7 @@
 #include "commands/cluster/backup.h"
 #include "commands/cluster/code_reach.h"
 #include "commands/cluster/private_part.h"
+#include "commands/cluster/restore_reads.h"
 #include "commands/people/enrol.h"
 #include "services/mailer/records.h"
 #include "shell/frame/warnings.h"
@@ -35,6 +36,7 @@ struct restoring {
     struct init init;
     struct genesis_former former;
     char backup[CLI_PATH_BYTES]; /* absolute path */
+    const char *own_parts;       /* the directory of this host's backups; NULL: none */
     uint64_t despite_index;      /* --despite-entry; 0: not given */
     bool disputed, is_rehearsal;
     struct audit_summary summary;
@@ -274,6 +276,7 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
     if (restoring->is_rehearsal) {
         return 0;
     }
+    TRY(restore_reads_check(cli, audit, restoring->backup, restoring->own_parts));
     memcpy(former->clusters, summary.former, sizeof former->clusters);
     memcpy(former->clusters[summary.former_count], summary.cluster_id, sizeof summary.cluster_id);
     former->count = summary.former_count + 1;
@@ -448,8 +451,8 @@ static int restore(struct cli *cli, struct restoring *restoring, const char *pat
     return status;
 }
 
-int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records,
-                 struct restore_shares *shares)
+int restore_sign(struct cli *cli, const char *backup, const char *own_parts, struct init *init,
+                 struct answer *records, struct restore_shares *shares)
 {
     ASSERT(init->out == NULL);
     struct restoring *restoring = scope_allocate(&cli->scope, 1, sizeof *restoring);
@@ -457,6 +460,7 @@ int restore_sign(struct cli *cli, const char *backup, struct init *init, struct 
         return cli_no_memory(cli);
     }
     restoring->init = *init;
+    restoring->own_parts = own_parts;
     restoring->shares = shares;
     int status = restore(cli, restoring, backup);
     *init = restoring->init;

@@ -23,9 +23,9 @@
 int restore_load_signer(struct cli *cli) MUST_USE;
 
 /* Verifies the backup, makes the keys of the nodes in `init`, and signs its command. Writes no
- * other file. */
-int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records,
-                 struct restore_shares *shares) MUST_USE;
+ * other file. `own_parts` is the directory of the host's own backups (restore_reads.h). */
+int restore_sign(struct cli *cli, const char *backup, const char *own_parts, struct init *init,
+                 struct answer *records, struct restore_shares *shares) MUST_USE;
 
 /* Makes the same checks, but signs and writes nothing. */
 int restore_rehearse(struct cli *cli, const char *backup, struct audit_summary *summary,

@@ -107,7 +107,7 @@ int host_restore_sign(struct cli *cli, struct host *host, const char *backup, st
                                     .refuses_loss = !args_given(&cli->args, "give-up-polls") &&
                                                     host->saved_trustee == nullptr};
     struct delivery delivery = {.directory = host->places.mail_state};
-    TRY(restore_sign(cli, backup, init, &delivery.records, &shares));
+    TRY(restore_sign(cli, backup, host->places.backup_parts, init, &delivery.records, &shares));
     if (answer_count(shares.found, "") > 0) {
         struct delivery to_trustee = {host->places.trustee, shares.found};
         TRY(host_act_as(cli, host, HOST_TRUSTEE_USER, deliver_shares, &to_trustee));
