@@ -60,7 +60,7 @@ class NamedCluster {
     const cluster = new NamedCluster();
     cluster.hosts = addresses.map((address, i) => new Host(t, name, i + 1, address));
     cluster.environment = { HOME: directory, XDG_DATA_HOME: directory, CONCLAVE_KEY: path.join(directory, `${name}.key`) };
-    const done = await cluster.conclave(['init', '--name', name, '--chair', 'alice', '--key', cluster.environment.CONCLAVE_KEY,
+    const done = await cluster.conclave(['init', '--reads', 'public', '--name', name, '--chair', 'alice', '--key', cluster.environment.CONCLAVE_KEY,
       '--out', path.join(directory, name), ...cluster.hosts.flatMap((host) => ['--node', `${host.id}=${host.name}:7101,${host.name}:7201`])]);
     assert.equal(done.status, 0, done.error);
     cluster.environment.CONCLAVE_CA = path.join(directory, name, 'certs/ca.pem');

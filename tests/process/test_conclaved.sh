@@ -71,7 +71,7 @@ ended_with() { # PID STATUS
 
 make_cluster() { # NAME PEER_PORT CLIENT_PORT
     "$bin/conclave" init --name "$1" --chair alice --key "$directory/alice.key" --out "$directory/$1" \
-        --node "1=127.0.0.1:$2,127.0.0.1:$3" >"$directory/init.out" 2>&1 ||
+        --reads public --node "1=127.0.0.1:$2,127.0.0.1:$3" >"$directory/init.out" 2>&1 ||
         { cat "$directory/init.out"; exit 1; }
 }
 

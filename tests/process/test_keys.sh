@@ -82,7 +82,7 @@ as alice init --name keys --chair alice --out "$directory/keys" --node "1=127.0.
     --passphrase-fd 3 3<<<'correct hearse'
 check 'a wrong passphrase' gives 4 'conclave: the passphrase does not open the key file *[(]bad_passphrase)'
 as alice init --name keys --chair alice --out "$directory/keys" --node "1=127.0.0.1:$base,127.0.0.1:$((base + 1))" \
-    --passphrase-fd 3 3<<<'correct horse'
+    --reads public --passphrase-fd 3 3<<<'correct horse'
 check 'the right one' gives 0
 
 as alice key passphrase --passphrase-fd 3 3< <(printf 'correct horse\nbattery staple\n')
@@ -229,6 +229,11 @@ check 'a key that others may read proves nothing' gives 4 '*other users can read
 check 'and that is said once' test "$(grep -c '^conclave:' "$directory/err")" = 1
 chmod 600 "$directory/bob.key"
 as alice cluster set --reads public
+check 'opening needs consent' gives 2 '*nothing was sent, because this opens a private group*'
+check 'and first says what becomes public' prints '*All earlier names, texts and open ballots become public*'
+as nobody member list
+check 'it is still private' gives 4
+as alice cluster set --reads public --yes
 as nobody member list
 check 'public again' gives 0
 as alice cluster show

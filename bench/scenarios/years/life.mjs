@@ -60,7 +60,8 @@ export class Life {
   async found() {
     const { hive } = this;
     const names = ['--name', 'hive', '--chair', 'leader', '--key', hive.keyFile('leader')];
-    await hive.conclave('init', ...names, ...hive.nodeOptions, '--out', 'node');
+    const settings = ['--reads', 'public', '--out', 'node'];
+    await hive.conclave('init', ...names, ...hive.nodeOptions, ...settings);
     await hive.start('node', { bootstrap: hive.file('node/genesis') });
     for (const id of this.members.slice(1)) {
       await this.admit(id, { roles: EXPERTS.includes(id) ? ['expert:technical'] : [] });

@@ -79,7 +79,7 @@ export class World {
   }
 
   async makeCluster() {
-    const args = ['init', '--tls', '--name', 'chaos', '--chair', 'chair', '--key', path.join(this.directory, 'chair.key'), '--out', this.directory];
+    const args = ['init', '--tls', '--reads', 'public', '--name', 'chaos', '--chair', 'chair', '--key', path.join(this.directory, 'chair.key'), '--out', this.directory];
     for (const { id } of this.nodes) args.push('--node', `${id}=${this.addressOf(id)}:${this.portBase + id},${this.addressOf(id)}:${this.endpoint(id).port}`);
     await run(path.join(this.programs, 'conclave'), ...args);
     this.secureContext = trust(fs.readFileSync(path.join(this.directory, 'certs/ca.pem')));

@@ -42,7 +42,7 @@ export class SingleNode {
     this.site = `http://127.0.0.1:${base + 250}`;
     this.commandEnvironment = { ...this.environment, CONCLAVE_ENDPOINTS: endpoint, CONCLAVE_KEY: this.chairKey, CONCLAVE_RECEIPTS: 'off' };
     const founded = await run(path.join(this.programs, 'conclave'),
-      ['init', '--name', 'hive', '--chair', 'chair', '--node', `1=127.0.0.1:${base + 1},${endpoint}`, '--out', directory], { environment: this.commandEnvironment });
+      ['init', '--name', 'hive', '--chair', 'chair', '--node', `1=127.0.0.1:${base + 1},${endpoint}`, '--reads', 'public', '--out', directory], { environment: this.commandEnvironment });
     if (founded.status !== 0) throw new Error(`conclave init: ${founded.error}`);
     const [, secret] = fs.readFileSync(this.chairKey, 'utf8').trim().split('\n');
     this.#keys.set('chair', keyOf(Buffer.from(secret.trim(), 'base64url').subarray(0, 32)));

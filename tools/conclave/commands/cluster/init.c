@@ -125,6 +125,14 @@ int init_check_name(struct cli *cli, const char *name)
     return 0;
 }
 
+int init_parse_reads(struct cli *cli, const char **reads)
+{
+    *reads = args_given(&cli->args, "reads") ? args_text(&cli->args, "reads") : "members";
+    return strcmp(*reads, "public") == 0 || strcmp(*reads, "members") == 0
+               ? 0
+               : cli_usage(cli, "--reads %s: not public or members", *reads);
+}
+
 static int parse_options(struct cli *cli, struct init *init)
 {
     init->name = args_text(&cli->args, "name");
@@ -136,10 +144,7 @@ static int parse_options(struct cli *cli, struct init *init)
         return cli_usage(cli, "--name, --chair and --out are needed");
     }
     TRY(init_check_name(cli, init->name));
-    const char *reads = init->reads = args_text(&cli->args, "reads");
-    if (reads != NULL && strcmp(reads, "public") != 0 && strcmp(reads, "members") != 0) {
-        return cli_usage(cli, "--reads %s: not public or members", reads);
-    }
+    TRY(init_parse_reads(cli, &init->reads));
     if (!envelope_id_valid(slice_of_text(init->chair))) {
         return cli_usage(cli, "--chair %s: not a valid member id", init->chair);
     }
@@ -595,10 +600,7 @@ static const struct args_option init_options[] = {
     INIT_NODE_OPTION,
     INIT_TLS_OPTION,
     INIT_OUT_OPTION,
-    {.name = "reads",
-     .argument = "WHO",
-     .help =
-         "Who may read: public (default) or members; `conclave cluster set` can change it later"},
+    INIT_READS_OPTION,
     KEY_PASSPHRASE_OPTION,
     ARGS_END};
 

@@ -42,6 +42,10 @@ struct init {
 /* Checks that the cluster's name fits into a line of the files. */
 int init_check_name(struct cli *cli, const char *name) MUST_USE;
 
+/* Reads --reads. Every way to set up a cluster takes the default from here. A genesis without the
+ * field is public, so a new one always has it. */
+[[nodiscard]] int init_parse_reads(struct cli *cli, const char **reads);
+
 /* Reads the nodes from --node. Sets `tls` if an address requires it. */
 int init_parse_nodes(struct cli *cli, struct init *init) MUST_USE;
 
@@ -71,6 +75,11 @@ void init_print(struct cli *cli, const struct init *init, bool made);
         .help = "A node's id, its address for other nodes and its address for clients; repeat " \
                 "for each node"                                                                 \
     }
+#define INIT_READS_OPTION                                                                       \
+    {                                                                                           \
+        .name = "reads", .argument = "WHO", .help = "Who may read: members (default) or public" \
+    }
+
 #define INIT_TLS_OPTION                                                                          \
     {                                                                                            \
         .name = "tls", .help = "Encrypt all connections, and make the certificates (default if " \

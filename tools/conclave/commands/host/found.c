@@ -99,19 +99,15 @@ static int read_members(struct cli *cli, struct founding *founding)
     if (name != NULL && (name[0] == '\0' || strlen(name) > LIMIT_NAME_BYTES)) {
         return cli_usage(cli, "--officer-name: a name has 1 to %u bytes", LIMIT_NAME_BYTES);
     }
-    if (strcmp(founding->reads, "public") != 0 && strcmp(founding->reads, "members") != 0) {
-        return cli_usage(cli, "--reads %s: not public or members", founding->reads);
-    }
+    TRY(init_parse_reads(cli, &founding->reads));
     return read_operator(cli, founding);
 }
 
 static int read_options(struct cli *cli, struct founding *founding)
 {
-    const char *reads = args_text(&cli->args, "reads");
     founding->name = args_text(&cli->args, "name");
     founding->officer = args_text(&cli->args, "officer");
     founding->backup = args_text(&cli->args, "restore");
-    founding->reads = reads != NULL ? reads : "members";
     if (founding->name == NULL) {
         return cli_usage(cli, "--name NAME is needed: the assembly's name");
     }
@@ -186,7 +182,7 @@ static int make_genesis(struct cli *cli, struct founding *founding)
     struct init init = {.name = founding->name,
                         .chair = founding->officer,
                         .chair_name = args_text(&cli->args, "officer-name"),
-                        .reads = founding->backup == NULL ? founding->reads : NULL,
+                        .reads = founding->reads,
                         .directory = host->places.node,
                         .nodes = {{.id = FIRST_NODE,
                                    .peer = host_public_endpoint(cli, host, HOST_PEER),
