@@ -103,6 +103,18 @@ STORY(reading_ends_at_the_raise_for_those_who_had_left)
     expect_member("zoe", "ended_by", "'zoe-in'");
 }
 
+STORY(reading_goes_on_if_the_constitution_says_so)
+{
+    found(",'leavers_read':true");
+    make_history();
+    expect_reading("m1 m2 m4", "zoe ron");
+    propose("bob", "end", AMENDMENT, amended("", "leavers_read", "false"));
+    settle("end", "ada bob cy m3", "");
+    act("m3", "member.leave", "{}");
+    expect_member("m3", "status", "'retired'");
+    expect_reading("auditor", "m1 m2 m3 m4");
+}
+
 STORY(reading_ends_when_the_group_becomes_private)
 {
     admit("m1");

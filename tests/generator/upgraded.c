@@ -208,6 +208,11 @@ static void compare(struct history *history, const struct batch_parts *parts,
     if (item_has(after, alike, "policy", "seats")) {
         return;
     }
+    /* Version 8 reports that a refused applicant has stopped reading. */
+    if (item_has(after, alike, "type", "member.changed") &&
+        item_has(after, alike, "status", "applicant")) {
+        return;
+    }
     show("before the upgrade:", before);
     show("after the upgrade: ", after);
     history_fail(history, "without a constitution, an upgrade changes how this entry is decided");

@@ -18,6 +18,7 @@
 #include "governance/meeting/meeting_adopt.h"
 #include "governance/member/invitation.h"
 #include "governance/member/out.h"
+#include "governance/member/reading.h"
 #include "governance/notice/notice.h"
 #include "governance/policy/policy_feasibility.h"
 #include "governance/policy/policy_store.h"
@@ -324,6 +325,7 @@ static enum conclave_code publish(struct machine_context *context, struct adopti
         .reason = adoption->reason};
     TRY(constitution_save(context, constitution, packed, adoption->source));
     TRY(kept_version_end(context->transaction));
+    TRY(reading_follow_constitution(context));
     TRY(event_emit(context, "constitution.adopted", &event));
     TRY(notice_add(context, &notice));
     TRY(member_set_out(context, MEMBER_ALL_INACTIVE, true));
