@@ -163,7 +163,11 @@ async function expel({ cluster, team, next }) {
   for (const member of ['ada', 'chair', 'eva'])
     await team.submit(member, 'ballot.cast', { poll, answers: [{ q: 'out', a: 'yes' }] });
   await next('bob', /^Your proposal “Part ways” \(about Kim Park\) was accepted$/);
-  has(await next('kim', /^Your membership of local has ended$/), 'we now delete your address');
+  has(
+    await next('kim', /^Your membership of local has ended$/),
+    'A proposal about you was accepted: “Part ways”',
+    'we now delete your address',
+  );
   await until(
     'the address is deleted',
     () => !fs.existsSync(path.join(cluster.data, 'mailer/mailbox/kim.json')),

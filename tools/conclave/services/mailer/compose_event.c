@@ -229,10 +229,28 @@ const char *compose_event(struct draft *draft, struct answer item)
     return say_news(draft, answer_text(item, "kind"), title, answer_text(item, "id"), 0, page);
 }
 
+/* Tells a former member of the proposal that has decided it. Its own news is no longer sent. */
+static void say_last_result(struct draft *draft)
+{
+    struct scope *scope = draft->scope;
+    const char *id = answer_text(draft->member, "ended_by");
+    struct answer proposal =
+        ask(draft, "proposal.get", PARAMS(param_text("id", id), param_flag("brief", true)));
+    const char *page = answer_is(draft->member, "status", "revoked")
+                           ? nullptr
+                           : page_of_subject(scope, scope_format(scope, "proposal/%s", id));
+    (void)say_news(draft,
+                   answer_is(proposal, "stage", "rejected") ? "own.rejected" : "about.accepted",
+                   words_name(scope, WORDS_PROPOSAL, id), "", 0, page);
+}
+
 void compose_status(struct draft *draft)
 {
     struct answer letter = draft->letter;
-    const char *status = answer_text(draft->member, "status");
+    /* A refused applicant is still an applicant, but gets no more mail from a private group. */
+    const char *status = answer_has(draft->member, "reading_ended")
+                             ? "retired"
+                             : answer_text(draft->member, "status");
     bool has_left = mailer_has_left(draft->member);
     if (!answer_has(letter, "was")) { /* kept for further attempts */
         const char *was = answer_format(draft->fields, "{status|active}");
@@ -252,6 +270,9 @@ void compose_status(struct draft *draft)
                                 : answer_format(draft->member, "status.{status}");
     draft->token = "";
     draft->mail->subject = say_news(draft, kind, "", "", 0, has_left ? NULL : "/");
+    if (has_left && answer_has(draft->member, "ended_by")) {
+        say_last_result(draft);
+    }
     if (has_left) {
         say(draft, words_say(draft->scope, "mail.farewell"), NULL);
     }

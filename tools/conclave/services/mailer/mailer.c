@@ -127,7 +127,7 @@ bool mailer_is_straw(struct mailer *mailer, const char *poll)
 bool mailer_has_left(struct answer member)
 {
     return answer_is(member, "status", "retired") || answer_is(member, "status", "revoked") ||
-           answer_is(member, "status", "historic");
+           answer_is(member, "status", "historic") || answer_has(member, "reading_ended");
 }
 
 struct slice mailer_take_line(struct slice *text)
