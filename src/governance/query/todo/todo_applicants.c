@@ -77,10 +77,12 @@ static enum conclave_code explain(const struct todo *todo, struct slice id, stru
     return CONCLAVE_OK;
 }
 
-/* Returns whether the applicant is an operator who has this status only to be without a vote. */
+/* Returns whether the applicant is a reader or an operator, who has this status only to be without
+ * a vote. */
 static bool only_operates(const struct todo *todo, const struct member *applicant)
 {
-    return !todo->has_constitution && member_is_operator(applicant, todo->state_version);
+    return applicant->kind == MEMBER_SERVICE ||
+           (!todo->has_constitution && member_is_operator(applicant, todo->state_version));
 }
 
 /* Adds the applicant if they wait for a chair, and then subtracts 1 from `left`. */

@@ -187,13 +187,21 @@ static int run_admit(struct cli *cli)
     struct change change;
     TRY(key_read_public(cli, key_text, key));
     TRY(begin_change(cli, &change));
-    body_text(change.body, "status", args_text(&cli->args, "status"));
+    const char *given = args_text(&cli->args, "status");
+    const bool only_reads = given != nullptr && strcmp(given, "reader") == 0;
+    if (only_reads && args_given(&cli->args, "kind")) {
+        return cli_usage(cli, "a reader is always of the kind service: leave out --kind");
+    }
+    body_text(change.body, "status", only_reads ? "applicant" : given);
     TRY(member_id_check_new(cli, id));
     body_text(change.body, "id", id);
     body_bytes(change.body, "key", slice_of(key, sizeof key));
-    body_text(change.body, "kind", kind_option(cli));
+    body_text(change.body, "kind", only_reads ? "service" : kind_option(cli));
     struct answer reply = submit(cli, "member.admit", &change);
-    const char *given = args_text(&cli->args, "status");
+    if (only_reads) {
+        return cli_done(cli, reply,
+                        scope_format(&cli->scope, "admitted %s as a reader without a vote", id));
+    }
     bool applies = given != NULL && strcmp(given, "applicant") == 0;
     return cli_done(
         cli, reply,
@@ -496,7 +504,7 @@ static const struct args_option admit_options[] = {
     {.name = "kind", .argument = "KIND", .help = "model (default), person or service"},
     {.name = "status",
      .argument = "STATUS",
-     .help = "active (default), applicant, suspended, retired or historic"},
+     .help = "active (default), applicant, reader, suspended, retired or historic"},
     {.name = "file", .argument = "LIST", .help = "Admit all members of a CSV, YAML or JSON list"},
     {.name = "make-keys",
      .argument = "DIR",
@@ -564,7 +572,9 @@ static const struct command member_commands[] = {
                 "skipped, so you can repeat an interrupted command.\n\n"
                 "An applicant may submit proposals and comment, but not vote. A vote admits them: "
                 "on the track "
-                "`membership`, or on the track that a constitution has for applicants.",
+                "`membership`, or on the track that a constitution has for applicants. A reader, "
+                "such as an auditor or a CI job, reads everything and has no vote. It is stored as "
+                "an applicant of the kind service.",
      .manual = "The columns of CSV may have usual synonyms, in any case and order. Without a "
                "constitution, the groups chair and expert:DOMAIN have powers. --role accepts them "
                "in any letter case, and warns of other names. An officer can also make an "
