@@ -79,7 +79,8 @@ static const char *reach(struct cli *cli)
         answers = conclave_ask(cli->client, i, "hello", NULL, 0, REACH_MS, &hello) == CONCLAVE_OK;
     }
     answers = answers &&
-              cli_ask(cli, "cluster.get", .is_fresh = true, .is_quiet = true).json != NULL &&
+              (cli_ask(cli, "cluster.get", .is_fresh = true, .is_quiet = true).json != NULL ||
+               cli->cluster.code == CONCLAVE_NOT_ACTIVE) &&
               conclave_cluster_id(cli->client, id) == CONCLAVE_OK;
     return answers ? NULL
                    : scope_format(&cli->scope, "%s", conclave_last_failure(cli->client)->message);
@@ -97,7 +98,7 @@ static int check_present(struct cli *cli, const char *path, const struct audit_r
     if (*why_not == NULL && !present_is_related(cli, proven)) {
         *why_not = "your nodes belong to another cluster";
     }
-    return *why_not == NULL ? present_prove(cli, proven, anchor, path) : 0;
+    return *why_not == NULL ? present_prove(cli, proven, anchor, path, why_not) : 0;
 }
 
 static int verify_one(struct cli *cli, const char *path, const char *why_not,

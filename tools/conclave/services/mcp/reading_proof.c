@@ -140,7 +140,7 @@ static void verify(struct agent *agent, struct slice text, struct mcp_result *re
         return;
     }
     const char *poll = receipt_poll(agent_scope(agent), &proven);
-    if (present_prove(agent->cli, &proven, NULL, "the receipt") != 0) {
+    if (present_prove(agent->cli, &proven, NULL, "the receipt", nullptr) != 0) {
         agent_read_error(agent, result);
     } else if (poll == NULL || reading_may_see(agent, poll, result)) {
         result->value = show_receipt(agent_scope(agent), &proven);

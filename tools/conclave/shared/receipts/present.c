@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "client/library/identity.h"
+#include "common/base/clock.h"
+#include "shared/receipts/receipts.h"
 
 /* A node learns of a final checkpoint a moment after the one that made the receipt. */
 #define BEHIND_TRIES 15u
@@ -85,11 +87,43 @@ static int check_inclusion(struct cli *cli, const struct audit_receipt *proven,
     return 0;
 }
 
+/* Returns whether the cluster proves the same leaf with a new receipt. Suspended and former members
+ * cannot read the log, but they get the receipts of their own commands. */
+static bool is_proven_again(struct cli *cli, const struct audit_receipt *proven)
+{
+    struct body *place = body_new(&cli->scope);
+    struct buffer *text = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
+    if (place == nullptr || text == nullptr) {
+        return false;
+    }
+    body_u64(place, "index", proven->leaf.index);
+    body_u64(place, "position", proven->leaf.position);
+    const uint8_t *id = client_identity(cli->client)->id;
+    struct codec_error error;
+    struct audit_receipt again;
+    if (receipts_ask(cli, place, id, monotonic_now_ms() + cli->timeout_ms, text, &error) !=
+            CONCLAVE_OK ||
+        audit_receipt_open_with(&again, buffer_slice(text), id, cli->chair_key, &error) !=
+            CONCLAVE_OK) {
+        return false;
+    }
+    const bool is_same = slice_equal(again.receipt.leaf, proven->receipt.leaf);
+    audit_receipt_close(&again);
+    return is_same;
+}
+
 int present_prove(struct cli *cli, const struct audit_receipt *proven, const struct known *anchor,
-                  const char *name)
+                  const char *name, const char **why_not)
 {
     bool lacks;
     enum conclave_code code = present_lacks(cli, proven, &lacks);
+    if (code == CONCLAVE_NOT_ACTIVE && is_proven_again(cli, proven)) {
+        return 0;
+    }
+    if (code == CONCLAVE_NOT_ACTIVE && why_not != nullptr) {
+        *why_not = "you cannot read the log, and the cluster gives you no new receipt for it";
+        return 0;
+    }
     if (code != CONCLAVE_OK) {
         return cli_query_failure(cli, code);
     }

@@ -23,8 +23,10 @@ enum conclave_code present_lacks(struct cli *cli, const struct audit_receipt *pr
 
 /* Makes the cluster prove that its newest final checkpoint has the leaf. `name` names the receipt
  * in the error. The checkpoint must follow from `anchor` if that is of this cluster, and otherwise
- * from the remembered one. `anchor` may be NULL. Returns 0 or the exit status. */
+ * from the remembered one. `anchor` may be NULL. Returns 0 or the exit status. If the member may
+ * not read the log and gets no new receipt, sets `why_not` and returns 0, unless `why_not` is null.
+ */
 int present_prove(struct cli *cli, const struct audit_receipt *proven, const struct known *anchor,
-                  const char *name) MUST_USE;
+                  const char *name, const char **why_not) MUST_USE;
 
 #endif
