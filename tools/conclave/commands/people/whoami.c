@@ -32,6 +32,8 @@ static int show(struct cli *cli, const struct key_file *file)
     output_field(output, "id", answer_text(member, "id"));
     output_field(output, "name", answer_text(member, "name"));
     output_field(output, "status", answer_text(member, "status"));
+    output_field(output, "reading", answer_has(member, "reading_ended") ? "has ended" : "");
+    output_field(output, "decided by", answer_text(member, "ended_by"));
     output_field(output, "groups",
                  answer_has(member, "powers") ? answer_format(member, "{groups:list}")
                                               : member_words_groups(member, NULL));
