@@ -13,8 +13,8 @@
 #define SUBMIT_MS 2000u
 
 /* Returns whether the cluster has named trustees. The chair may have named others since `init`, and
- * a trustee that starts late must not undo that. If only members may read, a trustee can tell only
- * once it has been added, so it asks before each command. */
+ * a trustee that starts late must not undo that. If only members may read, a trustee that is not in
+ * service cannot tell. */
 static bool has_trustees(struct conclave_client *client)
 {
     struct conclave_bytes bytes = {.size = 0};
@@ -31,7 +31,7 @@ static enum conclave_code submit_lines(struct scope *scope, struct conclave_clie
 {
     struct buffer *command = scope_buffer(scope, LIMIT_COMMAND_BYTES);
     enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && *lines != '\0' && !scope->failed && !has_trustees(client)) {
+    while (code == CONCLAVE_OK && *lines != '\0' && !scope->failed) {
         struct conclave_bytes reply;
         size_t size = strcspn(lines, "\n");
         buffer_clear(command);
@@ -73,7 +73,7 @@ bool enrolment_submit(const struct home *home, const char *endpoint)
         code = conclave_cluster_id(client, cluster);
         is_silent = code != CONCLAVE_OK;
     }
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && !has_trustees(client)) {
         code = submit_lines(&scope, client, scope_copy(&scope, buffer_slice(text)));
     }
     bool is_temporary =
