@@ -196,7 +196,7 @@ test('a fork', async (t) => {
   t.after(() => cluster.stop());
   const file = (name) => path.join(cluster.data, name);
   const [here, there] = [cluster.endpoint(1), cluster.endpoint(2)];
-  await cluster.json(['init', '--name', 'one', '--chair', 'chair', '--out', cluster.data, '--node', `1=127.0.0.1:${cluster.portBase + 1},${here}`]);
+  await cluster.json(['init', '--reads', 'public', '--name', 'one', '--chair', 'chair', '--out', cluster.data, '--node', `1=127.0.0.1:${cluster.portBase + 1},${here}`]);
   const original = new Node(t, file('node1.log'), '--config', file('node1.ini')).start('--bootstrap', file('genesis'));
   const copy = new Node(t, file('node2.log'), '--config', file('node1.ini'), '--data-dir', file('copy'),
     '--listen-peer', `127.0.0.1:${cluster.portBase + 2}`, '--listen-client', there);
