@@ -1,7 +1,6 @@
 /* See backup_private.h. */
 #include "proof/backup/backup_private.h"
 
-#include <sodium.h>
 #include <stdlib.h>
 
 #define MAGIC     "conclave private v1\n"
@@ -17,7 +16,7 @@ struct head {
 
 struct recipient {
     uint8_t key[AUTH_PUBLIC_KEY_BYTES];
-    uint8_t sealed[crypto_box_SEALBYTES + crypto_secretbox_KEYBYTES];
+    uint8_t sealed[BACKUP_SEALED_BYTES];
 };
 
 static void store_number(uint8_t bytes[8], uint64_t number)
@@ -41,6 +40,28 @@ static int compare_keys(const void *first, const void *second)
     return memcmp(first, second, AUTH_PUBLIC_KEY_BYTES);
 }
 
+bool backup_secret_seal(const uint8_t secret[BACKUP_SECRET_BYTES],
+                        const uint8_t recipient[AUTH_PUBLIC_KEY_BYTES],
+                        uint8_t sealed[BACKUP_SEALED_BYTES])
+{
+    uint8_t converted[crypto_box_PUBLICKEYBYTES];
+    return crypto_sign_ed25519_pk_to_curve25519(converted, recipient) == 0 &&
+           crypto_box_seal(sealed, secret, BACKUP_SECRET_BYTES, converted) == 0;
+}
+
+bool backup_secret_open(const uint8_t sealed[BACKUP_SEALED_BYTES], const struct auth_key *key,
+                        uint8_t secret[BACKUP_SECRET_BYTES])
+{
+    uint8_t public_key[crypto_box_PUBLICKEYBYTES];
+    uint8_t secret_key[crypto_box_SECRETKEYBYTES];
+    bool is_valid =
+        crypto_sign_ed25519_pk_to_curve25519(public_key, key->public_key) == 0 &&
+        crypto_sign_ed25519_sk_to_curve25519(secret_key, key->secret_key) == 0 &&
+        crypto_box_seal_open(secret, sealed, BACKUP_SEALED_BYTES, public_key, secret_key) == 0;
+    sodium_memzero(secret_key, sizeof secret_key);
+    return is_valid;
+}
+
 static void append_recipients(struct buffer *file, struct buffer *keys, const uint8_t *secret)
 {
     if (keys->size > 0) {
@@ -48,10 +69,8 @@ static void append_recipients(struct buffer *file, struct buffer *keys, const ui
     }
     for (size_t at = 0; at < keys->size; at += AUTH_PUBLIC_KEY_BYTES) {
         struct recipient recipient;
-        uint8_t converted[crypto_box_PUBLICKEYBYTES];
         memcpy(recipient.key, keys->data + at, sizeof recipient.key);
-        if (crypto_sign_ed25519_pk_to_curve25519(converted, recipient.key) == 0 &&
-            crypto_box_seal(recipient.sealed, secret, crypto_secretbox_KEYBYTES, converted) == 0) {
+        if (backup_secret_seal(secret, recipient.key, recipient.sealed)) {
             buffer_append(file, &recipient, sizeof recipient);
         }
     }
@@ -128,8 +147,6 @@ bool backup_private_is_for(const struct backup_private *part,
 enum conclave_code backup_private_decrypt(const struct backup_private *part,
                                           const struct auth_key *key, struct buffer *contents)
 {
-    uint8_t public_key[crypto_box_PUBLICKEYBYTES];
-    uint8_t secret_key[crypto_box_SECRETKEYBYTES];
     uint8_t secret[crypto_secretbox_KEYBYTES];
     const struct recipient *own = find(part, key->public_key);
     if (own == NULL) {
@@ -139,14 +156,10 @@ enum conclave_code backup_private_decrypt(const struct backup_private *part,
     if (plain == NULL) {
         return contents->status;
     }
-    bool is_valid = crypto_sign_ed25519_pk_to_curve25519(public_key, key->public_key) == 0 &&
-                    crypto_sign_ed25519_sk_to_curve25519(secret_key, key->secret_key) == 0 &&
-                    crypto_box_seal_open(secret, own->sealed, sizeof own->sealed, public_key,
-                                         secret_key) == 0 &&
+    bool is_valid = backup_secret_open(own->sealed, key, secret) &&
                     crypto_secretbox_open_easy(plain, part->box.data + crypto_secretbox_NONCEBYTES,
                                                part->box.size - crypto_secretbox_NONCEBYTES,
                                                part->box.data, secret) == 0;
-    sodium_memzero(secret_key, sizeof secret_key);
     sodium_memzero(secret, sizeof secret);
     contents->size += is_valid ? part->box.size - BOX_EXTRA : 0;
     return is_valid ? CONCLAVE_OK : CONCLAVE_NOT_PROVEN;

@@ -7,11 +7,25 @@
 #ifndef BACKUP_BACKUP_PRIVATE_H
 #define BACKUP_BACKUP_PRIVATE_H
 
+#include <sodium.h>
+
 #include "common/auth/auth.h"
 #include "common/base/buffer.h"
 
 #define BACKUP_PRIVATE_NAME      "private" /* in the directory of the parts */
 #define BACKUP_PRIVATE_BYTES_MAX (256u * 1024u * 1024u)
+#define BACKUP_SECRET_BYTES      crypto_secretbox_KEYBYTES
+#define BACKUP_SEALED_BYTES      (crypto_box_SEALBYTES + BACKUP_SECRET_BYTES)
+
+/* Seals a secret to one recipient. Returns false if the recipient's key is no valid point. */
+[[nodiscard]] bool backup_secret_seal(const uint8_t secret[BACKUP_SECRET_BYTES],
+                                      const uint8_t recipient[AUTH_PUBLIC_KEY_BYTES],
+                                      uint8_t sealed[BACKUP_SEALED_BYTES]);
+
+/* Returns false if the box is damaged, or sealed to another key. */
+[[nodiscard]] bool backup_secret_open(const uint8_t sealed[BACKUP_SEALED_BYTES],
+                                      const struct auth_key *key,
+                                      uint8_t secret[BACKUP_SECRET_BYTES]);
 
 struct backup_private {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
