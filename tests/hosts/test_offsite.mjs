@@ -99,7 +99,8 @@ test('the off-site copy of hosts', async (t) => {
     await two.run('apt-get install --yes rclone');
     await until('the trouble ends', async () => (await troubles()).length === 0, 400_000, 1000);
     await one.run('rclone --config /root/rclone.conf copy store:backups/hive /root/download');
-    assert.equal(Number(await one.run('ls /root/download/*/private | wc -l')), 2);
+    assert.equal(Number(await one.run('ls /root/download/*/key | wc -l')), 2);
+    await one.run('! grep -r alice /root/download');
     await one.run(
       `journalctl >/root/download/journal; ! grep -r ${S3_SECRET} /root/download /var/lib/conclave-{backup,node}-hive`,
     );

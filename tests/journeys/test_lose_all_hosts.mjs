@@ -1,4 +1,4 @@
-// A club with browsers only loses all hosts during a vote. The off-site copy and one recovery code bring it back.
+// A club with browsers only loses all hosts during a vote. The encrypted off-site copy and one recovery code bring it back.
 // With `run --release`, the lost hosts had the last release, and the new ones have today's package.
 import assert from 'node:assert/strict';
 import test from 'node:test';
@@ -32,7 +32,10 @@ async function mendRestorers(_, club) {
 // Another host than the one that got the setting makes the copy.
 async function backUp(t, club) {
   await club.hosts[1].run('systemctl start conclave-backup@hive');
-  await assert.rejects(rehearse(club, club.alice), /exit status 4.*Cleo/s);
+  await assert.rejects(
+    rehearse(club, club.alice),
+    /exit status 4.*(does not open the newest|Cleo)/s,
+  );
   t.diagnostic(await rehearse(club, club.cleo));
 }
 
@@ -42,6 +45,20 @@ async function restore(t, club) {
     const { text } = await club.mail.next(address, /restored/);
     assert.ok(text.includes(story.ROOF), text);
   }
+}
+
+// The store has the folders of before and after the election, and of the restored cluster.
+async function searchStore(_, club) {
+  const [host] = club.hosts;
+  await host.run('rclone copy store:backups/hive /root/copy');
+  if (process.env.CONCLAVE_OLD_PACKAGE) {
+    const { error } = await host.attempt('conclave host backup');
+    const plain = error.match(/\w{32}-\w{16}/g);
+    await host.run(`cd /root/copy && rm -r ${plain.join(' ')}`);
+  }
+  const marks = [story.ROOF, '"hive"', 'Alice', ...club.people.map(({ address }) => address)];
+  const found = await host.attempt('grep -rlF -f - /root/copy', { input: marks.join('\n') });
+  assert.deepEqual([found.status, found.out], [1, '']);
 }
 
 async function goOn(_, club) {
@@ -67,5 +84,6 @@ test('a club loses all its hosts', async (t) => {
     ['so does the agent, once its owner accepts the new id', story.returnAgent],
     ['the vote ends as it would have, and says that it was extended', story.decide],
     ['mail and the off-site copy go on', goOn],
+    ['the store can read nothing', searchStore],
   ]);
 });

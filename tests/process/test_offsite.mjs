@@ -5,11 +5,38 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import test from 'node:test';
+import { openSealed, seedOfCode } from '../web/support/private_part.mjs';
 import { binaryDirectory, Cluster, run, until } from './support/cluster.mjs';
+import { Hosts } from './support/hosts.mjs';
 import { Node } from './support/node.mjs';
 import { S3_SECRET, startS3, startWithoutVersions } from './support/s3.mjs';
 
 const REMOTE = 'store:backups/hive';
+const NO_POINT = '02'.padEnd(64, '0'); // no point of Ed25519 has y = 2
+
+const filesBelow = (directory) =>
+  fs
+    .readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.join(entry.parentPath, entry.name));
+
+// Returns a folder's password by docs/reference/RECORD.md, or undefined if the code opens no box.
+function passwordOf(folder, code) {
+  for (const box of fs.readFileSync(`${folder}/key`, 'utf8').trim().split('\n')) {
+    try {
+      return Buffer.from(openSealed(Buffer.from(box, 'hex'), seedOfCode(code))).toString('hex');
+    } catch (error) {
+      assert.match(error.message, /invalid tag/);
+    }
+  }
+  return undefined;
+}
+
+// Returns the remote with which rclone alone reads and writes the files of a local folder.
+async function cryptOf(folder, code) {
+  const { out } = await run('rclone', ['obscure', '-'], { input: passwordOf(folder, code) });
+  return `:crypt,remote='${folder}/data',password='${out.trim()}':`;
+}
 
 test('off-site copies', async (t) => {
   const cluster = await Cluster.start(t, 3);
@@ -43,6 +70,16 @@ test('off-site copies', async (t) => {
     conclave(status, ['backup', 'rehearse', ...args, '--code'], { input: code, key: file('none') });
   const chosen = async (...args) => /^copy +(\S+)/m.exec(await rehearse(0, ...args))[1];
   const downloaded = (folder) => folder.replace(REMOTE, 'download');
+  const decrypt = async (folder) => {
+    const out = `plain-${path.basename(folder)}`;
+    await conclave(0, ['backup', 'download', folder, out, '--code'], { input: code });
+    return out;
+  };
+  // Returns the path of a file's encrypted form below its folder.
+  const hidden = async (folder, name) => {
+    const crypt = await cryptOf(file(downloaded(folder)), code);
+    return `data/${(await rclone(['backend', 'encode', crypt, name])).trim()}`;
+  };
   const damaged = (name) => fs.readFileSync(file(name)).fill('~', 500, 504);
   let first, second, forked;
 
@@ -65,9 +102,15 @@ test('off-site copies', async (t) => {
     forked = await copy('one');
     assert.equal(new Set([first, second, forked]).size, 3);
     await rclone(['copy', REMOTE, 'download']);
-    assert.deepEqual(fs.readFileSync(file(downloaded(first), '000002.backup')), original);
-    for (const folder of [first, second, forked])
-      await conclave(0, ['backup', 'verify', downloaded(folder)]);
+    const plain = [await decrypt(first), await decrypt(second), await decrypt(downloaded(forked))];
+    assert.deepEqual(fs.readFileSync(file(plain[0], '000002.backup')), original);
+    for (const name of plain) await conclave(0, ['backup', 'verify', name]);
+    const passwords = [first, second, forked].map((folder) =>
+      passwordOf(file(downloaded(folder)), code),
+    );
+    assert.equal(new Set(passwords).size, 3);
+    assert.match(await conclave(2, ['backup', 'download', first, 'one']), /name a new directory/);
+    assert.match(await conclave(2, ['backup', 'download', REMOTE, 'all']), /you can name a folder/);
   });
 
   await t.test('a key for one bucket that cannot delete is enough', async () => {
@@ -108,18 +151,28 @@ test('off-site copies', async (t) => {
   });
 
   await t.test('an interrupted copy restores, and a shorter one must be named', async () => {
-    fs.writeFileSync(file(downloaded(forked), '000005.backup'), '{"schema"');
+    fs.writeFileSync(file(downloaded(forked), await hidden(forked, '000005.backup')), 'RCLONE');
     assert.equal(await chosen('download'), downloaded(forked));
-    await rclone(['rcat', `${forked}/000001.backup`], damaged('one/000001.backup'));
+    const part = await hidden(forked, '000001.backup');
+    await rclone(['rcat', `${forked}/${part}`], damaged(`${downloaded(forked)}/${part}`));
     assert.match(await rehearse(1, REMOTE), new RegExp(`no other has all its entries[^]*${first}`));
+    assert.match(
+      await conclave(1, ['backup', 'download', forked, 'rest']),
+      /only the files that are intact/,
+    );
+    assert.deepEqual(fs.readdirSync(file('rest')).sort(), [
+      '000002.backup',
+      '000003.backup',
+      'latest',
+    ]);
     assert.notEqual(await copy('one'), forked);
 
-    const label = file(downloaded(second), 'chain.json');
-    const text = fs.readFileSync(label, 'utf8');
-    fs.writeFileSync(label, text.replace('"time": "', '"time": "9'));
+    const label = `${await cryptOf(file(downloaded(second)), code)}chain.json`;
+    const text = await rclone(['cat', label]);
+    await rclone(['rcat', label], text.replace('"time": "', '"time": "9'));
     assert.equal(await chosen('download'), downloaded(forked));
     assert.match(await rehearse(1, downloaded(second)), /not those that chain.json describes/);
-    fs.writeFileSync(label, text);
+    await rclone(['rcat', label], text);
   });
 
   await t.test('only a verified backup is copied', async () => {
@@ -194,4 +247,216 @@ test('off-site copies', async (t) => {
     process.kill(-pid, 'SIGINT');
     await until('the directory is gone', () => fs.readdirSync(file('tmp')).length === 0);
   });
+});
+
+test('the keys of off-site copies', async (t) => {
+  const hosts = await Hosts.open(t);
+  const [store, parts, metrics] = ['store', 'parts', 'metrics'].map((name) => hosts.file(name));
+  const { invitation, cluster } = await hosts.found(1);
+  hosts.start(1);
+  await hosts.voters([1]);
+  await hosts.json(['join'], { input: invitation });
+  const newCode = async (as) => (await hosts.json(['key', 'code'], { as })).code;
+  const verify = (remote = store, variables = {}) =>
+    hosts.conclave(['backup', 'verify', parts, '--copy-to', remote, '--metrics', metrics], {
+      environment: { ...hosts.backupVariables(1), ...variables },
+    });
+  const save = () =>
+    hosts.json(['backup', 'save', '--incremental', parts], {
+      environment: hosts.backupVariables(1),
+    });
+  const copy = async (...args) => {
+    const { status, out, error } = await verify(...args);
+    assert.equal(status, 0, error);
+    return /copied to +(\S+)/.exec(out)[1];
+  };
+  const night = async (...args) => {
+    await save();
+    return copy(...args);
+  };
+  const rehearse = (code, ...args) =>
+    hosts.conclave(['backup', 'rehearse', ...args, '--code'], { input: code, as: 'nobody' });
+  const chosen = async (...args) => {
+    const { status, out, error } = await rehearse(...args);
+    assert.equal(status, 0, error);
+    return /^copy +(\S+)/m.exec(out)[1];
+  };
+  const plain = `${store}/${cluster}-0123456789abcdef`;
+  const alice = await newCode('alice');
+  let bob, first, second;
+
+  await hosts.json(['key', 'new', 'bob'], { as: 'bob' });
+  await hosts.json([
+    'member',
+    'admit',
+    'bob',
+    '--name',
+    'Bob Lindqvist',
+    '--public-key',
+    hosts.file('bob.key'),
+  ]);
+  await hosts.json([
+    'poll',
+    'open',
+    'strike',
+    '--title',
+    'Strike?',
+    '--question',
+    'q,title=Strike?',
+    '--for',
+    '1h',
+  ]);
+
+  await t.test('a plain copy of 1.1.0 restores, and the next copy names it', async () => {
+    await save();
+    const head = JSON.parse(fs.readFileSync(`${parts}/000001.backup`, 'utf8').split('\n')[0]);
+    const { name, part, taken, time, to } = head;
+    const label = {
+      origin: cluster,
+      cluster,
+      restores: '0',
+      time,
+      to,
+      private: '0',
+      name,
+      part,
+      taken,
+    };
+    fs.cpSync(parts, plain, { recursive: true });
+    fs.writeFileSync(`${plain}/chain.json`, JSON.stringify(label));
+    fs.writeFileSync(`${parts}/copy-id`, '0123456789abcdef\n');
+    assert.equal(await chosen(alice, store), plain);
+
+    await hosts.json(['vote', 'strike', 'yes', '--why', 'My foreman must not know.'], {
+      as: 'bob',
+    });
+    first = await night(store, { RCLONE_CRYPT_NO_DATA_ENCRYPTION: 'true' });
+    assert.equal(await chosen(alice, store), first);
+    assert.match(
+      (await verify()).error,
+      new RegExp(`delete these folders.*: ${path.basename(plain)}\n`),
+    );
+  });
+
+  await t.test('the store learns no name, text, ballot or public key', async () => {
+    const { restorers } = await hosts.json(['backup', 'verify', parts]);
+    const keys = restorers.flatMap((member) => member.keys.map(({ key }) => key));
+    const marks = [
+      'alice',
+      'Lindqvist',
+      'Strike',
+      'foreman',
+      '"hive"',
+      '.backup',
+      passwordOf(first, alice),
+      ...keys,
+    ];
+    for (const name of filesBelow(first)) {
+      const text = name + fs.readFileSync(name, 'latin1');
+      assert.deepEqual(
+        marks.filter((mark) => text.includes(mark)),
+        [],
+        name,
+      );
+    }
+    const label = JSON.parse(fs.readFileSync(`${first}/chain.json`));
+    assert.deepEqual(Object.keys(label), ['origin', 'cluster', 'restores', 'time', 'to']);
+    const { out } = await run('rclone', ['cat', `${await cryptOf(first, alice)}000002.backup`]);
+    assert.equal(out, fs.readFileSync(`${parts}/000002.backup`, 'utf8'));
+    assert.equal(fs.statSync(`${parts}/copy-key`).mode & 0o777, 0o600);
+  });
+
+  await t.test('a new restorer opens the same folder after the next backup', async () => {
+    bob = await newCode('bob');
+    assert.equal(await night(), first);
+    assert.equal(passwordOf(first, bob), undefined);
+    await hosts.json(['member', 'update', 'bob', '--add-role', 'chair']);
+    assert.equal(await night(), first);
+    assert.equal(await chosen(bob, store), first);
+  });
+
+  await t.test('a restorer who has left opens only the old folder, by its name', async () => {
+    const contents = () => filesBelow(first).map((name) => fs.readFileSync(name));
+    const before = contents();
+    await hosts.json(['member', 'update', 'alice', '--remove-role', 'chair'], { as: 'bob' });
+    second = await night();
+    assert.deepEqual(contents(), before);
+    assert.equal(passwordOf(second, alice), undefined);
+    assert.notEqual(passwordOf(second, bob), passwordOf(first, bob));
+    for (const more of [[], ['--name', 'hive'], ['--cluster', cluster]]) {
+      const { status, error } = await rehearse(alice, store, ...more);
+      assert.equal(status, 4, error);
+      assert.match(error, new RegExp(`does not open the newest copy[^]*${second} [^;]* is locked`));
+    }
+    assert.equal(await chosen(alice, first), first);
+    fs.rmSync(`${second}/chain.json`);
+    assert.equal(await chosen(bob, store), second);
+  });
+
+  await t.test('a replaced code, a lost key and a foreign box each begin a folder', async () => {
+    const old = bob;
+    bob = await newCode('bob');
+    const replaced = await night();
+    assert.equal(passwordOf(replaced, old), undefined);
+    fs.rmSync(`${parts}/copy-key`);
+    const lost = await copy();
+    fs.copyFileSync(`${first}/key`, `${lost}/key`);
+    const foreign = await night();
+    const passwords = [second, lost].map((folder) => passwordOf(folder, old));
+    passwords.push(...[replaced, foreign].map((folder) => passwordOf(folder, bob)));
+    assert.equal(new Set(passwords).size, 4);
+    assert.equal(new Set([second, replaced, lost, foreign]).size, 4);
+  });
+
+  await t.test('a remote that encrypts by itself works, and has no plain copies', async () => {
+    const vault = {
+      RCLONE_CONFIG_VAULT_TYPE: 'crypt',
+      RCLONE_CONFIG_VAULT_REMOTE: hosts.file('vault'),
+      RCLONE_CONFIG_VAULT_PASSWORD: (await run('rclone', ['obscure', 'words'])).out.trim(),
+    };
+    await run('rclone', ['copy', plain, `vault:${path.basename(plain)}`], { environment: vault });
+    Object.assign(hosts.environment, vault);
+    assert.equal(await copy('vault:'), await chosen(bob, 'vault:'));
+    assert.doesNotMatch(fs.readFileSync(metrics, 'utf8'), /Not encrypted/);
+  });
+
+  await t.test('after the loss of all hosts, the code and the store are enough', async () => {
+    fs.rmSync(plain, { recursive: true });
+    await night();
+    assert.doesNotMatch(fs.readFileSync(metrics, 'utf8'), /Not encrypted/);
+    await hosts.stop(1);
+    hosts.lose(1);
+    fs.rmSync(parts, { recursive: true });
+    const restore = [
+      'host',
+      'found',
+      '--name',
+      'hive',
+      '--restore',
+      store,
+      '--code',
+      ...hosts.options(2),
+    ];
+    await hosts.refused(restore, /does not open the newest copy/, { input: alice, as: 'nobody' });
+    await hosts.json(restore, { input: bob, as: 'nobody' });
+    hosts.start(2);
+    await hosts.voters([1]);
+    const { questions } = await hosts.json(['tally', 'strike'], { as: 'bob' });
+    assert.equal(questions[0].yes[0], '1');
+  });
+});
+
+test('nothing is copied if nobody could decrypt it', async (t) => {
+  const cluster = await Cluster.start(t, 3);
+  const [parts, store, metrics] = ['parts', 'store', 'metrics'].map((name) =>
+    path.join(cluster.directory, name),
+  );
+  const reader = { key: await cluster.admit('bob') };
+  await cluster.json(['member', 'admit', 'odd', '--role', 'chair', '--public-key', NO_POINT]);
+  await cluster.json(['member', 'update', 'chair', '--remove-role', 'chair']);
+  await cluster.json(['backup', 'save', '--incremental', parts], reader);
+  const verify = ['backup', 'verify', parts, '--copy-to', store, '--metrics', metrics];
+  assert.equal((await cluster.conclave(verify, reader)).status, 1);
+  assert.match(fs.readFileSync(metrics, 'utf8'), /_copy_failed 1\n# .*nobody could decrypt/);
+  assert.ok(!fs.existsSync(store));
 });

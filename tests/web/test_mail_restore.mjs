@@ -179,8 +179,10 @@ test('mail survives the loss of the host', async (t) => {
     await hosts.json(['backup', 'save', '--incremental', hosts.file('longer')]);
     const longer = await copy(hosts.file('longer'));
     await hosts.refused(rehearse, /better private part[^]*add the file `private`/);
-    fs.copyFileSync(file, `${longer}/private`);
-    assert.equal((await hosts.json(rehearse)).decrypted, true);
+    const [key, mended] = [rehearse.slice(-2), hosts.file('mended')];
+    await hosts.json(['backup', 'download', longer, mended, ...key]);
+    fs.copyFileSync(file, `${mended}/private`);
+    assert.equal((await hosts.json(['backup', 'rehearse', mended, ...key])).decrypted, true);
   });
 
   // This ballot is lost, while its receipt waits for the relay.

@@ -26,6 +26,19 @@ static uint64_t find_metric(const char *text, const char *name, uint64_t otherwi
     return number > UINT32_MAX ? otherwise : number;
 }
 
+/* Copies the rest of the line that begins with `start`. A cut text ends with "...". */
+static void find_comment(const char *text, const char *start,
+                         char rest[LIMIT_HOST_DETAIL_BYTES + 1])
+{
+    const char *line = strstr(text, start);
+    line = line == NULL ? "" : line + strlen(start);
+    int size = (int)strcspn(line, "\n");
+    if (snprintf(rest, LIMIT_HOST_DETAIL_BYTES + 1, "%.*s", size, line) >
+        (int)LIMIT_HOST_DETAIL_BYTES) {
+        memset(rest + LIMIT_HOST_DETAIL_BYTES - 3, '.', 3);
+    }
+}
+
 bool trouble_backup_read(const char *path, struct trouble_backup *backup)
 {
     char text[METRICS_BYTES + 1] = "";
@@ -42,10 +55,8 @@ bool trouble_backup_read(const char *path, struct trouble_backup *backup)
     backup->saved_ms = find_metric(text, "\nconclave_backup_saved_timestamp_seconds", 0) * 1000;
     backup->lacks_private = find_metric(text, "\nconclave_backup_private_outdated", 0) != 0;
     backup->is_copied = find_metric(text, "\nconclave_backup_copy_failed", 1) == 0;
-    const char *problem = strstr(text, TROUBLE_COPY_PROBLEM);
-    problem = problem == NULL ? "" : problem + strlen(TROUBLE_COPY_PROBLEM);
-    (void)snprintf(backup->copy_problem, sizeof backup->copy_problem, "%.*s",
-                   (int)strcspn(problem, "\n"), problem);
+    find_comment(text, TROUBLE_COPY_PROBLEM, backup->copy_problem);
+    find_comment(text, TROUBLE_PLAIN_COPIES, backup->plain_copies);
     return size >= 0;
 }
 

@@ -8,6 +8,8 @@
 
 /* Begins the comment among the metrics that says why the off-site copy has failed. */
 #define TROUBLE_COPY_PROBLEM "# The copy has failed: "
+/* Begins the comment that lists the off-site folders that are not encrypted. */
+#define TROUBLE_PLAIN_COPIES "# Not encrypted: "
 
 struct trouble_backup {
     bool has_failed;
@@ -15,6 +17,7 @@ struct trouble_backup {
     bool lacks_private; /* the private part is missing or outdated */
     bool is_copied;
     char copy_problem[LIMIT_HOST_DETAIL_BYTES + 1]; /* "": none */
+    char plain_copies[LIMIT_HOST_DETAIL_BYTES + 1]; /* likewise */
 };
 
 /* Reads the file of metrics, which may be anything. Returns false if it cannot be

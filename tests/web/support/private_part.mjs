@@ -19,7 +19,7 @@ export function seedOfCode(code) {
   return Buffer.from(hkdfSync('sha256', secret, '', 'conclave code v1', 32));
 }
 
-function openSealed(box, seed) {
+export function openSealed(box, seed) {
   const secret = createHash('sha512').update(seed).digest().subarray(0, 32);
   const ephemeral = box.subarray(0, 32);
   const key = new Uint32Array(8);

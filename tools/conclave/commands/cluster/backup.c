@@ -8,6 +8,7 @@
 #include "common/codec/envelope.h"
 #include "proof/backup/backup_source.h"
 #include "shell/frame/cli.h"
+#include "shell/frame/warnings.h"
 #include "shell/files/out_file.h"
 #include "shell/terminal/progress.h"
 #include "shared/receipts/tlog_ask.h"
@@ -48,6 +49,7 @@ struct result {
     uint64_t taken_ms; /* 0: the backup was not proven */
     bool lacks_private;
     const char *copy_problem; /* from offsite_copy */
+    const char *plain;        /* likewise */
 };
 
 static void add_gauge(struct cli *cli, struct builder *text, const char *name, uint64_t value,
@@ -84,6 +86,9 @@ static int write_metrics(struct cli *cli, const char *path, const struct result 
     if (has_copy_failed(result)) {
         builder_format(&text, TROUBLE_COPY_PROBLEM "%s\n",
                        scope_safe(&cli->scope, result->copy_problem));
+    }
+    if (result->plain != nullptr) {
+        builder_format(&text, TROUBLE_PLAIN_COPIES "%s\n", result->plain);
     }
     return cli->scope.failed ? cli_no_memory(cli)
                              : out_file_write(cli, path, slice_of_text(text.text), NULL);
@@ -158,8 +163,10 @@ static int verify_and_copy(struct cli *cli, struct backup_next *locked, struct r
     result->lacks_private = private_part_is_lacking(cli, &access);
     if (locked != NULL && (status == 0 || status == VERIFY_IN_PART || status == VERIFY_DISPUTED)) {
         result->copy_problem =
-            offsite_copy(cli, &locked->earlier, &summary,
-                         access.state >= PRIVATE_OUTDATED ? access.part.time_ms : 0);
+            offsite_copy(cli, &locked->earlier, &summary, &access, &result->plain);
+    }
+    if (result->plain != nullptr) {
+        warnings_now(cli, OFFSITE_PLAIN_ADVICE "%s", result->plain);
     }
     return status;
 }
@@ -189,6 +196,18 @@ static int run_verify(struct cli *cli)
     return written != 0 && (status == 0 || status == VERIFY_IN_PART) ? written : status;
 }
 
+static int run_download(struct cli *cli)
+{
+    const char *directory = args_word(&cli->args, 1);
+    TRY(offsite_download(cli, args_word(&cli->args, 0), directory));
+    if (cli->output.json) {
+        output_json(&cli->output, "downloaded", json_pack("{s:s}", "directory", directory));
+    } else if (!cli->output.quiet) {
+        output_field(&cli->output, "decrypted", directory);
+    }
+    return 0;
+}
+
 static const struct args_option verify_options[] = {
     {.name = "cluster",
      .argument = "ID",
@@ -204,7 +223,7 @@ static const struct args_option verify_options[] = {
      .help = "Keep the replay in DIR/verified, and replay only new parts next time"},
     {.name = "copy-to",
      .argument = "REMOTE:PATH",
-     .help = "Copy the verified directory with rclone, into a folder of its own there"},
+     .help = "Copy the verified directory with rclone, encrypted, into a folder of its own there"},
     OFFSITE_CONFIG_OPTION,
     {.name = "copy", .help = "Copy it to the remote of `conclave host backup --copy-to`, if any"},
     ARGS_END};
@@ -216,6 +235,9 @@ static const struct args_option rehearse_options[] = {
     {.name = "cluster", .argument = "ID", .help = "The expected cluster (CONCLAVE_CLUSTER)"},
     {.name = "name", .argument = "NAME", .help = "The assembly, if there are several"},
     ARGS_END};
+
+static const struct args_option download_options[] = {RESTORE_CODE_OPTION, OFFSITE_CONFIG_OPTION,
+                                                      ARGS_END};
 
 static const struct args_option report_options[] = {
     {.name = "hours", .argument = "N", .help = "The time between two backups (default 24)"},
@@ -306,6 +328,17 @@ static const struct command backup_commands[] = {
      .options = rehearse_options,
      .words_max = CLI_WORDS_ANY,
      .run = backup_run_rehearse},
+    {.verb = "download",
+     .summary = "Decrypt one folder of an off-site copy into a new directory",
+     .usage = "REMOTE:PATH/FOLDER DIR (--code | --key FILE) [--rclone-config FILE]",
+     .details = "DIR is then an ordinary backup, for `backup verify` or `conclave restore`. "
+                "`backup rehearse` names the newest folder. Damaged files are left out, and the "
+                "exit status is then 1.",
+     .examples = "conclave backup download store:backups/hive/FOLDER parts --code\n",
+     .options = download_options,
+     .words_min = 2,
+     .words_max = 2,
+     .run = run_download},
     {.verb = "report",
      .summary = "Tell this host's node whether the last backup has failed or is old",
      .usage = "FILE [--hours N]",

@@ -1,15 +1,19 @@
 /* Chooses among the chains of a remote, and downloads one. See offsite.h.
  *
- * The happy path is: read all labels -> choose the newest chain of the newest cluster -> download
- * it -> replay it, and compare the result with its label. After a faulty chain, another one with
- * as many entries is tried. Any other doubt is an error that lists the chains. */
+ * The happy path is: read all labels, the encrypted ones where the key opens them -> choose the
+ * newest chain of the newest cluster -> download it -> replay it, and compare the result with its
+ * label. After a faulty or locked chain, another one with as many entries is tried. Any other doubt
+ * is an error that lists the chains. */
 #include <errno.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "client/words/words.h"
 #include "commands/cluster/backup.h"
 #include "commands/cluster/offsite.h"
+#include "commands/cluster/offsite_key.h"
+#include "commands/cluster/restore.h"
 #include "commands/proof/verify_export.h"
 #include "common/base/bounded_file.h"
 #include "proof/backup/backup_source.h"
@@ -20,19 +24,25 @@
 #include "shell/files/directory.h"
 #include "shell/frame/warnings.h"
 
+#define CHAIN_FILES \
+    "/{*.backup," BACKUP_PARTS_LATEST "," BACKUP_PRIVATE_NAME "," KEY_SHARES_BACKUP_FILE "}"
+
 struct fetch {
     struct cli *cli;
-    struct rclone rclone; /* its root is NULL for a local source */
-    const char *directory;
-    struct answer chains; /* their labels, each with its `folder`, and `excluded` */
-    struct answer all;    /* as offsite_fetch sets it */
+    struct rclone rclone;    /* its root is NULL for a local source */
+    const char *directory;   /* the local source, or the downloads that need no key */
+    const char *decrypted;   /* has a folder for each encrypted one */
+    struct answer chains;    /* their labels, each with its `folder`, `locked` and `excluded` */
+    struct answer passwords; /* by folder */
+    struct answer all;       /* as offsite_fetch sets it */
 };
 
 static const char *describe(const struct fetch *fetch, struct answer chain)
 {
     return scope_join(chain.scope, " ",
                       rclone_path(chain.scope, fetch->rclone.name, answer_text(chain, "folder")),
-                      answer_format(chain, "({name}, up to entry {to} at {time:time})"));
+                      answer_format(chain, "([{name}, ]up to entry {to} at {time:time})"),
+                      answer_has(chain, "locked") ? "is locked" : "");
 }
 
 static int refuse(const struct fetch *fetch, enum conclave_code code, const char *problem)
@@ -49,50 +59,125 @@ static int refuse(const struct fetch *fetch, enum conclave_code code, const char
     return cli_error(fetch->cli, code, hint.text, "%s: %s", fetch->rclone.name, problem);
 }
 
-/* Downloads the files of a folder that match a pattern of rclone. */
+static const char *password_of(const struct fetch *fetch, const char *folder)
+{
+    return json_string_value(answer_field(fetch->passwords, folder).json);
+}
+
+/* Returns the local directory that has the plain files of a folder, once they are downloaded. */
+static const char *local_path(const struct fetch *fetch, const char *folder)
+{
+    return rclone_path(&fetch->cli->scope,
+                       password_of(fetch, folder) != nullptr ? fetch->decrypted : fetch->directory,
+                       folder);
+}
+
+/* Lets RCLONE_DECRYPTED show a folder. Returns NULL, or the problem. */
+static const char *unlock(struct fetch *fetch, const char *folder, const char *password)
+{
+    struct scope *scope = &fetch->cli->scope;
+    const char *root = fetch->rclone.root != nullptr
+                           ? fetch->rclone.root
+                           : directory_absolute_path(scope, fetch->directory);
+    const char *path = rclone_path(scope, rclone_path(scope, root, folder), OFFSITE_DATA);
+    return rclone_use_password(&fetch->rclone, path, password);
+}
+
+/* Downloads the files of a folder that match a pattern of rclone. Damaged files are left out, with
+ * a warning, and rclone.is_damaged then says so. */
 static int download(struct fetch *fetch, const char *folder, const char *pattern)
 {
     struct rclone *rclone = &fetch->rclone;
-    if (rclone->root == NULL) {
+    const char *password = password_of(fetch, folder);
+    const char *source = RCLONE_DECRYPTED;
+    const char *problem = nullptr;
+    rclone->is_damaged = false;
+    if (password != nullptr) {
+        problem = unlock(fetch, folder, password);
+    } else if (rclone->root != nullptr) {
+        source = rclone_path(rclone->scope, rclone->root, folder);
+    } else {
         return 0;
     }
-    const char *problem = rclone_run(rclone, "", "copy", "--max-depth=2", "--use-server-modtime",
-                                     "--include", pattern,
-                                     rclone_path(rclone->scope, rclone->root, folder),
-                                     rclone_path(rclone->scope, fetch->directory, folder));
-    return problem == NULL
-               ? 0
-               : refuse(fetch, rclone->is_missing ? CONCLAVE_NOT_FOUND : CONCLAVE_IO, problem);
+    if (problem == nullptr) {
+        problem = rclone_run(rclone, "", "copy", "--max-depth=2", "--use-server-modtime",
+                             "--include", pattern, source, local_path(fetch, folder));
+    }
+    rclone->is_damaged = rclone->is_damaged || (password != nullptr && rclone->is_missing);
+    if (rclone->is_damaged) {
+        warnings_now(fetch->cli, "%s has damaged files",
+                     rclone_path(rclone->scope, rclone->name, folder));
+    } else if (problem != nullptr) {
+        return refuse(fetch, rclone->is_missing ? CONCLAVE_NOT_FOUND : CONCLAVE_IO, problem);
+    }
+    return 0;
 }
 
-static int download_chain(struct fetch *fetch, const char *folder)
+static int make_temporary(struct cli *cli, const char **directory)
 {
-    return download(fetch, folder,
-                    "/{*.backup," BACKUP_PARTS_LATEST "," BACKUP_PRIVATE_NAME
-                    "," KEY_SHARES_BACKUP_FILE "}");
+    if (*directory == nullptr) {
+        *directory = directory_make_temporary(&cli->scope);
+    }
+    return *directory != nullptr
+               ? 0
+               : cli_error(cli, CONCLAVE_IO, "name another directory in TMPDIR",
+                           "cannot make a temporary directory: %s", strerror(errno));
 }
 
 /* --- The choice --- */
 
-static void read_labels(struct fetch *fetch)
+/* Replaces a folder's outer label by the encrypted one. If that fails, marks the outer as locked.
+ */
+static int open_label(struct fetch *fetch, const char *folder, const char *key_path, json_t **label)
+{
+    struct cli *cli = fetch->cli;
+    TRY(restore_load_signer(cli));
+    TRY(make_temporary(cli, &fetch->decrypted));
+    const char *password = offsite_key_open(&cli->scope, key_path, &cli->key);
+    json_t *inner = nullptr;
+    if (password != nullptr) {
+        mailer_set(fetch->passwords, folder, json_string(password));
+        TRY(download(fetch, folder, "/" OFFSITE_LABEL));
+        inner = host_read_json(cli, host_path(cli, local_path(fetch, folder), OFFSITE_LABEL)).json;
+    }
+    if (inner != nullptr) {
+        *label = inner;
+    } else {
+        (void)json_object_set_new(*label, "locked", json_true());
+    }
+    return 0;
+}
+
+static int read_labels(struct fetch *fetch)
 {
     struct cli *cli = fetch->cli;
     struct directory entries;
+    fetch->chains = answer_own(&cli->scope, json_array());
+    fetch->passwords = answer_own(&cli->scope, json_object());
+    TRY(make_temporary(cli, &fetch->directory));
+    TRY(download(fetch, "", "{" OFFSITE_LABEL "," OFFSITE_KEY_SEALED "}"));
     if (!directory_read(&cli->scope, fetch->directory, NULL, &entries)) {
-        return; /* a backup in one file, or a path that the verification will report */
+        return 0; /* a backup in one file, or a path that the verification will report */
     }
     for (size_t i = 0; i < entries.count; i++) {
         const char *folder = strcmp(entries.names[i], ".") == 0 ? "" : entries.names[i];
         const char *path = scope_join(&cli->scope, "/", fetch->directory, folder, OFFSITE_LABEL);
-        if (strcmp(folder, "..") == 0 || access(path, F_OK) != 0) {
+        const char *key_path =
+            scope_join(&cli->scope, "/", fetch->directory, folder, OFFSITE_KEY_SEALED);
+        bool is_encrypted = access(key_path, F_OK) == 0;
+        if (strcmp(folder, "..") == 0 || (!is_encrypted && access(path, F_OK) != 0)) {
             continue;
         }
         json_t *label = host_read_json(cli, path).json;
+        if (is_encrypted) {
+            TRY(open_label(fetch, folder, key_path, &label));
+        }
         if (json_object_set_new(label, "folder", json_string(folder)) != 0 ||
             json_array_append(fetch->chains.json, label) != 0) {
             warnings_now(cli, "the file " OFFSITE_LABEL " in the folder \"%s\" is damaged", folder);
         }
     }
+    return 0;
 }
 
 /* Excludes the chains that have another value in this field. */
@@ -100,6 +185,18 @@ static void keep_only(const struct fetch *fetch, const char *field, const char *
 {
     answer_foreach (chain, fetch->chains, "") {
         if (!answer_is(chain, field, value)) {
+            (void)json_object_set_new(chain.json, "excluded", json_true());
+        }
+    }
+}
+
+/* Excludes the chains with another name than `named`. A locked chain of the same assembly stays,
+ * because its name is unknown. */
+static void keep_name(const struct fetch *fetch, struct answer named)
+{
+    answer_foreach (chain, fetch->chains, "") {
+        const char *field = answer_has(chain, "name") ? "name" : "origin";
+        if (!answer_is(chain, field, answer_text(named, field))) {
             (void)json_object_set_new(chain.json, "excluded", json_true());
         }
     }
@@ -135,7 +232,7 @@ static int choose_cluster(const struct fetch *fetch, const uint8_t *cluster)
     }
     answer_foreach (chain, fetch->chains, "") {
         if (cluster == NULL && name != NULL && answer_is(chain, "name", name)) {
-            keep_only(fetch, "name", name);
+            keep_name(fetch, chain);
             break;
         }
     }
@@ -190,8 +287,7 @@ static int try_chain(struct fetch *fetch, struct answer chain, const char **back
 {
     struct cli *cli = fetch->cli;
     const char *folder = answer_text(chain, "folder");
-    *backup = scope_format(&cli->scope, "%s/" BACKUP_PART_NAME,
-                           rclone_path(&cli->scope, fetch->directory, folder),
+    *backup = scope_format(&cli->scope, "%s/" BACKUP_PART_NAME, local_path(fetch, folder),
                            (unsigned)answer_u64(chain, "part"));
     struct backup_access access;
     const struct verify_wish wish = {.path = *backup,
@@ -201,6 +297,10 @@ static int try_chain(struct fetch *fetch, struct answer chain, const char **back
                                      .context = chain.json};
     TRY(backup_check(cli, *backup));
     TRY(verify_export(cli, &wish));
+    if (fetch->rclone.is_damaged && access.state == PRIVATE_MISSING &&
+        answer_u64(chain, "private") > 0) {
+        return cli_error(cli, CONCLAVE_NOT_PROVEN, "", "the private part is damaged");
+    }
     return access.state != PRIVATE_VALID && has_later_private(fetch, &access)
                ? cli_error(cli, CONCLAVE_NOT_PROVEN, "", "another copy has a better private part")
                : 0;
@@ -210,12 +310,12 @@ static int try_chain(struct fetch *fetch, struct answer chain, const char **back
 static int add_key_shares(struct fetch *fetch, struct answer chosen)
 {
     answer_foreach (chain, fetch->chains, "") {
-        if (chain.json == chosen.json ||
+        if (chain.json == chosen.json || answer_has(chain, "locked") ||
             !answer_is(chain, "cluster", answer_text(chosen, "cluster"))) {
             continue;
         }
         const char *folder = answer_text(chain, "folder");
-        const char *path = rclone_path(chain.scope, fetch->directory, folder);
+        const char *path = local_path(fetch, folder);
         TRY(download(fetch, folder, "/" KEY_SHARES_BACKUP_FILE));
         if (access(rclone_path(chain.scope, path, KEY_SHARES_BACKUP_FILE), F_OK) == 0) {
             words_add(fetch->all, path);
@@ -227,30 +327,26 @@ static int add_key_shares(struct fetch *fetch, struct answer chosen)
 static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char **backup)
 {
     struct cli *cli = fetch->cli;
-    if (fetch->directory == NULL) {
-        fetch->directory = directory_make_temporary(&cli->scope);
-    }
-    if (fetch->directory == NULL) {
-        return cli_error(cli, CONCLAVE_IO, "name another directory in TMPDIR",
-                         "cannot make a temporary directory: %s", strerror(errno));
-    }
-    fetch->chains = answer_own(&cli->scope, json_array());
-    TRY(download(fetch, "", OFFSITE_LABEL));
-    read_labels(fetch);
+    TRY(read_labels(fetch));
     if (answer_count(fetch->chains, "") == 0) { /* an ordinary backup, perhaps copied by hand */
         *backup = fetch->directory;
         words_add(fetch->all, *backup);
-        TRY(download_chain(fetch, ""));
+        TRY(download(fetch, "", CHAIN_FILES));
         bool is_empty = fetch->rclone.root != NULL &&
                         access(host_path(cli, *backup, BACKUP_PARTS_LATEST), F_OK) != 0;
         return is_empty ? refuse(fetch, CONCLAVE_NOT_FOUND, "it has no complete copy") : 0;
     }
     TRY(choose_cluster(fetch, cluster));
     uint64_t end = answer_u64(find_newest(fetch), "to");
+    bool is_locked = true;
     for (struct answer chain = find_newest(fetch);
          chain.json != NULL && answer_u64(chain, "to") >= end; chain = find_newest(fetch)) {
         (void)json_object_set_new(chain.json, "excluded", json_true());
-        TRY(download_chain(fetch, answer_text(chain, "folder")));
+        if (answer_has(chain, "locked")) {
+            continue;
+        }
+        is_locked = false;
+        TRY(download(fetch, answer_text(chain, "folder"), CHAIN_FILES));
         if (try_chain(fetch, chain, backup) == 0) {
             bool is_silent = cli->output.json || cli->output.quiet;
             output_field(&cli->output, "copy", is_silent ? "" : describe(fetch, chain));
@@ -259,21 +355,56 @@ static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char 
         }
         warnings_now(cli, "leaving out the copy %s", describe(fetch, chain));
     }
+    if (is_locked) {
+        return refuse(
+            fetch, CONCLAVE_NOT_CHAIR,
+            "this code or key does not open the newest copy. Use one of somebody who held "
+            "the power nodes when that copy was made. An older folder lacks all later acts");
+    }
     return refuse(
         fetch, CONCLAVE_NOT_PROVEN,
-        "the newest copy is faulty, and no other has all its entries. To lose least, download it, "
-        "add the file `private` of another if necessary, and name its last good part");
+        "the newest copy is faulty, and no other has all its entries. To lose least, get it with "
+        "`conclave backup download`, add the file `private` of another if necessary, and name its "
+        "last good part");
+}
+
+static struct fetch open_source(struct cli *cli, const char *source)
+{
+    struct fetch fetch = {.cli = cli, .rclone = rclone_open(cli, source)};
+    if (!rclone_is_remote(source) || access(source, F_OK) == 0) {
+        fetch.rclone.root = NULL;
+        fetch.directory = source;
+    }
+    return fetch;
+}
+
+int offsite_download(struct cli *cli, const char *folder, const char *directory)
+{
+    struct fetch fetch = open_source(cli, folder);
+    TRY(read_labels(&fetch));
+    if (password_of(&fetch, "") == nullptr) {
+        return refuse(&fetch, CONCLAVE_USAGE,
+                      "it is not an encrypted folder that this code or key opens");
+    }
+    if (mkdir(directory, 0700) != 0) {
+        return cli_error(cli, errno == EEXIST ? CONCLAVE_USAGE : CONCLAVE_IO,
+                         "name a new directory", "%s cannot be made: %s", directory,
+                         strerror(errno));
+    }
+    fetch.decrypted = directory_absolute_path(&cli->scope, directory);
+    TRY(download(&fetch, "", CHAIN_FILES));
+    return fetch.rclone.is_damaged ? cli_error(cli, CONCLAVE_NOT_PROVEN,
+                                               "`conclave backup verify` names a missing part",
+                                               "%s has only the files that are intact", directory)
+                                   : 0;
 }
 
 static int fetch_source(struct cli *cli, const char *source, const char **backup, struct answer all)
 {
     uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
     bool is_named;
-    struct fetch fetch = {.cli = cli, .rclone = rclone_open(cli, source), .all = all};
-    if (!rclone_is_remote(source) || access(source, F_OK) == 0) {
-        fetch.rclone.root = NULL;
-        fetch.directory = source;
-    }
+    struct fetch fetch = open_source(cli, source);
+    fetch.all = all;
     TRY(tlog_named_cluster(cli, cluster, &is_named));
     return fetch_newest(&fetch, is_named ? cluster : NULL, backup);
 }

@@ -11,7 +11,8 @@
 
 #define RUN_MAX_MS     (12ull * 3600u * 1000u)
 #define EXIT_NO_FOLDER 3
-#define LAYERS_MAX     2u   /* a crypt remote, and the store below it */
+#define LAYERS_MAX     2u                            /* a crypt remote, and the store below it */
+#define CRYPT          "RCLONE_CONFIG_CONCLAVEDATA_" /* the options of RCLONE_DECRYPTED */
 #define REASON_HALF    140u /* two halves fit into the detail of a trouble */
 
 /* sftp is left out, because rclone accepts any server's key unless it may read a local file. */
@@ -44,11 +45,13 @@ struct rclone rclone_open(struct cli *cli, const char *remote)
         .variables = {file == NULL ? NULL : scope_format(&cli->scope, "RCLONE_CONFIG=%s", file)}};
 }
 
-/* Adds a variable to rclone's environment, unless it is there already. */
+/* Adds a variable to rclone's environment, or replaces its value. */
 static void add_variable(struct rclone *rclone, const char *variable)
 {
     size_t i = 0;
-    while (rclone->variables[i] != NULL && strcmp(rclone->variables[i], variable) != 0) {
+    size_t name_size = strcspn(variable, "=") + 1;
+    while (rclone->variables[i] != NULL &&
+           strncmp(rclone->variables[i], variable, name_size) != 0) {
         i++;
     }
     ASSERT(i < RCLONE_VARIABLES_MAX);
@@ -137,6 +140,45 @@ void rclone_prepare_upload(struct rclone *rclone, bool has_bucket)
     }
 }
 
+const char *rclone_use_password(struct rclone *rclone, const char *path, const char *password)
+{
+    /* The user's environment must neither change the format, nor make rclone log its variables. */
+    static const char *const fixed[] = {CRYPT "TYPE=crypt",
+                                        CRYPT "PASSWORD2=",
+                                        CRYPT "NO_DATA_ENCRYPTION=false",
+                                        CRYPT "FILENAME_ENCRYPTION=standard",
+                                        CRYPT "FILENAME_ENCODING=base32",
+                                        "RCLONE_VERBOSE=0",
+                                        "RCLONE_QUIET=false",
+                                        "RCLONE_LOG_LEVEL=NOTICE"};
+    for (size_t i = 0; i < COUNT_OF(fixed); i++) {
+        add_variable(rclone, fixed[i]);
+    }
+    const char *problem = rclone_run(rclone, password, "obscure", "-");
+    add_variable(rclone, scope_format(rclone->scope, CRYPT "PASSWORD=%.*s",
+                                      (int)strcspn(rclone->output, "\n"), rclone->output));
+    add_variable(rclone, scope_format(rclone->scope, CRYPT "REMOTE=%s", path));
+    return problem;
+}
+
+/* rclone has no exit status for damage, so its messages must tell. */
+static bool reports_damage(const char *log)
+{
+    static const char *const messages[] = {"immutable file modified",
+                                           "hashes differ",
+                                           "failed to authenticate decrypted block",
+                                           "not an encrypted file",
+                                           "too short to be encrypted",
+                                           "truncated block header",
+                                           "unexpected EOF"};
+    for (size_t i = 0; i < COUNT_OF(messages); i++) {
+        if (strstr(log, messages[i]) != nullptr) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns rclone's last failure as one short line. The cause is at its start or at its end. */
 static const char *find_reason(struct scope *scope, const char *log)
 {
@@ -173,7 +215,10 @@ const char *rclone_run_words(struct rclone *rclone, const char *input, const cha
     }
     rclone->output = program_take_output(scope, output);
     rclone->is_missing = WIFEXITED(program.status) && WEXITSTATUS(program.status) == EXIT_NO_FOLDER;
-    const char *reason = scope_safe(scope, find_reason(scope, program_take_output(scope, log)));
+    const char *messages = program_take_output(scope, log);
+    rclone->is_damaged = problem != nullptr && reports_damage(messages);
+    rclone->lacks_hashes = strstr(messages, "does not support any hashes") != nullptr;
+    const char *reason = scope_safe(scope, find_reason(scope, messages));
     if (program.id == 0) {
         return scope_format(scope, "%s; `apt install rclone` installs it", problem);
     }

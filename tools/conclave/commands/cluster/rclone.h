@@ -12,6 +12,7 @@
 #include "shell/frame/cli.h"
 
 #define RCLONE_VARIABLES_MAX 96u
+#define RCLONE_DECRYPTED     "conclavedata:" /* see rclone_use_password */
 
 struct rclone {
     struct scope *scope;
@@ -20,6 +21,8 @@ struct rclone {
     const char *variables[RCLONE_VARIABLES_MAX + 1];
     const char *output; /* of the last run */
     bool is_missing;    /* the last run has failed because a folder does not exist */
+    bool is_damaged;    /* it has failed because a file in the store is not what was written */
+    bool lacks_hashes;  /* it has failed because the store has no hashes of its files */
 };
 
 /* Returns whether a text has the form REMOTE:PATH. */
@@ -37,6 +40,10 @@ const char *rclone_path(struct scope *scope, const char *root, const char *name)
 /* Sets the options with which uploads work at the common kinds of S3 store. Without `has_bucket`,
  * the first upload creates the bucket. Other backends ignore these options. */
 void rclone_prepare_upload(struct rclone *rclone, bool has_bucket);
+
+/* Makes RCLONE_DECRYPTED a remote of the type crypt, whose encrypted files are in `path`. */
+[[nodiscard]] const char *rclone_use_password(struct rclone *rclone, const char *path,
+                                              const char *password);
 
 /* Runs rclone with these arguments, and with the text `input_` as its standard input. */
 #define rclone_run(rclone_, input_, ...)                                                         \

@@ -98,6 +98,9 @@ static int back_up(struct cli *cli, const char *name, const char *unit, json_t *
                      is_copied ? ", and copied off-site" : "");
         output_field(&cli->output, "no copy", backup.copy_problem);
     }
+    if (is_copied && backup.plain_copies[0] != '\0') {
+        warnings_now(cli, OFFSITE_PLAIN_ADVICE "%s", backup.plain_copies);
+    }
     if (is_saved && backup.lacks_private) {
         warnings_now(
             cli,
