@@ -219,7 +219,7 @@ as dave member list
 check 'nor who is suspended' gives 4 '*"dave" is suspended (not_active)*'
 as alice member update dave --status retired
 as dave member list
-check 'who is retired does' gives 0
+check 'nor who is retired' gives 4 '*has ended*[(]not_active)*'
 "$bin/conclave" key new eve --key "$directory/eve.key" >/dev/null
 as eve member list
 check 'a stranger does not, and is not told who is a member' gives 4 '*"eve" is not a member of this cluster, or has another key (bad_signature)*'

@@ -36,8 +36,8 @@ test('the nodes\' protocol through a gateway', { timeout: 600_000 }, async (t) =
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
-  for (const id of ['ada', 'bob', 'rita']) await team.admit(id, { kind: 'person' });
-  await team.submit('chair', 'member.update', { id: 'rita', status: 'retired' });
+  for (const id of ['ada', 'bob']) await team.admit(id, { kind: 'person' });
+  await team.admit('rita', { kind: 'person', status: 'retired' }); // never a member, so she reads
   await cluster.json(['poll', 'open', 'lunch', '--title', 'Lunch', '--question', 'q,title=Pizza?', '--for', '1h']);
   const site = cluster.webUrl();
   const signed = (author, kind, body, key = team.key(author)) => makeCommand({ cluster: team.cluster, author, key, kind, body, lifetimeMs: HOUR_MS });
