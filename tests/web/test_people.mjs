@@ -7,6 +7,7 @@ import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { fillIn, inspect, launch, open, press, sees, shows, signIn, waitFor } from './support/browser.mjs';
+import { faultsOf } from './support/looks.mjs';
 import { addAuthenticator, clearStorage, invite, lettersIn, linkIn, startGroup, textOf } from './support/people.mjs';
 import { declineWayBack } from './support/way_back.mjs';
 
@@ -14,6 +15,8 @@ const PASSPHRASE = 'correct horse';
 const VISITS = byTier(5, 12);
 const NAME = 'Kim <b>Sample</b>';
 const SIGNED_IN = `Signed in as ${NAME}`;
+
+const look = async (page, name) => assert.deepEqual(await faultsOf(page, name, [[390, 'light']]), []);
 
 async function join({ chair, site, device }, name) {
   const page = await device(await invite(chair, site, name));
@@ -44,15 +47,25 @@ async function chooseFile(page, file) {
   await (await page.waitForSelector('input[type=file]')).uploadFile(file);
 }
 
-async function useCode({ kim, site, device }) {
+const accountOfKim = async (group) => group.member((await group.named(NAME))[0].id);
+
+async function useCode(group) {
+  const { kim, site, device } = group;
   await kim.goto(`${site}/account`);
   await press(kim, 'Get a recovery code');
   const old = await lettersIn(kim);
   await press(kim, 'I have kept it');
+  const { spares } = await accountOfKim(group);
   await press(kim, 'Replace my recovery code');
+  await press(kim, 'Keep my old code');
+  await press(kim, 'Replace my recovery code');
+  await sees(kim, 'Until then, your old one works.');
+  assert.deepEqual((await accountOfKim(group)).spares, spares);
+  await look(kim, 'replace-code');
   const code = await lettersIn(kim);
   assert.match(code, /^(\w{4}-){6}\w{4}$/);
   await press(kim, 'I have kept it');
+  await sees(kim, 'Replace my recovery code');
 
   const page = await device('/polls/lunch?from=mail');
   await press(page, 'Sign in');
@@ -75,13 +88,53 @@ async function addByLink({ kim, site, device }) {
   await kim.goto(`${site}/account`);
   await press(kim, 'Add a device');
   const link = await linkIn(kim, 'Link for the new device');
-  const tablet = await device(link);
+  const [tablet, other] = [await device(link), await device('/sign-in')];
   await press(tablet, `Sign in as ${NAME}`);
   await sees(tablet, SIGNED_IN);
-  await sees(await device(link), 'This link no longer works.');
+  await press(kim, 'Done');
+  await press(kim, 'Add a device');
+  const unused = await linkIn(kim, 'Link for the new device');
+  await look(kim, 'add-device');
+  await press(kim, 'Done');
+  await sees(kim, 'Add a device');
+  const opens = async (address) => {
+    await other.goto('about:blank');
+    await other.goto(address);
+  };
+  for (const ended of [link, unused]) {
+    await opens(ended);
+    await sees(other, 'This link no longer works.');
+  }
+
+  await press(kim, 'Add a device');
+  const left = await linkIn(kim, 'Link for the new device');
+  await kim.reload();
+  await remove(kim, 'Link for the new device', 'Link for the new device');
+  await waitFor(kim, 'no link', () => !document.body.innerText.includes('Link for the new device'));
+  await opens(left);
+  await sees(other, 'This link no longer works.');
 }
 
-async function addByRequest({ kim, device }) {
+async function signOutTwice(group) {
+  const { site, device } = group;
+  const first = await join(group, 'Sina Single');
+  await first.goto(`${site}/account`);
+  await press(first, 'Add a device');
+  const second = await device(await linkIn(first, 'Link for the new device'));
+  await press(second, 'Sign in as Sina Single');
+  await sees(second, 'Signed in as Sina Single');
+  await second.goto(`${site}/account`);
+  await press(second, 'Sign out');
+  await sees(second, 'Without one, only the officers could let you back in.');
+  await look(second, 'sign-out');
+  await press(second, 'Sign out of this browser');
+  await sees(second, 'Welcome back.');
+  await first.reload();
+  await press(first, 'Sign out');
+  await sees(first, 'You have no passkey, code or other device.');
+}
+
+async function addByRequest({ kim, site, device }) {
   const phone = await device('/account');
   await press(phone, 'I’m signed in on another device');
   await press(phone, 'Show a code here instead');
@@ -101,6 +154,14 @@ async function addByRequest({ kim, device }) {
   await press(kim, 'See your account');
   await remove(kim, 'Old phone', 'Old phone');
   await sees(phone, 'This browser is no longer signed in');
+  for (const page of ['/', '/sign-in', '/polls/lunch']) {
+    await phone.goto(site + page);
+    await sees(phone, 'This device was removed from your account');
+    assert.doesNotMatch(await textOf(phone), /Signed in as|pizza/);
+  }
+  await look(phone, 'removed-device');
+  await press(phone, 'Sign out, and sign in another way');
+  await sees(phone, 'Welcome back.');
 }
 
 async function unlock({ cluster, device }) {
@@ -157,10 +218,16 @@ async function outlastDevice(group) {
   const key = path.join(cluster.directory, 'noor.key');
   fs.writeFileSync(key, await (await waitFor(page, 'the key file', () => globalThis.saved)).jsonValue(), { mode: 0o600 });
   const [{ id }] = await group.named('Noor Mithal');
+  const other = await device('/account');
+  await signIn(other, site, key);
+  await other.goto(`${site}/account`);
+  await press(other, 'Sign out');
+  await press(other, 'Sign out of this browser'); // must not end the file's key
+  await sees(other, 'Welcome back.');
   await remove(page, 'This browser', (await group.member(id)).keys[0].name);
   await sees(page, 'I have a key file');
   await cluster.json(['comment', 'add', 'poll/lunch', 'The file still works.'], { key });
-  await signIn(await device('/account'), site, key);
+  await signIn(other, site, key);
 }
 
 async function speakGerman({ kim, site }) {
@@ -187,7 +254,6 @@ async function keepPrivate(group, code) {
   await signIn(page, site, team.keyFile('leo'));
   await team.submit('chair', 'member.revoke', { id: 'leo' });
   await page.goto(`${site}/polls/lunch`);
-  await press(page, 'See your account');
   await sees(page, 'Your membership was ended.');
   await press(page, 'Sign out, and sign in another way');
   await chooseFile(page, team.keyFile('leo'));
@@ -204,7 +270,8 @@ for (const browser of byTier(['chrome'], ['chrome', 'firefox'])) {
     await group.cluster.json(['poll', 'open', 'lunch', '--title', 'Lunch', '--question', 'pizza,title=Shall there be pizza?', '--for', '1h']);
     let code;
     await t.test('the newest code signs in, and returns to the same page', async () => { code = await useCode(group); });
-    await t.test('a link adds a device, once', () => addByLink(group));
+    await t.test('a link adds a device once, and can be ended', () => addByLink(group));
+    await t.test('a device that has signed out is no way back', () => signOutTwice(group));
     await t.test('a request adds a device without an id, also after a reload', () => addByRequest(group));
     await t.test('a locked key file signs in', () => unlock(group));
     await t.test('a key file outlasts the device that has saved it', () => outlastDevice(group));

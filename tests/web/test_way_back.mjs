@@ -173,6 +173,8 @@ async function borrowByLink({ device, mira }) {
   await press(page, 'Replace my recovery code');
   await lettersIn(page);
   assert.doesNotMatch(await textOf(page), /Mail it to myself/);
+  await press(page, 'I have kept it');
+  await sees(page, 'Replace my recovery code');
 }
 
 async function refuseLinks({ mira: { page, link } }) {

@@ -8,8 +8,8 @@ import { storeAccess } from './database.ts';
 import { settleLanguage } from './language.tsx';
 import { isBorrowed, setTabMember, storeAgain, storeNothing, tabMember } from './storage.ts';
 
-/** A member's key, and when it was made. */
-export type Identity = Signer & { made: number };
+/** A member's key, and when it was made. A key that `isMadeHere` has no copy in a key file. */
+export type Identity = Signer & { made: number; isMadeHere?: boolean };
 /**
  * How a key gets into the cluster: by a link or a spare key that is at hand, by an officer's answer
  * to a request, by recovery, or by another device. Earlier releases also stored "join", for a key
@@ -160,8 +160,9 @@ async function put(name: string, key: Identity) {
 export const keepWaiting = (next: Waiting) => put(WAITING, next).then(changed);
 
 /** Stores a key beside those of other members. If `takesTab`, this tab uses it from now on. */
-export async function signWith({ member, publicKey, key, made }: Identity, takesTab = true) {
-  await put(CURRENT, { member, publicKey, key, made });
+export async function signWith(next: Identity | Waiting, takesTab = true) {
+  const { member, publicKey, key, made } = next;
+  await put(CURRENT, { member, publicKey, key, made, isMadeHere: 'way' in next });
   if (takesTab) {
     setTabMember(member);
     settleLanguage(true);

@@ -89,6 +89,9 @@ export const keysInForce = (member: Api.MemberGetAnswer) =>
 export const sparesInForce = (member: Api.MemberGetAnswer) =>
   (member.spares ?? []).filter((key) => key.purpose !== 'link');
 
+export const hasCode = (member: Api.MemberGetAnswer) =>
+  sparesInForce(member).some(({ purpose }) => purpose === 'code');
+
 export const isRole = (group: string) =>
   ['chair', 'operator'].includes(group) || group.startsWith('expert:');
 

@@ -2,9 +2,9 @@
 // the pages show: the cluster checks every command.
 import type * as Api from 'conclave-client/answers.ts';
 import { toHex } from 'conclave-client/bytes.ts';
-import { useAnswer } from './answer.ts';
+import { useAnswer, useLoaded } from './answer.ts';
 import { useIdentity } from './keys.ts';
-import { aboutMember, isOperator } from './people.ts';
+import { aboutMember, isOperator, keysInForce } from './people.ts';
 import { isBorrowed } from './storage.ts';
 
 /** The member who is signed in. */
@@ -44,6 +44,25 @@ export function useReader(): Reader {
     powers: value?.powers ?? (value && isOperator(value) ? ['nodes'] : []),
     chair: known ? active && !bound && value.roles.includes('chair') : undefined,
   };
+}
+
+/**
+ * Returns what the cluster knows of this browser's key if that key has ended, or else null. It asks
+ * only if the member cannot be loaded or lacks the key, so most pages need no further request.
+ */
+export function useEndedKey() {
+  const who = useIdentity();
+  const concerns = aboutMember(who?.member ?? '');
+  const { value, problem } = useAnswer(who ? 'members/{id}' : null, { id: who?.member }, concerns);
+  const own = who && toHex(who.publicKey);
+  const isInDoubt =
+    own && (problem ?? (value && !keysInForce(value).some(({ key }) => key === own)));
+  const found = useLoaded(
+    isInDoubt ? `end of ${own}` : null,
+    async () => who && (await import('./enrol.ts')).whose(who),
+    concerns,
+  ).value;
+  return found && found.state !== 'valid' && found.state !== 'waiting' ? found : null;
 }
 
 /** Returns the recovery of the reader's account, if this device can stop it. */

@@ -1,6 +1,6 @@
 // Adds keys to the member who is signed in: passkeys, recovery codes, sign-in links and key files.
 import type * as Api from 'conclave-client/answers.ts';
-import { toHex } from 'conclave-client/bytes.ts';
+import { fromHex, toHex } from 'conclave-client/bytes.ts';
 import { keyFile, keyOfSecret, keyOfSeed, newSeed } from 'conclave-client/key_seed.ts';
 import { codeOf, newSecret } from 'conclave-client/letters.ts';
 import type { KeyPair } from 'conclave-client/signer.ts';
@@ -10,6 +10,7 @@ import { linkOf } from './enrol.ts';
 import { identityOf, markSeen } from './keys.ts';
 import { t } from './language.tsx';
 import { newPasskey } from './passkey.ts';
+import { hasCode, keysInForce } from './people.ts';
 import { submitOnce } from './submit_once.ts';
 import { setWayBackDue } from './way_back.ts';
 
@@ -34,18 +35,32 @@ export async function addPasskey(member: Owner) {
   setWayBackDue(member.id, false);
 }
 
-/** Returns a new recovery code, which ends the old one. */
-export async function addCode(member: Owner) {
+/** A new recovery code. If it has `replace`, it works only after that has ended the old code. */
+export type MadeCode = { code: string; replace?: () => Promise<void> };
+
+/** Makes a recovery code. A member's only code works at once, because nothing is lost by that. */
+export async function makeCode(member: Owner): Promise<MadeCode> {
   const secret = newSecret();
-  await addKey(member, await keyOfSecret('code', secret), { spare: 'code' });
-  return codeOf(secret);
+  const [code, pair] = [await codeOf(secret), await keyOfSecret('code', secret)];
+  const add = () => addKey(member, pair, { spare: 'code' });
+  if (hasCode(await get('members/{id}', { id: member.id }))) return { code, replace: add };
+  await add();
+  return { code };
 }
 
-/** Returns a link that signs another device in, once. */
+/** Returns a link that signs another device in, once, and its public key in hexadecimal. */
 export async function addSignInLink(member: Owner) {
   const secret = newSecret();
-  await addKey(member, await keyOfSecret('link', secret), { spare: 'link' });
-  return linkOf(secret);
+  const pair = await keyOfSecret('link', secret);
+  await addKey(member, pair, { spare: 'link' });
+  return { url: linkOf(secret), key: toHex(pair.publicKey) };
+}
+
+/** Removes a key of the member, unless it has ended meanwhile. `key` is hexadecimal. */
+export async function removeKey({ id }: Owner, key: string) {
+  const member = await get('members/{id}', { id });
+  if ([...keysInForce(member), ...(member.spares ?? [])].some((each) => each.key === key))
+    await submitOnce('member.remove-key', { key: fromHex(key) });
 }
 
 /** Returns a key file, with a key of its own, so that it outlasts this device. */

@@ -10,7 +10,7 @@ import { watchState, type State } from '../lib/live.ts';
 import { reloadNames } from '../lib/names.ts';
 import { useFields } from '../lib/pages.ts';
 import { standingWords } from '../lib/people.ts';
-import { useOwnItems, useReader, type Reader } from '../lib/reader.ts';
+import { useEndedKey, useOwnItems, useReader, type Reader } from '../lib/reader.ts';
 import { isBorrowed } from '../lib/storage.ts';
 import { needsAction } from '../lib/todo.ts';
 import { useWayBackDue } from '../lib/way_back.ts';
@@ -28,6 +28,7 @@ const Leaving = lazy(async () => (await import('./borrowed.tsx')).Leaving);
 const Arriving = lazy(async () => (await import('./guest_pin.tsx')).Arriving);
 const Locking = lazy(async () => (await import('./guest_pin.tsx')).Locking);
 const LastStep = lazy(async () => (await withKeySentences(import('./spare_keys.tsx'))).LastStep);
+const LockedOut = lazy(async () => (await import('./sign_out.tsx')).LockedOut);
 const WithoutKey = lazy(async () => (await import('./without_key.tsx')).WithoutKey);
 const sharedBrowser = () => withKeySentences(import('./shared_browser.tsx'));
 const SharedBar = lazy(async () => (await sharedBrowser()).SharedBar);
@@ -230,6 +231,7 @@ function Gate({ path, children }: { path: string; children?: ComponentChildren }
   const waiting = useWaiting();
   const isPrivate = useHello()?.reads === 'members';
   const isWayBackDue = useWayBackDue(who?.member ?? '');
+  const ended = useEndedKey();
   const isOpen = OPEN_PLACES.some((place) => isWithin(place, path));
   const page = () => {
     const guest = who && isBorrowed() && guests.get(who.member);
@@ -239,6 +241,7 @@ function Gate({ path, children }: { path: string; children?: ComponentChildren }
     if (who === null && (hasMembers || hadGuests.current) && (!isOpen || path === '/verify'))
       return <WhoIsIt />;
     if (who === null && isPrivate && !isOpen) return <MembersOnly />;
+    if (who && ended && !isOpen) return <LockedOut who={who} status={ended.status} />;
     // A vote comes first, and asks for the way back when the ballot is in.
     if (isWayBackDue && !isOpen && !path.startsWith('/polls/')) return <LastStep />;
     return children;
@@ -255,7 +258,7 @@ function Gate({ path, children }: { path: string; children?: ComponentChildren }
 
 export function Frame({ path, children }: { path: string; children?: ComponentChildren }) {
   const reader = useReader();
-  const member = reader.id;
+  const member = useEndedKey() ? '' : reader.id;
   const isVisitor = useIdentity() === null;
   const { stage } = useGuests();
   const known = useRef(member);

@@ -11,6 +11,7 @@ export type AnyKey = Pick<Api.SpareKey, 'key' | 'name'> & Partial<Api.SpareKey>;
 
 export function keyName({ purpose, name }: AnyKey) {
   if (purpose === 'code') return t('Recovery code');
+  if (purpose === 'link') return t('Link for the new device');
   if (purpose === 'passkey') return name ? t('Passkey from {name}', { name }) : t('Passkey');
   if (name === BORROWED) return t('Borrowed device');
   return name || t('Device without a name');

@@ -15,7 +15,7 @@ async function moveSignedIn(id: string, site: string) {
   const passkeys = sparesInForce(member).filter(({ purpose }) => purpose === 'passkey');
   if (passkeys.length > 0 && link.hostname !== location.hostname)
     link.search = `passkeys=${Math.max(...passkeys.map(({ from }) => Number(from)))}`;
-  link.hash = new URL(await addSignInLink(member)).hash;
+  link.hash = new URL((await addSignInLink(member)).url).hash;
   location.assign(link);
 }
 

@@ -11,13 +11,13 @@ import { canAskForPasskey, hasPasskeys, passkeySecret } from '../lib/passkey.ts'
 import { isOfficer, may, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { save } from '../lib/save.ts';
-import { sparesInForce } from '../lib/people.ts';
-import { addCode, addPasskey } from '../lib/spare.ts';
+import { hasCode } from '../lib/people.ts';
+import { addPasskey, makeCode, type MadeCode } from '../lib/spare.ts';
 import { isBorrowed } from '../lib/storage.ts';
 import { codeSubject, setWayBackDue, useWayBackDue } from '../lib/way_back.ts';
 import { Icon } from './icon.tsx';
 import { IdInput } from './input.tsx';
-import { Heading } from './parts.tsx';
+import { Action, Heading } from './parts.tsx';
 import { Step } from './step.tsx';
 
 /**
@@ -39,7 +39,12 @@ function draftOf(assembly: string, title: string, code: string) {
  * Shows a new recovery code, this one time. Printing the page prints only the code. Without `done`,
  * the code is that of a newcomer on somebody else's device.
  */
-export function NewCode({ code, name, done }: { code: string; name: string; done?: () => void }) {
+export function NewCode({
+  code,
+  replace,
+  name,
+  done,
+}: MadeCode & { name: string; done?: () => void }) {
   const assembly = useAnswer('', {}).value?.name ?? '';
   const title = t('Recovery code of {name} for {assembly}', { name, assembly });
   const use = t('To get back in, enter it at {address}', { address: urlOf('/sign-in') });
@@ -47,7 +52,8 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
   const isOwnDevice = done !== undefined && !isBorrowed();
   // An officer's mailbox would open the office too, and with `nodes` the backups.
   const mayMail = isOwnDevice && reader.member !== undefined && !isOfficer(reader);
-  const kept = () => {
+  const kept = async () => {
+    await replace?.();
     setWayBackDue(reader.id, false);
     done?.();
   };
@@ -70,6 +76,13 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
         {restores.length > 0 && <p class="small">{restores}</p>}
       </div>
       <p>{t('You see it only now. Keep it like a house key: whoever has it can vote as you.')}</p>
+      {replace && (
+        <p class="note warn">
+          {t(
+            'This code works only after you choose “I have kept it”. Until then, your old one works.',
+          )}
+        </p>
+      )}
       {mayMail && (
         <div class="stack tight">
           <a class="button main" href={draftOf(assembly, title, code)}>
@@ -92,9 +105,9 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
           <button onClick={() => save('recovery-code.txt', file())}>{t('Save')}</button>
         )}
         {done && (
-          <button class={mayMail ? '' : 'main'} onClick={kept}>
+          <Action kind={mayMail && !replace ? '' : 'main'} run={kept}>
             {t('I have kept it')}
-          </button>
+          </Action>
         )}
       </div>
     </div>
@@ -126,7 +139,7 @@ function Decline({ member }: { member: string }) {
   );
 }
 
-/** For a newcomer who left the page while it showed a code. A new code would end that one. */
+/** For a newcomer who left the page while it showed a code. */
 const KeptBefore = ({ member }: { member: string }) => (
   <div class="note">
     <p>{t('You got a recovery code before. If you have not kept it, get a new one.')}</p>
@@ -140,10 +153,10 @@ const KeptBefore = ({ member }: { member: string }) => (
 export function Offer({ member, isNeeded }: { member: Api.MemberGetAnswer; isNeeded: boolean }) {
   const isDue = useWayBackDue(member.id);
   const canMail = !isOfficer(useReader());
-  const [made, setMade] = useState<{ code?: string } | null>(null);
+  const [made, setMade] = useState<{ code?: MadeCode } | null>(null);
   const [isBusy, setBusy] = useState(false);
   if (!isNeeded && !made && !isBusy) return null;
-  const make = (add: () => Promise<string | void>) => async () => {
+  const make = (add: () => Promise<MadeCode | void>) => async () => {
     setBusy(true);
     const code = await add().catch((problem: unknown) => {
       setBusy(false);
@@ -151,7 +164,6 @@ export function Offer({ member, isNeeded }: { member: Api.MemberGetAnswer; isNee
     });
     setMade({ code: code ?? undefined });
   };
-  const hasCode = !isBusy && sparesInForce(member).some(({ purpose }) => purpose === 'code');
   if (made && !made.code)
     return (
       <p class="note good" role="status">
@@ -174,7 +186,7 @@ export function Offer({ member, isNeeded }: { member: Api.MemberGetAnswer; isNee
         </div>
       </div>
       {made?.code ? (
-        <NewCode code={made.code} name={member.name || member.id} done={() => setMade({})} />
+        <NewCode {...made.code} name={member.name || member.id} done={() => setMade({})} />
       ) : (
         <div class="offers">
           {hasPasskeys() && (
@@ -183,13 +195,17 @@ export function Offer({ member, isNeeded }: { member: Api.MemberGetAnswer; isNee
           <Step
             look={hasPasskeys() ? '' : 'main'}
             label={hasPasskeys() ? t('Get a recovery code instead') : t('Get a recovery code')}
-            run={make(() => addCode(member))}
+            run={make(() => makeCode(member))}
           />
         </div>
       )}
       {isDue &&
         !made &&
-        (hasCode ? <KeptBefore member={member.id} /> : <Decline member={member.id} />)}
+        (!isBusy && hasCode(member) ? (
+          <KeptBefore member={member.id} />
+        ) : (
+          <Decline member={member.id} />
+        ))}
     </section>
   );
 }

@@ -6,15 +6,21 @@ import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { whose } from '../lib/enrol.ts';
-import { forgetRound } from '../lib/inviting.ts';
-import { forget, useIdentity, type Identity } from '../lib/keys.ts';
+import { useIdentity, type Identity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { hasPasskeys } from '../lib/passkey.ts';
-import { aboutMember, keysInForce, sparesInForce } from '../lib/people.ts';
+import { aboutMember, hasCode, keysInForce, sparesInForce } from '../lib/people.ts';
 import { isOfficer, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { save } from '../lib/save.ts';
-import { addCode, addKeyFile, addPasskey, addSignInLink } from '../lib/spare.ts';
+import {
+  addKeyFile,
+  addPasskey,
+  addSignInLink,
+  makeCode,
+  removeKey,
+  type MadeCode,
+} from '../lib/spare.ts';
 import { isBorrowed } from '../lib/storage.ts';
 import { Act } from '../parts/act.tsx';
 import { LanguageChoice } from '../parts/brand.tsx';
@@ -26,18 +32,22 @@ import { MailSettings } from '../parts/mail_settings.tsx';
 import { Action, Badge, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { PassLink } from '../parts/pass_link.tsx';
 import { Code } from '../parts/qr_code.tsx';
+import { LockedOut, SignOut, signOut, wayBackWords } from '../parts/sign_out.tsx';
 import { NewCode } from '../parts/spare_keys.tsx';
 import { Step } from '../parts/step.tsx';
 import { Ways } from './sign_in.tsx';
 
 type Own = { member: Api.MemberGetAnswer; who: Identity; reload: () => Promise<void> };
 
-async function signOut({ member }: Identity) {
-  forgetRound(member);
-  await forget(member);
-}
-
-const Remove = ({ entry, onDone }: { entry: AnyKey; onDone: () => void }) => (
+const Remove = ({
+  entry,
+  warning,
+  onDone,
+}: {
+  entry: AnyKey;
+  warning?: string;
+  onDone: () => void;
+}) => (
   <Act
     label={t('Remove')}
     confirm={t('Remove “{name}”', { name: keyName(entry) })}
@@ -49,15 +59,19 @@ const Remove = ({ entry, onDone }: { entry: AnyKey; onDone: () => void }) => (
       <strong>{tx('“{name}” will never work again.', { name: keyName(entry) })}</strong>{' '}
       {t('Votes that you have cast stay valid.')}
     </p>
+    {warning && <p>{warning}</p>}
   </Act>
 );
 
 function StayingIn({ member, reload }: Own) {
-  const [code, setCode] = useState('');
+  const [code, setCode] = useState<MadeCode | null>(null);
   const spares = sparesInForce(member);
-  const hasCode = spares.some(({ purpose }) => purpose === 'code');
   const hasOffice = isOfficer(useReader());
-  const makeCode = () => addCode(member).then(setCode).then(reload);
+  const showCode = () => makeCode(member).then(setCode).then(reload);
+  const hideCode = () => {
+    setCode(null);
+    reload();
+  };
   return (
     <Section title={t('Getting back in')}>
       <p class={spares.length === 0 ? 'note warn' : 'small'}>
@@ -74,11 +88,18 @@ function StayingIn({ member, reload }: Own) {
           </KeyRow>
         ))}
       </ul>
-      {hasCode && hasOffice && !code && (
+      {hasCode(member) && hasOffice && !code && (
         <p class="small">{t('You hold an office. If your code is in your mailbox, replace it.')}</p>
       )}
       {code ? (
-        <NewCode code={code} name={member.name || member.id} done={() => setCode('')} />
+        <>
+          <NewCode {...code} name={member.name || member.id} done={hideCode} />
+          {code.replace && (
+            <div>
+              <button onClick={hideCode}>{t('Keep my old code')}</button>
+            </div>
+          )}
+        </>
       ) : (
         <div class="row top">
           {hasPasskeys() && (
@@ -89,8 +110,8 @@ function StayingIn({ member, reload }: Own) {
               {t('Save a passkey')}
             </Action>
           )}
-          <Action run={makeCode}>
-            {hasCode ? t('Replace my recovery code') : t('Get a recovery code')}
+          <Action run={showCode}>
+            {hasCode(member) ? t('Replace my recovery code') : t('Get a recovery code')}
           </Action>
         </div>
       )}
@@ -99,8 +120,16 @@ function StayingIn({ member, reload }: Own) {
 }
 
 function Devices({ member, who, reload }: Own) {
-  const [link, setLink] = useState('');
+  const [link, setLink] = useState<{ url: string; key: string } | null>(null);
   const keys = keysInForce(member);
+  const openLinks = (member.spares ?? []).filter(
+    ({ purpose, expires }) => purpose === 'link' && Number(expires) > Date.now(),
+  );
+  const endLink = async (key: string) => {
+    await removeKey(member, key);
+    await reload();
+    setLink(null);
+  };
   return (
     <Section title={t('Devices')}>
       <p class="small">{t('Each of these can vote as you. Remove a lost one at once.')}</p>
@@ -114,21 +143,32 @@ function Devices({ member, who, reload }: Own) {
               note={isHere && <Badge tone="good">{t('This browser')}</Badge>}
             >
               {keys.length > 1 && !(isHere && isBorrowed()) && (
-                <Remove entry={entry} onDone={isHere ? () => signOut(who) : reload} />
+                <Remove
+                  entry={entry}
+                  warning={isHere ? wayBackWords(member) : undefined}
+                  onDone={isHere ? () => signOut(who) : reload}
+                />
               )}
             </KeyRow>
           );
         })}
+        {!link &&
+          openLinks.map((entry) => (
+            <KeyRow key={entry.key} entry={entry}>
+              <Remove entry={entry} onDone={reload} />
+            </KeyRow>
+          ))}
       </ul>
       {link ? (
         <div class="card flat stack" role="status">
           <p>{t('Scan this with your new device, or open the link there. It works once.')}</p>
-          <Code text={link} label={t('QR code of the link below')} />
-          <PassLink label={t('Link for the new device')} link={link} message="" />
+          <Code text={link.url} label={t('QR code of the link below')} />
+          <PassLink label={t('Link for the new device')} link={link.url} message="" />
           <p class="small">{t('Give it to nobody else: whoever opens it can vote as you.')}</p>
-          <div>
-            <button onClick={() => setLink('')}>{t('Done')}</button>
-          </div>
+          <p>
+            {t('Choose “Done” only when the new device is signed in, because that ends the link.')}
+          </p>
+          <Action run={() => endLink(link.key)}>{t('Done')}</Action>
         </div>
       ) : (
         <Action run={() => addSignInLink(member).then(setLink)}>{t('Add a device')}</Action>
@@ -181,33 +221,6 @@ function CommandLine({ member, reload }: Own) {
   );
 }
 
-function SignOut({ who, isLast }: { who: Identity; isLast: boolean }) {
-  const [asked, setAsked] = useState(false);
-  if (!asked)
-    return (
-      <div>
-        <button class="danger" onClick={() => setAsked(true)}>
-          {t('Sign out')}
-        </button>
-      </div>
-    );
-  return (
-    <div class="ask bad stack" role="alert">
-      <p>
-        {isLast
-          ? t('You have no passkey, code or other device. Only the officers could let you back in.')
-          : t('Your membership and your votes stay. To return, sign in again.')}
-      </p>
-      <div class="row">
-        <button class="danger filled" onClick={() => signOut(who)}>
-          {t('Sign out of this browser')}
-        </button>
-        <button onClick={() => setAsked(false)}>{t('Not now')}</button>
-      </div>
-    </div>
-  );
-}
-
 function Settings(own: Own) {
   const { member, who } = own;
   return (
@@ -236,33 +249,13 @@ function Settings(own: Own) {
               {t('Share or lend this device')}
             </a>
             <CommandLine {...own} />
-            <SignOut
-              who={who}
-              isLast={keysInForce(member).length + sparesInForce(member).length < 2}
-            />
+            <SignOut who={who} member={member} />
           </>
         )}
       </div>
     </div>
   );
 }
-
-/** Says why the key of this browser no longer works, and what to do. */
-const LockedOut = ({ who, isRevoked }: { who: Identity; isRevoked: boolean }) => (
-  <div class="stack entry">
-    <Heading title={t('This browser is no longer signed in')}>
-      {isRevoked
-        ? t('Your membership was ended. To return, ask an officer for a new invitation.')
-        : t('This device was removed from your account, or the group doesn’t know it.')}
-    </Heading>
-    <button class="main big" onClick={() => signOut(who)}>
-      {t('Sign out, and sign in another way')}
-    </button>
-    <p>
-      <a href="/lost/stop">{t('Somebody else is trying to get my account')}</a>
-    </p>
-  </div>
-);
 
 function SignedIn({ who }: { who: Identity }) {
   const concerns = aboutMember(who.member);
@@ -273,7 +266,7 @@ function SignedIn({ who }: { who: Identity }) {
     concerns,
   );
   if (found === null || (found && found.state !== 'valid'))
-    return <LockedOut who={who} isRevoked={found?.status === 'revoked'} />;
+    return <LockedOut who={who} status={found?.status} />;
   const name = answer.value?.name || found?.name || who.member;
   const status = answer.value?.status ?? found?.status;
   return (
@@ -291,7 +284,7 @@ function SignedIn({ who }: { who: Identity }) {
       <Loaded from={answer}>
         {(member) => <Settings member={member} who={who} reload={answer.reload} />}
       </Loaded>
-      {!answer.value && answer.problem && <SignOut who={who} isLast={false} />}
+      {!answer.value && answer.problem && <SignOut who={who} />}
       {status && status !== 'retired' && <Leave isActive={status === 'active'} onDone={reload} />}
     </>
   );
