@@ -330,7 +330,10 @@ test('the keys of off-site copies', async (t) => {
     await hosts.json(['vote', 'strike', 'yes', '--why', 'My foreman must not know.'], {
       as: 'bob',
     });
-    first = await night(store, { RCLONE_CRYPT_NO_DATA_ENCRYPTION: 'true' });
+    await save();
+    const unencrypted = await verify(store, { RCLONE_CRYPT_NO_DATA_ENCRYPTION: 'true' });
+    assert.match(unencrypted.error, /not copied: unset RCLONE_CRYPT_NO_DATA_ENCRYPTION,/);
+    first = await copy();
     assert.equal(await chosen(alice, store), first);
     assert.match(
       (await verify()).error,

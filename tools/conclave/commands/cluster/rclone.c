@@ -142,15 +142,16 @@ void rclone_prepare_upload(struct rclone *rclone, bool has_bucket)
 
 const char *rclone_use_password(struct rclone *rclone, const char *path, const char *password)
 {
-    /* The user's environment must neither change the format, nor make rclone log its variables. */
-    static const char *const fixed[] = {CRYPT "TYPE=crypt",
-                                        CRYPT "PASSWORD2=",
-                                        CRYPT "NO_DATA_ENCRYPTION=false",
-                                        CRYPT "FILENAME_ENCRYPTION=standard",
-                                        CRYPT "FILENAME_ENCODING=base32",
-                                        "RCLONE_VERBOSE=0",
-                                        "RCLONE_QUIET=false",
-                                        "RCLONE_LOG_LEVEL=NOTICE"};
+    /* In rclone 1.73 such a variable wins over ours, and could replace the key or the cipher. */
+    for (size_t i = 0; environ[i] != nullptr; i++) {
+        if (strncmp(environ[i], "RCLONE_CRYPT_", strlen("RCLONE_CRYPT_")) == 0) {
+            return scope_format(rclone->scope, "unset %.*s, because it would change the encryption",
+                                (int)strcspn(environ[i], "="), environ[i]);
+        }
+    }
+    /* A verbose rclone would log its variables. */
+    static const char *const fixed[] = {CRYPT "TYPE=crypt", "RCLONE_VERBOSE=0",
+                                        "RCLONE_QUIET=false", "RCLONE_LOG_LEVEL=NOTICE"};
     for (size_t i = 0; i < COUNT_OF(fixed); i++) {
         add_variable(rclone, fixed[i]);
     }
