@@ -14,7 +14,7 @@ import { Tick, toggled } from './choices.tsx';
 import { Loaded } from './parts.tsx';
 import { Name } from './person.tsx';
 
-const EFFECTS_MAX = 64; // of one proposal
+export const EFFECTS_MAX = 64; // of one proposal
 
 function Together() {
   const [spared, setSpared] = useState<string[]>([]);
@@ -27,7 +27,8 @@ function Together() {
     () => readList('members', { applicants: true, invitation: 'none' }, 'id', EFFECTS_MAX, begun),
     changesMember,
   );
-  const ids = joined.value?.items.filter(({ kind }) => kind !== 'service').map(({ id }) => id) ?? [];
+  const ids =
+    joined.value?.items.filter(({ kind }) => kind !== 'service').map(({ id }) => id) ?? [];
   const next = joined.value?.next;
   const chosen = ids.filter((id) => !spared.includes(id));
   const command = async (): Promise<Command<'proposal.submit'>> => {
