@@ -126,6 +126,9 @@ STORY(version_7_has_no_such_outage)
 {
     stage_restart_at(7);
     write_in("policies.ranking", "tie", "'listed'");
+    write_in("policies.election", "hidden", "null");
+    write_in("policies.meeting-election", "hidden", "null");
+    write_in("policies.second-vote", "hidden", "null");
     begin_with_gateway(3 * DAY);
     stop_for(2 * DAY);
     assert_int_equal(length_ms(), 7 * DAY);

@@ -65,8 +65,10 @@ void adopt(const char *template_name)
     }
     answer_foreach (addition, answer_borrow(&stage.scope, stage.additions), "") {
         json_t *map = answer_at(answer_borrow(&stage.scope, file), answer_text(addition, "0")).json;
+        const char *key = answer_text(addition, "1");
+        json_t *value = json_array_get(addition.json, 2);
         assert_int_equal(
-            json_object_set(map, answer_text(addition, "1"), answer_at(addition, "2").json), 0);
+            json_is_null(value) ? json_object_del(map, key) : json_object_set(map, key, value), 0);
     }
     stage_send("ada", "constitution.apply", constitution_body(&stage.machine, json_incref(file)));
     wait_for(1); /* for the timers that follow an adoption */

@@ -56,7 +56,7 @@ void weigh(const char *who, unsigned weight);
 void seat(const char *group, const char *who);
 void seat_for(const char *group, const char *who, uint64_t ms);
 
-/* Adds a key with a JSON value to the map at `path` of the template. */
+/* Adds a key with a JSON value to the map at `path` of the template. Null removes the key. */
 void write_in(const char *path, const char *key, const char *value);
 
 /* Adopts a template, with the members who were seated. */

@@ -94,9 +94,7 @@ static void append_rules(struct buffer *text, const char *name)
 {
     for (const struct template_file *file = template_files; file->name != NULL; file++) {
         if (strcmp(file->name, name) == 0) {
-            /* The stage has no trustees. */
-            const char *rules = rules_file_settled(&stage.scope, file->text, false);
-            buffer_append(text, rules, strlen(rules));
+            buffer_append(text, file->text, strlen(file->text));
             return;
         }
     }

@@ -120,7 +120,10 @@ bool hiding_slice(struct draft *draft, const struct schema_field *field, struct 
         fitting_append(text, "%s", trustees->all[(first + draft->position) % trustees->count].id);
     } else if (same(field->name, "hidden") && field->type == SCHEMA_WORD &&
                mode_of(draft) != HIDING_NONE) {
-        fitting_append(text, "%s", hiding_name(mode_of(draft)));
+        const bool is_conditional = mode_of(draft) == HIDING_SECRET &&
+                                    !same(draft->owner, "poll.open") && chance(&draft->random, 30);
+        fitting_append(text, "%s",
+                       hiding_name(is_conditional ? HIDING_IF_POSSIBLE : mode_of(draft)));
     } else if (field->type == SCHEMA_ID && names_of(&history->names, "hidden") != NULL &&
                strncmp(draft->name, "trustee.", 8) == 0 && same(field->name, "poll")) {
         fitting_append(text, "%s", names_pick(&history->names, "hidden", &draft->random)->id);

@@ -36,6 +36,7 @@
 #include "governance/task/task_record.h"
 #include "governance/track/track_store.h"
 #include "governance/trustee/ceremony.h"
+#include "governance/trustee/secrecy.h"
 #include "governance/workflow/attached/attached.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/election/election.h"
@@ -541,6 +542,12 @@ static enum conclave_code load_election_plan(const struct record *record)
     return election_plan_load(record->transaction, load_be32(record->rest.data), &plan);
 }
 
+static enum conclave_code load_secrecy(const struct record *record)
+{
+    bool has_begun;
+    return secrecy_has_begun(record->transaction, &has_begun);
+}
+
 enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice key, bool was_read)
 {
     static enum conclave_code (*const loaders[UINT8_MAX + 1])(const struct record *) = {
@@ -610,6 +617,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_OPTION] = load_option,
         [KEY_SLATE] = load_slate,
         [KEY_METER] = load_meter,
+        [KEY_SECRECY] = load_secrecy,
         [KEY_CEREMONY] = load_ceremony,
         [KEY_HIDDEN_BOX] = load_boxed,
         [KEY_HIDDEN_LINES] = load_frozen_lines,

@@ -125,8 +125,8 @@ static bool play_template(const struct template_file *template)
     bool is_valid = true;
     rules_file_init(&draft, template->name);
     if (options.directory == NULL) {
-        const char *text = rules_file_settled(&scope, template->text, false); /* no trustees */
-        buffer_append(&draft.text, text, strlen(text));
+        /* No trustees are named, so votes with `secret-if-possible` stay public. */
+        buffer_append(&draft.text, template->text, strlen(template->text));
     } else {
         is_valid = read_text(&draft.text,
                              scope_format(&scope, "%s/%s.yaml", options.directory, template->name));

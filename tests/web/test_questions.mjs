@@ -58,7 +58,7 @@ async function planFiles({ cluster, directory, site, page, keys, ask }) {
     });
     return `${error}${out}`.replace(/\s+/g, ' ');
   };
-  assert.match(await plan(), /PUBLIC, because secret ones need 3 .*elections are public/);
+  assert.match(await plan(), /elections are public until the group first has trustees/);
   await page.goto(`${site}/rules/start?template=club`);
   await sees(page, 'Secret elections need 3 to');
   await fillIn(page, 'Place (optional)', 'The boathouse');
@@ -70,10 +70,8 @@ async function planFiles({ cluster, directory, site, page, keys, ask }) {
   );
   const text = fs.readFileSync(file, 'utf8').replace('2027-03-20 14:00Z', '2027-04-02 18:00Z');
   fs.writeFileSync(file, text);
-  assert.doesNotMatch(await plan(), /sample date|PUBLIC/);
+  assert.doesNotMatch(await plan(), /sample date|elections are public/);
   fs.writeFileSync(file, `${text}trustees: []\n`);
-  assert.match(await plan(), /PUBLIC, because the cluster has no trustees/);
-  fs.writeFileSync(file, `${text.replaceAll('-if-possible', '')}trustees: []\n`);
   assert.match(await plan(), /need trustees.*nothing was changed/);
 }
 

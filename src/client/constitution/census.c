@@ -145,6 +145,22 @@ bool census_finish(struct census *census)
 
 /* --- Groups --- */
 
+static bool has_mode(struct answer step, struct answer policy, const char *mode)
+{
+    return answer_is(step, "hidden", mode) || answer_is(policy, "hidden", mode);
+}
+
+bool census_is_secret(const struct census *census, struct answer step, struct answer policy)
+{
+    return has_mode(step, policy, "secret") ||
+           (census->can_be_secret && has_mode(step, policy, "secret-if-possible"));
+}
+
+bool census_is_hidden(const struct census *census, struct answer step, struct answer policy)
+{
+    return census_is_secret(census, step, policy) || has_mode(step, policy, "sealed");
+}
+
 const uint64_t *census_holders(const struct census *census, const char *group)
 {
     uint32_t number = group_number(census, group);

@@ -31,6 +31,7 @@ struct census {
     struct buffer *records;     /* holds `members` */
     const struct census_member *members;
     uint32_t count, invitee_count;
+    bool can_be_secret; /* votes with `secret-if-possible` are secret under the new file */
     uint64_t *holders[LIMIT_CONSTITUTION_ITEMS];
     uint32_t holder_counts[LIMIT_CONSTITUTION_ITEMS];
 };
@@ -40,6 +41,10 @@ struct census {
 void census_begin(struct census *census, struct answer before, struct answer file);
 void census_add(struct census *census, struct answer member);
 bool census_finish(struct census *census) MUST_USE;
+
+/* Return whether a vote step with this policy would be secret today, or sealed or secret. */
+bool census_is_secret(const struct census *census, struct answer step, struct answer policy);
+bool census_is_hidden(const struct census *census, struct answer step, struct answer policy);
 
 /* Return the holders of a group, and their number. */
 const uint64_t *census_holders(const struct census *census, const char *group);

@@ -120,10 +120,11 @@ bool coalition_falls_back(const struct census *census, struct answer track)
            census_count(census, census_groups(census, voters, CENSUS_VOTING)) == 0;
 }
 
-uint64_t coalition_least_ballots(struct answer vote, struct answer policy)
+uint64_t coalition_least_ballots(const struct census *census, struct answer vote,
+                                 struct answer policy)
 {
     uint64_t ballots = answer_u64(vote, "least");
-    bool is_secret = answer_is(policy, "hidden", "secret") || answer_is(vote, "hidden", "secret");
+    bool is_secret = census_is_secret(census, vote, policy);
     return !is_secret ? 0 : ballots > LIMIT_SECRET_LEAST ? ballots : LIMIT_SECRET_LEAST;
 }
 

@@ -64,7 +64,8 @@ struct answer coalition_step_groups(struct answer step);
 struct answer coalition_authors(struct answer track);
 
 /* Returns the fewest ballots that the vote counts if it is secret, and otherwise 0. */
-uint64_t coalition_least_ballots(struct answer vote, struct answer policy);
+uint64_t coalition_least_ballots(const struct census *census, struct answer vote,
+                                 struct answer policy);
 
 /* Returns whether this is the amending track and its voters cannot vote. All members then take
  * their place. */

@@ -353,7 +353,7 @@ static void list_vote(const struct listing *listing)
     }
     if (listing->mode == GATES_UNOPPOSED || listing->mode == GATES_BLOCKED) {
         /* A secret vote with too few voters is counted like an open one. trustees.c warns of it. */
-        uint64_t ballots = coalition_least_ballots(listing->step, policy);
+        uint64_t ballots = coalition_least_ballots(listing->gates->census, listing->step, policy);
         need_heads(listing, no_quorum, own->set, ballots <= voters ? ballots : 0);
         need_heads(listing, no_quorum, own->set, quorum_needed(policy, "heads", voters));
         need_weight(listing, no_quorum, own->set, quorum_needed(policy, "weight", weight));
@@ -393,8 +393,9 @@ static void list_boycott(const struct listing *listing)
 {
     const struct gates_step *own = listing->own;
     struct outcome outcome = {.total = heads_of(listing, own->set), .others = MEASURE_MISSING};
-    uint64_t quorum = max_u64(quorum_needed(own->policy, "heads", outcome.total),
-                              coalition_least_ballots(listing->step, own->policy));
+    uint64_t quorum =
+        max_u64(quorum_needed(own->policy, "heads", outcome.total),
+                coalition_least_ballots(listing->gates->census, listing->step, own->policy));
     outcome.roll = outcome.total;
     listing->gates->is_exact &= !answer_is(own->policy, "quorum.2", "weight");
     for (uint32_t i = 0; i < own->condition_count; i++) {

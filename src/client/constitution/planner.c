@@ -98,8 +98,8 @@ static json_t *make(struct planning *planning, struct source *source)
     const struct census *census = &planning->census;
     planning->cluster = source_ask(source, "cluster.get");
     if (planning->cluster.json == NULL || !read_members(planning, source) ||
-        !read_founding(planning, source) || !planning_find_routes(planning) ||
-        !planning_read_trustees(planning, source)) {
+        !read_founding(planning, source) || !planning_read_trustees(planning, source) ||
+        !planning_find_routes(planning)) {
         return NULL;
     }
     size_t main_count = 0;

@@ -43,7 +43,7 @@ static uint64_t full_time(const struct planning *planning, const struct route *r
                            answer_u64(*step, "at_most") + answer_u64(*step, "within"));
         time_ms += answer_u64(*step, "open_for") + answer_u64(*step, "after");
         time_ms += policy.json != NULL ? calls * powers_call_ms(planning) : 0;
-        if (answer_has(*step, "hidden") || answer_has(policy, "hidden")) {
+        if (census_is_hidden(&planning->census, *step, policy)) {
             time_ms += (calls + 1) * (opening_ms + answer_u64(*step, "second"));
         }
     }

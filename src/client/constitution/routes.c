@@ -24,7 +24,7 @@ const char *routes_policy_for(struct answer vote, const char *category)
 
 /* Returns the shortest time until `enact`, if every step succeeds. If `is_opposed`, some voters
  * delay it by staying silent. */
-static uint64_t least_time(struct answer file, struct answer track, const char *category,
+static uint64_t least_time(const struct census *census, struct answer track, const char *category,
                            bool is_opposed)
 {
     struct flow flow;
@@ -33,12 +33,12 @@ static uint64_t least_time(struct answer file, struct answer track, const char *
     for (size_t i = 0, count = 0; i <= flow.enact && count < flow.count; count++) {
         struct answer step = flow.steps[i];
         struct answer policy =
-            answer_field(answer_at(file, "policies"), routes_policy_for(step, category));
+            answer_field(answer_at(census->file, "policies"), routes_policy_for(step, category));
         uint64_t open_ms = answer_u64(step, "open_for");
         uint64_t early_ms = answer_u64(
             policy, answer_has(policy, "close_when") ? "min_open_ms" : "early_close.min_open_ms");
         bool is_early = (answer_has(policy, "early_close") || answer_has(policy, "close_when")) &&
-                        !answer_has(policy, "hidden") && !answer_has(step, "hidden");
+                        !census_is_hidden(census, step, policy);
         bool is_delayed = is_opposed &&
                           strstr(answer_text(policy, "close_when"), "missing") != NULL;
         time_ms += is_early && !is_delayed && early_ms < open_ms ? early_ms : open_ms;
@@ -82,8 +82,8 @@ static struct route *route_of(struct planning *planning, size_t first, const cha
         .categories = words_list(planning->scope),
         .title = words_name(planning->scope, WORDS_TRACK, name),
         .label = words_name(planning->scope, WORDS_TRACK, name),
-        .least_ms = least_time(file, track, category, false),
-        .opposed_ms = least_time(file, track, category, true)};
+        .least_ms = least_time(&planning->census, track, category, false),
+        .opposed_ms = least_time(&planning->census, track, category, true)};
     return route;
 }
 

@@ -132,28 +132,45 @@ static void say_reads(const struct planning *planning, struct answer list)
     }
 }
 
-/* Says whose elections are secret, and whose are public. */
+static void say_steps(struct answer list, const char *id, struct answer names)
+{
+    if (answer_count(names, "") > 0) {
+        words_add(list, words_say(list.scope, id, "names", words_and_all(names)));
+    }
+}
+
+/* Says whose elections are secret, and whose are public. A group that has a constitution is told
+ * only of public ones. Release 1.1.0 removed `hidden` from the file of a group that could not yet
+ * vote in secret, so a group without secret elections also learns how to get them. */
 static void say_elections(const struct planning *planning, struct answer list)
 {
-    static const char *const ids[] = {"plan.elections.public", "plan.elections.secret"};
-    struct answer file = planning->census.file;
-    struct answer names[] = {words_list(list.scope), words_list(list.scope)};
-    answer_foreach_field (name, track, file, "tracks") {
+    const struct census *census = &planning->census;
+    struct answer secret = words_list(list.scope);
+    struct answer later = words_list(list.scope);
+    struct answer open = words_list(list.scope);
+    answer_foreach_field (name, track, census->file, "tracks") {
         answer_foreach (step, track, "steps") {
             struct answer policy =
-                answer_field(answer_at(file, "policies"), answer_text(step, "policy"));
+                answer_field(answer_at(census->file, "policies"), answer_text(step, "policy"));
+            const bool is_later = answer_is(step, "hidden", "secret-if-possible") ||
+                                  answer_is(policy, "hidden", "secret-if-possible");
             if (answer_has(track, "elects") && policy.json != NULL) {
-                words_add(names[answer_is(step, "hidden", "secret") ||
-                                answer_is(policy, "hidden", "secret")],
+                words_add(census_is_secret(census, step, policy) ? secret
+                          : is_later                             ? later
+                                                                 : open,
                           words_note(list.scope, answer_text(track, "elects.group"),
                                      words_of_name(list.scope, answer_text(step, "name"))));
             }
         }
     }
-    for (size_t i = 0; i < 2; i++) {
-        if (answer_count(names[i], "") > 0) {
-            words_add(list, words_say(list.scope, ids[i], "names", words_and_all(names[i])));
-        }
+    const bool is_first = census->before.json == NULL;
+    const bool lacks_key = answer_count(secret, "") + answer_count(later, "") == 0;
+    if (is_first || lacks_key) {
+        say_steps(list, is_first ? "plan.elections.public" : "plan.elections.lost", open);
+    }
+    say_steps(list, "plan.elections.later", later);
+    if (is_first) {
+        say_steps(list, "plan.elections.secret", secret);
     }
 }
 
@@ -256,6 +273,7 @@ struct answer transition_sentences(const struct planning *planning, struct sourc
         words_add(list, words_say(list.scope, "plan.founder_leaves", "member", planning->leaver));
     }
     if (json_equal(census->before.json, census->file.json)) {
+        say_elections(planning, list);
         return list;
     }
     say_reads(planning, list);
@@ -272,6 +290,9 @@ struct answer transition_sentences(const struct planning *planning, struct sourc
         *main_count = answer_count(list, "");
         is_read = say_displaced(planning, source, list, &displaced[0]) &&
                   say_displaced(planning, source, list, &displaced[1]);
+    }
+    if (census->before.json != NULL) {
+        say_elections(planning, list);
     }
     say_lost_labels(planning, list);
     if (planning->voters.json == NULL) {

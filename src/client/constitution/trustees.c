@@ -5,12 +5,6 @@
 #include "client/words/words.h"
 #include "common/auth/node_trustee.h"
 
-static bool is_hidden(const struct route *route)
-{
-    return answer_has(route->question.policy, "hidden") ||
-           answer_has(coalition_vote_step(route->question.track), "hidden");
-}
-
 static bool concerns_trustees(const struct planning *planning)
 {
     const struct census *census = &planning->census;
@@ -18,10 +12,22 @@ static bool concerns_trustees(const struct planning *planning)
     answer_foreach_field (name, policy, census->file, "policies") {
         concerns = concerns || answer_has(policy, "hidden");
     }
-    for (size_t i = 0; i < planning->route_count; i++) {
-        concerns = concerns || is_hidden(&planning->routes[i]);
+    answer_foreach_field (name, track, census->file, "tracks") {
+        answer_foreach (step, track, "steps") {
+            concerns = concerns || answer_has(step, "hidden");
+        }
     }
     return concerns;
+}
+
+/* Returns whether the members meet the condition of `secret-if-possible`, given trustees. */
+static bool has_equal_voters(const struct census *census)
+{
+    bool are_equal = census->count >= LIMIT_SECRET_LEAST && census->count <= LIMIT_HIDDEN_ROLL;
+    for (uint32_t rank = 1; are_equal && rank < census->count; rank++) {
+        are_equal = census->members[rank].weight == census->members[0].weight;
+    }
+    return are_equal;
 }
 
 bool planning_read_trustees(struct planning *planning, struct source *source)
@@ -51,8 +57,11 @@ bool planning_read_trustees(struct planning *planning, struct source *source)
             }
         }
         planning->trustees_follow_nodes = keeps ? answer_has(page, "follows_nodes") : of_nodes;
+        planning->census.can_be_secret = answer_has(page, "secrecy_begun");
         more = answer_has(page, "more") && answer_count(planning->trustees, "") < wanted;
     }
+    planning->census.can_be_secret |= answer_count(planning->trustees, "") > 0 &&
+                                      has_equal_voters(&planning->census);
     return true;
 }
 
@@ -121,7 +130,8 @@ static const char *obstacle(const struct planning *planning, const struct route 
 {
     struct scope *scope = planning->scope;
     struct answer track = route->question.track;
-    uint64_t least = coalition_least_ballots(coalition_vote_step(track), route->question.policy);
+    uint64_t least = coalition_least_ballots(&planning->census, coalition_vote_step(track),
+                                             route->question.policy);
     uint64_t recused = answer_has(track, "recuse") ? 1 : 0;
     if (route->figures.voters > LIMIT_HIDDEN_ROLL) {
         return words_say(scope, "plan.hidden.many", "most", scope_number(scope, LIMIT_HIDDEN_ROLL));
@@ -145,7 +155,8 @@ void trustees_warn(const struct planning *planning, struct answer list)
     }
     for (size_t i = 0; i < planning->route_count; i++) {
         const struct route *route = &planning->routes[i];
-        if (!is_hidden(route)) {
+        if (!census_is_hidden(&planning->census, coalition_vote_step(route->question.track),
+                              route->question.policy)) {
             continue;
         }
         const char *why = obstacle(planning, route);

@@ -49,5 +49,5 @@ const char *words_readers(struct answer poll, struct answer cluster)
     }
     const char *id = answer_is(cluster, "reads", "members") ? "ballot.read_by_members"
                                                             : "ballot.read_by_anybody";
-    return words_sentences(scope, words_say(scope, id), concerned);
+    return words_sentences(scope, words_not_yet_secret(poll), words_say(scope, id), concerned);
 }

@@ -110,6 +110,7 @@ const char *words_formula(struct answer policy)
     words_add(parts, setting(policy, "by", "required", "formula.models"));
     words_add(parts, setting(policy, "hidden", "sealed", "hidden.kind.sealed"));
     words_add(parts, setting(policy, "hidden", "secret", "hidden.kind.secret"));
+    words_add(parts, setting(policy, "hidden", "secret-if-possible", "hidden.kind.if_possible"));
     return words_list_join(parts, words_comma());
 }
 

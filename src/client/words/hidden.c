@@ -58,6 +58,13 @@ const char *words_hidden_who(struct answer poll)
                            warning);
 }
 
+const char *words_not_yet_secret(struct answer poll)
+{
+    return answer_is(poll, "questions.0.rule.hidden", "secret-if-possible")
+               ? words_sentence(poll.scope, words_say(poll.scope, "hidden.not_yet"))
+               : "";
+}
+
 /* Names the trustees whose next command is missing. */
 static const char *awaited(struct answer poll)
 {

@@ -15,6 +15,10 @@ const char *words_hidden_kind(struct answer poll);
  * questions, which show whether a secret poll publishes rankings. */
 const char *words_hidden_who(struct answer poll);
 
+/* Returns a sentence that says why a poll is public, although its rules ask for secrecy if
+ * possible. Returns "" for any other poll. Needs an answer of poll.get. */
+const char *words_not_yet_secret(struct answer poll);
+
 /* Returns a list that says what the poll is doing, which trustees it waits for, and until when.
  * Once the poll has ended, the list only has the number of void ballots. */
 struct answer words_hidden_progress(struct answer poll);

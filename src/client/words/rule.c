@@ -320,7 +320,9 @@ static const char *hidden(const struct rule *rule)
 {
     return sentence(rule, answer_is(rule->policy, "hidden", "sealed")   ? "rule.sealed"
                           : answer_is(rule->policy, "hidden", "secret") ? "rule.secret"
-                                                                        : NULL);
+                          : answer_is(rule->policy, "hidden", "secret-if-possible")
+                              ? "rule.if_possible"
+                              : NULL);
 }
 
 /* --- The whole rule --- */

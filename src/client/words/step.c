@@ -334,8 +334,10 @@ static struct answer hiding(struct answer step)
     struct scope *scope = step.scope;
     struct answer phrases = words_list(scope);
     if (answer_has(step, "hidden")) {
-        words_add(phrases, words_say(scope, answer_is(step, "hidden", "secret") ? "rule.secret"
-                                                                                : "rule.sealed"));
+        words_add(phrases,
+                  words_say(scope, answer_is(step, "hidden", "secret")   ? "rule.secret"
+                                   : answer_is(step, "hidden", "sealed") ? "rule.sealed"
+                                                                         : "rule.if_possible"));
     }
     words_add(phrases, words_with_length(step, "second", "track.second"));
     if (answer_has(step, "least")) {

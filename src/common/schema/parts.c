@@ -27,7 +27,7 @@
     MAY("quorum", LIST, 0, 0), MAY("rationale", MAP, 0, 0), \
     MAY_WORD("by", "optional or required"), \
     MAY_WORD("revote", "final or allowed"), MAY("early_close", MAP, 0, 0), \
-    MAY_WORD("hidden", "sealed or secret")
+    MAY_WORD("hidden", "sealed, secret or secret-if-possible")
 #define CONDITIONS MAY("conditions", LIST, 0, 0) /* only in a constitution, as are the next two */
 #define CLOSE_WHEN \
     MAY("close_when", TEXT, 1, 256), MAY("min_open_ms", NUMBER, 0, LIMIT_POLL_DURATION_MS)
@@ -41,7 +41,8 @@
     MAY("supersedes", TEXT, 0, 2 * LIMIT_ID_BYTES + 1)
 
 #define HIDING \
-    MAY_WORD("hidden", "sealed or secret"), MAY("second", NUMBER, 1, LIMIT_STEP_MS), \
+    MAY_WORD("hidden", "sealed, secret or secret-if-possible"), \
+    MAY("second", NUMBER, 1, LIMIT_STEP_MS), \
     MAY("open_within", NUMBER, LIMIT_OPEN_WITHIN_LEAST_MS, LIMIT_OPEN_WITHIN_MOST_MS), \
     MAY("least", NUMBER, LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL)
 

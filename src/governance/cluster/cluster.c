@@ -10,6 +10,7 @@
 #include "governance/cluster/former_members.h"
 #include "governance/cluster/hosting.h"
 #include "governance/cluster/node_trustees.h"
+#include "governance/trustee/secrecy.h"
 #include "governance/cluster/raise.h"
 #include "governance/decision/in_force.h"
 #include "governance/decision/poll_recent.h"
@@ -294,6 +295,9 @@ enum conclave_code cluster_raise_version(struct machine_context *context, struct
     }
     if (former < STATE_VERSION_8 && version >= STATE_VERSION_8) {
         TRY(correct_ballot_checks(context, !had_repairs));
+        struct trustee_list named;
+        TRY(trustees_named(context->transaction, &named));
+        TRY(secrecy_follow_trustees(context, named.count > 0));
         TRY(former_members_begin(context));
     }
     if (version >= STATE_VERSION_8) {

@@ -82,7 +82,7 @@ static enum conclave_code adopt_policy(struct machine_context *context, struct a
     }
     if (policy.hidden != HIDING_NONE) {
         place_text(&file->place, 2, "hidden");
-        TRY(trustees_require(context, hiding_name(policy.hidden)));
+        TRY(track_require_trustees(context, policy.hidden, HIDING_NONE));
     }
     return policy_adopt(context, id, adoption->author, &policy);
 }

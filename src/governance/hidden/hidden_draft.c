@@ -3,6 +3,7 @@
 #include "common/hidden/terms.h"
 #include "governance/hidden/hidden.h"
 #include "governance/poll/roll.h"
+#include "governance/trustee/secrecy.h"
 
 static struct slice mode_of(const struct poll *poll)
 {
@@ -16,14 +17,38 @@ static enum conclave_code refuse_field(struct machine_context *context, const ch
                   .state = slice_of_text(modes));
 }
 
-/* Takes the strictest mode, and fills in the defaults. */
-static enum conclave_code choose(struct machine_context *context, const struct poll *poll,
+/* Takes the strictest mode. If HIDING_IF_POSSIBLE leaves the poll public, marks the poll's policies
+ * with it, so that ballots can say why. */
+static enum conclave_code choose_mode(struct machine_context *context, struct poll *poll,
+                                      struct hiding *hiding)
+{
+    bool is_possible = false;
+    TRY(secrecy_has_begun(context->transaction, &is_possible));
+    bool wants_secrecy = hiding->mode == HIDING_IF_POSSIBLE;
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        const enum hiding_mode mode = poll->questions[i].policy.hidden;
+        wants_secrecy = wants_secrecy || mode == HIDING_IF_POSSIBLE;
+        hiding->mode = hiding_stricter(hiding->mode, mode, is_possible);
+    }
+    if (!wants_secrecy) {
+        return CONCLAVE_OK;
+    }
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        poll->questions[i].policy.hidden = hiding->mode == HIDING_NONE ? HIDING_IF_POSSIBLE
+                                                                       : hiding->mode;
+    }
+    if (!is_possible && hiding->mode != HIDING_SECRET) { /* drop the keys for the secret vote */
+        hiding->least = 0;
+        hiding->open_within_ms = hiding->mode == HIDING_NONE ? 0 : hiding->open_within_ms;
+    }
+    return CONCLAVE_OK;
+}
+
+/* Chooses the mode, and fills in the defaults. */
+static enum conclave_code choose(struct machine_context *context, struct poll *poll,
                                  struct hiding *hiding)
 {
-    for (uint32_t i = 0; i < poll->question_count; i++) {
-        enum hiding_mode mode = poll->questions[i].policy.hidden;
-        hiding->mode = mode > hiding->mode ? mode : hiding->mode;
-    }
+    TRY(choose_mode(context, poll, hiding));
     if (hiding->open_within_ms != 0 && hiding->mode == HIDING_NONE) {
         return refuse_field(context, "open_within_ms", "sealed or secret");
     }

@@ -297,7 +297,7 @@ const char *policy_excluded(const struct machine_context *context, const struct 
         context->head.state_version < STATE_VERSION_6) {
         return "close_when";
     }
-    if (mode != HIDING_SECRET) {
+    if (mode != HIDING_SECRET && mode != HIDING_IF_POSSIBLE) {
         return NULL;
     }
     const struct policy_needs needs = policy_needs_of(policy);
@@ -317,6 +317,10 @@ enum conclave_code policy_read_hidden(struct machine_context *context, struct sl
     *mode = slice_is_text(name, "sealed")   ? HIDING_SEALED
             : slice_is_text(name, "secret") ? HIDING_SECRET
                                             : HIDING_NONE;
+    if (slice_is_text(name, hiding_name(HIDING_IF_POSSIBLE)) &&
+        context->head.state_version >= STATE_VERSION_8) {
+        *mode = HIDING_IF_POSSIBLE;
+    }
     return name.data != NULL && *mode == HIDING_NONE
                ? refuse(context, REFUSAL_HIDDEN_MODE, .value = name)
                : CONCLAVE_OK;

@@ -59,7 +59,7 @@ static inline bool policy_closes_both_ways(const struct policy *policy)
 const char *policy_excluded(const struct machine_context *context, const struct policy *policy,
                             enum hiding_mode mode);
 
-/* Reads "sealed" or "secret". `name` without data stands for HIDING_NONE. */
+/* Reads the name of a mode. `name` without data stands for HIDING_NONE. */
 enum conclave_code policy_read_hidden(struct machine_context *context, struct slice name,
                                       enum hiding_mode *mode) MUST_USE;
 

@@ -231,7 +231,7 @@ static void decode_extension(struct decoder *decoder, struct policy *policy)
     uint8_t flags = decode_u8(decoder);
     policy->by_required = (flags & 1u) != 0;
     policy->hidden = (flags & ~WITH_CONDITIONS) >> 1;
-    decoder->failed |= policy->hidden > HIDING_SECRET;
+    decoder->failed |= policy->hidden > HIDING_IF_POSSIBLE;
     if ((flags & WITH_CONDITIONS) != 0) {
         decode_conditions(decoder, policy);
     }

@@ -3,6 +3,7 @@
 #include "governance/cluster/node_trustees.h"
 #include "governance/member/reading.h"
 #include "governance/query/query_member.h"
+#include "governance/trustee/secrecy.h"
 
 /* The trustees of the present nodes. */
 struct hosted {
@@ -72,6 +73,8 @@ enum conclave_code query_trustee_list(const struct query *query)
         TRY(query_member_number(query, params.after, &after));
     }
     TRY(trustees_named(query->transaction, &named));
+    bool has_begun = false;
+    TRY(secrecy_has_begun(query->transaction, &has_begun));
     TRY(node_trustees_list(query->transaction, &hosted.list, hosted.node_ids));
     struct page page;
     page_open(&page, params.limit);
@@ -88,6 +91,9 @@ enum conclave_code query_trustee_list(const struct query *query)
         query_begin(query);
         pair_u64(query->answer, "need", trustees_need(named.count));
         pair_bool(query->answer, "follows_nodes", named.follows_nodes);
+        if (has_begun) {
+            pair_bool(query->answer, "secrecy_begun", true);
+        }
         pair_bool(query->answer, "more", page.more);
         codec_write_text(query->answer, "trustees");
         codec_write_array(query->answer, page.count);

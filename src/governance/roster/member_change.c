@@ -15,6 +15,7 @@
 #include "governance/run/review_sweep.h"
 #include "governance/state/events.h"
 #include "governance/task/task_abandoned.h"
+#include "governance/trustee/secrecy.h"
 
 enum conclave_code member_insert(struct machine_context *context, struct member *member)
 {
@@ -35,6 +36,7 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
     TRY(notice_skip_all(context, member->number));
     TRY(member_save(context, member));
     TRY(member_table_put(context, member));
+    TRY(secrecy_follow_member(context, nullptr, member));
     if (member->status == MEMBER_APPLICANT) {
         TRY(applicant_add(context, member->number));
     }
@@ -98,6 +100,7 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
     TRY(reading_follow_status(context, before, after));
     if (changes.count > 0) {
         TRY(member_table_put(context, after));
+        TRY(secrecy_follow_member(context, before, after));
     }
     if (before->status != after->status && after->status == MEMBER_APPLICANT) {
         TRY(applicant_add(context, after->number));

@@ -44,6 +44,7 @@
  *   APPLICANT       member u32                  start time, latest proposal      applicant.c
  *   TRUSTEE         member u32                  its operator, its service        trustee.c
  *   TRUSTEES                                    their number, the named ones     trustee.c
+ *   SECRECY                                     whether secret votes have begun  secrecy.c
  *   CLASS_SET_HASH  [last label,] their SHA-256 set u32                          labels.c
  *   CLASS_SET       set u32                     labels                           labels.c
  *   SET_PACK        pack u32                    a copy of 1,024 class sets       set_pack.c
@@ -232,6 +233,7 @@ enum key_space {
     KEY_SET_PACK = 0x29,
     KEY_TRUSTEE = 0x2a,
     KEY_TRUSTEES = 0x2b,
+    KEY_SECRECY = 0xe9,
     KEY_SHARE = 0x2c,
     KEY_SHARE_ITEM = 0x2d,
     KEY_MEMBER_OUT = 0x2e,

@@ -202,6 +202,11 @@ enum conclave_code track_parse_step(struct machine_context *context, const msgpa
 enum conclave_code track_check_hiding(struct machine_context *context,
                                       const struct track_step *step, uint64_t voters_most) MUST_USE;
 
+/* Refuses a vote with these modes if it would be hidden today, and no trustees are named. */
+[[nodiscard]] enum conclave_code track_require_trustees(struct machine_context *context,
+                                                        enum hiding_mode of_policy,
+                                                        enum hiding_mode of_step);
+
 /* Writes the track as a map, including defaults. track_parse reads the same track from it, unless
  * it is the track of a constitution. */
 void track_write(struct buffer *buffer, const struct track *track);

@@ -5,7 +5,17 @@
  * constitution plan` warns of them instead. */
 #include "governance/policy/policy_store.h"
 #include "governance/track/track.h"
+#include "governance/trustee/secrecy.h"
 #include "governance/trustee/trustee.h"
+
+enum conclave_code track_require_trustees(struct machine_context *context,
+                                          enum hiding_mode of_policy, enum hiding_mode of_step)
+{
+    bool has_begun = false;
+    TRY(secrecy_has_begun(context->transaction, &has_begun));
+    const enum hiding_mode mode = hiding_stricter(of_policy, of_step, has_begun);
+    return mode == HIDING_NONE ? CONCLAVE_OK : trustees_require(context, hiding_name(mode));
+}
 
 /* Refuses a key of the step that a poll in this mode cannot have. */
 static enum conclave_code check_keys(struct machine_context *context, const struct track_step *step,
@@ -41,8 +51,8 @@ static enum conclave_code check_under(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    enum hiding_mode mode = found.policy.hidden > step->hiding.mode ? found.policy.hidden
-                                                                    : step->hiding.mode;
+    /* A vote that may become secret must meet the demands of a secret one from the start. */
+    const enum hiding_mode mode = hiding_stricter(found.policy.hidden, step->hiding.mode, true);
     TRY(check_keys(context, step, mode));
     if (mode == HIDING_NONE) {
         return CONCLAVE_OK;
@@ -57,7 +67,7 @@ static enum conclave_code check_under(struct machine_context *context,
         return refuse(context, REFUSAL_STEP_SECRET_SEATS, .step = step->name, .got = voters_most,
                       .least = least);
     }
-    return trustees_require(context, hiding_name(mode));
+    return track_require_trustees(context, found.policy.hidden, step->hiding.mode);
 }
 
 enum conclave_code track_check_hiding(struct machine_context *context,

@@ -352,7 +352,7 @@ static void decode_step(struct decoder *decoder, struct track_step *step)
     if ((flags & STEP_HIDES) != 0) {
         step->hiding.mode = decode_u8(decoder);
         hiding_decode(decoder, &step->hiding);
-        decoder->failed |= step->hiding.mode > HIDING_SECRET;
+        decoder->failed |= step->hiding.mode > HIDING_IF_POSSIBLE;
     }
 }
 

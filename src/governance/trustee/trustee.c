@@ -4,6 +4,7 @@
 #include "common/auth/node_trustee.h"
 #include "common/schema/trustee.h"
 #include "governance/state/events.h"
+#include "governance/trustee/secrecy.h"
 
 #define TRUSTEE_VERSION    1u
 #define FOLLOWS_LOST_NODES 2u /* stored instead of 1 for `follows_nodes`, if `is_lost` */
@@ -200,6 +201,7 @@ enum conclave_code trustees_name(struct machine_context *context, const struct t
     roster.named.count = list->count;
     memcpy(roster.named.members, list->members, sizeof list->members);
     TRY(roster_save(context, &roster));
+    TRY(secrecy_follow_trustees(context, list->count > 0));
     return event_emit(context, "trustees.changed", &event);
 }
 

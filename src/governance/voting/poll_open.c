@@ -186,6 +186,9 @@ static enum conclave_code parse_hiding(struct machine_context *context,
     uint64_t second_ms = UINT64_MAX;
     uint64_t least = 0;
     TRY(policy_read_hidden(context, body->hidden, &hiding->mode));
+    if (hiding->mode == HIDING_IF_POSSIBLE) {
+        return refuse(context, REFUSAL_HIDDEN_MODE, .value = body->hidden);
+    }
     TRY(parse_number(context, "open_within_ms", body->open_within_ms, LIMIT_OPEN_WITHIN_LEAST_MS,
                      LIMIT_OPEN_WITHIN_MOST_MS, &hiding->open_within_ms));
     TRY(parse_number(context, "least", body->least, LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, &least));

@@ -16,6 +16,7 @@
 #include "governance/state/kept_version.h"
 #include "governance/state/outage.h"
 #include "governance/state/timer.h"
+#include "governance/trustee/secrecy.h"
 #include "governance/voting/poll_draft.h"
 #include "governance/voting/poll_feasibility.h"
 
@@ -196,9 +197,13 @@ enum conclave_code poll_request_waits(struct machine_context *context,
         code = roll_voting_lapsed(context, request->classes != NULL ? request->classes : &all,
                                   &found.policy, bytes, &lapsed);
     }
+    bool is_possible = false;
+    if (code == CONCLAVE_OK) {
+        code = secrecy_has_begun(context->transaction, &is_possible);
+    }
     bool awaits_trustees = false;
     if (code == CONCLAVE_OK && !request->open_ballots &&
-        (request->hiding.mode != HIDING_NONE || found.policy.hidden != HIDING_NONE)) {
+        hiding_stricter(request->hiding.mode, found.policy.hidden, is_possible) != HIDING_NONE) {
         code = await_trustees(context, &awaits_trustees);
     }
     *waits = !has_place || awaits_trustees || context->in_effect || lapsed.size > 0 ||

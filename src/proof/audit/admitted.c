@@ -16,7 +16,7 @@ static enum conclave_code settle_proposal(struct audit *audit, const struct audi
         if (audit->people.all[proposal->author]->applies) {
             audit_membership_begin(audit, audit->people.all[proposal->author]);
         }
-        audit_people_vote_in(audit->people.all[proposal->author]);
+        audit_people_vote_in(&audit->people, audit->people.all[proposal->author]);
         proposal->admits = false;
         if (audit->constitution.file != NULL) {
             audit_touch(audit, audit->people.all[proposal->author]);

@@ -278,6 +278,7 @@ enum conclave_code audit_people_admit_as(struct audit_people *people, struct sli
     if (made == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
+    people->voters_changed = true;
     made->weight = 1;
     made->active = true;
     made->since_ms = people->now_ms;
@@ -307,6 +308,7 @@ enum conclave_code audit_people_update(struct audit_people *people, const msgpac
 {
     struct audit_person *person = audit_people_find(people, value_bytes(value_get(body, "id")));
     TRY(person == NULL ? CONCLAVE_NOT_FOUND : change(people->heap, person, body));
+    people->voters_changed = true;
     audit_people_set_out(people, person, is_gone(person) && (person->out || people->out_by_status));
     return CONCLAVE_OK;
 }
@@ -432,6 +434,7 @@ enum conclave_code audit_people_revoke(struct audit_people *people, const msgpac
     person->revoked = true;
     audit_people_set_out(people, person, true);
     person->suspended = false;
+    people->voters_changed = true;
     person->active = false;
     person->applies = false;
     return CONCLAVE_OK;
@@ -454,9 +457,10 @@ void audit_people_adopt(struct audit_people *people)
     people->out_by_status = people->rules >= AUDIT_RULES_LIFE;
 }
 
-void audit_people_vote_in(struct audit_person *person)
+void audit_people_vote_in(struct audit_people *people, struct audit_person *person)
 {
     ASSERT(person != NULL);
+    people->voters_changed = true;
     person->active = person->active || person->applies;
     person->applies = false;
 }

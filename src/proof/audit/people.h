@@ -138,8 +138,10 @@ struct audit_people {
     uint32_t turned_off_by;
     struct audit_trustees trustees; /* those that are named for later polls */
     bool trustees_follow_nodes;
-    bool trustees_lost; /* they are those of the nodes before a restore */
-    uint32_t founder;   /* the number of the member who founded or last restored the cluster */
+    bool trustees_lost;  /* they are those of the nodes before a restore */
+    bool secrecy_begun;  /* see audit_secrecy_has_begun */
+    bool voters_changed; /* a status or weight may have changed since that was last decided */
+    uint32_t founder;    /* the number of the member who founded or last restored the cluster */
 
     /* The affiliations of the members (constitution/affiliations.h): */
     uint64_t declarations;                       /* their number so far */
@@ -242,7 +244,7 @@ enum conclave_code audit_person_set_model(struct paged *heap, struct audit_perso
 
 /* Makes an applicant an active member, because their application has passed its vote. Does nothing
  * for other members. */
-void audit_people_vote_in(struct audit_person *person);
+void audit_people_vote_in(struct audit_people *people, struct audit_person *person);
 
 /* Gives the role of chair to the member in genesis. Errors: NO_MEMORY. */
 enum conclave_code audit_people_make_chair(const struct audit_people *people,

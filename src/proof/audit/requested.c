@@ -5,6 +5,7 @@
  * proposal's track has such a vote, with this policy for the proposal's category. */
 #include <stdio.h>
 
+#include "proof/audit/trustees.h"
 #include "proof/audit/core.h"
 #include "proof/audit/poll_change.h"
 #include "common/codec/writer.h"
@@ -87,6 +88,7 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
             .delegation = value_get(poll, "delegation"),
             .hiding = audit_hiding_shown(value_get(poll, "hidden")),
             .of_policy = policy == NULL ? AUDIT_PUBLIC : policy->rule.mode,
+            .can_be_secret = audit_secrecy_has_begun(audit),
         };
         code = audit_tracks_ask(&audit->tracks, &wanted, &asked);
     }

@@ -170,15 +170,23 @@ const char *audit_mode_name(enum audit_mode mode)
 
 static enum audit_mode read_mode(const msgpack_object *name)
 {
-    return value_is(name, "secret")   ? AUDIT_SECRET
-           : value_is(name, "sealed") ? AUDIT_SEALED
-                                      : AUDIT_PUBLIC;
+    return value_is(name, "secret")               ? AUDIT_SECRET
+           : value_is(name, "secret-if-possible") ? AUDIT_IF_POSSIBLE
+           : value_is(name, "sealed")             ? AUDIT_SEALED
+                                                  : AUDIT_PUBLIC;
 }
 
-struct audit_hiding audit_hiding_read(const msgpack_object *map, enum audit_mode of_policies)
+enum audit_mode audit_mode_settle(enum audit_mode mode, bool is_possible)
+{
+    return mode != AUDIT_IF_POSSIBLE ? mode : is_possible ? AUDIT_SECRET : AUDIT_PUBLIC;
+}
+
+struct audit_hiding audit_hiding_read(const msgpack_object *map, enum audit_mode of_policies,
+                                      bool is_possible)
 {
     const msgpack_object *second = value_get(map, "second");
-    enum audit_mode own = read_mode(value_get(map, "hidden"));
+    enum audit_mode own = audit_mode_settle(read_mode(value_get(map, "hidden")), is_possible);
+    of_policies = audit_mode_settle(of_policies, is_possible);
     struct audit_hiding hiding = {.mode = own > of_policies ? own : of_policies};
     if (hiding.mode != AUDIT_PUBLIC) {
         hiding.open_within_ms = value_u64(value_get(map, "open_within_ms"),

@@ -38,7 +38,8 @@ enum audit_method {
 enum audit_mode {
     AUDIT_PUBLIC,
     AUDIT_SEALED,
-    AUDIT_SECRET
+    AUDIT_SECRET,
+    AUDIT_IF_POSSIBLE /* only of a policy or step; audit_mode_settle replaces it */
 };
 
 struct audit_hiding {
@@ -116,7 +117,11 @@ const char *audit_mode_name(enum audit_mode mode);
 
 /* Reads how a poll is hidden, with its defaults. `map` is the body of a poll.open, or the vote of a
  * track. The mode is at least `of_policies`. */
-struct audit_hiding audit_hiding_read(const msgpack_object *map, enum audit_mode of_policies);
+struct audit_hiding audit_hiding_read(const msgpack_object *map, enum audit_mode of_policies,
+                                      bool is_possible);
+
+/* Replaces AUDIT_IF_POSSIBLE by AUDIT_SECRET if `is_possible`, and otherwise by AUDIT_PUBLIC. */
+enum audit_mode audit_mode_settle(enum audit_mode mode, bool is_possible);
 
 /* Reads the field `hidden` of an answer to poll.get, which may be NULL. */
 struct audit_hiding audit_hiding_shown(const msgpack_object *hidden);

@@ -307,7 +307,8 @@ static bool has_vote(const msgpack_object *track, const struct audit_asked *poll
             value_u64(value_get(step, "open_for"), 0) == poll->open_for_ms &&
             slice_equal(audit_policy_of(step, poll->category), poll->policy) &&
             same_labels(value_get(step, "classes"), poll->classes) &&
-            audit_hiding_equal(audit_hiding_read(step, poll->of_policy), poll->hiding) &&
+            audit_hiding_equal(audit_hiding_read(step, poll->of_policy, poll->can_be_secret),
+                               poll->hiding) &&
             audit_same_delegation(value_get(step, "delegation"), poll->delegation)) {
             return true;
         }
@@ -325,7 +326,8 @@ static bool preset_has_vote(const struct preset *preset, const struct audit_aske
         }
     }
     return slice_is_text(poll->policy, policy) && poll->open_for_ms == PRESET_OPEN_MS &&
-           audit_hiding_equal(audit_hiding_read(NULL, poll->of_policy), poll->hiding) &&
+           audit_hiding_equal(audit_hiding_read(NULL, poll->of_policy, poll->can_be_secret),
+                              poll->hiding) &&
            value_count(poll->classes) == 0 && audit_same_delegation(NULL, poll->delegation);
 }
 

@@ -98,6 +98,7 @@ struct audit_asked {
     const msgpack_object *delegation; /* {steps, quorum}; NULL or nil: delegations do not count */
     struct audit_hiding hiding;
     enum audit_mode of_policy; /* how its policy hides ballots */
+    bool can_be_secret;        /* see audit_secrecy_has_begun */
 };
 
 /* Sets `asked` to whether the track, in the poll's version, has a vote step that matches the poll:

@@ -137,6 +137,44 @@ void audit_trustees_follow(struct audit *audit)
     }
 }
 
+static bool has_equal_voters(const struct audit_people *people)
+{
+    uint64_t heads = 0;
+    uint64_t weight = 0;
+    for (size_t i = 0; i < people->count && heads <= LIMIT_HIDDEN_ROLL; i++) {
+        paged_enforce_limit(people->heap);
+        const struct audit_person *person = people->all[i];
+        if (!person->active) {
+            continue;
+        }
+        if (heads++ > 0 && person->weight != weight) {
+            return false;
+        }
+        weight = person->weight;
+    }
+    return heads >= LIMIT_SECRET_LEAST && heads <= LIMIT_HIDDEN_ROLL;
+}
+
+static bool awaits_only_voters(const struct audit *audit)
+{
+    return audit->links.rules >= AUDIT_RULES_BALLOTS && audit->people.trustees.count > 0;
+}
+
+bool audit_secrecy_has_begun(const struct audit *audit)
+{
+    const struct audit_people *people = &audit->people;
+    return people->secrecy_begun ||
+           (awaits_only_voters(audit) && people->voters_changed && has_equal_voters(people));
+}
+
+void audit_secrecy_follow(struct audit *audit)
+{
+    if (awaits_only_voters(audit)) {
+        audit->people.secrecy_begun = audit_secrecy_has_begun(audit);
+        audit->people.voters_changed = false;
+    }
+}
+
 enum conclave_code audit_trustees_name(const struct audit_action *action, struct audit *audit,
                                        const msgpack_object *map)
 {

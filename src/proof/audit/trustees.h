@@ -26,4 +26,11 @@ enum conclave_code audit_trustees_announced(struct audit *audit, struct audit_no
  * it when a command has made all its changes to the nodes, and after an upgrade. */
 void audit_trustees_follow(struct audit *audit);
 
+/* Returns whether votes with `secret-if-possible` are secret: the group can vote in secret now, or
+ * could between two parts of the log since version 8. */
+bool audit_secrecy_has_begun(const struct audit *audit);
+
+/* Remembers whether the group can vote in secret. Call it before each part of an entry. */
+void audit_secrecy_follow(struct audit *audit);
+
 #endif

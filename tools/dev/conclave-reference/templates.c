@@ -14,9 +14,7 @@ static void print_template(FILE *file, const struct template_file *template)
     struct rules_file draft;
     struct problems problems = {.file = template->name};
     rules_file_init(&draft, template->name);
-    /* The pages ask about secrecy themselves. */
-    const char *text = rules_file_settled(&scope, template->text, false);
-    buffer_append(&draft.text, text, strlen(text));
+    buffer_append(&draft.text, template->text, strlen(template->text));
     bool is_valid = rules_file_parse(&draft, &scope, &problems);
     char *packed = convert_base64(buffer_slice(&draft.packed));
     ASSERT(is_valid && packed != NULL);

@@ -117,7 +117,7 @@ const struct shape shapes_of_constitutions[] = {
         MAY("classes", LIST(TEXT), "Another name for `by` of a vote"),
         MAY("delegation", OBJECT(MAY("steps", NUMBER, ""), MAY("quorum", FLAG, ""),
             MAY("most", NUMBER, "The most votes that a delegate carries. Needs version 7")), ""),
-        MAY("hidden", WORD("sealed or secret"), ""),
+        MAY("hidden", WORD("sealed, secret or secret-if-possible"), ""),
         MAY("open_within", NUMBER, ""),
         MAY("least", NUMBER, ""),
         MAY("second", NUMBER, ""),

@@ -39,7 +39,7 @@ const struct shape shapes_of_gateway[] = {
         MAY("restored", LIST(TEXT), ""),
         MAY("outages", TEXT, ""),
         F("delegation", LIST(TEXT), ""),
-        MAY("secrecy", TEXT, "While a hidden poll takes ballots: who could learn an answer"),
+        MAY("secrecy", TEXT, "Who could learn a hidden answer, or why the poll is not yet secret"),
         MAY("hidden", LIST(TEXT), "What a hidden poll waits for, or how its ballots were opened")),
     GATEWAY("decision_words", "",
         ALL_OF("poll_words"), F("outcome", TEXT, ""), F("reason", TEXT, ""),

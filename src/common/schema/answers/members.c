@@ -15,7 +15,8 @@ const struct shape shapes_of_members[] = {
         MAY("out", FLAG, "The member is [out](SEMANTICS.md#members-who-are-out)"),
         MAY("reading_ended", FLAG,
             "The group is private, and the member's [reading](MEMBERSHIP.md#who-reads) has ended"),
-        MAY("ended_by", ID, "The proposal that has ended the membership, or the refused application"),
+        MAY("ended_by", ID,
+            "The proposal that has ended the membership, or the refused application"),
         MAY("has_vote", FLAG,
             "From version 6 on: an open poll on `votes_on` has this voter, or it is among the own "
             "matters of a member whose reading has ended"),
@@ -80,6 +81,7 @@ const struct shape shapes_of_members[] = {
     ANSWER("trustee.list", STATE_INDEX,
         F("need", NUMBER, "How many of the named trustees can open a poll; 0: none are named"),
         F("follows_nodes", FLAG, "The trustees of the nodes are named automatically"),
+        MAY("secrecy_begun", FLAG, "Votes with `secret-if-possible` are secret from now on"),
         F("trustees", LIST(NAMED("trustee")), ""),
         F("more", FLAG, "Ask again with the last id as `after`")),
     SHAPE("trustee", "",

@@ -50,7 +50,7 @@ enum conclave_code slate_count_places(struct kv_transaction *transaction, const 
             return code;
         }
         if (code == CONCLAVE_OK &&
-            (step->hiding.mode == HIDING_SECRET || found.policy.hidden == HIDING_SECRET)) {
+            hiding_stricter(step->hiding.mode, found.policy.hidden, true) == HIDING_SECRET) {
             uint32_t most = count_secret_places(&found.policy.rule);
             *places = most < *places ? most : *places;
         }

@@ -178,6 +178,7 @@ static enum conclave_code check_notices(struct audit *audit, size_t first)
 
 void audit_part_begin(struct audit *audit, enum part_kind kind, uint32_t number)
 {
+    audit_secrecy_follow(audit);
     audit->constitution.part = (struct part){kind, number};
     audit->constitution.powerless = false;
 }

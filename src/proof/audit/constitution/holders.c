@@ -421,7 +421,7 @@ static enum conclave_code admit_again(struct audit *audit, struct audit_person *
         return CONCLAVE_BAD_REQUEST;
     }
     if (value_get(body, "status") == NULL) {
-        audit_people_vote_in(person);
+        audit_people_vote_in(&audit->people, person);
     }
     return audit_people_update(&audit->people, body);
 }

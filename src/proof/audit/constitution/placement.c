@@ -76,8 +76,9 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
                value_u64(value_get(other->map, "extend"), 0) &&
            same_delegation(value_get(one->map, "delegation"),
                            value_get(other->map, "delegation")) &&
-           audit_hiding_equal(audit_hiding_read(one->map, AUDIT_PUBLIC),
-                              audit_hiding_read(other->map, AUDIT_PUBLIC)) &&
+           audit_hiding_equal(audit_hiding_read(one->map, AUDIT_PUBLIC, true),
+                              audit_hiding_read(other->map, AUDIT_PUBLIC, true)) &&
+           same_names(value_get(one->map, "hidden"), value_get(other->map, "hidden")) &&
            same_names(audit_file_by(one), audit_file_by(other));
 }
 

@@ -44,7 +44,7 @@ static uint32_t room_of(const struct audit *audit, const struct audit_authorship
             value_is(value_get(step, "kind"), "vote")
                 ? audit_votes_rule(audit->constitution.file, proposal, step)
                 : NULL;
-        if (rule != NULL && audit_hiding_read(step, rule->mode).mode == AUDIT_SECRET &&
+        if (rule != NULL && audit_hiding_read(step, rule->mode, true).mode == AUDIT_SECRET &&
             secret_room(rule) < room) {
             room = secret_room(rule);
         }

@@ -7,6 +7,7 @@
 #include "proof/audit/poll_change.h"
 #include "proof/audit/roll.h"
 #include "proof/audit/route.h"
+#include "proof/audit/trustees.h"
 
 /* --- Rolls --- */
 
@@ -105,7 +106,8 @@ static struct audit_hiding hiding_of(const struct audit *audit,
 {
     const msgpack_object *step = proposal->run.step.map;
     const struct audit_rule *rule = audit_votes_rule(audit->constitution.file, proposal, step);
-    return audit_hiding_read(step, rule == NULL ? AUDIT_PUBLIC : rule->mode);
+    return audit_hiding_read(step, rule == NULL ? AUDIT_PUBLIC : rule->mode,
+                             audit_secrecy_has_begun(audit));
 }
 
 bool audit_votes_cannot_hide(const struct audit *audit, const struct audit_authorship *proposal)

@@ -1,5 +1,6 @@
 /* The settings, ballots and phases of sealed and secret polls. See hidden.h. */
 #include "common/hidden/sealed_ballot.h"
+#include "proof/audit/trustees.h"
 #include "proof/audit/core.h"
 #include "proof/audit/roll.h"
 
@@ -44,11 +45,13 @@ static enum conclave_code check_settings(const struct audit *audit, const struct
 enum conclave_code audit_hidden_begin(struct audit *audit, struct audit_poll *poll,
                                       const msgpack_object *body, struct codec_error *error)
 {
+    const bool is_possible = audit_secrecy_has_begun(audit);
     enum audit_mode mode = AUDIT_PUBLIC;
     for (unsigned q = 0; q < poll->question_count; q++) {
-        mode = poll->questions[q].rule.mode > mode ? poll->questions[q].rule.mode : mode;
+        const enum audit_mode own = audit_mode_settle(poll->questions[q].rule.mode, is_possible);
+        mode = own > mode ? own : mode;
     }
-    const struct audit_hiding settings = audit_hiding_read(body, mode);
+    const struct audit_hiding settings = audit_hiding_read(body, mode, is_possible);
     if (settings.mode == AUDIT_PUBLIC) {
         return CONCLAVE_OK;
     }

@@ -462,6 +462,27 @@ static void a_secret_vote_that_cannot_begin_is_a_warning(void **state)
     assert_true(has_line(plan_secret("", ""), "warnings", "it has more than 10"));
 }
 
+#define ELECTING(keys_)                                                                            \
+    "{'title':'T','groups':{'board':{'seats':1,'term':9,'initial':['m1']}},'policies':{" MAJORITY  \
+    ",'choice':{" keys_ "'method':'approval'}},'tracks':{" AMEND ",'election':{'elects':{'group':" \
+    "'board'},'steps':[{'name':'vote','kind':'vote','policy':'choice','open_for':9}]}}}"
+
+static void the_plan_says_when_elections_become_secret(void **state)
+{
+    (void)state;
+    const struct answer with_key = file_of(ELECTING("'hidden':'secret-if-possible',"));
+    const struct answer without = file_of(ELECTING(""));
+    node.member_count = 2;
+    struct answer plan = planner_make(&node.source, without, with_key, "");
+    assert_true(has_line(plan, "consequences", "public until the group first has trustees"));
+    assert_false(has_line(plan, "warnings", "cannot begin"));
+    node.member_count = 3;
+    plan = planner_make(&node.source, answer_borrow(&node.scope, NULL), with_key, "");
+    assert_true(has_line(plan, "consequences", "These elections are secret"));
+    plan = planner_make(&node.source, without, without, "");
+    assert_true(has_line(plan, "consequences", "add `hidden: secret-if-possible`"));
+}
+
 /* Of nine voters, six must vote. So six are needed to pass, and four block by staying away. */
 static void the_least_ballots_of_a_secret_vote_act_as_a_quorum(void **state)
 {
@@ -488,6 +509,7 @@ int main(void)
         TEST(an_amendment_says_what_happens_to_proposals_and_labels),
         TEST(the_plan_says_who_could_read_hidden_ballots),
         TEST(a_secret_vote_that_cannot_begin_is_a_warning),
+        TEST(the_plan_says_when_elections_become_secret),
         TEST(the_least_ballots_of_a_secret_vote_act_as_a_quorum),
         TEST(the_figures_follow_routes_and_conditions),
         TEST(blockers_must_close_every_path),

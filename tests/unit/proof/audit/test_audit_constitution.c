@@ -392,7 +392,7 @@ static void admitting_an_active_member_changes_nothing(void **state)
                SUBMIT("q", ",'effects':[{'member.admit':{'id':'dee','key':'%s','weight':9}}]"),
                machine_real_key("dee"));
     audited_vote("q-vote", "q", 3);
-    audit_people_vote_in(dee);
+    audit_people_vote_in(&auditor->people, dee);
     audited_hold_back();
     tracks_pass(&audited, DAY + 1);
     audited_expect_broken(NULL, "effects", "is active with weight 9");

@@ -1681,7 +1681,11 @@ export type MemberGetAnswer = {
   };
   /** The member is [out](SEMANTICS.md#members-who-are-out) */
   out?: boolean;
-  /** From version 6 on: an open poll on `votes_on` has this voter */
+  /** The group is private, and the member's [reading](MEMBERSHIP.md#who-reads) has ended */
+  reading_ended?: boolean;
+  /** The proposal that has ended the membership, or the refused application */
+  ended_by?: string;
+  /** From version 6 on: an open poll on `votes_on` has this voter, or it is among the own matters of a member whose reading has ended */
   has_vote?: boolean;
   /** Of a trustee: it is named, or a poll still needs it */
   in_service?: boolean;
@@ -2258,6 +2262,8 @@ export type TrusteeListAnswer = {
   need: Integer;
   /** The trustees of the nodes are named automatically */
   follows_nodes: boolean;
+  /** Votes with `secret-if-possible` are secret from now on */
+  secrecy_begun?: boolean;
   trustees: Array<Trustee>;
   /** Ask again with the last id as `after` */
   more: boolean;
@@ -3310,6 +3316,8 @@ export type Troubles = {
     node?: Integer;
     /** It is a trustee of later polls */
     named: boolean;
+    /** Its operator is a former member */
+    operator_left?: boolean;
     /** It is named, or a poll still needs it */
     in_service: boolean;
     state: 'running' | 'silent' | 'unknown';
@@ -3652,7 +3660,7 @@ export type PolicyMapInput = {
     min_open_ms: number;
   };
   /** Its polls [hide ballots](HIDDEN.md); version 5 */
-  hidden?: 'sealed' | 'secret';
+  hidden?: 'sealed' | 'secret' | 'secret-if-possible';
   /** This and the following: only in a constitution. Files have texts, answers maps */
   conditions?: Array<string | ConditionInput>;
   close_when?: string | ConditionInput;
@@ -3990,7 +3998,7 @@ export type FileStepInput = {
     /** The most votes that a delegate carries. Needs version 7 */
     most?: number;
   };
-  hidden?: 'sealed' | 'secret';
+  hidden?: 'sealed' | 'secret' | 'secret-if-possible';
   open_within?: number;
   least?: number;
   second?: number;
@@ -4984,7 +4992,7 @@ export type VoteStepInput = {
     group?: string;
   };
   /** This and the following: version 5 */
-  hidden?: 'sealed' | 'secret';
+  hidden?: 'sealed' | 'secret' | 'secret-if-possible';
   /** How long a hidden poll waits for trustees; default 7 days */
   open_within?: number;
   /** The fewest ballots that a secret poll counts; default 3 */
@@ -5438,7 +5446,7 @@ export type PolicyMapQuoted = {
     min_open_ms: Integer;
   };
   /** Its polls [hide ballots](HIDDEN.md); version 5 */
-  hidden?: 'sealed' | 'secret';
+  hidden?: 'sealed' | 'secret' | 'secret-if-possible';
   /** This and the following: only in a constitution. Files have texts, answers maps */
   conditions?: Array<string | Condition>;
   close_when?: string | Condition;
@@ -5786,7 +5794,7 @@ export type FileStep = {
     /** The most votes that a delegate carries. Needs version 7 */
     most?: Integer;
   };
-  hidden?: 'sealed' | 'secret';
+  hidden?: 'sealed' | 'secret' | 'secret-if-possible';
   open_within?: Integer;
   least?: Integer;
   second?: Integer;
@@ -6731,7 +6739,8 @@ export type NoticeAddedEvent = {
     | 'election'
     | 'not_enacted'
     | 'outage'
-    | 'upgrade';
+    | 'upgrade'
+    | 'departure';
   /** The member who acted, or empty */
   by: string;
   /** The proposal that it is about, or empty */
@@ -8135,7 +8144,8 @@ export type Notice = {
     | 'election'
     | 'not_enacted'
     | 'outage'
-    | 'upgrade';
+    | 'upgrade'
+    | 'departure';
   /** The member who acted */
   by: string | null;
   /** The power that was used by hand */
@@ -8254,7 +8264,7 @@ export type PolicyMap = {
     min_open_ms: Integer;
   };
   /** Its polls [hide ballots](HIDDEN.md); version 5 */
-  hidden?: 'sealed' | 'secret';
+  hidden?: 'sealed' | 'secret' | 'secret-if-possible';
   /** This and the following: only in a constitution. Files have texts, answers maps */
   conditions?: Array<string | Condition>;
   close_when?: string | Condition;
@@ -8639,7 +8649,7 @@ export type DecisionWords = {
   restored?: Array<string>;
   outages?: string;
   delegation: Array<string>;
-  /** While a hidden poll takes ballots: who could learn an answer */
+  /** Who could learn a hidden answer, or why the poll is not yet secret */
   secrecy?: string;
   /** What a hidden poll waits for, or how its ballots were opened */
   hidden?: Array<string>;
@@ -8764,7 +8774,7 @@ export type PollWords = {
   restored?: Array<string>;
   outages?: string;
   delegation: Array<string>;
-  /** While a hidden poll takes ballots: who could learn an answer */
+  /** Who could learn a hidden answer, or why the poll is not yet secret */
   secrecy?: string;
   /** What a hidden poll waits for, or how its ballots were opened */
   hidden?: Array<string>;
@@ -9466,6 +9476,8 @@ export type Trustee = {
   node?: Integer;
   /** It is a trustee of later polls */
   named: boolean;
+  /** Its operator is a former member */
+  operator_left?: boolean;
   /** It is named, or a poll still needs it */
   in_service: boolean;
 };
@@ -9633,7 +9645,7 @@ export type VoteStep = {
     group?: string;
   };
   /** This and the following: version 5 */
-  hidden?: 'sealed' | 'secret';
+  hidden?: 'sealed' | 'secret' | 'secret-if-possible';
   /** How long a hidden poll waits for trustees; default 7 days */
   open_within?: Integer;
   /** The fewest ballots that a secret poll counts; default 3 */

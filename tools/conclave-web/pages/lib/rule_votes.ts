@@ -6,14 +6,23 @@ import { withValue, type Path, type Policy, type Rules, type Share } from './rul
 /** The fewest ballots that a secret vote counts (LIMIT_SECRET_LEAST). */
 export const SECRET_LEAST = 3;
 
+export const IF_POSSIBLE = 'secret-if-possible';
+
+/** Returns the strictest of these modes. A vote that may become secret counts as secret. */
+export const strictestOf = (...modes: (string | undefined)[]) =>
+  ['secret', 'sealed'].find((mode) =>
+    modes.some((it) => (it === IF_POSSIBLE ? 'secret' : it) === mode),
+  );
+
 export const votesOf = ({ tracks = {}, policies }: Rules) =>
   Object.entries(tracks).flatMap(([name, track]) =>
     track.steps.flatMap((step, at) => {
       const counts = [step.policy ?? '', ...Object.values(step.policies ?? {})];
       const parts = [step, ...counts.map((each) => own(policies, each))];
-      const hidden = ['secret', 'sealed'].find((mode) => parts.some((it) => it?.hidden === mode));
+      const modes = parts.map((it) => it?.hidden);
+      const hidden = strictestOf(...modes);
       const path = ['tracks', name, 'steps', at];
-      return step.kind === 'vote' ? [{ name, track, step, path, counts, hidden }] : [];
+      return step.kind === 'vote' ? [{ name, track, step, path, counts, modes, hidden }] : [];
     }),
   );
 
@@ -27,17 +36,20 @@ export function electionsOf(rules: Rules) {
 }
 
 export const withSecrecy = (rules: Rules, isSecret: boolean) =>
-  electionsOf(rules).reduce((next, { step, path, counts: [policy] }) => {
+  electionsOf(rules).reduce((next, { step, path, modes, counts: [policy] }) => {
     const ofPolicy = ['policies', policy, 'hidden'];
     const excluded = isSecret
       ? { delegation: undefined }
       : { least: undefined, open_within: undefined };
     next = withValue(next, path, { ...step, hidden: undefined, second: undefined, ...excluded });
     const others = votesOf(next).filter((it) => !it.track.elects && it.counts.includes(policy));
-    if (isSecret)
-      return withValue(next, others.length > 0 ? [...path, 'hidden'] : ofPolicy, 'secret');
+    const mode = modes.includes('secret') ? 'secret' : IF_POSSIBLE;
+    if (isSecret) return withValue(next, others.length > 0 ? [...path, 'hidden'] : ofPolicy, mode);
     // Other votes with this policy stay as hidden as they were.
-    for (const other of others) next = withValue(next, [...other.path, 'hidden'], other.hidden);
+    for (const { path, modes, hidden } of others) {
+      const kept = hidden === 'secret' && !modes.includes('secret') ? IF_POSSIBLE : hidden;
+      next = withValue(next, [...path, 'hidden'], kept);
+    }
     return withValue(next, ofPolicy, undefined);
   }, rules);
 

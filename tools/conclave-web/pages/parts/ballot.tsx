@@ -108,7 +108,7 @@ function Audience({ poll: { hidden, words, about } }: { poll: Api.Poll }) {
     <p class="audience small">
       <Icon name="eye" />
       <span>
-        <b>{t('This vote is not secret.')}</b>{' '}
+        <b>{t('This vote is not secret.')}</b> {words?.secrecy}{' '}
         {isClosed
           ? t('Members and applicants see your name with your answer.')
           : t('Anybody who visits this site sees your name with your answer.')}{' '}

@@ -17,7 +17,6 @@ import { awaitedMeetings, Questions } from '../parts/rules/questions.tsx';
 import { ReviewAdoption } from '../parts/rules/review.tsx';
 import { Sheet } from '../parts/rules/sheet.tsx';
 import { EditingContext } from '../parts/rules/value.tsx';
-import { useSecrecyObstacle } from '../parts/rules/voting.tsx';
 
 const FILES = new Map(Object.entries(templates).map(([name, text]) => [name, rulesOfText(text)]));
 
@@ -148,15 +147,9 @@ function Adapting({ name, search }: { name: string; search: URLSearchParams }) {
   const template = useMemo(() => prepared(FILES.get(name) ?? {}), [name]);
   const offered = mapParts(template.meetings, (meeting) => ({ ...meeting, at: undefined }));
   const start = { ...template, meetings: awaitedMeetings(template).length > 0 ? offered : {} };
-  const [draft, keep] = useRulesDraft(`${useReader().id} ${name}`, start);
+  const [rules, keep] = useRulesDraft(`${useReader().id} ${name}`, start);
   const [isRestructuring, restructure] = useState(false);
-  const obstacle = useSecrecyObstacle(draft);
-  if (obstacle === undefined) return null;
-  // The kept draft stays secret, in case the founder invites more members and comes back.
-  const possible = (file: Rules) => (obstacle ? withSecrecy(file, false) : file);
-  const change = (next: Rules) =>
-    keep(followingAnnual(draft, obstacle ? withSecrecy(next, true) : next));
-  const rules = possible(draft);
+  const change = (next: Rules) => keep(followingAnnual(rules, next));
   const isDated = Object.values(rules.meetings ?? {}).every(({ at }) => at);
   const back = <a href={addressOf(name)}>{t('Back to the questions')}</a>;
   if (isDated && search.has('review'))
@@ -177,7 +170,7 @@ function Adapting({ name, search }: { name: string; search: URLSearchParams }) {
       {t('Add or remove parts')}
     </button>
   );
-  const editing = { rules, base: possible(start), change, isFile: true, isRestructuring };
+  const editing = { rules, base: start, change, isFile: true, isRestructuring };
   return (
     <EditingContext.Provider value={editing}>
       {isDated && search.has('draft') ? (
@@ -186,7 +179,7 @@ function Adapting({ name, search }: { name: string; search: URLSearchParams }) {
             {t('Tap a marked word to change it.')} {back}
           </Heading>
           <div class="narrow-rules">
-            <WordedSheet checked={possible(template)} />
+            <WordedSheet checked={template} />
           </div>
           <DraftBar review={`${addressOf(name)}&review`} />
         </>

@@ -185,6 +185,8 @@ static void add_to_poll(struct answer poll)
     if (answer_has(poll, "hidden")) {
         set_text(words, "secrecy", words_hidden_who(poll));
         set_sentences(words, "hidden", words_hidden_progress(poll), "");
+    } else if (words_not_yet_secret(poll)[0] != '\0') {
+        set_text(words, "secrecy", words_not_yet_secret(poll));
     }
     answer_foreach (tally, poll, "questions") {
         add_to_tally((struct words_question){tally, is_final, WORDS_TITLES});

@@ -54,7 +54,6 @@ static int prepare(struct cli *cli, struct adoption *adoption, bool signs)
     }
     struct answer before = answer_at(adoption->in_force, "file");
     if (has_file) {
-        TRY(defaults_settle_secrecy(cli, &adoption->draft, before));
         TRY(rules_file_check(cli, &adoption->draft));
     }
     if (!has_file && before.json == NULL) {

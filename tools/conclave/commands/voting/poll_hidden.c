@@ -122,6 +122,7 @@ void poll_hidden_print(struct cli *cli, struct answer poll)
 {
     const struct output *output = &cli->output;
     if (!answer_has(poll, "hidden")) {
+        output_field(output, "secrecy", words_not_yet_secret(poll));
         return;
     }
     answer_foreach (line, words_hidden_progress(poll), "") {

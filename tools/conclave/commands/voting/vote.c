@@ -223,7 +223,8 @@ static int try_ballot(struct cli *cli, struct vote_words *words)
  * may be signed. */
 static int confirm(struct cli *cli, struct vote_words *words)
 {
-    const char *who = words_hidden_who(words->poll);
+    const char *who = answer_has(words->poll, "hidden") ? words_hidden_who(words->poll)
+                                                        : words_not_yet_secret(words->poll);
     if (who[0] != '\0' && !cli->output.json && !cli->output.quiet) {
         output_styled_words(&cli->output, OUTPUT_NOTICE, 0, who);
         (void)fflush(cli->output.file);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "client/constitution/planner.h"
+#include "client/words/hidden.h"
 #include "client/words/account.h"
 #include "client/words/ballot.h"
 #include "client/words/count.h"
@@ -183,6 +184,7 @@ const char *compose_vote(struct draft *draft, struct answer item, bool is_remind
     }
     words_add(lines, text.text);
     words_add(lines, words_sentence(scope, words_binding(poll)));
+    words_add(lines, words_not_yet_secret(poll));
     words_add(lines, is_further ? words_say(scope, "mail.vote.again") : "");
     words_add(lines, words_say(scope, "mail.vote.closes", "time",
                                words_date(scope, answer_u64(item, "due"))));

@@ -145,9 +145,11 @@ static const char *make_message(const struct agent *agent, struct answer poll,
                                 struct answer replaced, const struct draft *draft)
 {
     struct builder message = builder_begin(poll.scope);
-    builder_format(&message, "An agent wants to cast this ballot for %s. %s\n\n",
-                   agent->cli->author,
-                   answer_has(poll, "hidden") ? words_hidden_who(poll) : "Everybody can read it.");
+    builder_format(
+        &message, "An agent wants to cast this ballot for %s. %s\n\n", agent->cli->author,
+        answer_has(poll, "hidden")
+            ? words_hidden_who(poll)
+            : scope_join(poll.scope, " ", words_not_yet_secret(poll), "Everybody can read it."));
     builder_add(&message,
                 answer_format(poll, "[It trusts the trustees with the fingerprint {trusts}.\n\n]"));
     builder_add(&message, answer_format(poll, "Poll {id}, by {author|the cluster}: "));

@@ -168,9 +168,7 @@ static void pack_scalar(struct reading *reading, enum form_type type, struct val
 {
     const char *text = text_of(reading, value.node);
     uint64_t number = 0;
-    if (strcmp(value.key, "hidden") == 0 && strcmp(text, RULES_FILE_IF_POSSIBLE) == 0) {
-        codec_write_text(reading->packed, "secret");
-    } else if (type == FORM_TEXT) {
+    if (type == FORM_TEXT) {
         if (expect(reading, value, value.node->kind == TREE_TEXT,
                    "a text, in quotes if it has a colon or brackets")) {
             codec_write_string(reading->packed, tree_text(reading->tree, value.node));
@@ -415,20 +413,6 @@ int rules_file_read(struct cli *cli, struct rules_file *draft)
     TRY(input_file_read(cli, draft->path, RULES_FILE_TEXT_BYTES, &draft->text));
     TRY(input_file_decode(cli, draft->path, &draft->text));
     return rules_file_take(cli, draft, "");
-}
-
-const char *rules_file_settled(struct scope *scope, const char *text, bool is_secret)
-{
-    static const char pair[] = "hidden: " RULES_FILE_IF_POSSIBLE;
-    struct builder settled = builder_begin(scope);
-    for (const char *at = strstr(text, pair); at != NULL; at = strstr(text, pair)) {
-        builder_add_slice(&settled, slice_of(text, (size_t)(at - text)));
-        builder_add(&settled, is_secret ? "hidden: secret" : "");
-        text = at + strlen(pair);
-        text += is_secret ? 0 : strspn(text, ", ");
-    }
-    builder_add(&settled, text);
-    return settled.text;
 }
 
 bool rules_file_write(const struct rules_file *draft, struct answer in_force, size_t other_bytes,

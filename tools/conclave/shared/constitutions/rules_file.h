@@ -12,9 +12,6 @@
 /* The text may be larger than the map, because of its comments. */
 #define RULES_FILE_TEXT_BYTES (4u * LIMIT_CONSTITUTION_BYTES)
 
-/* A value of `hidden` that only files have. It is read as `secret`, unless it is settled first. */
-#define RULES_FILE_IF_POSSIBLE "secret-if-possible"
-
 struct rules_file {
     const char *path;
     const struct form *form; /* of the whole file */
@@ -35,10 +32,6 @@ bool rules_file_parse(struct rules_file *draft, struct scope *scope, struct prob
 
 /* Appends `text` to draft->text, and parses it. Returns 0 or the exit status. */
 int rules_file_take(struct cli *cli, struct rules_file *draft, const char *text) MUST_USE;
-
-/* Returns the YAML text with `hidden: secret`, or nothing, for each `hidden: secret-if-possible`.
- */
-const char *rules_file_settled(struct scope *scope, const char *text, bool is_secret);
 
 /* Reads and parses the file, or standard input for "-". Returns 0 or the exit status. */
 int rules_file_read(struct cli *cli, struct rules_file *draft) MUST_USE;

@@ -208,7 +208,7 @@ PolicyMapQuoted = TypedDict("PolicyMapQuoted", {"title": NotRequired[str], "for"
     "rationale": NotRequired[PolicyMapQuoted_Rationale], "revote": NotRequired[Literal["allowed",
     "final"]], "by": NotRequired[Literal["optional", "required"]],
     "early_close": NotRequired[PolicyMapQuoted_EarlyClose], "hidden": NotRequired[Literal["sealed",
-    "secret"]], "conditions": NotRequired[list[Union[str, Condition]]],
+    "secret", "secret-if-possible"]], "conditions": NotRequired[list[Union[str, Condition]]],
     "close_when": NotRequired[Union[str, Condition]], "min_open_ms": NotRequired[Integer]})
 ClusterArchiveQuoted = TypedDict("ClusterArchiveQuoted", {"before": Integer})
 ClusterSetQuoted = TypedDict("ClusterSetQuoted", {"reads": NotRequired[Literal["public",
@@ -307,9 +307,10 @@ FileStep = TypedDict("FileStep", {"name": str, "kind": Literal["review", "discus
     "next", "reject"]], "policy": NotRequired[str], "policies": NotRequired[dict[str, str]],
     "open_for": NotRequired[Integer], "extend": NotRequired[Integer],
     "classes": NotRequired[list[str]], "delegation": NotRequired[FileStep_Delegation],
-    "hidden": NotRequired[Literal["sealed", "secret"]], "open_within": NotRequired[Integer],
-    "least": NotRequired[Integer], "second": NotRequired[Integer], "routes": NotRequired[dict[str,
-    str]], "attempts": NotRequired[Integer], "conditions": NotRequired[list[str]],
+    "hidden": NotRequired[Literal["sealed", "secret", "secret-if-possible"]],
+    "open_within": NotRequired[Integer], "least": NotRequired[Integer],
+    "second": NotRequired[Integer], "routes": NotRequired[dict[str, str]],
+    "attempts": NotRequired[Integer], "conditions": NotRequired[list[str]],
     "self_review": NotRequired[bool], "stand_in": NotRequired[str],
     "concerns": NotRequired[list[str]], "ready": NotRequired[bool], "quiet": NotRequired[Integer],
     "takes": NotRequired[list[str]], "meeting": NotRequired[FileStep_Meeting],
@@ -489,7 +490,7 @@ NoticeAddedEvent = TypedDict("NoticeAddedEvent", {"type": Literal["notice.added"
     "time": Time, "position": NotRequired[Integer], "notice": Integer,
     "kind": Literal["constitution", "amendment", "call", "effect", "term", "restore", "act",
     "manager", "dispute", "renewal", "cap", "absence", "election", "not_enacted", "outage",
-    "upgrade"], "by": str, "proposal": str, "command": str})
+    "upgrade", "departure"], "by": str, "proposal": str, "command": str})
 AskChangedEvent = TypedDict("AskChangedEvent", {"type": Literal["ask.changed"], "index": Integer,
     "time": Time, "position": NotRequired[Integer], "ask": str, "state": Literal["waiting",
     "active", "applicant", "refused"], "by": str})
@@ -728,7 +729,8 @@ MemberGetAnswer = TypedDict("MemberGetAnswer", {"applied": Integer, "id": str, "
     "joined_at": Optional[Time], "disputed": bool,
     "invitation": Optional[MemberGetAnswer_Invitation], "keys": list[MemberKey],
     "spares": list[SpareKey], "subscription": NotRequired[MemberGetAnswer_Subscription],
-    "out": NotRequired[bool], "has_vote": NotRequired[bool], "in_service": NotRequired[bool],
+    "out": NotRequired[bool], "reading_ended": NotRequired[bool], "ended_by": NotRequired[str],
+    "has_vote": NotRequired[bool], "in_service": NotRequired[bool],
     "inactive_in": NotRequired[list[str]], "groups": NotRequired[list[str]],
     "powers": NotRequired[list[str]]})
 Member = TypedDict("Member", {"id": str, "number": Integer, "name": str, "kind": Literal["model",
@@ -870,7 +872,7 @@ Notice_Restored = TypedDict("Notice_Restored", {"lost_from": Time, "lost_until":
 NoticeWords = TypedDict("NoticeWords", {"kind": str, "text": str})
 Notice = TypedDict("Notice", {"id": str, "number": Integer, "kind": Literal["constitution",
     "amendment", "call", "effect", "term", "restore", "act", "manager", "dispute", "renewal", "cap",
-    "absence", "election", "not_enacted", "outage", "upgrade"], "by": Optional[str],
+    "absence", "election", "not_enacted", "outage", "upgrade", "departure"], "by": Optional[str],
     "power": Optional[str], "proposal": Optional[str], "group": NotRequired[str],
     "effect": Optional[Act], "version": Optional[Integer], "reason": str, "index": Integer,
     "time": Time, "restored": NotRequired[Notice_Restored], "down_ms": NotRequired[Integer],
@@ -902,7 +904,7 @@ PolicyMap = TypedDict("PolicyMap", {"title": str, "for": str, "method": Method,
     "experts": NotRequired[PolicyMapQuoted_Experts], "rationale": PolicyMap_Rationale,
     "revote": Literal["allowed", "final"], "by": NotRequired[Literal["optional", "required"]],
     "early_close": NotRequired[PolicyMapQuoted_EarlyClose], "hidden": NotRequired[Literal["sealed",
-    "secret"]], "conditions": NotRequired[list[Union[str, Condition]]],
+    "secret", "secret-if-possible"]], "conditions": NotRequired[list[Union[str, Condition]]],
     "close_when": NotRequired[Union[str, Condition]], "min_open_ms": NotRequired[Integer]})
 PolicyGetAnswer = TypedDict("PolicyGetAnswer", {"applied": Integer, "id": str, "version": Integer,
     "author": str, "index": Integer, "time": Time, "policy": PolicyMap,
@@ -1251,9 +1253,11 @@ TodoItem = TypedDict("TodoItem", {"kind": Literal["vote", "quorum", "question", 
 TodoAnswer = TypedDict("TodoAnswer", {"items": list[TodoItem], "index": Integer, "more": bool,
     "next": NotRequired[str], "recent": NotRequired[bool]})
 Trustee = TypedDict("Trustee", {"id": str, "key": Hex, "operator": str,
-    "node": NotRequired[Integer], "named": bool, "in_service": bool})
+    "node": NotRequired[Integer], "named": bool, "operator_left": NotRequired[bool],
+    "in_service": bool})
 TrusteeListAnswer = TypedDict("TrusteeListAnswer", {"index": Integer, "need": Integer,
-    "follows_nodes": bool, "trustees": list[Trustee], "more": bool})
+    "follows_nodes": bool, "secrecy_begun": NotRequired[bool], "trustees": list[Trustee],
+    "more": bool})
 Withholding = TypedDict("Withholding", {"id": str, "time": Time, "by": str, "proposal": str,
     "texts": Integer, "of": str, "ground": Literal["secret", "personal", "unlawful", "abusive",
     "other"], "reason": str, "restored": Time})
@@ -1291,8 +1295,8 @@ VoteStep = TypedDict("VoteStep", {"name": str, "kind": Literal["vote"], "policy"
     "classes": NotRequired[list[str]], "delegation": NotRequired[DelegationRule],
     "routes": NotRequired[dict[str, str]], "attempts": NotRequired[Integer],
     "meeting": NotRequired[DiscussionStep_Meeting], "hidden": NotRequired[Literal["sealed",
-    "secret"]], "open_within": NotRequired[Integer], "least": NotRequired[Integer],
-    "second": NotRequired[Integer]})
+    "secret", "secret-if-possible"]], "open_within": NotRequired[Integer],
+    "least": NotRequired[Integer], "second": NotRequired[Integer]})
 WorkStep = TypedDict("WorkStep", {"name": str, "kind": Literal["work"], "within": Integer,
     "report_every": NotRequired[Integer], "ready": NotRequired[bool], "late": Literal["remind",
     "escalate", "return", "next", "reject"], "routes": NotRequired[dict[str, str]],
@@ -1484,8 +1488,8 @@ Trouble = TypedDict("Trouble", {"key": str, "kind": str, "text": str, "node": No
     "time": NotRequired[Time], "token": NotRequired[str], "megabytes": NotRequired[Integer],
     "detail": NotRequired[str]})
 Troubles_Trustees = TypedDict("Troubles_Trustees", {"id": str, "key": Hex, "operator": str,
-    "node": NotRequired[Integer], "named": bool, "in_service": bool, "state": Literal["running",
-    "silent", "unknown"]})
+    "node": NotRequired[Integer], "named": bool, "operator_left": NotRequired[bool],
+    "in_service": bool, "state": Literal["running", "silent", "unknown"]})
 Troubles = TypedDict("Troubles", {"items": list[Trouble], "trustees": list[Troubles_Trustees],
     "holds_nodes": bool})
 ChoiceInput = Union[Literal["yes", "no", "abstain"], int, list[Union[str, list[str]]], dict[str,
@@ -1582,7 +1586,7 @@ PolicyMapInput = TypedDict("PolicyMapInput", {"title": NotRequired[str], "for": 
     "rationale": NotRequired[PolicyMapInput_Rationale], "revote": NotRequired[Literal["allowed",
     "final"]], "by": NotRequired[Literal["optional", "required"]],
     "early_close": NotRequired[PolicyMapInput_EarlyClose], "hidden": NotRequired[Literal["sealed",
-    "secret"]], "conditions": NotRequired[list[Union[str, ConditionInput]]],
+    "secret", "secret-if-possible"]], "conditions": NotRequired[list[Union[str, ConditionInput]]],
     "close_when": NotRequired[Union[str, ConditionInput]], "min_open_ms": NotRequired[int]})
 GroupAddBody = TypedDict("GroupAddBody", {"group": str, "members": list[str],
     "reason": NotRequired[str]})
@@ -1669,7 +1673,7 @@ FileStepInput = TypedDict("FileStepInput", {"name": str, "kind": Literal["review
     "reject"]], "policy": NotRequired[str], "policies": NotRequired[dict[str, str]],
     "open_for": NotRequired[int], "extend": NotRequired[int], "classes": NotRequired[list[str]],
     "delegation": NotRequired[FileStepInput_Delegation], "hidden": NotRequired[Literal["sealed",
-    "secret"]], "open_within": NotRequired[int], "least": NotRequired[int],
+    "secret", "secret-if-possible"]], "open_within": NotRequired[int], "least": NotRequired[int],
     "second": NotRequired[int], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
     "conditions": NotRequired[list[str]], "self_review": NotRequired[bool],
     "stand_in": NotRequired[str], "concerns": NotRequired[list[str]], "ready": NotRequired[bool],
@@ -1879,7 +1883,7 @@ VoteStepInput = TypedDict("VoteStepInput", {"name": str, "kind": Literal["vote"]
     "classes": NotRequired[list[str]], "delegation": NotRequired[DelegationRuleInput],
     "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int],
     "meeting": NotRequired[DiscussionStepInput_Meeting], "hidden": NotRequired[Literal["sealed",
-    "secret"]], "open_within": NotRequired[int], "least": NotRequired[int],
+    "secret", "secret-if-possible"]], "open_within": NotRequired[int], "least": NotRequired[int],
     "second": NotRequired[int]})
 WorkStepInput = TypedDict("WorkStepInput", {"name": str, "kind": Literal["work"], "within": int,
     "report_every": NotRequired[int], "ready": NotRequired[bool],

@@ -7,7 +7,7 @@ import { Fact, Facts, Section } from '../parts.tsx';
 import { endOf, useFirstHolders } from './holders.tsx';
 import { whenWords } from './meetings.tsx';
 import { allQuorums } from './questions.tsx';
-import { proxyOptions, secrecyOf, secrecyOptions } from './voting.tsx';
+import { proxyOptions, secrecyOf, useSecrecyOptions } from './voting.tsx';
 import { allOf, quorumWords, titleOf } from './words.ts';
 
 function Office({ name, group }: { name: string; group: Group }) {
@@ -46,7 +46,7 @@ function Quorums({ rules }: { rules: Rules }) {
 }
 
 export function Answers({ rules }: { rules: Rules }) {
-  const secrecy = secrecyOptions().find(([value]) => value === secrecyOf(rules));
+  const secrecy = useSecrecyOptions(rules).find(([value]) => value === secrecyOf(rules));
   const proxies = proxyOptions().find(([value]) => value === proxiesOf(rules));
   return (
     <Section title={t('Your answers')}>

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { t, tx } from '../../lib/language.tsx';
 import { own } from '../../lib/own.ts';
+import { IF_POSSIBLE, strictestOf } from '../../lib/rule_votes.ts';
 import { withValue, type Path, type Policy, type Step } from '../../lib/rules.ts';
 import { Act } from '../act.tsx';
 import { Name } from '../person.tsx';
@@ -34,12 +35,13 @@ function useModes(policies: Policy[], present: string | undefined, hasDelegates 
     [undefined, t('Answers are public at once.')],
     ['sealed', t('Answers are sealed until the close.')],
     ['secret', t('Answers are secret.')],
+    [IF_POSSIBLE, t('Answers are secret as soon as that is possible, and public until then.')],
   ];
   return modes.filter(
     ([mode]) =>
       !mode ||
       mode === present ||
-      (canHide && (mode === 'sealed' || !(namesVoters || hasDelegates))),
+      (canHide && mode !== IF_POSSIBLE && (mode === 'sealed' || !(namesVoters || hasDelegates))),
   );
 }
 
@@ -69,9 +71,7 @@ export function StepHiding({ step, path }: { step: Step; path: Path }) {
     modes[0] = [undefined, t('The way of counting says who sees the answers.')];
   // A hidden policy can override the step's mode. The step keeps the keys of the resulting mode.
   const withMode = (hidden?: string) => {
-    const applied = policies.map((policy) =>
-      ['secret', 'sealed'].find((mode) => mode === hidden || mode === policy.hidden),
-    );
+    const applied = policies.map((policy) => strictestOf(hidden, policy.hidden));
     return withValue(rules, path, {
       ...step,
       hidden,

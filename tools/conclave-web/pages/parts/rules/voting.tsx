@@ -24,12 +24,14 @@ import { allOf, titleOf } from './words.ts';
 
 const HIDDEN_ROLL_MAX = 10_000; // LIMIT_HIDDEN_ROLL
 
-/** Says why today's members cannot elect in secret: '' if they can, and undefined until known. */
-export function useSecrecyObstacle({ trustees }: Rules) {
-  const named = useAnswer('trustees', {}, ({ type }) => type === 'trustees.changed');
+const useTrusteeList = () =>
+  useAnswer('trustees', {}, ({ type }) => type === 'trustees.changed' || type === 'member.changed');
+
+/** Says why today's members cannot elect in secret. Returns '' if they can, and until known. */
+function useSecrecyObstacle({ trustees }: Rules) {
+  const named = useTrusteeList();
   const totals = useTotals({ status: 'active' });
-  if (!totals || !(named.value ?? named.problem)) return undefined;
-  // A failed request must not make elections public. Without trustees, a node refuses the file.
+  if (!totals) return '';
   if (trustees ? trustees.length === 0 : named.value?.need === '0')
     return t('Our servers are not set up for secret votes. Ask whoever runs them.');
   const weights = new Set(totals.flatMap(({ lightest, heaviest }) => [lightest, heaviest]));
@@ -79,15 +81,28 @@ export function secrecyOf(rules: Rules) {
   return modes.size > 1 ? 'some' : [...modes].at(0);
 }
 
-export const secrecyOptions = (): [boolean | 'some', string][] => [
-  [true, t('Elections are secret.')],
-  [false, t('Elections are public: we see who voted for whom.')],
-  ['some', t('Only some elections are secret.')],
-];
+export function useSecrecyOptions(rules: Rules): [boolean | 'some', string][] {
+  const named = useTrusteeList().value;
+  const isLater =
+    named &&
+    !named.secrecy_begun &&
+    !electionsOf(rules).some(({ modes }) => modes.includes('secret'));
+  return [
+    [
+      true,
+      isLater
+        ? t('Elections are secret as soon as that is possible, and public until then.')
+        : t('Elections are secret.'),
+    ],
+    [false, t('Elections are public: we see who voted for whom.')],
+    ['some', t('Only some elections are secret.')],
+  ];
+}
 
 export function Secrecy({ isAsked }: { isAsked?: boolean }) {
   const { rules, base } = useEditing();
   const obstacle = useSecrecyObstacle(rules);
+  const options = useSecrecyOptions(rules);
   const value = secrecyOf(rules);
   if (value === undefined) return null;
   return (
@@ -102,7 +117,7 @@ export function Secrecy({ isAsked }: { isAsked?: boolean }) {
       path={['policies']}
       isChanged={value !== secrecyOf(base)}
       value={value}
-      options={secrecyOptions().filter(([it]) => it === value || !it || (it === true && !obstacle))}
+      options={options.filter(([it]) => it === value || it !== 'some')}
       apply={(chosen) => withSecrecy(rules, chosen === true)}
     />
   );

@@ -63,8 +63,8 @@ policies:
   two-thirds-by-mail: {method: yesno, pass: [2, 3, ">="], quorum: [1, 5, heads],
                        conditions: ["yes > abstain", "yes >= 1/10 of roll", "yes >= 2"]}
   # Each voter chooses one candidate, and the winner needs more than half of the ballots.
-  # EDIT: an election is secret if its policy has `hidden`. Without trustees, or three members of
-  # equal weight, `constitution apply` warns you and removes that key.
+  # EDIT: `hidden` makes elections secret for good once the group has trustees and three or more
+  # members, all of equal weight. Until then they are public. Remove it to keep them public.
   election: {method: approval, most: 1, pass: [1, 2, ">"],
              hidden: secret-if-possible, quorum: [1, 5, heads]}
   meeting-election: {method: approval, most: 1, pass: [1, 2, ">"],

@@ -54,8 +54,8 @@ policies:
   urgency: {title: Urgency, method: yesno, pass: [2, 3, ">="],
             conditions: ["present >= 1/4 of roll else no_quorum", "yes >= 1/4 of roll"]}
   # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
-  # EDIT: an election is secret if its policy has `hidden`. Without trustees, or three members of
-  # equal weight, `constitution apply` warns you and removes that key.
+  # EDIT: `hidden` makes elections secret for good once the group has trustees and three or more
+  # members, all of equal weight. Until then they are public. Remove it to keep them public.
   election: {title: Election, method: approval, pass: [1, 2, ">"],
              hidden: secret-if-possible, quorum: [1, 4, heads]}
   meeting-election: {title: Election at a meeting, method: approval, pass: [1, 2, ">"],
