@@ -47,15 +47,18 @@ async function restore(t, club) {
   }
 }
 
+// Only the last release has left such copies.
+async function deletePlainCopies(_, { hosts: [host] }) {
+  const { error } = await host.attempt('conclave host backup');
+  const folders = /delete these folders.*: (.*)/.exec(error)?.[1].split(', ') ?? [];
+  assert.equal(folders.length > 0, Boolean(process.env.CONCLAVE_OLD_PACKAGE), error);
+  for (const folder of folders) await host.run(`rclone purge store:backups/hive/${folder}`);
+}
+
 // The store has the folders of before and after the election, and of the restored cluster.
 async function searchStore(_, club) {
   const [host] = club.hosts;
   await host.run('rclone copy store:backups/hive /root/copy');
-  if (process.env.CONCLAVE_OLD_PACKAGE) {
-    const { error } = await host.attempt('conclave host backup');
-    const plain = error.match(/\w{32}-\w{16}/g);
-    await host.run(`cd /root/copy && rm -r ${plain.join(' ')}`);
-  }
   const marks = [story.ROOF, '"hive"', 'Alice', ...club.people.map(({ address }) => address)];
   const found = await host.attempt('grep -rlF -f - /root/copy', { input: marks.join('\n') });
   assert.deepEqual([found.status, found.out], [1, '']);
@@ -80,6 +83,7 @@ test('a club loses all its hosts', async (t) => {
     ['only the new board passes the rehearsal', backUp],
     ['three more ballots, and all hosts are lost', story.loseAllHosts],
     ['one command restores the club, and everybody gets a mail', restore],
+    ['the operator deletes the copies that are not encrypted', deletePlainCopies],
     ['voters are told of their lost ballots, and cast them again', story.voteAgain],
     ['so does the agent, once its owner accepts the new id', story.returnAgent],
     ['the vote ends as it would have, and says that it was extended', story.decide],
