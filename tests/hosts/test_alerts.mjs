@@ -22,6 +22,7 @@ const journal = (service) => `journalctl -u 'conclave-${service}*' -n 50`;
 
 // These have their own tests, which need other deployments.
 const ELSEWHERE = {
+  backup_unencrypted: 'process/test_offsite.mjs',
   halt: 'process/support/runbook_steps.md',
   token: 'web/test_mailers_token.mjs',
   tls: 'process/test_trouble.mjs',

@@ -339,6 +339,13 @@ test('the keys of off-site copies', async (t) => {
       (await verify()).error,
       new RegExp(`delete these folders.*: ${path.basename(plain)}\n`),
     );
+    const report = await hosts.conclave(['backup', 'report', metrics], {
+      environment: hosts.backupVariables(1),
+    });
+    assert.equal(report.status, 0, report.error);
+    const { troubles } = JSON.parse((await hosts.conclave(['status', '--check', '--json'])).out);
+    const { text } = troubles.find(({ kind }) => kind === 'backup_unencrypted');
+    assert.ok(text.includes(path.basename(plain)), text);
   });
 
   await t.test('the store learns no name, text, ballot or public key', async () => {

@@ -74,7 +74,10 @@ bool trouble_backup_report(struct conclave_client *client, const char *path, con
                         : is_old                         ? "old"
                         : backup.copy_problem[0] != '\0' ? "uncopied"
                         : backup.lacks_private           ? "incomplete"
+                        : backup.plain_copies[0] != '\0' ? "unencrypted"
                                                          : "ok";
-    return trouble_report(
-        client, &(struct trouble_report){"backup", state, backup.saved_ms, backup.copy_problem});
+    const char *detail = strcmp(state, "unencrypted") == 0 ? backup.plain_copies
+                                                           : backup.copy_problem;
+    return trouble_report(client,
+                          &(struct trouble_report){"backup", state, backup.saved_ms, detail});
 }

@@ -124,7 +124,8 @@ static void add_details(struct scope *scope, const struct cluster_node *node)
     bool has_failure = false;
     answer_foreach (report, node->status, "services") {
         has_failure = has_failure || answer_is(report, "state", "failed") ||
-                      answer_is(report, "state", "uncopied");
+                      answer_is(report, "state", "uncopied") ||
+                      answer_is(report, "state", "unencrypted");
     }
     if (has_failure) {
         struct answer list = cluster_view_ask_node(node, scope, "host.reports", FOLLOW_UP_MS);

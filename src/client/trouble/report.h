@@ -15,7 +15,8 @@
 struct trouble_report {
     /* "gateway" or "mailer": the program runs. "certificate", "mail" or "backup": its work. */
     const char *service;
-    /* NULL: "ok". Otherwise "failed", and for a backup also "old", "uncopied" or "incomplete". */
+    /* NULL: "ok". Otherwise "failed", and for a backup also "old", "uncopied", "incomplete" or
+     * "unencrypted". */
     const char *state;
     uint64_t time_ms; /* when the certificate expires, or the backup was saved; 0: unknown */
     /* The reason of a failure, or NULL. Only members can read it. It may be any bytes: it is cut to

@@ -43,7 +43,7 @@
 
 #define HOST_REPORT(F) \
     F(service, WORD, REQUIRED, 0, 0, "gateway, mailer, backup, certificate or mail") \
-    F(state, WORD, REQUIRED, 0, 0, "ok, failed, old, uncopied or incomplete") \
+    F(state, WORD, REQUIRED, 0, 0, "ok, failed, old, uncopied, incomplete or unencrypted") \
     F(time, TIME, OPTIONAL, 0, 0, "When the backup was saved, or the certificate expires") \
     F(detail, TEXT, OPTIONAL, 0, 0, "The reason of a failure; at most 300 bytes")
 

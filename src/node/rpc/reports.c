@@ -9,7 +9,8 @@
 
 static const char *const service_names[REPORTS_SERVICES + 1] = {"gateway",     "mailer", "backup",
                                                                 "certificate", "mail",   NULL};
-static const char *const state_names[] = {"ok", "failed", "old", "uncopied", "incomplete", NULL};
+static const char *const state_names[] = {"ok",         "failed",      "old", "uncopied",
+                                          "incomplete", "unencrypted", NULL};
 
 /* Returns the place of `word`, or that of the NULL at the end. */
 static size_t place_of(const char *const *words, struct slice word)

@@ -141,7 +141,7 @@ const struct shape shapes_of_sessions[] = {
             "How long ago trustees last sent a request to this node")),
     SHAPE("service_report", "The last `host.report` of a service.",
         F("service", WORD("gateway, mailer, backup, certificate or mail"), ""),
-        F("state", WORD("ok, failed, old, uncopied, incomplete or none"),
+        F("state", WORD("ok, failed, old, uncopied, incomplete, unencrypted or none"),
             "`none`: it is expected, and has not reported"),
         F("age_ms", NUMBER, "Of the report, or else since the node has started"),
         F("time", TIME, "As reported, or 0"),

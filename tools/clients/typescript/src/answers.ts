@@ -3102,7 +3102,14 @@ export type Peer = {
 export type ServiceReport = {
   service: 'gateway' | 'mailer' | 'backup' | 'certificate' | 'mail';
   /** `none`: it is expected, and has not reported */
-  state: 'ok' | 'failed' | 'old' | 'uncopied' | 'incomplete' | 'none';
+  state:
+    | 'ok'
+    | 'failed'
+    | 'old'
+    | 'uncopied'
+    | 'incomplete'
+    | 'unencrypted'
+    | 'none';
   /** Of the report, or else since the node has started */
   age_ms: Integer;
   /** As reported, or 0 */

@@ -52,7 +52,7 @@ Status_Tls = TypedDict("Status_Tls", {"certificate_ends": Time, "ca_ends": Time,
 Status_Disk = TypedDict("Status_Disk", {"size": Integer, "free": Integer})
 ServiceReport = TypedDict("ServiceReport", {"service": Literal["gateway", "mailer", "backup",
     "certificate", "mail"], "state": Literal["ok", "failed", "old", "uncopied", "incomplete",
-    "none"], "age_ms": Integer, "time": Time, "detail": NotRequired[str]})
+    "unencrypted", "none"], "age_ms": Integer, "time": Time, "detail": NotRequired[str]})
 Status_Trustees = TypedDict("Status_Trustees", {"key": Hex, "age_ms": Integer})
 Status = TypedDict("Status", {"cluster": Hex, "node": Integer, "name": str, "version": str,
     "state": Literal["leader", "follower", "candidate", "unavailable"], "seat": Literal["voter",
