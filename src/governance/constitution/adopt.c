@@ -202,13 +202,14 @@ static bool has_rules_of(const msgpack_object *whole, const msgpack_object *part
     if (part->type != MSGPACK_OBJECT_MAP) {
         return msgpack_object_equal(*whole, *part);
     }
+    /* Only the name of a time zone is a rule. Each client computes the offsets in its own way. */
+    const msgpack_object *changes = file_get(part, "changes");
+    bool is_zone = changes != NULL && changes->type == MSGPACK_OBJECT_ARRAY;
     for (uint32_t i = 0; i < file_count(part); i++) {
         struct slice key = file_name(part, i);
-        const msgpack_object *value = &part->via.map.ptr[i].val;
-        /* Each client computes the `changes` of a time zone from its own copy of tzdata. */
-        bool is_computed = slice_is_text(key, "changes") && value->type == MSGPACK_OBJECT_ARRAY;
-        bool is_ignored = is_file ? slice_is_text(key, "reads") : is_computed;
-        if (!is_ignored && !has_rules_of(file_find(whole, key), value, false)) {
+        bool is_ignored = is_file ? slice_is_text(key, "reads")
+                                  : is_zone && !slice_is_text(key, "name");
+        if (!is_ignored && !has_rules_of(file_find(whole, key), &part->via.map.ptr[i].val, false)) {
             return false;
         }
     }
