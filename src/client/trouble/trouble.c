@@ -255,6 +255,20 @@ static void check_trustee(struct search *search, struct answer trustee)
     }
 }
 
+/* Finds a trustee with which a former member still reads everything. The trustee of a host is not
+ * run by the member who has let that host join. */
+static void check_operator(struct search *search, struct answer trustee)
+{
+    if (answer_has(trustee, "operator_left") && !answer_has(trustee, "node") &&
+        !trouble_trustee_is_former(trustee)) {
+        const char *id = answer_text(trustee, "id");
+        json_t *trouble = add(search, key_of(search, "operator_left", id), "operator_left",
+                              answer_borrow(trustee.scope, nullptr));
+        set_text(trouble, "trustee", id);
+        set_text(trouble, "operator", answer_text(trustee, "operator"));
+    }
+}
+
 static uint64_t latest_clock_ms(struct answer health)
 {
     uint64_t now_ms = 0;
@@ -416,6 +430,7 @@ static struct search search_all(struct answer health, const json_t *alarms)
     }
     answer_foreach (trustee, health, "trustees") {
         check_trustee(&search, trustee);
+        check_operator(&search, trustee);
     }
     answer_foreach (poll, health, "polls") {
         check_poll(&search, poll);

@@ -210,6 +210,16 @@ static void nobody_is_asked_to_start_the_trustee_of_a_former_host(void **)
     assert_string_equal(kinds(health), "trustee");
 }
 
+static void a_trustee_of_a_former_member_is_a_trouble_unless_a_host_runs_it(void **)
+{
+    struct answer health = after_replacements();
+    set(health, "trustees.0", "operator_left", "true");
+    set(health, "trustees.3", "operator_left", "true");
+    assert_string_equal(kinds(health), "");
+    set(health, "trustees.3", "id", "'trustee-of-bob'");
+    assert_string_equal(kinds(health), "trustee operator_left");
+}
+
 static void a_poll_that_has_lost_too_many_trustees_is_a_trouble(void **)
 {
     struct answer health = after_replacements();
@@ -433,6 +443,8 @@ int main(void)
         cmocka_unit_test_teardown(each_part_of_a_host_can_fail, clear),
         cmocka_unit_test_teardown(one_cause_is_one_trouble, clear),
         cmocka_unit_test_teardown(nobody_is_asked_to_start_the_trustee_of_a_former_host, clear),
+        cmocka_unit_test_teardown(a_trustee_of_a_former_member_is_a_trouble_unless_a_host_runs_it,
+                                  clear),
         cmocka_unit_test_teardown(a_poll_that_has_lost_too_many_trustees_is_a_trouble, clear),
         cmocka_unit_test_teardown(a_restored_poll_is_a_trouble_only_if_no_key_shares_come, clear),
         cmocka_unit_test_teardown(a_reboot_tells_nobody, clear),
