@@ -13,7 +13,9 @@ reads: members
 groups: {board: {initial: [chair, bob]}}
 powers: {depart: [board], rules: [board], membership: [board]}
 policies: {majority: {title: Majority, method: yesno, pass: [1, 2, ">"]}}
-tracks: {amend: {may: [rules], steps: [{name: vote, kind: vote, policy: majority, open_for: 7d}]}}
+tracks:
+  amend: {may: [rules], steps: [{name: vote, kind: vote, policy: majority, open_for: 7d}]}
+  admit: {admits: true, managers: [board], steps: [{name: vote, kind: vote, policy: majority, open_for: 7d}]}
 `;
 
 test('leaving and departures', async (t) => {
@@ -114,12 +116,39 @@ test('leaving and departures', async (t) => {
     assert.equal(await statusOf('kim'), 'revoked');
   });
 
+  await t.test('a refused applicant is told, and reads only the result', async () => {
+    await team.admit('zoe', { name: 'Zoe', kind: 'person', status: 'applicant' });
+    await subscribe(site, team, relay, 'zoe');
+    const application = { id: 'zoe', title: 'Let me in', body: 'Please.', track: 'admit' };
+    await team.submit('zoe', 'proposal.submit', application);
+    await as('bob', 'proposal', 'reject', 'zoe', '--reason', 'We are full');
+    const mail = await relay.next('zoe@example.org', /has ended without admission/);
+    assert.match(mail.text, /Your proposal “Let me in” was rejected/);
+    await assert.rejects(as('zoe', 'member', 'list'), /not_active/);
+    assert.equal((await as('zoe', 'proposal', 'show', 'zoe')).stage, 'rejected');
+    const zoe = await accountOf('zoe');
+    await check(zoe, 'refused-account');
+    await zoe.goto(site);
+    await sees(zoe, 'Your application was not accepted.');
+    await check(zoe, 'refused');
+    await zoe.goto(`${site}/proposals/zoe`);
+    await sees(zoe, 'Let me in');
+    await check(zoe, 'refused-result');
+  });
+
   await t.test('the founder leaves, and the last member cannot', async () => {
     await chair.goto(`${site}/account`);
     await confirm(chair, 'End my membership', 'You lose your offices');
     await sees(chair, 'You have left the group.');
-    for (const id of ['eva', 'mira'])
-      await as(id, 'member', 'leave', '--yes', '--reason', 'After all');
+    await check(chair, 'left');
+    await as('eva', 'member', 'leave', '--yes', '--reason', 'After all');
+    const { index } = await as('mira', 'member', 'leave', '--yes');
+    const receipt = path.join(cluster.directory, 'left.tlog-proof');
+    await as('mira', 'receipt', '--index', index, '--position', '0', '--out', receipt);
+    const verify = async (id) =>
+      (await cluster.conclave(['verify', receipt, '--key', team.keyFile(id)])).out;
+    assert.match(await verify('mira'), /^proven(?![^]*not checked whether)/);
+    assert.match(await verify('eva'), /^proven[^]*not checked whether/);
     const bob = await accountOf('bob');
     await confirm(bob, 'End my membership', 'You lose your offices');
     await sees(bob, 'You are the last member.');

@@ -1,24 +1,15 @@
-// People are told what is kept before they join, and a vote ends the reading of former members.
+// People are told what is kept before they join.
 import assert from 'node:assert/strict';
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import test from 'node:test';
 import { catalogueOf, languages } from '../../tools/conclave-web/pages/sentences.mjs';
-import { Clock } from '../process/support/clock.mjs';
-import { until } from '../process/support/cluster.mjs';
 import { fillIn, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { faultsOf } from './support/looks.mjs';
 import { startMail } from './support/mail.mjs';
-import { passDeadline, startGroup, textOf } from './support/people.mjs';
+import { startGroup, textOf } from './support/people.mjs';
 
-const MINUTE_MS = 60_000;
-const DAY_MS = 86_400_000;
 const PHONE = { width: 390 };
 const ADDRESS = 'https://example.org/erkl%C3%A4rung?page=3';
 const KEPT = 'Your name, your texts and your votes stay on our record for good.';
-const STAYING = ['bob', 'cy'];
-const GONE = ['eva', 'kim', 'sam'];
 
 const looks = async (page, name) =>
   assert.deepEqual(await faultsOf(page, `privacy-${name}`, [[390, 'light']]), []);
@@ -109,7 +100,7 @@ test('the privacy notice, and what is kept', async (t) => {
     assert.ok(text.includes(`handles your data:\n${ADDRESS}\n`), text);
     await team.submit('chair', 'cluster.set', { reads: 'members' });
     const page = await device(links[0], PHONE);
-    await sees(page, `${KEPT} Members, applicants and some former members can read them`);
+    await sees(page, `${KEPT} Members, applicants and admitted readers can read them`);
     await linksToNotice(page, 'Privacy notice');
     await looks(page, 'join');
     await team.admit('ole', { kind: 'person', status: 'applicant' });
@@ -125,73 +116,3 @@ test('the privacy notice, and what is kept', async (t) => {
   });
   assert.deepEqual(faults(), []);
 });
-
-// Fills the template's offices: the board or committee with the first three members, and each other office with one of them.
-async function adopt(cluster, template) {
-  const file = path.join(cluster.directory, 'rules.yaml');
-  await cluster.json(['constitution', 'new', file, '--template', template]);
-  const holders = ['chair', ...STAYING];
-  let offices = 0;
-  const text = fs
-    .readFileSync(file, 'utf8')
-    .replace(/(seats: (\d+)[^}]*initial: )\[\]/g, (_, head, seats) =>
-      seats === '1' ? `${head}[${holders[offices++]}]` : `${head}[${holders}]`,
-    )
-    .replace(/at: \d{4}-/, `at: ${new Date().getFullYear() + 2}-`);
-  fs.writeFileSync(file, text);
-  await cluster.json(['constitution', 'apply', file, '--yes']);
-}
-
-for (const template of ['club', 'association'])
-  test(`under ${template}, one tap and one vote end the reading of former members`, async (t) => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-clock-'));
-    t.after(() => fs.rmSync(folder, { recursive: true }));
-    const clock = new Clock(path.join(folder, 'clock'));
-    const { environment } = clock;
-    const { cluster, team, site, chair } = await startGroup(t, 'chrome', { environment });
-    for (const id of [...STAYING, ...GONE])
-      await team.admit(id, { name: id.toUpperCase(), kind: 'person' });
-    await adopt(cluster, template);
-    const keyOf = (id) =>
-      id === 'chair' ? path.join(cluster.data, 'chair.key') : team.keyFile(id);
-    const as = (id, ...words) => cluster.json(words, { key: keyOf(id), environment });
-    for (const id of GONE)
-      for (const officer of ['chair', 'bob'])
-        await as(officer, 'departure', 'record', id, '--reason', 'Moved away');
-    // The wait begins again if the cluster misses a day of it.
-    for (let day = 1; day <= 14; day++)
-      await passDeadline(cluster, clock, day * (DAY_MS + MINUTE_MS));
-    for (const id of GONE)
-      await until(`${id} has left, and reads on`, () =>
-        as(id, 'member', 'show', id).then(({ status }) => status === 'retired'),
-      );
-
-    await chair.goto(`${site}/people`);
-    await sees(chair, '3 former members can still read.');
-    await sees(chair, 'Propose to end their access');
-    await looks(chair, `former-${template}`);
-    await press(chair, 'Propose to end their access');
-    await until('the proposal', () => chair.url().includes('/proposals/'));
-    const id = chair.url().split('/').at(-1);
-    await chair.goto(`${site}/people`);
-    await sees(chair, 'Under way: End the access of 3 former members');
-    assert.doesNotMatch(await textOf(chair), /Propose to end their access/);
-
-    if (template === 'association')
-      await as('bob', 'proposal', 'review', id, '--approve', '--revision', '1', '--yes');
-    const poll = await until(
-      'the vote',
-      async () => (await as('bob', 'proposal', 'show', id)).step.poll,
-    );
-    for (const voter of ['chair', ...STAYING]) await as(voter, 'vote', poll, 'yes', '--yes');
-    clock.set(Number((await as('bob', 'poll', 'show', poll)).closes_at) - Date.now() + MINUTE_MS);
-    await until(
-      'the result',
-      async () => (await as('bob', 'proposal', 'show', id)).stage === 'accepted',
-    );
-    for (const gone of GONE) await assert.rejects(as(gone, 'proposal', 'list'), /revoked/);
-    await chair.goto(`${site}/people`);
-    await sees(chair, '3 members.');
-    await sees(chair, 'EVA');
-    assert.doesNotMatch(await textOf(chair), /can still read/);
-  });

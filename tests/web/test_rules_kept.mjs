@@ -118,7 +118,7 @@ test('the editor keeps the keys that it cannot edit', { timeout: 600_000 }, asyn
     expected.room.extend = '600000';
     expected.tracks.motion.steps[1].notice = String(14 * DAY_MS);
     for (const vote of [expected.tracks.motion.steps[3], expected.tracks.refer.steps[1]]) vote.delegation.most = '3';
-    delete expected.leavers_read;
+    expected.leavers_read = true;
     delete expected.groups.secretary.ends_with_required;
     expected.groups.pmc = { seats: '6', cap: '1/3' };
     Object.assign(expected.groups.committee, { cap: '2', pause: true, inactive_after: '3' });

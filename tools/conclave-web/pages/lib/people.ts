@@ -65,18 +65,20 @@ export const statusWords = (status: Status) =>
     trustee: t('Trustee'),
   })[status];
 
-type Standing = Pick<Api.Member, 'status' | 'roles'>;
+type Standing = Pick<Api.Member, 'status' | 'roles' | 'kind'>;
 
 /** Returns whether the member has the power `nodes` while there is no constitution. */
 export const isOperator = ({ status, roles }: Standing) =>
   roles.includes('operator') && (status === 'active' || status === 'applicant');
 
-/** Returns whether the member is an operator who is an applicant, and so has no vote. */
+/** Returns whether the member is an operator or a reader, and an applicant only to have no vote. */
 export const onlyOperates = (member: Standing) =>
-  member.status === 'applicant' && isOperator(member);
+  member.status === 'applicant' && (isOperator(member) || member.kind === 'service');
 
-export const standingWords = (member: Standing) =>
-  onlyOperates(member) ? t('Operator without a vote') : statusWords(member.status);
+export function standingWords(member: Standing) {
+  if (!onlyOperates(member)) return statusWords(member.status);
+  return isOperator(member) ? t('Operator without a vote') : t('Reader without a vote');
+}
 
 export const kindWords = (kind: Api.Member['kind']) =>
   ({ person: t('Person'), model: t('AI agent'), service: t('Service') })[kind];

@@ -87,10 +87,13 @@ export function useOwnItems<Item extends Pick<Api.TodoItem, 'kind' | 'id'>>(item
   return items.filter(({ kind, id }) => warns || kind !== 'recovery' || id !== member);
 }
 
-/** Returns whether the reader is suspended, and so can read only their open votes. */
+/** Returns whether the reader is suspended or has left, and so can read only their open votes. */
 export function useReadsOnlyVotes() {
   const hello = useAnswer('', {}).value;
-  return useReader().member?.status === 'suspended' && hello?.reads === 'members';
+  const { member } = useReader();
+  return (
+    Boolean(member?.reading_ended) || (member?.status === 'suspended' && hello?.reads === 'members')
+  );
 }
 
 /** Returns whether the reader holds a power, perhaps only over `group`. Chairs hold all powers. */

@@ -7,6 +7,7 @@ import type { ClusterEvent } from '../lib/live.ts';
 import { useConstitution, useReader } from '../lib/reader.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Act } from './act.tsx';
+import { useHello } from './brand.tsx';
 import { Input } from './input.tsx';
 import { Loaded, Status } from './parts.tsx';
 import { Name } from './person.tsx';
@@ -14,19 +15,17 @@ import { Name } from './person.tsx';
 /** Says what an active member loses by leaving. Only the rules tell whether reading ends. */
 function Losses() {
   const { bound } = useReader();
-  const rules = useAnswer(bound ? 'constitution' : null, { words: undefined });
+  const isPrivate = useHello()?.reads === 'members';
+  const rules = useAnswer(bound && isPrivate ? 'constitution' : null, { words: undefined });
   const stays = t(
     'You lose your offices and all later votes, but can still read. Only the group can take you back.',
   );
   const ends = t(
-    'You lose your offices and all later votes. Your account is closed for good, so you can no longer read what only members can. You can return only by a new invitation.',
+    'You lose your offices and all later votes, and can no longer read what only members can. Only the group can take you back.',
   );
-  if (!bound) return <p>{stays}</p>;
-  return (
-    <Loaded from={rules}>
-      {({ file }) => <p>{file.leavers_read === false ? ends : stays}</p>}
-    </Loaded>
-  );
+  if (!isPrivate) return <p>{stays}</p>;
+  if (!bound) return <p>{ends}</p>;
+  return <Loaded from={rules}>{({ file }) => <p>{file.leavers_read ? stays : ends}</p>}</Loaded>;
 }
 
 export const Leave = ({ isActive, onDone }: { isActive: boolean; onDone: () => void }) => (

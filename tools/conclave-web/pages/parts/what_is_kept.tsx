@@ -7,7 +7,7 @@ export const WhatIsKept = () => (
   <p class="small">
     {t('Your name, your texts and your votes stay on our record for good.')}{' '}
     {useHello()?.reads === 'members'
-      ? t('Members, applicants and some former members can read them, except for secret votes.')
+      ? t('Members, applicants and admitted readers can read them, except for secret votes.')
       : t('Anybody can read them, except for secret votes.')}
   </p>
 );

@@ -26,6 +26,7 @@ import { Act } from '../parts/act.tsx';
 import { LanguageChoice } from '../parts/brand.tsx';
 import { OwnDelegations } from '../parts/delegations.tsx';
 import { Departure, Leave } from '../parts/departure.tsx';
+import { HasLeft, hasLeft } from '../parts/has_left.tsx';
 import { Input } from '../parts/input.tsx';
 import { keyName, KeyRow, type AnyKey } from '../parts/key_list.tsx';
 import { MailSettings } from '../parts/mail_settings.tsx';
@@ -228,7 +229,7 @@ function Settings(own: Own) {
       <div class="stack wide">
         <StayingIn {...own} />
         <Devices {...own} />
-        <MailSettings />
+        {!hasLeft(member) && <MailSettings />}
         <OwnDelegations member={member} />
       </div>
       <div class="stack">
@@ -277,9 +278,7 @@ function SignedIn({ who }: { who: Identity }) {
           {t('You are suspended. You can vote only in polls that were open before.')}
         </p>
       )}
-      {status === 'retired' && (
-        <p class="note">{t('You have left the group. To return, ask a member or an officer.')}</p>
-      )}
+      {answer.value && hasLeft(answer.value) && <HasLeft member={answer.value} />}
       {status === 'active' && <Departure id={who.member} />}
       <Loaded from={answer}>
         {(member) => <Settings member={member} who={who} reload={answer.reload} />}

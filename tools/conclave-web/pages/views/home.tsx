@@ -11,6 +11,7 @@ import { onlyOperates } from '../lib/people.ts';
 import { useOwnItems, useReader, useReadsOnlyVotes, type Reader } from '../lib/reader.ts';
 import { needsAction } from '../lib/todo.ts';
 import { useHello } from '../parts/brand.tsx';
+import { HasLeft, hasLeft } from '../parts/has_left.tsx';
 import { lazy } from '../parts/lazy.tsx';
 import { Loaded, Section, Status } from '../parts/parts.tsx';
 import { IfLost } from '../parts/restored.tsx';
@@ -49,10 +50,7 @@ function needsOf(count: number, more: boolean) {
 
 /** Suggests what a member can do whose to-do list is empty. */
 function Idle({ reader: { id, member, active, applicant } }: { reader: Reader }) {
-  if (member?.status === 'retired')
-    return (
-      <p class="note">{t('You have left the group. To return, ask a member or an officer.')}</p>
-    );
+  if (hasLeft(member)) return null;
   if (applicant && member && !onlyOperates(member))
     return (
       <Status
@@ -120,7 +118,7 @@ function ForMember({ member }: { member: string }) {
         <h1 tabindex={-1} data-title={t('Home')}>
           {me ? greeting(me.name || member) : t('Home')}
         </h1>
-        {!isStarting && !isOnlyMeeting && (
+        {!isStarting && !isOnlyMeeting && !hasLeft(me) && (
           <p class="lead">{todo.value && needsOf(count, todo.value.more)}</p>
         )}
       </header>
@@ -152,6 +150,7 @@ function ForMember({ member }: { member: string }) {
           <IfLost from={losses} isOnHome />
           {reader.chair && <FirstRun />}
           <section class="stack tight" aria-label={t('For you')}>
+            {me && hasLeft(me) && <HasLeft member={me} />}
             {me?.status === 'suspended' && (
               <Status tone="warn" icon="warning">
                 {t('You are suspended: you can vote only in polls that were open before.')}

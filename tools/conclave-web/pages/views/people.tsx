@@ -21,7 +21,6 @@ import { navigate } from '../lib/router.ts';
 import { useSettled } from '../lib/settled.ts';
 import { dateOf, dayAndMonth } from '../lib/time.tsx';
 import { hasExpired, mayInvite } from '../parts/expired_links.tsx';
-import { FormerMembers } from '../parts/former_members.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Choice } from '../parts/input.tsx';
 import { RefusedAddresses } from '../parts/member_address.tsx';
@@ -274,7 +273,6 @@ export function People({ search }: { search: URLSearchParams }) {
       </Heading>
       {problem && <Failure problem={problem} />}
       <Waiting reader={reader} />
-      <FormerMembers />
       <GroupCards />
       <RefusedAddresses />
       <section class="stack tight" aria-label={t('Everyone')}>

@@ -6,7 +6,7 @@ import { get, pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { changesMember } from '../lib/people.ts';
-import { isManager, isOwner, useReader, type Reader } from '../lib/reader.ts';
+import { isManager, isOwner, useReader, type Reader, useReadsOnlyVotes } from '../lib/reader.ts';
 import { nameWords, phaseOf } from '../lib/steps.ts';
 import { longDate } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
@@ -330,8 +330,9 @@ export function Proposal({ id }: { id: string }) {
       (proposal.value?.step?.stuck === 'no_reviewers' && changesMember(event)),
   );
   const reviews = useAnswer('proposals/{id}/reviews', { id, limit: 1000 }, mine);
-  if (proposal.value && reviews.value)
-    return <Page proposal={proposal.value} reviews={reviews.value.items} />;
+  const readsLittle = useReadsOnlyVotes(); // such a member may read the proposal, but no reviews
+  if (proposal.value && (reviews.value || readsLittle))
+    return <Page proposal={proposal.value} reviews={reviews.value?.items ?? []} />;
   return (
     <>
       <Heading title={t('Proposal')} />

@@ -227,10 +227,10 @@ function Openness({ reads }: { reads: string }) {
         <ChoiceValue
           path={['leavers_read']}
           question={t('Can those who leave still read?')}
-          value={rules.leavers_read === false ? false : undefined}
+          value={rules.leavers_read === true ? true : undefined}
           options={[
-            [false, t('Whoever leaves loses their access at once.')],
-            [undefined, t('Whoever leaves can still read.')],
+            [undefined, t('Whoever leaves loses their access at once.')],
+            [true, t('Whoever leaves can still read.')],
           ]}
         />{' '}
         <ChoiceValue
