@@ -101,19 +101,19 @@ STORY(plan_of_released_debian)
     expect_dangers("no-recovery silent-stay few-suffice");
 }
 
-/* Three yes beat four plain noes. A removal needs two thirds of the PMC, and only retires. */
+/* Three yes beat four plain noes. A removal needs two thirds of the PMC. */
 STORY(plan_of_released_project)
 {
     FOUND(RELEASED("project"), "pmc committers", "m1..m7", "pmc-chair", "m1");
-    expect_dangers("no-recovery minority-wins silent-stay expelled-read rules-freeze");
+    expect_dangers("no-recovery minority-wins silent-stay rules-freeze");
 }
 
-/* Amendments have no quorum. An ejection needs four of five, and only retires. */
+/* Amendments have no quorum. An ejection needs four of five. */
 STORY(plan_of_released_steering_council)
 {
     FOUND(RELEASED("steering-council"), "core", "m1..m9", "council", "m1..m5",
           "returning-officer operators", "m6");
-    expect_dangers("cap-skips no-recovery few-suffice silent-stay expelled-read rules-freeze");
+    expect_dangers("cap-skips no-recovery few-suffice silent-stay rules-freeze");
 }
 
 /* Each of the two who ratify can refuse. */
@@ -121,7 +121,7 @@ STORY(plan_of_released_nodejs)
 {
     FOUND(RELEASED("nodejs"), "voting", "m1..m7", "chairperson operators", "m1", "council",
           "m8 m9");
-    expect_dangers("no-recovery expelled-read one-blocks rules-freeze");
+    expect_dangers("no-recovery one-blocks rules-freeze");
 }
 
 /* Two of the council amend, and no track fills it. */
@@ -308,7 +308,6 @@ STORY(plan_says_what_the_released_club_lacks)
 {
     FOUND(RELEASED("club"), "board", "m1..m3");
     expect_in_plan("advice", "not held in the room, on: election.");
-    expect_in_plan("advice", "`leavers_read: false`");
 }
 
 STORY(plan_says_what_the_released_association_lacks)
@@ -393,7 +392,7 @@ STORY(an_amendment_shows_the_rules_of_the_room)
     struct answer after = answer_own(&stage.scope, json_source_close(&fake, file));
     struct answer before = answer_own(&stage.scope, json_deep_copy(after.json));
     assert_int_equal(json_object_del(before.json, "room"), 0);
-    assert_int_equal(json_object_del(before.json, "leavers_read"), 0);
+    assert_int_equal(json_object_set_new(before.json, "leavers_read", json_true()), 0);
     const char *text = words_list_join(planner_differences(before, after), "\n");
     stage_note("%s", text);
     assert_non_null(strstr(text, "early_close: 1 minute"));

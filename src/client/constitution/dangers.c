@@ -99,14 +99,7 @@ static const char *power_subject(const struct planning *planning, const char *po
 static void check_membership(const struct findings *findings)
 {
     const struct planning *planning = findings->planning;
-    struct answer file = findings->census->file;
     struct remedy removal = remedies_find(planning, REMEDY_REMOVE, "");
-    unsigned changes = 0;
-    planning_foreach_route (route, planning) {
-        changes |= routes_changes(route->question.track, "members");
-    }
-    bool is_private =
-        answer_is(answer_has(file, "reads") ? file : planning->cluster, "reads", "members");
     /* Half of the voters must be enough. */
     bool needs_most = removal.route != NULL &&
                       2 * removal.route->figures.unopposed >
@@ -119,10 +112,6 @@ static void check_membership(const struct findings *findings)
          "");
     note(findings, removal.needs == COVER_NONE || (needs_most && removal.needs > 2), "silent-stay",
          "");
-    note(findings,
-         is_private && (changes & ROUTES_REVOKE) == 0 &&
-             (removal.power != NULL || (changes & ROUTES_REMOVE) != 0),
-         "expelled-read", "");
 }
 
 /* Returns whether a group's veto stands in every way to remove its holders. Two thirds overrule

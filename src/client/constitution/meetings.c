@@ -245,9 +245,6 @@ struct answer meetings_advice(struct answer file)
         const char *id = words_id(scope, "plan.advice.", lack);
         words_add(list, words_say(scope, id, "names", words_and(names)));
     }
-    if (is_private && words_leavers_read(file)) {
-        words_add(list, words_say(scope, "plan.advice.leavers"));
-    }
     return list;
 }
 

@@ -59,9 +59,8 @@ struct planning {
 enum routes_change {
     ROUTES_ADD = 1,
     ROUTES_REMOVE = 2,
-    ROUTES_REVOKE = 4, /* of members: they also stop reading */
-    ROUTES_WEIGH = 8,  /* of members */
-    ROUTES_CALL = 16   /* call an election */
+    ROUTES_WEIGH = 4, /* of members */
+    ROUTES_CALL = 8   /* call an election */
 };
 
 /* The powers that name no group. The list ends with NULL. */

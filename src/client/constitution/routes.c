@@ -211,7 +211,7 @@ static unsigned changes_members(struct answer track)
             changes |= ROUTES_REMOVE;
         }
     }
-    return changes | (revokes ? ROUTES_REMOVE | ROUTES_REVOKE : 0);
+    return changes | (revokes ? ROUTES_REMOVE : 0);
 }
 
 unsigned routes_changes(struct answer track, const char *group)

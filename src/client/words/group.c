@@ -144,11 +144,14 @@ const char *words_constitution(struct answer constitution)
 
 bool words_leavers_read(struct answer file)
 {
-    return !json_is_false(answer_at(file, "leavers_read").json);
+    return json_is_true(answer_at(file, "leavers_read").json);
 }
 
 const char *words_leaving(struct answer file, const char *member)
 {
-    return words_say(file.scope, words_leavers_read(file) ? "leave.warning" : "leave.revokes",
-                     "member", member);
+    struct scope *scope = file.scope;
+    return scope_join(
+        scope, " ", words_say(scope, "leave.warning", "member", member),
+        words_sentence(scope, words_say(scope, words_leavers_read(file) ? "leave.keeps_reading"
+                                                                        : "leave.ends_reading")));
 }

@@ -23,7 +23,7 @@ const char *words_group(struct answer group);
  * is this field of cluster.get. */
 const char *words_constitution(struct answer constitution);
 
-/* Returns whether members who leave by their own act can still read. `file` may be missing. */
+/* Returns whether a file lets former members go on reading. `file` may be missing. */
 bool words_leavers_read(struct answer file);
 
 /* Returns sentences that tell a member what leaving means under a file, which may be missing. */

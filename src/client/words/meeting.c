@@ -90,7 +90,7 @@ struct answer words_file_rules(struct answer file)
         words_with_length(file, "room.extend", "room.extend"),
         words_with_length(file, "room.overtime", "room.overtime"),
         words_with_length(file, "room.special_meeting", "room.special_meeting"),
-        words_leavers_read(file) ? "" : words_say(file.scope, "leave.ends_reading")};
+        words_leavers_read(file) ? words_say(file.scope, "leave.keeps_reading") : ""};
     for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
         words_add(sentences, words_sentence(file.scope, phrases[i]));
     }

@@ -98,6 +98,8 @@
  *      and an old default of `ballot_checks` is corrected
  *    - every poll gets back the time of an outage, also of one of all gateways
  *      (governance/cluster/pulse.h)
+ *    - reading ends with membership (governance/member/reading.h). Leaving never revokes an active
+ *      member, and a departure gives a notice when it takes effect
  *
  * A command that is new in a version says so in its description (src/common/schema).
  *

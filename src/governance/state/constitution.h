@@ -33,7 +33,7 @@ struct constitution {
     uint64_t index;        /* of the log entry that adopted it */
     uint64_t time_ms;
     struct room_rules room;
-    uint8_t revokes_leavers; /* 1: `leavers_read: false` */
+    uint8_t revokes_leavers; /* 1: `leavers_read: false`; only STATE_VERSION_7 revokes them */
 };
 
 /* The texts of a version. They are stored apart from it, because they are large. */

@@ -41,6 +41,7 @@
  *   SUBSCRIPTION    member u32                  device key, hash of a secret     subscription.c
  *   MEMBER_OUT      member u32                  empty                            out.c
  *   MEMBER_LEFT     member u32                  polls opened by then             out.c
+ *   MEMBER_LEFT     member u32, mark u8         the deciding proposal u32        reading.c
  *   APPLICANT       member u32                  start time, latest proposal      applicant.c
  *   TRUSTEE         member u32                  its operator, its service        trustee.c
  *   TRUSTEES                                    their number, the named ones     trustee.c

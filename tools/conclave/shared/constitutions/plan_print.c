@@ -46,7 +46,6 @@ static struct answer danger_texts(struct answer plan)
         {"rules-freeze", "from: [members]"},
         {"no-recovery", "powers.recover, may: [recover]"},
         {"silent-stay", "powers.depart, may: [member.revoke]"},
-        {"expelled-read", "member.revoke"},
         {"no-refill", "may: [group:NAME], elects.vacancy"},
         {"own-election", "term: rest"},
         {"cap-skips", "cap"}};

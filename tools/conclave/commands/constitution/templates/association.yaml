@@ -6,7 +6,6 @@
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Bylaws of the association # EDIT
-leavers_read: false # whoever leaves by their own act reads nothing more
 default_category: motion # for proposals that name no category
 
 groups:

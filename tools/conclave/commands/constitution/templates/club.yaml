@@ -7,7 +7,6 @@
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Rules of the club # EDIT
-leavers_read: false # whoever leaves by their own act reads nothing more
 default_category: proposal
 
 groups:
