@@ -198,7 +198,7 @@ async function found({ site, page, ask }) {
   assert.equal(meetings.annual.at, String(Date.UTC(YEAR, 6, 9, 17)));
   for (const name of ['election', 'meeting-election']) {
     assert.deepEqual(policies[name].quorum, ['1', '2', 'heads']);
-    assert.equal(policies[name].hidden, 'secret');
+    assert.equal(policies[name].hidden, 'secret-if-possible');
   }
   assert.deepEqual(policies['meeting-election'].conditions, [
     'present >= 1/2 of roll else no_quorum',
