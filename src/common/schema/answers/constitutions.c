@@ -47,7 +47,7 @@ const struct shape shapes_of_constitutions[] = {
             MAY("overtime", NUMBER, "How long the last item keeps the floor after a meeting's end"),
             MAY("special_meeting", NUMBER, "The most that a meeting lasts which a proposal calls")),
             "How meetings go. Needs version 7"),
-        MAY("leavers_read", FLAG, "True: former members still read. Default false. Needs version 7"),
+        MAY("leavers_read", FLAG, "True: former members still read. Needs version 7"),
         MAY("groups", BY_KEY(NAMED("file_group")), ""),
         MAY("powers", BY_KEY(LIST(TEXT)), "The groups that can use each power by hand"),
         MAY("policies", BY_KEY(AS_SENT("policy_map")), ""),

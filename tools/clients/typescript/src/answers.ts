@@ -4120,7 +4120,7 @@ export type ConstitutionFileInput = {
     /** The most that a meeting lasts which a proposal calls */
     special_meeting?: number;
   };
-  /** True: former members still read. Default false. Needs version 7 */
+  /** True: former members still read. Needs version 7 */
   leavers_read?: boolean;
   groups?: Record<string, FileGroupInput>;
   /** The groups that can use each power by hand */
@@ -5916,7 +5916,7 @@ export type ConstitutionFile = {
     /** The most that a meeting lasts which a proposal calls */
     special_meeting?: Integer;
   };
-  /** True: former members still read. Default false. Needs version 7 */
+  /** True: former members still read. Needs version 7 */
   leavers_read?: boolean;
   groups?: Record<string, FileGroup>;
   /** The groups that can use each power by hand */
