@@ -14,7 +14,7 @@ import { Tick, toggled } from './choices.tsx';
 import { Loaded } from './parts.tsx';
 import { Name } from './person.tsx';
 
-export const EFFECTS_MAX = 64; // of one proposal
+const EFFECTS_MAX = 64; // of one proposal
 
 function Together() {
   const [spared, setSpared] = useState<string[]>([]);
