@@ -56,6 +56,7 @@
 #include "governance/member/author.h"
 #include "governance/member/silence.h"
 #include "governance/member/member.h"
+#include "governance/member/reading.h"
 #include "governance/member_signature.h"
 #include "governance/notice/notice.h"
 #include "governance/recovery/departure.h"
@@ -366,6 +367,10 @@ static enum conclave_code decide_and_store(struct machine_context *context, stru
         part_begin(context, PART_COMMAND, context->position, command->envelope->bytes);
     if (decided == CONCLAVE_OK) {
         decided = decide_act(context, command);
+        if (decided != CONCLAVE_OK && !store_failed(decided) &&
+            command->author != NODE_AUTHOR_NUMBER) {
+            TRY(reading_hide_members(context, command->author));
+        }
     } else if (decided == CONCLAVE_SET_ASIDE) {
         decided = refuse(context, REFUSAL_COMMAND_SET_ASIDE, .entry = context->index);
     }

@@ -81,6 +81,33 @@ enum conclave_code reading_has_ended(struct kv_transaction *transaction,
     return CONCLAVE_OK;
 }
 
+enum conclave_code reading_hide_members(struct machine_context *context, uint32_t author)
+{
+    struct refusal *refusal = &context->error.refusal;
+    if (context->head.state_version < STATE_VERSION_8 || refusal->reason == REFUSAL_NONE) {
+        return CONCLAVE_OK;
+    }
+    struct member member;
+    bool has_ended;
+    TRY(member_load(context->transaction, author, &member));
+    TRY(reading_has_ended(context->transaction, &member, &has_ended));
+    if (!has_ended) {
+        return CONCLAVE_OK;
+    }
+    const struct refusal original = *refusal; /* the unpacked texts point into this copy */
+    struct refusal_details details;
+    struct codec_tree tree;
+    TRY(codec_parse(&tree, slice_of(original.details, original.size)));
+    const enum conclave_code code = refusal_unpack(&tree.root, &details);
+    ASSERT(code == CONCLAVE_OK); /* refusal_pack has packed the details */
+    const struct slice hidden = slice_of_text("(hidden)");
+    details.member = slice_equal(details.member, member.id) ? member.id : hidden;
+    details.other = slice_equal(details.other, member.id) ? member.id : hidden;
+    refusal_pack(refusal, original.reason, &details);
+    codec_tree_close(&tree);
+    return CONCLAVE_OK;
+}
+
 enum conclave_code reading_mark(struct machine_context *context, uint32_t member,
                                 enum reading_mark mark, uint32_t proposal)
 {

@@ -28,6 +28,11 @@ enum reading_mark : uint8_t {
 
 /* The functions below do nothing before STATE_VERSION_8. */
 
+/* Removes the ids of other members from the refusal in `context`, if the reading of the refused
+ * command's author has ended. Otherwise "comment 7 is by ada" would tell who writes what. */
+[[nodiscard]] enum conclave_code reading_hide_members(struct machine_context *context,
+                                                      uint32_t author);
+
 /* Stores a mark. `proposal` is the number of the proposal that has decided it, or 0. */
 [[nodiscard]] enum conclave_code reading_mark(struct machine_context *context, uint32_t member,
                                               enum reading_mark mark, uint32_t proposal);
