@@ -123,7 +123,8 @@ int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
     struct answer nodes = source_ask(source, "node.list", .is_quiet = true);
     *access = (struct backup_access){.restorers = restorers_list(source),
                                      .sealed = key_shares_survey(source),
-                                     .has_mail = backup_access_has_mail(cluster)};
+                                     .has_mail = backup_access_has_mail(cluster),
+                                     .shows_names = cli->output.terminal};
     access->new_operators = audit_state_version(audit) < STATE_VERSION_5 ? list_operators(source)
                                                                          : "";
     if (cluster.json == NULL || nodes.json == NULL || access->restorers.json == NULL ||
@@ -166,7 +167,7 @@ const char *backup_access_names(const struct backup_access *access, bool must_de
             const char *id = answer_text(member, "id");
             const char *name = scope_safe(names.scope, answer_text(member, "name"));
             builder_add_item(&names, ", ",
-                             name[0] == '\0' || strcmp(name, id) == 0
+                             !access->shows_names || name[0] == '\0' || strcmp(name, id) == 0
                                  ? id
                                  : scope_format(names.scope, "%s <%s>", name, id));
             builder_format(&names, " %s", means);

@@ -20,6 +20,7 @@ struct backup_access {
     struct answer restorers;
     const char *new_operators; /* ids of those whose role gets its power only by a restore */
     bool has_mail;
+    bool shows_names;     /* only at a terminal, because a service's output goes into a journal */
     struct answer sealed; /* the result of key_shares_survey */
     enum private_state state;
     const char *path;           /* of the private part; NULL: the backup is one file */
