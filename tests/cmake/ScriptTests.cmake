@@ -27,7 +27,7 @@ function(add_script_tests FOLDER LABEL RUNNER)
 endfunction()
 
 add_script_tests(process process process test_release_client test_upgrade)
-add_script_tests(web process web)
+add_script_tests(web process web test_leaks_release)
 add_script_tests(mcp process mcp)
 add_script_tests(agents process agents)
 add_script_tests(clients process clients)
@@ -56,7 +56,7 @@ set_tests_properties(process/test_sim_seeds PROPERTIES PROCESSORS 4)
 
 # The tests that need the programs of the last release (tests/process/support/release).
 foreach(NAME process/test_release_client process/test_upgrade releases/test_new_histories hosts/test_ansible hosts/test_apt_hold
-        hosts/test_apt_upgrade hosts/test_old_cluster journeys/test_upgrade containers/test_release_volumes)
+        hosts/test_apt_upgrade hosts/test_old_cluster journeys/test_upgrade containers/test_release_volumes web/test_leaks_release)
     cmake_path(GET NAME PARENT_PATH FOLDER)
     cmake_path(GET NAME FILENAME SCRIPT)
     add_script_test(${NAME} process "${TEST_DIR}/${FOLDER}/run" --release ${SCRIPT}.mjs)

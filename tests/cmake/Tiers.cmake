@@ -13,7 +13,7 @@ add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim 
 set(LONG_TESTS
     "web/test_(association|chair|changes|club|constitution|hidden_votes|ids|languages|lost_access|mail_pages|meetings|names|nodes|options)"
     "web/test_(moving|overview|page_bytes|pages|people|plain_words|proxies|rules|rules_kept|sitting|veto|webkit|withheld)"
-    "web/test_mailers.*"
+    "web/test_mailers.*" web/test_leaks_release
     "hosts/test_(acme|alerts|ansible|apt_hold|archive.*|arm64.*|assemblies|host_advice|last_copy|mail_programs|move_server|offsite)"
     "hosts/test_(old_cluster|queues|systems_.*|terraform|upgrade_settings)"
     "journeys/test_(lose_a_host_.|move_hosts|quarter|restore_release|upgrade)"
@@ -40,7 +40,7 @@ set(SLOW_BROWSER_TESTS "web/test_(association|chair|club|hidden_votes|pages|peop
 # The tests that take longest start first.
 set(SLOW_TESTS ${SLOW_BROWSER_TESTS} containers/test_helm "hosts/test_(ansible|three_commands)" "journeys/test_.*"
     "process/test_(operations|tls|upgrade.*)"
-    recorded generator web/test_api "test_(rpc_flood|machine_commands|machine_shares|replica_soak)" "test_sim(_constitutions|_hidden|_joining)?")
+    recorded generator "web/test_(api|leaks)" "test_(rpc_flood|machine_commands|machine_shares|replica_soak)" "test_sim(_constitutions|_hidden|_joining)?")
 # Unit tests that mostly wait for timeouts. They take one slot, and start early.
 set(WAITING_TESTS "test_(cli_vote_terminal|client|client_commands|net_connection|net_peers_named|net_tls)")
 # These run alone, because other tests would change how long their voters wait. The hive sets its deadlines by the load at its start.

@@ -42,6 +42,8 @@ test('the life of a Compose project', async (t) => {
       await untroubled(backup);
     },
 
+    'the group is private': () => assembly.assertPrivate(() => compose.shell('docker compose logs 2>&1')),
+
     'after down and up with the profile, five nodes run at new addresses': async () => {
       await compose.down();
       await compose.up(five());

@@ -151,6 +151,8 @@ test('the life of a release', async (t) => {
       for (const name of ['web', 'backup']) assert.equal((await pod(1).containers.get(name).exec(['test', '-w', '/var/tmp'])).status, 0, name);
     },
 
+    'the group is private': () => assembly.assertPrivate(() => kubelet.logs()),
+
     'an update gives each pod a new address, and the trustees keep their poll': async () => {
       const before = readyPods().map(({ address }) => address);
       host = 'hive.example.org';

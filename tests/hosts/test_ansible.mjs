@@ -10,6 +10,8 @@ import { binaryDirectory, run, sourceDirectory, until } from '../process/support
 import { byTier } from '../process/support/tier.mjs';
 import { awaitRaise, RELEASE_VERSION, versionOf } from '../process/support/versions.mjs';
 import { Relay, SENDER } from '../web/support/mail.mjs';
+import { Group } from '../web/support/privacy/group.mjs';
+import { assertPrivate } from '../web/support/privacy/search.mjs';
 import { Assembly, home, keyFile, newKey } from './support/assembly.mjs';
 import { Host, packageVersions, SSH_CONFIG } from './support/hosts.mjs';
 import { runSteps } from './support/steps.mjs';
@@ -180,6 +182,13 @@ async function changeSettings(t, world) {
   if (byTier(false, true)) assert.deepEqual(await succeed(world, '--check'), { host1: 0, host2: 0, host3: 0, localhost: 0 });
 }
 
+async function keepPrivate(t, { hosts: [host], west }) {
+  const gateway = () => ({ protocol: 'https:', host: host.name, port: 9443, rejectUnauthorized: false, headers: { Host: 'new.test:9443' } });
+  const group = new Group({ directory: home, node: () => `${host.name}:${west.port}`, gateway, ca: west.caFile });
+  await group.run('alice', ['join'], { input: fs.readFileSync(path.join(home, 'west.invitation')) });
+  await assertPrivate(group, () => host.run('journalctl --no-pager'));
+}
+
 async function keepSecrets(t, world) {
   const secrets = [TOKEN_PREFIX, ...PASSWORDS, fs.readFileSync(path.join(home, 'north.invitation'), 'utf8').trim()];
   const journals = await Promise.all(world.hosts.map((host) => host.run('journalctl --no-pager')));
@@ -210,6 +219,7 @@ test('the Ansible roles', { timeout: 1_700_000 }, async (t) => {
     ...byTier([], [['the hosts change from addresses to names', useNames]]),
     ["today's package founds another assembly, with mail", foundAnother],
     ["the operator's key changes its site and mail", changeSettings],
+    ['that assembly is private', keepPrivate],
     ['no token, invitation or password is in the output or in a journal', keepSecrets],
   ]);
 });

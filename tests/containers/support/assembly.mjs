@@ -8,6 +8,8 @@ import path from 'node:path';
 import { binaryDirectory, run, until } from '../../process/support/cluster.mjs';
 import { encode } from '../../process/support/relay.mjs';
 import { signMail } from '../../web/support/mail.mjs';
+import { Group } from '../../web/support/privacy/group.mjs';
+import { assertPrivate } from '../../web/support/privacy/search.mjs';
 
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex'); // RFC 8410
 
@@ -56,6 +58,12 @@ export class Assembly {
     await until('three trustees', async () => JSON.parse(await this.conclave(['trustee', 'list', '--json'])).trustees.filter(({ named }) => named).length === 3);
     await this.conclave(open('trip', '--secret'));
     for (const [as, answer] of [['alice', 'yes'], ['bob', 'yes'], ['carol', 'no']]) await this.conclave(['vote', 'trip', answer], { as });
+  }
+
+  // Plants marks, and looks for them as a visitor, and in the text that `logs` returns.
+  assertPrivate(logs) {
+    const { directory, node, gateway } = this;
+    return assertPrivate(new Group({ directory, node, gateway, ca: path.join(directory, 'ca.pem') }), logs);
   }
 
   async #call(route, body, headers) {

@@ -17,12 +17,12 @@ const PATIENCE_MS = 90_000;
 
 // Mails that have arrived.
 export class Inbox {
-  mails = []; // each is {to, subject, text, links, header(name), from}, and at a Relay also {isEncrypted, user}
+  mails = []; // each is {to, raw, subject, text, links, header(name), from}, and at a Relay also {isEncrypted, user}
 
   async keep(raw, recipients, more = {}) {
     const { subject, text, from, headers } = await PostalMime.parse(raw);
     const header = (name) => headers.find(({ key }) => key === name.toLowerCase())?.value;
-    for (const to of recipients) this.mails.push({ to, subject, text, from, header, links: text.match(/(?<=^ *)https?:\/\/\S+/gm) ?? [], ...more });
+    for (const to of recipients) this.mails.push({ to, raw, subject, text, from, header, links: text.match(/(?<=^ *)https?:\/\/\S+/gm) ?? [], ...more });
   }
 
   // Returns the mails to an address whose subject matches.
