@@ -418,6 +418,37 @@ test('the keys of off-site copies', async (t) => {
     assert.equal(new Set([second, replaced, lost, foreign]).size, 4);
   });
 
+  await t.test('a copy of the backup directory does not open later nights', async () => {
+    const password = passwordOf(await night(), bob);
+    for (const name of filesBelow(parts)) {
+      assert.ok(!fs.readFileSync(name, 'latin1').includes(password), name);
+    }
+    const withoutHostKey = await copy(store, { CONCLAVE_KEY: hosts.file('bob.key') });
+    assert.notEqual(passwordOf(withoutHostKey, bob), password);
+    assert.equal(passwordOf(await night(), bob), password);
+  });
+
+  await t.test('each remote has its own key, and keeps its folder', async () => {
+    const [here, there] = [await night(), await copy(hosts.file('other'))];
+    assert.notEqual(passwordOf(here, bob), passwordOf(there, bob));
+    assert.deepEqual([await night(), await copy(hosts.file('other'))], [here, there]);
+  });
+
+  await t.test('a host that is back from a snapshot drops the key of a deleted folder', async () => {
+    const folder = await night();
+    fs.cpSync(parts, hosts.file('snapshot'), { recursive: true });
+    await hosts.json(['member', 'update', 'alice', '--add-role', 'chair'], { as: 'bob' });
+    assert.equal(await night(), folder);
+    const known = passwordOf(folder, alice);
+    await hosts.json(['member', 'update', 'alice', '--remove-role', 'chair'], { as: 'bob' });
+    await night();
+    fs.rmSync(folder, { recursive: true });
+
+    for (const name of filesBelow(parts)) fs.rmSync(name); // the directory keeps its inode
+    fs.cpSync(hosts.file('snapshot'), parts, { recursive: true });
+    assert.notEqual(passwordOf(await night(), bob), known);
+  });
+
   await t.test('a remote that encrypts by itself works, and has no plain copies', async () => {
     const vault = {
       RCLONE_CONFIG_VAULT_TYPE: 'crypt',

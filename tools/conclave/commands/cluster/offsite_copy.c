@@ -30,7 +30,7 @@ struct copy {
     struct answer facts;
     uint64_t private_ms; /* the time of the private part; 0: there is no valid one */
     const char *target;  /* the folder as rclone gets it */
-    bool differs;        /* the folder has something that this host has not written */
+    bool differs;        /* the folder is not as this host has left it */
 };
 
 struct answer offsite_facts(struct scope *scope, const struct audit_summary *summary)
@@ -60,7 +60,7 @@ static const char *open_setting(struct cli *cli, struct rclone *rclone)
 static const char *choose_folder(struct copy *copy)
 {
     struct scope *scope = &copy->cli->scope;
-    const char *problem = offsite_key_prepare(&copy->wish, &copy->key);
+    const char *problem = offsite_key_prepare(copy->cli, &copy->wish, &copy->key);
     if (problem != nullptr) {
         return problem;
     }
@@ -110,7 +110,9 @@ static const char *send_key(struct copy *copy)
         return problem;
     }
     size_t size = strlen(rclone->output);
-    copy->differs = strncmp(rclone->output, copy->key.boxes, size) != 0;
+    /* Without the file, the host cannot tell whether it has forgotten a recipient of this key. */
+    copy->differs = size == 0 ? !copy->key.is_new
+                              : strncmp(rclone->output, copy->key.boxes, size) != 0;
     if (copy->differs) {
         return "the remote's folder has another key";
     }
@@ -240,9 +242,11 @@ const char *offsite_copy(struct cli *cli, const struct backup_parts *parts,
         /* Silent mailers are reported elsewhere. They matter here if the chain has been copied. */
         return copy.rclone.name != NULL || was_copied(cli, parts) ? problem : NULL;
     }
+    copy.wish.remote = copy.rclone.name;
     problem = send_chain(&copy);
     if (copy.differs || copy.rclone.is_damaged) {
-        warnings_now(cli, "the folder %s has other or damaged files: starting a new one",
+        warnings_now(cli,
+                     "the folder %s is missing, or has other or damaged files: starting a new one",
                      copy.key.folder);
         copy.wish.needs_new = true;
         problem = send_chain(&copy);

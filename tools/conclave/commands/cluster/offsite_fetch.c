@@ -126,8 +126,7 @@ static int make_temporary(struct cli *cli, const char **directory)
 
 /* --- The choice --- */
 
-/* Replaces a folder's outer label by the encrypted one. If that fails, marks the outer as locked.
- */
+/* Replaces a folder's outer label by the encrypted one, or else marks it as locked. */
 static int open_label(struct fetch *fetch, const char *folder, const char *key_path, json_t **label)
 {
     struct cli *cli = fetch->cli;

@@ -1,4 +1,6 @@
-/* See offsite_key.h. The local file has {folder, inode, password, boxes: {RECIPIENT: BOX}}. */
+/* See offsite_key.h. The local file has {NAME: {folder, salt, boxes: {RECIPIENT: BOX}}}. NAME is a
+ * hash of the host's key, the directory's inode and the remote, so that another host, a duplicate
+ * of the directory or another remote finds no entry. */
 #include "commands/cluster/offsite_key.h"
 
 #include <errno.h>
@@ -8,7 +10,8 @@
 
 #include "common/json/convert.h"
 #include "proof/backup/backup_private.h"
-#include "services/mailer/mailer.h"
+#include "services/mailer/records_fetch.h"
+#include "services/mailer/setup.h"
 #include "shell/files/kept_file.h"
 
 /* Returns "" if the file cannot be read. */
@@ -69,32 +72,63 @@ static const char *seal(struct answer boxes, struct answer recipients, const uin
     return text.text;
 }
 
-const char *offsite_key_prepare(const struct offsite_key_wish *wish, struct offsite_key *key)
+/* Hashes `text` with BLAKE2b, keyed by the host's reader key. Other machines use a key of zeros. */
+static void derive(const struct conclave_key *host, const char *text,
+                   uint8_t secret[BACKUP_SECRET_BYTES])
 {
-    struct scope *scope = wish->restorers.scope;
+    (void)crypto_generichash(secret, BACKUP_SECRET_BYTES, (const uint8_t *)text, strlen(text),
+                             host->secret_key, sizeof host->secret_key);
+}
+
+static struct answer draw_entry(struct scope *scope, const char *cluster)
+{
+    uint8_t salt[BACKUP_SECRET_BYTES];
+    randombytes_buf(salt, sizeof salt);
+    const char *folder =
+        scope_format(scope, "%s-%08x%08x", cluster, randombytes_random(), randombytes_random());
+    return answer_own(scope, json_pack("{s:s, s:s, s:{}}", "folder", folder, "salt",
+                                       scope_hex(scope, slice_of(salt, sizeof salt)), "boxes"));
+}
+
+const char *offsite_key_prepare(struct cli *cli, const struct offsite_key_wish *wish,
+                                struct offsite_key *key)
+{
+    struct scope *scope = &cli->scope;
     const char *path = scope_format(scope, "%s/" OFFSITE_KEY_LOCAL, wish->directory);
     struct stat directory;
     if (stat(wish->directory, &directory) != 0) {
         return scope_format(scope, "%s cannot be read: %s", wish->directory, strerror(errno));
     }
-    const char *inode = scope_number(scope, directory.st_ino);
-    struct answer recipients = list_recipients(wish->restorers);
-    struct answer kept = mailer_parse(scope, slice_of_text(read_text(scope, path)));
-    uint8_t secret[BACKUP_SECRET_BYTES];
-    if (wish->needs_new || !answer_is(kept, "inode", inode) || !answer_has(kept, "folder") ||
-        answer_count(kept, "boxes") == 0 ||
-        has_former_recipient(answer_at(kept, "boxes"), recipients) ||
-        !convert_hex_parse(answer_text(kept, "password"), secret, sizeof secret)) {
-        randombytes_buf(secret, sizeof secret);
-        const char *folder = scope_format(scope, "%s-%08x%08x", wish->cluster, randombytes_random(),
-                                          randombytes_random());
-        kept = answer_own(
-            scope, json_pack("{s:s, s:s, s:s, s:{}}", "folder", folder, "inode", inode, "password",
-                             scope_hex(scope, slice_of(secret, sizeof secret)), "boxes"));
+    [[gnu::cleanup(conclave_wipe_key)]] struct conclave_key host = {};
+    if (records_may_fetch(cli) && !setup_read_key(cli, &host)) {
+        return "the reader key cannot be read";
     }
-    *key = (struct offsite_key){.folder = answer_text(kept, "folder"),
-                                .password = answer_text(kept, "password"),
-                                .boxes = seal(answer_at(kept, "boxes"), recipients, secret)};
+    uint8_t digest[BACKUP_SECRET_BYTES];
+    derive(&host,
+           scope_format(scope, "copy-key entry %s %s", scope_number(scope, directory.st_ino),
+                        wish->remote),
+           digest);
+    const char *name = scope_hex(scope, slice_of(digest, sizeof digest));
+    struct answer kept = mailer_parse(scope, slice_of_text(read_text(scope, path)));
+    if (!json_is_object(kept.json)) {
+        kept = answer_own(scope, json_object());
+    }
+    struct answer entry = answer_field(kept, name);
+    struct answer recipients = list_recipients(wish->restorers);
+    bool is_new = wish->needs_new || !answer_has(entry, "folder") ||
+                  strlen(answer_text(entry, "salt")) != 2 * (size_t)BACKUP_SECRET_BYTES ||
+                  answer_count(entry, "boxes") == 0 ||
+                  has_former_recipient(answer_at(entry, "boxes"), recipients);
+    if (is_new) {
+        entry = draw_entry(scope, wish->cluster);
+        mailer_set(kept, name, json_incref(entry.json));
+    }
+    uint8_t secret[BACKUP_SECRET_BYTES];
+    derive(&host, scope_format(scope, "copy-key secret %s", answer_text(entry, "salt")), secret);
+    *key = (struct offsite_key){.folder = answer_text(entry, "folder"),
+                                .password = scope_hex(scope, slice_of(secret, sizeof secret)),
+                                .boxes = seal(answer_at(entry, "boxes"), recipients, secret),
+                                .is_new = is_new};
     sodium_memzero(secret, sizeof secret);
     const char *text = scope_own(scope, json_dumps(kept.json, JSON_INDENT(2)), free);
     if (scope->failed) {
