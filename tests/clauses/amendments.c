@@ -414,3 +414,14 @@ STORY(only_an_amendment_of_reads_alone_opens_a_private_group)
     expect_answer("cluster.get", "{}", "reads", "'public'");
     expect_rule("title", "'New'");
 }
+
+STORY(a_proposal_that_opens_a_private_group_does_nothing_else)
+{
+    act("ada", "cluster.set", "{'reads':'members'}");
+    found(VOTE("vote"));
+    act("ada", "constitution.apply", "%s",
+        amended("tracks.amend", "may", "['rules','group:board']"));
+    REFUSED("file_opens",
+            propose("m1", "both", EFFECTS(ADD("board", "m2") ",{'constitution.apply':%s}"),
+                    based("", "reads", "'public'")));
+}

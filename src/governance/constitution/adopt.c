@@ -217,13 +217,16 @@ static bool has_rules_of(const msgpack_object *whole, const msgpack_object *part
 }
 
 /* Refuses a file that opens a private group, unless it is an amendment of `reads` alone. So a
- * template, or a file from another group, cannot publish the group along with its rules. */
-static enum conclave_code check_opening(struct machine_context *context, const struct file *file)
+ * template, a file from another group, or a proposal about something else cannot publish it. */
+static enum conclave_code check_opening(struct machine_context *context,
+                                        const struct adoption *adoption)
 {
+    const struct file *file = &adoption->file;
+    const bool is_bundled = adoption->enactment != nullptr && adoption->enactment->effect_count > 1;
     uint32_t in_force = context->head.constitution - 1; /* the file already has its number */
     struct slice packed;
     struct codec_tree before;
-    if (in_force == 0) {
+    if (in_force == 0 || is_bundled) {
         return refuse(context, REFUSAL_FILE_OPENS);
     }
     TRY(constitution_load_part(context->transaction, in_force, CONSTITUTION_FILE, &packed));
@@ -234,8 +237,9 @@ static enum conclave_code check_opening(struct machine_context *context, const s
     return is_alone ? CONCLAVE_OK : refuse(context, REFUSAL_FILE_OPENS);
 }
 
-static enum conclave_code adopt_reads(struct machine_context *context, struct file *file)
+static enum conclave_code adopt_reads(struct machine_context *context, struct adoption *adoption)
 {
+    struct file *file = &adoption->file;
     enum cluster_reads reads;
     struct cluster_record cluster = {0};
     if (file->reads.data == NULL) {
@@ -248,7 +252,7 @@ static enum conclave_code adopt_reads(struct machine_context *context, struct fi
         return CONCLAVE_OK;
     }
     if (reads == CLUSTER_READS_PUBLIC && context->head.state_version >= STATE_VERSION_8) {
-        TRY(check_opening(context, file));
+        TRY(check_opening(context, adoption));
     }
     TRY(cluster_set_reads(context, reads));
     return cluster_report_settings(context);
@@ -290,7 +294,7 @@ static enum conclave_code adopt_sections(struct machine_context *context, struct
     if (query_map_value(file->map, "confirm_joins") != NULL) {
         TRY(joining_set_confirm(context, file->confirm_joins, 0));
     }
-    return adopt_reads(context, file);
+    return adopt_reads(context, adoption);
 }
 
 /* Stores the new version, and tells watchers, members and the undecided proposals. */

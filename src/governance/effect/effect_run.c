@@ -138,7 +138,8 @@ static enum conclave_code try_series(struct machine_context *context,
                                      const struct enactment *enactment, struct slice author,
                                      struct slice packed, bool for_real)
 {
-    struct series series = {.enactment = enactment, .author = author};
+    struct enactment counted = *enactment;
+    struct series series = {.enactment = &counted, .author = author};
     bool key_ended;
     if (packed.size == 0) {
         return CONCLAVE_OK;
@@ -151,6 +152,7 @@ static enum conclave_code try_series(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
+    counted.effect_count = series.effects.root.via.array.size;
     code = for_real && MUTANT(effects_without_trial) ? run_series(context, &series)
            : for_real ? trial_all_or_none(context, run_series, &series)
                       : trial_run(context, run_series, &series);
