@@ -103,6 +103,25 @@ STORY(reading_ends_at_the_raise_for_those_who_had_left)
     expect_member("zoe", "ended_by", "'zoe-in'");
 }
 
+STORY(reading_at_the_raise_follows_the_whole_history)
+{
+    stage_restart_at(7);
+    found(",'leavers_read':true");
+    register_applicant("bob", "zoe");
+    refuse_application("zoe", "first");
+    propose("zoe", "second", TRACK("admit"));
+    settle("second", "bob cy", "");
+    act("zoe", "member.leave", "{}");
+    set_status("bob", "m1", "applicant");
+    wait_for(MINUTE);
+    act("bob", "cluster.upgrade", "{'rules':8}");
+    expect_reading("zoe m1", "");
+    set_status("bob", "m1", "retired");
+    act("bob", "constitution.apply", "%s", amended("", "leavers_read", "false"));
+    expect_reading("", "zoe m1");
+    expect_may_read("zoe", "proposal/first", "false");
+}
+
 STORY(reading_goes_on_if_the_constitution_says_so)
 {
     found(",'leavers_read':true");

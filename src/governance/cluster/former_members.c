@@ -87,8 +87,8 @@ static enum conclave_code follow_events(struct machine_context *context, uint64_
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Marks the retired members who were once active, or who came by an invitation. */
-static enum conclave_code mark_retired(struct machine_context *context)
+/* Marks the retired members and the applicants who were once active or suspended. */
+static enum conclave_code mark_members(struct machine_context *context)
 {
     uint64_t first = 0;
     uint64_t from = UINT64_MAX;
@@ -96,12 +96,10 @@ static enum conclave_code mark_retired(struct machine_context *context)
     for (uint32_t number = 1; number <= context->head.members; number++) {
         struct member member;
         TRY(member_load(context->transaction, number, &member));
-        if (member.status != MEMBER_RETIRED) {
+        if (member.status != MEMBER_RETIRED && member.status != MEMBER_APPLICANT) {
             continue;
         }
-        if (member.invited && member.kind != MEMBER_SERVICE) {
-            TRY(reading_mark(context, number, READING_WAS_MEMBER, 0));
-        } else if (member.index <= first) { /* before events were stored, all began as active */
+        if (member.index <= first) { /* before events were stored, all began as active */
             TRY(mark_member(context, member.id, member.index));
             from = first + 1;
         } else if (member.index < from) {
@@ -109,6 +107,17 @@ static enum conclave_code mark_retired(struct machine_context *context)
         }
     }
     return from == UINT64_MAX ? CONCLAVE_OK : follow_events(context, from);
+}
+
+/* Marks an applicant as refused, unless a mark already ends their reading. */
+static enum conclave_code mark_refused(struct machine_context *context, const struct member *member,
+                                       uint32_t proposal)
+{
+    bool is_former = false;
+    TRY(reading_is_former(context->transaction, member, &is_former, nullptr));
+    return is_former || member->kind == MEMBER_SERVICE
+               ? CONCLAVE_OK
+               : reading_mark(context, member->number, READING_WAS_REFUSED, proposal);
 }
 
 /* Marks the author of an application that has not admitted them. */
@@ -123,26 +132,42 @@ static enum conclave_code mark_applicant(struct machine_context *context, uint32
     }
     struct member author;
     TRY(member_load(context->transaction, run.author, &author));
-    bool is_refused = author.status == MEMBER_RETIRED && author.kind != MEMBER_SERVICE;
+    bool is_refused = author.status == MEMBER_RETIRED;
     if (author.status == MEMBER_APPLICANT && run.state == RUN_REJECTED) {
         struct applicant applicant; /* an officer may have made them an applicant anew since */
         TRY(applicant_load(context->transaction, run.author, &applicant));
         is_refused = run.since_ms >= applicant.since_ms;
     }
     const uint32_t decided_by = run.state == RUN_REJECTED ? proposal : 0;
-    return is_refused ? reading_mark(context, run.author, READING_WAS_REFUSED, decided_by)
-                      : CONCLAVE_OK;
+    return is_refused ? mark_refused(context, &author, decided_by) : CONCLAVE_OK;
 }
 
+/* Marks the retired members who came to join, and were turned away before they applied. */
+static enum conclave_code mark_turned_away(struct machine_context *context)
+{
+    for (uint32_t number = 1; number <= context->head.members; number++) {
+        struct member member;
+        bool came_to_join = false;
+        TRY(member_load(context->transaction, number, &member));
+        TRY(reading_came_to_join(context->transaction, &member, &came_to_join));
+        if (member.status == MEMBER_RETIRED && came_to_join) {
+            TRY(mark_refused(context, &member, 0));
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* The first mark of a member stays, so the order matters: a membership outweighs an application,
+ * and a later application outweighs an earlier one. */
 enum conclave_code former_members_begin(struct machine_context *context)
 {
     TRY(reading_follow_constitution(context));
-    TRY(mark_retired(context));
-    for (uint32_t number = 1; number <= context->head.proposals; number++) {
+    TRY(mark_members(context));
+    for (uint32_t number = context->head.proposals; number > 0; number--) {
         const enum conclave_code code = mark_applicant(context, number);
         if (code != CONCLAVE_NOT_FOUND) { /* a proposal without steps has no workflow run */
             TRY(code);
         }
     }
-    return CONCLAVE_OK;
+    return mark_turned_away(context);
 }

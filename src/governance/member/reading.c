@@ -132,6 +132,16 @@ enum conclave_code reading_note_proposal(struct machine_context *context, uint32
     return reading_mark(context, member, mark, proposal);
 }
 
+enum conclave_code reading_came_to_join(struct kv_transaction *transaction,
+                                        const struct member *member, bool *came)
+{
+    struct key key;
+    key_of_id(&key, KEY_ASK, member->id);
+    TRY(store_has(transaction, &key, came));
+    *came = *came || member->invited;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code reading_follow_status(struct machine_context *context,
                                          const struct member *before, const struct member *after)
 {
@@ -155,8 +165,10 @@ enum conclave_code reading_follow_status(struct machine_context *context,
     }
     /* An officer who retires an applicant turns them away, unless they have never asked to join. */
     struct applicant applicant;
+    bool came_to_join = false;
+    TRY(reading_came_to_join(context->transaction, before, &came_to_join));
     TRY(applicant_load(context->transaction, before->number, &applicant));
-    return before->invited || applicant.proposal.size > 0
+    return came_to_join || applicant.proposal.size > 0
                ? reading_mark(context, after->number, READING_WAS_REFUSED, 0)
                : CONCLAVE_OK;
 }

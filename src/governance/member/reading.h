@@ -26,6 +26,10 @@ enum reading_mark : uint8_t {
 [[nodiscard]] enum conclave_code reading_has_ended(struct kv_transaction *transaction,
                                                    const struct member *member, bool *has_ended);
 
+/* Sets `came` to whether the member was invited, or has asked to join through an open link. */
+[[nodiscard]] enum conclave_code reading_came_to_join(struct kv_transaction *transaction,
+                                                      const struct member *member, bool *came);
+
 /* The functions below do nothing before STATE_VERSION_8. */
 
 /* Removes the ids of other members from the refusal in `context`, if the reading of the refused

@@ -186,6 +186,25 @@ static void the_new_member_signs_in_the_entry_of_the_answer(void **state)
     machine_expect_at(audited.replies, "1.code", "'ok'");
 }
 
+static void turn_away(const char *id)
+{
+    ASK("ok", "chair", "poster", id, id);
+    EXPECT("ok", "chair", "member.answer", "{'id':'%s','status':'applicant'}", id);
+    EXPECT("ok", "chair", "member.update", "{'id':'%s','status':'retired'}", id);
+}
+
+static void an_applicant_who_is_turned_away_stops_reading(void **state)
+{
+    (void)state;
+    EXPECT("ok", "chair", "cluster.set", "{'reads':'members'}");
+    OPEN("ok", "chair", "poster", 2u, DAY);
+    turn_away(ONE);
+    EXPECT("ok", "chair", "cluster.upgrade", "{'rules':8}");
+    turn_away(TWO);
+    keys_expect("member.get", "{'id':'" TWO "'}", "reading_ended", "true");
+    keys_expect("member.get", "{'id':'" ONE "'}", "reading_ended", "true");
+}
+
 static void version_4_knows_none_of_it(void **state)
 {
     (void)state;
@@ -207,6 +226,7 @@ int main(void)
         KEYS_TEST(links_fill_up_and_expire_and_requests_lapse),
         KEYS_TEST(closing_can_refuse_all_who_wait),
         KEYS_TEST(register_gives_no_vote_and_links_end_with_the_office),
+        KEYS_TEST(an_applicant_who_is_turned_away_stops_reading),
         AUDITED_TEST(the_new_member_signs_in_the_entry_of_the_answer),
         cmocka_unit_test(version_4_knows_none_of_it),
     };
