@@ -98,8 +98,9 @@ enum conclave_code reading_hide_members(struct machine_context *context, uint32_
     struct refusal_details details;
     struct codec_tree tree;
     TRY(codec_parse(&tree, slice_of(original.details, original.size)));
-    const enum conclave_code code = refusal_unpack(&tree.root, &details);
-    ASSERT(code == CONCLAVE_OK); /* refusal_pack has packed the details */
+    if (refusal_unpack(&tree.root, &details) != CONCLAVE_OK) { /* a quoted text is not UTF-8 */
+        details = (struct refusal_details){};
+    }
     const struct slice hidden = slice_of_text("(hidden)");
     details.member = slice_equal(details.member, member.id) ? member.id : hidden;
     details.other = slice_equal(details.other, member.id) ? member.id : hidden;
