@@ -209,9 +209,7 @@ static const char *find_plain(struct rclone *rclone, const struct audit_summary 
         builder_add_item(&folders, ", ", scope_copy(scope, slice_of(line, strcspn(line, "/\n"))));
         line += strcspn(line, "\n");
     }
-    /* Only a remote of the type crypt has the command `encode`. Its store can read nothing. */
-    if (folders.size > 0 &&
-        rclone_run(rclone, "", "backend", "encode", rclone->root, "name") != nullptr) {
+    if (folders.size > 0 && !rclone_is_encrypted(rclone)) {
         *plain = scope_safe(scope, folders.text);
     }
     return problem;

@@ -129,8 +129,19 @@ const char *rclone_open_setting(struct rclone *rclone, struct answer setting)
 
 /* --- Running --- */
 
+bool rclone_is_encrypted(struct rclone *rclone)
+{
+    /* No other type has the command `encode`. */
+    return rclone_run(rclone, "", "backend", "encode", rclone->root, "name") == nullptr;
+}
+
 void rclone_prepare_upload(struct rclone *rclone, bool has_bucket)
 {
+    /* With one crypt on top of another, rclone 1.60 announces a wrong hash for a local file. */
+    struct rclone probe = *rclone; /* keeps the output of the caller's last run */
+    if (rclone_is_encrypted(&probe)) {
+        add_variable(rclone, "RCLONE_DISABLE=IsLocal");
+    }
     /* rclone 1.60 reads each upload back by its version, which Cloudflare R2 refuses. The store
      * checks the upload's hash in any case. */
     add_variable(rclone, "RCLONE_S3_NO_HEAD=true");
