@@ -106,7 +106,7 @@ test('the off-site copy of hosts', async (t) => {
     );
   });
 
-  await t.test('an encrypted remote, and none', async () => {
+  await t.test('an encrypted remote', async () => {
     await one.run(
       'rclone --config /root/rclone.conf config create my-vault crypt remote=store:vault password=words',
     );
@@ -116,6 +116,23 @@ test('the off-site copy of hosts', async (t) => {
       (await rehearse(one, 'my-vault: --rclone-config /root/rclone.conf')).remote,
       'my-vault:',
     );
+  });
+
+  await t.test('a new recovery code opens the copy without waiting for the night', async () => {
+    const CHECK = 'systemctl start conclave-backup-due@hive.service';
+    const parts = () => one.run('ls /var/lib/conclave-backup-hive/parts');
+    await one.run('systemctl is-active conclave-backup-due@hive.timer');
+    const before = await parts();
+    await one.run(`${CHECK}; ! systemctl list-jobs | grep conclave-backup`);
+    assert.equal(await parts(), before);
+    const { code: input } = await one.json('conclave key code --key /root/alice.key --json');
+    await one.run(CHECK);
+    await until('the new code opens the copy', async () => {
+      return (await one.attempt('conclave backup rehearse --code', { input })).status === 0;
+    });
+  });
+
+  await t.test('no remote', async () => {
     await two.run('conclave host backup --copy-to off');
     const saved = await one.run('conclave host backup');
     assert.equal(saved, 'hive: saved and verified\n');

@@ -83,6 +83,12 @@ test('off-site copies', async (t) => {
   const damaged = (name) => fs.readFileSync(file(name)).fill('~', 500, 504);
   let first, second, forked;
 
+  await t.test('a remote of the type crypt works on top of S3', async () => {
+    await rclone(['config', 'create', 'vault', 'crypt', 'remote=store:vault', 'password=words']);
+    await save('vaulted');
+    assert.equal(await copy('vaulted', 'vault:'), await chosen('vault:'));
+  });
+
   await t.test('no chain overwrites another, also not with the same first part', async () => {
     await save('one');
     first = await copy('one');
@@ -376,12 +382,18 @@ test('the keys of off-site copies', async (t) => {
     assert.equal(fs.statSync(`${parts}/copy-key`).mode & 0o777, 0o600);
   });
 
-  await t.test('a new restorer opens the same folder after the next backup', async () => {
+  await t.test('a new restorer makes a backup due, and then opens the same folder', async () => {
+    const environment = hosts.backupVariables(1);
+    const due = async () =>
+      (await hosts.conclave(['backup', 'due', parts], { environment })).status;
     bob = await newCode('bob');
+    assert.equal(await due(), 3);
     assert.equal(await night(), first);
     assert.equal(passwordOf(first, bob), undefined);
     await hosts.json(['member', 'update', 'bob', '--add-role', 'chair']);
+    assert.equal(await due(), 0);
     assert.equal(await night(), first);
+    assert.equal(await due(), 3);
     assert.equal(await chosen(bob, store), first);
   });
 
@@ -434,20 +446,23 @@ test('the keys of off-site copies', async (t) => {
     assert.deepEqual([await night(), await copy(hosts.file('other'))], [here, there]);
   });
 
-  await t.test('a host that is back from a snapshot drops the key of a deleted folder', async () => {
-    const folder = await night();
-    fs.cpSync(parts, hosts.file('snapshot'), { recursive: true });
-    await hosts.json(['member', 'update', 'alice', '--add-role', 'chair'], { as: 'bob' });
-    assert.equal(await night(), folder);
-    const known = passwordOf(folder, alice);
-    await hosts.json(['member', 'update', 'alice', '--remove-role', 'chair'], { as: 'bob' });
-    await night();
-    fs.rmSync(folder, { recursive: true });
+  await t.test(
+    'a host that is back from a snapshot drops the key of a deleted folder',
+    async () => {
+      const folder = await night();
+      fs.cpSync(parts, hosts.file('snapshot'), { recursive: true });
+      await hosts.json(['member', 'update', 'alice', '--add-role', 'chair'], { as: 'bob' });
+      assert.equal(await night(), folder);
+      const known = passwordOf(folder, alice);
+      await hosts.json(['member', 'update', 'alice', '--remove-role', 'chair'], { as: 'bob' });
+      await night();
+      fs.rmSync(folder, { recursive: true });
 
-    for (const name of filesBelow(parts)) fs.rmSync(name); // the directory keeps its inode
-    fs.cpSync(hosts.file('snapshot'), parts, { recursive: true });
-    assert.notEqual(passwordOf(await night(), bob), known);
-  });
+      for (const name of filesBelow(parts)) fs.rmSync(name); // the directory keeps its inode
+      fs.cpSync(hosts.file('snapshot'), parts, { recursive: true });
+      assert.notEqual(passwordOf(await night(), bob), known);
+    },
+  );
 
   await t.test('a remote that encrypts by itself works, and has no plain copies', async () => {
     const vault = {

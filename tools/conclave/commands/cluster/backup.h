@@ -1,4 +1,4 @@
-/* conclave backup save, inspect, verify and rehearse. */
+/* conclave backup save, inspect, verify, rehearse and due. */
 #ifndef CONCLAVE_BACKUP_H
 #define CONCLAVE_BACKUP_H
 
@@ -9,6 +9,11 @@ extern const struct args_option backup_save_options[];
 int backup_run_save(struct cli *cli) MUST_USE;
 int backup_run_inspect(struct cli *cli) MUST_USE;
 int backup_run_rehearse(struct cli *cli) MUST_USE;
+[[nodiscard]] int backup_run_due(struct cli *cli);
+
+/* Stores the keys of these items of cluster.restorers beside a backup's parts, for `backup due`. */
+[[nodiscard]] int backup_note_restorers(struct cli *cli, const char *directory,
+                                        struct answer restorers);
 
 /* Verifies the checksum of a backup, and reports an error. Returns 0, or the exit status. */
 int backup_check(struct cli *cli, const char *path) MUST_USE;

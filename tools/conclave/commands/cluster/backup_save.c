@@ -308,6 +308,7 @@ static int write_and_commit(struct save *save)
         save->needs.leaves = save->leaves;
         save->has_private =
             private_part_save(cli, save->next.earlier.directory, &part, &save->needs);
+        TRY(backup_note_restorers(cli, save->next.earlier.directory, save->needs.restorers));
     }
     return 0;
 }
