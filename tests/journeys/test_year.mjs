@@ -399,8 +399,8 @@ async function changeTwoRules(_, club) {
 async function resign(_, club) {
   const { cleo } = club;
   await club.go(cleo, '/account');
-  await club.confirm(cleo, 'End my membership', 'you can no longer read');
-  await club.see(cleo, 'Your membership was ended.');
+  await club.confirm(cleo, 'End my membership', 'can no longer read');
+  await club.see(cleo, 'You have left the group.');
 }
 
 async function losePhone(_, club) {

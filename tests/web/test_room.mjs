@@ -301,8 +301,8 @@ async function elect(room) {
 
 async function leave(room) {
   const dan = await room.visit('dan', '/account');
-  await confirm(dan, 'End my membership', 'you can no longer read what only members can');
-  await look(dan, 'left', 'Your membership was ended.');
+  await confirm(dan, 'End my membership', 'can no longer read what only members can');
+  await look(dan, 'left', 'You have left the group.');
 }
 
 test('a meeting decides in the room', { timeout: 900_000 }, async (t) => {
