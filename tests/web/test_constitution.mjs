@@ -215,7 +215,7 @@ async function amend({ ada, team, site, get }) {
   await ada.waitForSelector('.ballot button.main:enabled');
   await look(ada, 'ballot');
   for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: 'order-vote', answers: [{ q: 'order', a: 'yes' }] });
-  await sees(ada, 'The vote ended before you cast this ballot'); // this alert takes the focus
+  await sees(ada, 'Adopted');
   await press(ada, 'Rules');
   await sees(ada, 'Version 2, in force');
   assert.match(await textOf(ada, 'main'), moderates);

@@ -16,12 +16,13 @@ async function makeThings(team, id) {
   await team.admit(id, { name: `Member ${id}` });
   await as('chair', 'policy.put', { id, policy: { title: `Policy ${id}`, method: 'score', min: 0, max: 5, pass: [3, 5, '>='], quorum: [1, 100, 'heads'] } });
   await as('chair', 'track.put', { id, track: { title: `Track ${id}`, steps: [{ name: 'check', kind: 'review', by: 'chair', approvals: 1, within: DAY_MS }] } });
-  await as(id, 'proposal.submit', { id, title: `Proposal ${id}`, body: 'A text.' });
-  await as(id, 'comment.add', { on: `proposal/${id}`, body: `Comment ${id}` });
   await as('chair', 'meeting.call', { id, title: `Meeting ${id}`, at: Date.now() + DAY_MS, for_ms: 60_000 });
   await as('chair', 'poll.open', { id, title: `Poll ${id}`, open_for_ms: DAY_MS, questions: [{ id, title: `Question ${id}`, policy: id }] });
   await as(id, 'ballot.cast', { poll: id, answers: [{ q: id, a: 5 }] });
   await as('chair', 'poll.close', { id });
+  // The proposal comes last, because a new poll cannot take a proposal's id.
+  await as(id, 'proposal.submit', { id, title: `Proposal ${id}`, body: 'A text.' });
+  await as(id, 'comment.add', { on: `proposal/${id}`, body: `Comment ${id}` });
 }
 
 async function checkRoutes(site, id) {
@@ -46,7 +47,7 @@ const isHeading = (page, title) => waitFor(page, `the heading "${title}"`, (want
 
 // Follows the link from a list, which must not load a new document, and reloads the page.
 async function checkPages(page, site, id) {
-  for (const [list, kind] of [['polls', 'Poll'], ['proposals', 'Proposal'], ['members', 'Member'], ['calendar', 'Meeting'], ['decisions?all', 'Question']]) {
+  for (const [list, kind] of [['polls', 'Poll'], ['proposals', 'Proposal'], ['people', 'Member'], ['calendar', 'Meeting'], ['decisions?all', 'Question']]) {
     await page.goto(`${site}/${list}`);
     await page.evaluate(() => { globalThis.isSameDocument = true; });
     await press(page, `${kind} ${id}`);
@@ -76,7 +77,7 @@ async function voteOnBuiltIns(page, site, team) {
 // Looks at pages that show many ids at once.
 async function checkOverviews(page, site) {
   for (const [address, text] of [['polls/built-in', 'Option valueOf'], ['members/constructor', 'Proposal constructor'], ['history', 'constructor'],
-    ['reports', 'votes ended'], ['policies', 'Track constructor']]) {
+    ['reports', 'votes ended'], ['rules', 'Track constructor']]) {
     await page.goto(`${site}/${address}`);
     await shows(page, text);
     await waitFor(page, 'all parts', () => !document.body.innerText.includes('Loading'));

@@ -147,7 +147,7 @@ test('the bars of an election show whom the cap has skipped', { timeout: 300_000
   await page.goto(`${cluster.webUrl()}/polls/${poll}`);
   await page.waitForSelector('.race');
   const marks = await page.$$eval('.race .runner > div:last-child', (rows) => rows.map((row) => row.innerText.toLowerCase().replace(/\s+/g, ' ')));
-  assert.deepEqual(marks, ['ada won', 'bob skipped', 'cy won']);
+  assert.deepEqual(marks, ['ada won', 'bob skipped', 'cy won', 'none of these']);
   await look(page, 'skipped');
 });
 
