@@ -44,6 +44,7 @@ export async function restoreAndExport(backup, key, programs = binaryDirectory) 
       data,
       '--node',
       `1=127.0.0.1:${portBase + 1},${cluster.endpoint(1)}`,
+      ...(programs === binaryDirectory ? ['--keep-operators'] : []),
     ],
     { key, programs },
   );
