@@ -180,10 +180,13 @@ async function plantPolls(group, { officer, ben, cy, as }) {
       (await group.get('trustees')).trustees.filter(({ named }) => named).length >= group.trustees
     );
   });
-  const secret = await openPoll(group, { hidden: 'secret', questions: [choices()] });
-  await Promise.all(
-    [officer, ben, cy].map((voter) => group.run(voter, ['vote', secret, 'a,b', '--yes'])),
-  );
+  // The poll can end early only if its whole roll votes, and the group may have other members.
+  const voters = [officer, ben, cy];
+  for (const id of voters)
+    await group.run(officer, ['member', 'update', id, '--add-class', 'jury']);
+  const hidden = { hidden: 'secret', classes: ['jury'] };
+  const secret = await openPoll(group, { ...hidden, questions: [choices()] });
+  await Promise.all(voters.map((voter) => group.run(voter, ['vote', secret, 'a,b', '--yes'])));
   await as(officer, 'poll.close', { id: secret });
   await until(
     'the count',
