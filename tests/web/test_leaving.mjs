@@ -134,6 +134,7 @@ test('leaving and departures', async (t) => {
     await zoe.goto(`${site}/proposals/zoe`);
     await sees(zoe, 'Let me in');
     await check(zoe, 'refused-result');
+    assert.doesNotMatch(await zoe.$eval('main', (main) => main.innerText), /Discussion|Try again/);
   });
 
   await t.test('the founder leaves, and the last member cannot', async () => {

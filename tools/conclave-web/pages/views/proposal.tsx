@@ -229,6 +229,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
   const { id, author, category, time, effects = [] } = proposal;
   const manages = isManager(reader, proposal);
   const track = useTrack(proposal);
+  const readsAll = !useReadsOnlyVotes();
   const candidate = proposal.step?.option?.member;
   return (
     <>
@@ -297,20 +298,22 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
           <Actions proposal={proposal} reader={reader} />
           <ReviewSection proposal={proposal} reviews={reviews} reader={reader} compare={compare} />
         </div>
-        <Thread on={`proposal/${id}`} manages={manages} owner={author} />
+        {readsAll && <Thread on={`proposal/${id}`} manages={manages} owner={author} />}
         <div class="stack wide aside">
           <Way proposal={proposal} />
           {!proposal.election && <Versions proposal={proposal} from={from} compare={compare} />}
           <Managing proposal={proposal} reader={reader} />
-          <Section title={t('Tasks')} id="tasks">
-            <Tasks
-              on={`proposal/${id}`}
-              reader={reader}
-              manages={
-                manages || (isOwner(reader, proposal) && reader.active && !managersPlan(track))
-              }
-            />
-          </Section>
+          {readsAll && (
+            <Section title={t('Tasks')} id="tasks">
+              <Tasks
+                on={`proposal/${id}`}
+                reader={reader}
+                manages={
+                  manages || (isOwner(reader, proposal) && reader.active && !managersPlan(track))
+                }
+              />
+            </Section>
+          )}
         </div>
       </div>
     </>
