@@ -27,6 +27,14 @@ const ELSEWHERE = {
   token: 'web/test_mailers_token.mjs',
   tls: 'process/test_trouble.mjs',
   gateway_failed: 'hosts/test_move_server.mjs',
+  operator_left: 'unit/client/trouble/test_trouble.c',
+  poll_lost: 'unit/client/trouble/test_trouble.c',
+  raise_backup: 'unit/client/trouble/test_trouble.c',
+  raise_hold: 'unit/client/trouble/test_trouble.c',
+  raise_node: 'unit/client/trouble/test_trouble.c',
+  raise_operator: 'unit/client/trouble/test_trouble.c',
+  raise_trustee: 'unit/client/trouble/test_trouble.c',
+  trustee_gone: 'unit/client/trouble/test_trouble.c',
 };
 
 const stopped = (kind, service, unit = `conclave-${service}@hive`) => ({
@@ -89,7 +97,7 @@ const ALERTS = [
       await club.hosts[1].run('conclave host backup');
     },
     cure: [
-      ['check that the mailers run', onAll('systemctl start conclave-mail@hive')],
+      ['check that the mailers and the trustees run', onAll('systemctl start conclave-mail@hive')],
       'conclave host backup',
     ],
   },
