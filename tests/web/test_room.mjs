@@ -301,7 +301,7 @@ async function elect(room) {
 
 async function leave(room) {
   const dan = await room.visit('dan', '/account');
-  await confirm(dan, 'End my membership', 'can no longer read what only members can');
+  await confirm(dan, 'End my membership', 'but can still read'); // the trial is public
   await look(dan, 'left', 'You have left the group.');
 }
 
