@@ -11,7 +11,8 @@ int backup_run_inspect(struct cli *cli) MUST_USE;
 int backup_run_rehearse(struct cli *cli) MUST_USE;
 [[nodiscard]] int backup_run_due(struct cli *cli);
 
-/* Stores the keys of these items of cluster.restorers beside a backup's parts, for `backup due`. */
+/* Writes the public keys of the members who may restore into the backup's directory, where
+ * `backup due` compares them with the present ones. `restorers` comes from restorers_list. */
 [[nodiscard]] int backup_note_restorers(struct cli *cli, const char *directory,
                                         struct answer restorers);
 

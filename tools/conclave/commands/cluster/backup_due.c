@@ -1,7 +1,7 @@
 /* conclave backup due.
  *
- * Only the restorers whom a backup names can restore it, or open its off-site copy. So a host notes
- * their keys with each backup, and makes the next one as soon as these have changed. */
+ * Restoring a backup needs a key that an operator had when the backup was made. So a host records
+ * the operators' public keys with each backup, and makes a new backup when those keys change. */
 #include <errno.h>
 #include <string.h>
 

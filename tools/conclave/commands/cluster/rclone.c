@@ -131,13 +131,14 @@ const char *rclone_open_setting(struct rclone *rclone, struct answer setting)
 
 bool rclone_is_encrypted(struct rclone *rclone)
 {
-    /* No other type has the command `encode`. */
+    /* `rclone backend encode` succeeds only for a remote of the type crypt. */
     return rclone_run(rclone, "", "backend", "encode", rclone->root, "name") == nullptr;
 }
 
 void rclone_prepare_upload(struct rclone *rclone, bool has_bucket)
 {
-    /* With one crypt on top of another, rclone 1.60 announces a wrong hash for a local file. */
+    /* If the user's remote encrypts too, rclone 1.60 sends S3 a wrong MD5, and the upload fails.
+     * Without the feature IsLocal, rclone does not compute that hash before the upload. */
     struct rclone probe = *rclone; /* keeps the output of the caller's last run */
     if (rclone_is_encrypted(&probe)) {
         add_variable(rclone, "RCLONE_DISABLE=IsLocal");

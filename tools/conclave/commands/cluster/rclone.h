@@ -37,7 +37,7 @@ const char *rclone_open_setting(struct rclone *rclone, struct answer setting) MU
 /* Returns the path of `name` below a remote's root, or below a directory. `name` may be "". */
 const char *rclone_path(struct scope *scope, const char *root, const char *name);
 
-/* Returns whether the remote itself has the type crypt, so that its store can read nothing. */
+/* Returns whether the user has configured the remote to encrypt, with rclone's type crypt. */
 bool rclone_is_encrypted(struct rclone *rclone);
 
 /* Sets the options with which uploads work at the common kinds of S3 store. Without `has_bucket`,
