@@ -53,6 +53,7 @@ conclave_find(MSGPACK msgpack msgpack-c) # the first name is Debian 12's, the se
 conclave_find(SODIUM libsodium)
 conclave_find(SSL openssl)
 conclave_find(CRYPTO libcrypto) # the part of OpenSSL without TLS
+find_package(Iconv REQUIRED) # part of the C library, except on macOS
 if(NOT CONCLAVE_PROGRAMS)
     return()
 endif()
@@ -83,7 +84,6 @@ endif()
 add_library(Csv::CSV UNKNOWN IMPORTED GLOBAL)
 set_target_properties(Csv::CSV PROPERTIES
     IMPORTED_LOCATION "${CSV_LIBRARY}" INTERFACE_INCLUDE_DIRECTORIES "${CSV_INCLUDE}")
-find_package(Iconv REQUIRED) # part of the C library, except on macOS
 find_package(Threads REQUIRED)
 if(NOT CONCLAVE_SERVERS)
     return()

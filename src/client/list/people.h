@@ -1,14 +1,13 @@
 /* Reads a list of people, by the same rules for the command line and the pages.
  *
- * The steps are: people_decode -> people_read_text, or another reader of rows -> people_collect ->
- * the officer settles the doubts -> people_match -> the officer settles the conflicts. Names stay
- * in the log for good, and a second seat is a second vote, so each step asks instead of guessing.
- * If memory runs out, the scope is marked as failed. */
+ * The steps are: saved_text_decode -> people_read_text, or another reader of rows -> people_collect
+ * -> the officer settles the doubts -> people_match -> the officer settles the conflicts. Names
+ * stay in the log for good, and a second seat is a second vote, so each step asks instead of
+ * guessing. If memory runs out, the scope is marked as failed. */
 #ifndef LIST_PEOPLE_H
 #define LIST_PEOPLE_H
 
 #include "client/answer/source.h"
-#include "client/list/saved_text.h"
 #include "client/list/table.h"
 
 enum people_field {
@@ -94,15 +93,6 @@ struct listed {
     const json_t *member; /* {id, name, status, invited} of whom the verdict speaks, or NULL */
     const struct listed *other; /* or the row of which it speaks */
 };
-
-/* Converts a file to UTF-8. `encoding` is for a file that is not in Unicode, and may be NULL.
- * Returns false after a problem. If the encoding cannot be told, also adds {encoding, sample} for
- * each likely one to `readings`. */
-bool people_decode(struct buffer *contents, const char *encoding, struct answer readings,
-                   struct saved_text_problem *problem) MUST_USE;
-
-/* Returns whether `readings` may have this encoding. */
-bool people_is_encoding(const char *name);
 
 /* Reads a table, vCards, a mail's recipients or typed lines into table->list. `chosen` has the
  * officer's choice of columns, such as "1=name,3=none", or is "". Returns false if that is invalid,

@@ -4,7 +4,9 @@
 #include <zlib.h>
 
 #include "client/answer/fields.h"
+#include "client/list/encodings.h"
 #include "client/list/people.h"
+#include "common/json/saved_json.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "server/api/api.h"
@@ -101,9 +103,11 @@ static struct answer read_list(struct people_job *this, struct buffer *contents)
                                          [LIST_TOO_LONG] = "too-long",
                                          [LIST_TOO_WIDE] = "too-wide"};
     struct scope *scope = &this->job.scope;
-    struct answer readings = answer_own(scope, json_array());
     struct saved_text_problem problem;
-    if (!people_decode(contents, this->encoding, readings, &problem)) {
+    if (!saved_text_decode(contents, this->encoding, &problem)) {
+        struct answer readings = problem.needs_encoding
+                                     ? encodings_offer(scope, buffer_slice(contents))
+                                     : answer_own(scope, json_array());
         return answer_own(
             scope, json_pack("{s:s, s:O}", "fault", "unreadable", "readings", readings.json));
     }
@@ -227,7 +231,7 @@ void people_answer(struct gateway *gateway, struct http_request *request, bool m
     if (!access_check(gateway, request, &rule)) {
         return;
     }
-    if (encoding != NULL && !people_is_encoding(encoding)) {
+    if (encoding != NULL && !encodings_is_offered(encoding)) {
         problem_answer(request, CONCLAVE_BAD_REQUEST, "the encoding must be one of `readings`");
         return;
     }

@@ -6,7 +6,7 @@
 
 #include "common/codec/utf8.h"
 #include "shell/files/editor.h"
-#include "client/list/saved_text.h"
+#include "common/codec/saved_text.h"
 #include "shared/session/session.h"
 
 static const char scissors[] = "------------------------ >8 ------------------------\n";

@@ -7,6 +7,7 @@
 #include "client/fetch/mime_address.h"
 #include "client/words/words.h"
 #include "services/mailer/signed.h"
+#include "common/codec/saved_text.h"
 #include "shared/session/session.h"
 #include "common/json/convert.h"
 #include "shell/frame/warnings.h"
@@ -46,25 +47,10 @@ static bool agrees(const struct people_file *file, const char *question)
 
 static bool decode(struct people_file *file, struct buffer *contents)
 {
-    struct answer readings = answer_own(&file->cli->scope, json_array());
-    struct builder choices = builder_begin(readings.scope);
     struct saved_text_problem problem;
-    bool is_decoded =
-        people_decode(contents, args_text(&file->cli->args, "encoding"), readings, &problem);
-    answer_foreach (reading, readings, "") {
-        if (agrees(file, answer_format(reading, "Is \"{sample}\" spelled correctly?"))) {
-            is_decoded =
-                people_decode(contents, answer_text(reading, "encoding"), readings, &problem);
-            builder_cut(&choices, 0);
-            break;
-        }
-        builder_add_item(&choices, ", ", answer_format(reading, "{encoding} for \"{sample}\""));
-    }
+    bool is_decoded = saved_text_decode(contents, NULL, &problem);
     if (!is_decoded) {
-        problems_add(file->problems, (unsigned)problem.line, "%s%s",
-                     choices.size == 0 ? problem.text
-                                       : "the file is not valid UTF-8: give --encoding ",
-                     choices.text);
+        problems_add(file->problems, (unsigned)problem.line, "%s", problem.text);
     }
     return is_decoded;
 }

@@ -5,12 +5,13 @@
 #define CONCLAVE_PEOPLE_FILE_H
 
 #include "client/list/people.h"
+#include "shell/files/input_file.h"
 #include "shell/files/list.h"
 
 // clang-format off
 #define PEOPLE_FILE_OPTIONS \
     {.name = "columns", .argument = "N=FIELD,...", .help = "Which column is which: 1=name,3=none"},\
-    {.name = "encoding", .argument = "NAME", .help = "The list's encoding, if it is not Unicode"}, \
+    INPUT_FILE_ENCODING_OPTION, \
     {.name = "skip", .argument = "ROWS", .help = "Leave out these lines or doubts: 7,inactive"}, \
     {.name = "accept", .argument = "ROWS", .help = "Take these doubtful rows as they were read"}, \
     {.name = "skip-value", .argument = "COLUMN=VALUE", .repeatable = true, \

@@ -9,7 +9,7 @@
 #include "common/base/bounded_file.h"
 #include "common/codec/envelope.h"
 #include "shell/files/directory.h"
-#include "client/list/saved_text.h"
+#include "common/codec/saved_text.h"
 #include "shell/frame/warnings.h"
 #include "commands/proposals/proposal_list.h"
 #include "import/minutes/minutes.h"
@@ -281,7 +281,7 @@ static int read_text(struct drafts *drafts, const char *path, struct buffer *con
 {
     struct saved_text_problem problem;
     TRY(input_file_read(drafts->cli, path, FILE_BYTES_MAX, contents));
-    if (!saved_text_decode(contents, &problem)) {
+    if (!saved_text_decode(contents, NULL, &problem)) {
         problems_add(&drafts->problems, (unsigned)problem.line, "%s", problem.text);
         buffer_clear(contents);
     }

@@ -1,6 +1,6 @@
 /* Finds the format of a file of ballots, checks its limits, decodes it, and calls its reader. */
 #include "common/base/memory.h"
-#include "client/list/saved_text.h"
+#include "common/codec/saved_text.h"
 #include "shared/session/session.h"
 #include "import/election/file_limits.h"
 #include "import/election/formats.h"
@@ -68,25 +68,11 @@ static const struct format *format_of(const struct election *election, struct sl
     return &formats[FORMAT_COUNT - 1];
 }
 
-/* Adds a problem and returns false for a file of Excel or LibreOffice. */
-static bool check_is_text(struct election *election, struct slice start)
-{
-    if (start.size >= 4 && (memcmp(start.data, "PK\x03\x04", 4) == 0 ||
-                            memcmp(start.data, "\xd0\xcf\x11\xe0", 4) == 0)) {
-        problems_add(&election->problems, 0, "this is a spreadsheet file: save it as CSV (UTF-8)");
-        return false;
-    }
-    return true;
-}
-
 void election_read(struct election *election, struct buffer *contents)
 {
     ASSERT(election != NULL && contents != NULL);
     struct saved_text_problem problem;
-    if (!check_is_text(election, buffer_slice(contents))) {
-        return;
-    }
-    if (!saved_text_decode(contents, &problem)) {
+    if (!saved_text_decode(contents, NULL, &problem)) {
         problems_add(&election->problems, (unsigned)problem.line, "%s", problem.text);
     } else if (scan_has_only(buffer_slice(contents), " \t\r\n")) {
         problems_add(&election->problems, 0, "the file is empty");
@@ -100,37 +86,16 @@ void election_read(struct election *election, struct buffer *contents)
 
 /* --- Before the file is in memory --- */
 
-/* Narrows UTF-16 to one byte for each code unit: its ASCII character, or else 0x80. That suffices
- * for signatures and limits. `utf16` is the byte order, or NULL for UTF-8. */
-static struct slice narrowed(uint8_t *piece, size_t size, const char *utf16)
-{
-    if (utf16 == NULL) {
-        return slice_of(piece, size);
-    }
-    size_t low = strcmp(utf16, "UTF-16LE") == 0 ? 0 : 1;
-    for (size_t i = 0; i < size / 2; i++) {
-        bool is_ascii = piece[2 * i + 1 - low] == 0 && piece[2 * i + low] < 0x80;
-        piece[i] = is_ascii ? piece[2 * i + low] : 0x80;
-    }
-    return slice_of(piece, size / 2);
-}
-
-static struct slice without_byte_order_mark(struct slice start)
-{
-    if (!scan_consume(&start, "\xef\xbb\xbf")) {
-        (void)scan_consume(&start, "\x80"); /* the byte order mark of narrowed UTF-16 */
-    }
-    return start;
-}
-
 static bool check_pieces(struct election *election, struct bounded_file *input, uint8_t *piece)
 {
     size_t size = bounded_file_next(input, piece, PIECE_BYTES);
-    if (!check_is_text(election, slice_of(piece, size))) {
+    const char *workbook = saved_text_workbook_problem(slice_of(piece, size));
+    if (workbook != NULL) {
+        problems_add(&election->problems, 0, "%s", workbook);
         return false;
     }
-    const char *utf16 = saved_text_utf16_form(slice_of(piece, size));
-    struct slice text = without_byte_order_mark(narrowed(piece, size, utf16));
+    struct saved_text_outline outline = {};
+    struct slice text = saved_text_outline(&outline, piece, size);
     struct file_limits limits;
     file_limits_init(&limits, format_of(election, text)->shape, &election->problems);
     while (size > 0) {
@@ -138,7 +103,7 @@ static bool check_pieces(struct election *election, struct bounded_file *input, 
             return false;
         }
         size = bounded_file_next(input, piece, PIECE_BYTES);
-        text = narrowed(piece, size, utf16);
+        text = saved_text_outline(&outline, piece, size);
     }
     return true;
 }

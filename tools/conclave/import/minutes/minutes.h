@@ -19,7 +19,7 @@
 
 #include "client/answer/scope.h"
 #include "common/auth/auth.h"
-#include "client/list/saved_text.h"
+#include "common/json/saved_json.h"
 #include "import/minutes_value.h"
 
 #define MINUTES_FILE_BYTES (1024u * 1024u) /* the largest file that is read */

@@ -206,7 +206,7 @@ static void examine_text(struct minutes *minutes, const char *file, struct buffe
 {
     struct saved_text_problem place = {.line = 1, .column = 1};
     bool is_missing = is_rule_missing(minutes);
-    if (!saved_text_decode(text, &place)) {
+    if (!saved_text_decode(text, NULL, &place)) {
         return; /* the file is not text */
     }
     saved_text_use_line_feeds(text);

@@ -13,7 +13,7 @@
 #include "common/json/convert.h"
 #include "shared/discussion/meeting_clock.h"
 #include "shell/files/map_file.h"
-#include "client/list/saved_text.h"
+#include "common/codec/saved_text.h"
 #include "shared/session/session.h"
 
 #define KEYS_MAX       64u   /* in one table of the form */

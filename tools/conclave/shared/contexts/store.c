@@ -14,7 +14,7 @@
 #include "common/json/convert.h"
 #include "shell/files/directory.h"
 #include "shell/files/kept_file.h"
-#include "client/list/saved_text.h"
+#include "common/json/saved_json.h"
 #include "shell/terminal/shell_word.h"
 
 #define SUFFIX       ".json"
@@ -263,7 +263,7 @@ int contexts_read_current(struct cli *cli, const char **name)
         return 0;
     }
     enum conclave_code code = kept_file_read(path, text);
-    if (code != CONCLAVE_OK || !saved_text_decode(text, &problem)) {
+    if (code != CONCLAVE_OK || !saved_text_decode(text, NULL, &problem)) {
         return cli_error(cli, CONCLAVE_CONFIG, hint, "%s: %s", path,
                          code != CONCLAVE_OK ? kept_file_why(&cli->scope, code, text)
                                              : problem.text);

@@ -15,7 +15,7 @@
 #include "common/base/decimal.h"
 #include "common/base/numbers.h"
 #include "common/base/portable.h"
-#include "client/list/saved_text.h"
+#include "common/codec/saved_text.h"
 #include "shared/session/session.h"
 #include "shell/frame/program.h"
 #include "shell/terminal/text.h"

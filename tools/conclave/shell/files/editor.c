@@ -16,7 +16,7 @@
 #include "shell/frame/cli.h"
 #include "shell/files/directory.h"
 #include "shell/files/kept_file.h"
-#include "client/list/saved_text.h"
+#include "common/codec/saved_text.h"
 
 #define PATH_BYTES 200u /* size of the temporary file's path */
 
@@ -118,7 +118,7 @@ bool editor_edit(struct scope *scope, struct buffer *text, const char **problem)
         if (!changed) {
             (void)unlink(path);
         }
-    } else if (!saved_text_decode(&edited, &encoding)) {
+    } else if (!saved_text_decode(&edited, NULL, &encoding)) {
         *problem = scope_format(scope, "%s:%d: %s", path, encoding.line, encoding.text);
     } else {
         saved_text_use_line_feeds(&edited);
@@ -198,7 +198,7 @@ bool editor_edit_private(struct scope *scope, struct buffer *text, const char **
         *problem = scope_format(scope, "the editor `%.100s` failed", editor_command());
     } else if (kept_file_read(path, &edited) != CONCLAVE_OK) {
         *problem = "the saved text cannot be read, or is too long";
-    } else if (!saved_text_decode(&edited, &encoding)) {
+    } else if (!saved_text_decode(&edited, NULL, &encoding)) {
         *problem = scope_format(scope, "line %d: %s", encoding.line, encoding.text);
     }
     if (!wipe_directory(scope, directory)) {

@@ -4,7 +4,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "client/list/saved_text.h"
+#include "client/list/encodings.h"
+#include "common/codec/saved_text.h"
 
 int input_file_check(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
                      input_file_checker *check, void *context)
@@ -51,9 +52,33 @@ int input_file_problem(struct cli *cli, const char *name, const struct saved_tex
                                           problem->text);
 }
 
+static bool has_encoding_option(const struct command *command)
+{
+    const struct args_option *option = command == nullptr ? nullptr : command->options;
+    while (option != nullptr && option->name != nullptr && strcmp(option->name, "encoding") != 0) {
+        option++;
+    }
+    return option != nullptr && option->name != nullptr;
+}
+
 int input_file_decode(struct cli *cli, const char *name, struct buffer *contents)
 {
     ASSERT(cli != NULL && name != NULL && contents != NULL);
     struct saved_text_problem problem;
-    return saved_text_decode(contents, &problem) ? 0 : input_file_problem(cli, name, &problem);
+    if (saved_text_decode(contents, args_text(&cli->args, "encoding"), &problem)) {
+        return 0;
+    }
+    if (!problem.needs_encoding || !has_encoding_option(cli->command)) {
+        return input_file_problem(cli, name, &problem);
+    }
+    struct answer readings = encodings_offer(&cli->scope, buffer_slice(contents));
+    struct builder choices = builder_begin(&cli->scope);
+    answer_foreach (reading, readings, "") {
+        builder_add_item(&choices, ", ",
+                         answer_format(reading, "--encoding {encoding} for \"{sample}\""));
+    }
+    return cli_error(cli, CONCLAVE_USAGE,
+                     scope_format(&cli->scope, "or name its encoding: %s",
+                                  choices.size > 0 ? choices.text : "--encoding UTF-16LE"),
+                     "%s:%d: %s", name, problem.line, problem.text);
 }

@@ -9,8 +9,14 @@
 struct saved_text_problem;
 int input_file_problem(struct cli *cli, const char *name, const struct saved_text_problem *problem);
 
-/* Converts the contents of the text file `name` with saved_text_decode. Returns 0, or the exit
- * status after an error message with the file's name and the line. */
+#define INPUT_FILE_ENCODING_OPTION                                                                 \
+    {                                                                                              \
+        .name = "encoding", .argument = "NAME", .help = "The encoding of files that are not UTF-8" \
+    }
+
+/* Converts the contents of the text file `name` with saved_text_decode. If the command has
+ * INPUT_FILE_ENCODING_OPTION, applies it, or else shows how the file reads in common encodings.
+ * Returns 0, or the exit status after an error message with the file's name and the line. */
 int input_file_decode(struct cli *cli, const char *name, struct buffer *contents) MUST_USE;
 
 /* Reads a file of at most `limit` bytes, or standard input for "-". Returns 0 or the exit

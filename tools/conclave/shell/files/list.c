@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "shell/arguments/nearest.h"
-#include "client/list/saved_text.h"
+#include "common/codec/saved_text.h"
 #include "shell/files/tree.h"
 
 /* Shorter column names are not checked for typos: they resemble too many others. */
@@ -150,9 +150,7 @@ static void read_format(struct list *list, struct buffer *contents, struct probl
 static void read_contents(struct list *list, struct buffer *contents, struct problems *problems)
 {
     struct saved_text_problem problem;
-    if (saved_text_is_workbook(buffer_slice(contents))) {
-        problems_add(problems, 0, "this is a spreadsheet file: save it as CSV (UTF-8)");
-    } else if (!saved_text_decode(contents, &problem)) {
+    if (!saved_text_decode(contents, NULL, &problem)) {
         problems_add(problems, (unsigned)problem.line, "%s", problem.text);
     } else {
         read_format(list, contents, problems);

@@ -17,7 +17,7 @@
 #define LIST_VALUES_MAX  (20u * LIST_ENTRIES_MAX) /* most values in JSON or YAML */
 #define LIST_ALIAS_BYTES (32u * 1024u * 1024u)
 
-/* Reads a file into `contents`, for list_read. Checks the limits while it reads,
+/* Reads a file into `contents` as UTF-8, for list_read. Checks the limits while it reads,
  * and stops at the first one that is passed. Returns 0, or the exit status after it has printed an
  * error. `nothing_done` is as for problems_report. */
 int list_load(struct cli *cli, const char *path, struct buffer *contents, const char *nothing_done)

@@ -3,11 +3,11 @@
  * A valid list may have 256 MiB, so the size of a file does not show a huge field or a flood of
  * tiny entries. The check reads the file piece by piece, counts, and stops at the first limit that
  * is passed. It sees an outline of the text, in which each unit of UTF-16 is one byte.
- * Mistakes of syntax and encoding are left to list_read, which explains them. */
+ * Mistakes of syntax are left to list_read, which explains them. */
 #include <strings.h>
 
 #include "shell/files/list.h"
-#include "client/list/saved_text.h"
+#include "common/codec/saved_text.h"
 #include "shell/files/input_file.h"
 #include "shell/files/yaml_events.h"
 
@@ -25,8 +25,7 @@ const struct tree_limits list_yaml_limits = {.bounds = {.value_bytes = LIST_VALU
 
 struct outline {
     struct bounded_file *input;
-    const char *utf16; /* the byte order, from saved_text_utf16_form; NULL: not UTF-16 */
-    bool begun;
+    struct saved_text_outline units;
     uint8_t piece[PIECE_BYTES + 1];
     size_t at, size; /* the unread part of `piece` */
     struct problems problems;
@@ -38,27 +37,12 @@ static bool fill(struct outline *outline)
     if (outline->at < outline->size) {
         return true;
     }
-    uint8_t *piece = outline->piece;
-    size_t size = bounded_file_next(outline->input, piece, PIECE_BYTES);
-    size_t mark = 0; /* the size of the byte-order mark */
-    if (!outline->begun) {
-        outline->begun = true;
-        outline->utf16 = saved_text_utf16_form(slice_of(piece, size));
-        mark = outline->utf16 != NULL                               ? (size_t)(piece[0] >= 0xfe)
-               : size >= 3 && memcmp(piece, "\xef\xbb\xbf", 3) == 0 ? 3
-                                                                    : 0;
-    }
-    if (outline->utf16 != NULL) {
-        size_t low = strcmp(outline->utf16, "UTF-16BE") == 0;
-        size /= 2;
-        for (size_t i = 0; i < size; i++) {
-            piece[i] = piece[2 * i + 1 - low] == 0 ? piece[2 * i + low] : 'x';
-        }
-    }
-    piece[size] = '\0'; /* strcspn needs a terminated string */
-    outline->at = mark;
-    outline->size = size;
-    return mark < size;
+    size_t size = bounded_file_next(outline->input, outline->piece, PIECE_BYTES);
+    struct slice text = saved_text_outline(&outline->units, outline->piece, size);
+    outline->at = (size_t)(text.data - outline->piece);
+    outline->size = outline->at + text.size;
+    outline->piece[outline->size] = '\0'; /* strcspn needs a terminated string */
+    return text.size > 0;
 }
 
 static struct slice unread(const struct outline *outline)
@@ -175,5 +159,5 @@ int list_load(struct cli *cli, const char *path, struct buffer *contents, const 
         status = problems_report(cli, &outline.problems, nothing_done);
     }
     problems_close(&outline.problems);
-    return status;
+    return status == 0 ? input_file_decode(cli, path, contents) : status;
 }

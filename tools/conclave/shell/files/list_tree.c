@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "shell/files/list.h"
-#include "client/list/saved_text.h"
+#include "common/json/saved_json.h"
 #include "shell/files/tree.h"
 
 /* Limit of expanded aliases in a file with a single entry. It is low because a folder may have many

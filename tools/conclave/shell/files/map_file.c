@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "client/list/saved_text.h"
+#include "common/json/saved_json.h"
 #include "shell/files/input_file.h"
 
 static const struct tree_limits limits = {
