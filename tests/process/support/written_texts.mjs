@@ -185,7 +185,8 @@ const isDigit = (letter = '') => /\p{N}/u.test(letter);
 
 /** Returns what is wrong with the gap that is shown between two letters or digits, if anything. */
 function faultOfGap(before, written, shown, after) {
-  const ofSum = (isDigit(before) || isDigit(after)) && SIGN_OF_SUM.exec(written)?.[2];
+  const isInSum = before && after && (isDigit(before) || isDigit(after));
+  const ofSum = isInSum && SIGN_OF_SUM.exec(written)?.[2];
   const sign = ofSum || (isDigit(after) && SIGN_OF_AMOUNT.exec(written)?.[1]);
   if (sign && !shown.includes(sign)) return `the sign ${sign} is dropped`;
   if (shown.match(SIGNS)?.some((each) => !written.includes(each))) return 'a sign is added';
