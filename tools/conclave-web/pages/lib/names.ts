@@ -17,7 +17,7 @@ export const IDS_MAX = 50;
 /** Null for a member who does not exist, or who could not be loaded. */
 const known = new Map<string, Api.Member | null>();
 /** The members who have each name. */
-const bearers = new Map<string, Api.Member[]>();
+let bearers = new Map<string, Api.Member[]>();
 const wanted = new Set<string>();
 const listeners = new Set<() => void>();
 /** Null until the size of the group is known. */
@@ -25,11 +25,23 @@ let isSmall: boolean | null = null;
 let hasFailed = false;
 let isLoading = false;
 
-const plainName = ({ name, id }: Api.Member) => name || id;
+type Named = Pick<Api.Member, 'id' | 'name'>;
+
+const plainName = ({ name, id }: Named) => name || id;
 
 /** Returns the same text for names that readers cannot tell apart. */
-const spellingOf = (member: Api.Member) =>
+export const spellingOf = (member: Named) =>
   plainName(member).normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
+
+/** Returns those of the members who have each spelling. */
+export function bearersOf<Member extends Named>(members: Member[]) {
+  const found = new Map<string, Member[]>();
+  for (const member of members) {
+    const spelling = spellingOf(member);
+    found.set(spelling, [...(found.get(spelling) ?? []), member]);
+  }
+  return found;
+}
 
 async function fetchWanted() {
   if (isSmall === null) {
@@ -62,12 +74,7 @@ async function load() {
       for (const id of wanted) if (!known.has(id)) known.set(id, null);
       wanted.clear();
     }
-    bearers.clear();
-    for (const member of known.values()) {
-      if (!member) continue;
-      const spelling = spellingOf(member);
-      bearers.set(spelling, [...(bearers.get(spelling) ?? []), member]);
-    }
+    bearers = bearersOf([...known.values()].filter((member) => member !== null));
     for (const listener of listeners) listener();
   }
   isLoading = false;
@@ -119,8 +126,8 @@ export function useMember(id: string) {
  * Returns what tells a member from others of the same name: the date of joining, or if that is the
  * same too, the member's number. Returns '' if the name is unique.
  */
-export function distinctionOf(member: Api.Member) {
-  const others = (bearers.get(spellingOf(member)) ?? []).filter(({ id }) => id !== member.id);
+export function distinctionOf(member: Api.Member, among = bearers) {
+  const others = (among.get(spellingOf(member)) ?? []).filter(({ id }) => id !== member.id);
   if (others.length === 0) return '';
   const joined = ({ time }: Api.Member) => dateOf(Number(time));
   const date = joined(member);

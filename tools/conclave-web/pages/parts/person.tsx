@@ -20,6 +20,9 @@ export function initialsOf(name: string) {
 const hueOf = (id: string) =>
   [...id].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 9973, 0) % HUES;
 
+export const Distinction = ({ text }: { text?: string | null }) =>
+  text ? <span class="namesake"> ({text})</span> : null;
+
 /** Shows the name of a member. Equal names show their dates of joining. */
 export function Name({ id, link = false }: { id: string; link?: boolean }) {
   const member = useMember(id);
@@ -27,7 +30,7 @@ export function Name({ id, link = false }: { id: string; link?: boolean }) {
   const name = (
     <>
       <bdi>{member === undefined ? '…' : member?.name || id}</bdi>
-      {distinction && <span class="namesake"> ({distinction})</span>}
+      <Distinction text={distinction} />
     </>
   );
   return link ? (

@@ -14,6 +14,7 @@ import {
   useCount,
   useTotals,
 } from '../lib/members.ts';
+import { bearersOf, distinctionOf } from '../lib/names.ts';
 import { usePages } from '../lib/pages.ts';
 import { foldedName, kindWords, NAME_MAX, standingWords, statusWords } from '../lib/people.ts';
 import { useConstitution, useReader } from '../lib/reader.ts';
@@ -25,7 +26,7 @@ import { Icon } from '../parts/icon.tsx';
 import { Choice } from '../parts/input.tsx';
 import { RefusedAddresses } from '../parts/member_address.tsx';
 import { Badge, Empty, Failure, Heading, Tabs } from '../parts/parts.tsx';
-import { Face, Name } from '../parts/person.tsx';
+import { Distinction, Face, Name } from '../parts/person.tsx';
 import { isUnderWay, useRecoveries } from '../parts/recoveries.tsx';
 import { GroupCards } from './groups.tsx';
 import { Waiting } from './people_waiting.tsx';
@@ -62,11 +63,13 @@ function find(members: Api.Member[], search: URLSearchParams) {
 
 function Row({
   member,
+  distinction,
   titles,
   isOwn,
   isLost,
 }: {
   member: Api.Member;
+  distinction: string;
   titles: string[];
   isOwn: boolean;
   isLost: boolean;
@@ -84,6 +87,7 @@ function Row({
       <a href={`/${pathOf('members', id)}`}>
         <b>
           <bdi>{name || id}</bdi>
+          <Distinction text={distinction} />
         </b>
         <small>
           {invitation && isInvited(member)
@@ -144,6 +148,7 @@ function useListed(search: URLSearchParams) {
   const { items, more = false } = loaded.value ?? {};
   const isByName = !isLarge || (!more && Number(items?.length) <= PAGE);
   const ordered = useMemo(() => items && (isByName ? byName(items) : items), [items, isByName]);
+  const bearers = useMemo(() => bearersOf(items ?? []), [items]);
   const found = isLarge ? ordered : ordered && find(ordered, search);
   const counted = useCount(isLarge && more ? selection : null);
   const [wanted, setWanted] = useState({ of: '', most: PAGE });
@@ -152,6 +157,7 @@ function useListed(search: URLSearchParams) {
     shown: isLarge ? found : found?.slice(0, most),
     total: more ? counted : found?.length,
     isByName,
+    bearers,
     problem: cluster.problem ?? loaded.problem,
     showMore: isLarge ? showMore : () => setWanted({ of: search.toString(), most: most + PAGE }),
   };
@@ -248,7 +254,7 @@ export function People({ search }: { search: URLSearchParams }) {
   const isBound = Boolean(useConstitution().value?.constitution);
   const isInForce = (label: string) => !isBound || groups.includes(label);
   const totals = useTotals({});
-  const { shown, total, isByName, problem, showMore } = useListed(search);
+  const { shown, total, isByName, bearers, problem, showMore } = useListed(search);
   const lost =
     useRecoveries()
       .value?.items.filter(isUnderWay)
@@ -300,6 +306,7 @@ export function People({ search }: { search: URLSearchParams }) {
             <Row
               key={member.id}
               member={member}
+              distinction={distinctionOf(member, bearers)}
               titles={labels(member).filter(isInForce).map(titleOf)}
               isOwn={member.id === reader.id}
               isLost={lost.includes(member.id)}

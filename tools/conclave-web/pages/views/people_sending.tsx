@@ -13,6 +13,7 @@ import {
 import { t, tx } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import { whyBadAddress } from '../lib/mail.ts';
+import { bearersOf, useNames } from '../lib/names.ts';
 import { saveTable } from '../lib/save.ts';
 import { useHello } from '../parts/brand.tsx';
 import { Action, Failure, Heading, Section } from '../parts/parts.tsx';
@@ -58,7 +59,11 @@ function Forget({ forget }: { forget: () => void }) {
 
 function HandOver({ people, done }: { people: Invitation[]; done: () => void }) {
   const assembly = useHello()?.name ?? '';
-  const rows = people.map((each) => [each.name, each.address ?? '', linkFor(each)]);
+  const namesakes = [...bearersOf(people).values()].filter(({ length }) => length > 1).flat();
+  const distinctName = useNames(namesakes.map(({ id }) => id));
+  const nameOf = (each: Invitation) =>
+    namesakes.includes(each) ? distinctName(each.id) : each.name;
+  const rows = people.map((each) => [nameOf(each), each.address ?? '', linkFor(each)]);
   return (
     <Section title={t('Links to hand over')}>
       <div class="stack tight screen-only">
@@ -76,11 +81,12 @@ function HandOver({ people, done }: { people: Invitation[]; done: () => void }) 
       <ul class="slips">
         {people.map((each) => (
           <li class="card" key={each.id}>
-            <Code text={linkFor(each)} label={t('QR code for {name}', { name: each.name })} />
+            <Code text={linkFor(each)} label={t('QR code for {name}', { name: nameOf(each) })} />
             <div class="stack tight">
               <b>
-                <bdi>{each.name}</bdi>
+                <bdi>{nameOf(each)}</bdi>
               </b>
+              {namesakes.includes(each) && each.address && <bdi>{each.address}</bdi>}
               <p class="small">
                 {tx('Scan this to join {assembly}. It is only for you.', { assembly })}
               </p>
@@ -88,7 +94,7 @@ function HandOver({ people, done }: { people: Invitation[]; done: () => void }) 
               <div class="stack tight screen-only">
                 {whyByHand(each) && <p class="wrong">{whyByHand(each)}</p>}
                 <PassLink
-                  label={t('Link for {name}', { name: each.name })}
+                  label={t('Link for {name}', { name: nameOf(each) })}
                   link={linkFor(each)}
                   message={t('{name}, this is your invitation to {assembly}.', {
                     name: each.name,
