@@ -5,6 +5,8 @@ import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { splitMentions, withNames } from '../lib/mention.ts';
+import { useNames } from '../lib/names.ts';
 import { foldedName } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
 import { pageOf } from '../lib/todo.ts';
@@ -50,6 +52,16 @@ function Marked({ text, words }: { text: string; words: string[] }) {
 /** Removes the marks of Markdown's headings, bold text and code. */
 const plain = (excerpt: string) => excerpt.replace(/(?<=^|\s)#+ |\*\*|`/g, '');
 
+/** Shows an excerpt with names for its mentions. Its end may have been cut in the middle of one. */
+function Excerpt({ text, words }: { text: string; words: string[] }) {
+  const whole = plain(text).replace(/(?<=\s)@\S*…$/, '…');
+  const ids = splitMentions(whole).filter((_, at) => at % 2 === 1);
+  const nameOf = useNames(ids);
+  return (
+    <Marked text={withNames(whole, new Map(ids.map((id) => [id, nameOf(id)])))} words={words} />
+  );
+}
+
 function Found({ found, words }: { found: Api.Found; words: string[] }) {
   const { kind, id, title, excerpt, on = '' } = found;
   const [icon, name] = kinds()[kind];
@@ -64,7 +76,7 @@ function Found({ found, words }: { found: Api.Found; words: string[] }) {
       {excerpt && !isMember && (
         <>
           {' · '}
-          <Marked text={plain(excerpt)} words={words} />
+          <Excerpt text={excerpt} words={words} />
         </>
       )}
     </Item>
