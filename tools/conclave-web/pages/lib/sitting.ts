@@ -76,16 +76,33 @@ export type Business = {
   track: string | undefined;
 };
 
-async function loadDecisions(since: string) {
-  const { items } = await readList('decisions', { since }, 'id', READ_MAX);
-  return items.sort((a, b) => Number(b.index) - Number(a.index));
+/**
+ * Returns the results of an occurrence's business, and of the straw polls that opened in it, the
+ * latest first. Other votes only happened to end meanwhile.
+ */
+async function loadDecisions(since: string, business: Api.Business[]) {
+  const [decisions, ended] = await Promise.all([
+    readList('decisions', { since }, 'id', READ_MAX),
+    readList('polls', { since, recent: true }, 'id', READ_MAX),
+  ]);
+  const asked = ended.items.filter(
+    ({ straw, opened_at: at }) => straw && Number(at) >= Number(since),
+  );
+  const polls = new Set([...business.map(({ poll }) => poll), ...asked.map(({ id }) => id)]);
+  return decisions.items
+    .filter(({ poll }) => polls.has(poll))
+    .sort((a, b) => Number(b.index) - Number(a.index));
 }
 
+const readBusiness = (id: string, at: string) =>
+  readList('meetings/{id}/business', { id, at }, 'id', READ_MAX);
+
 async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business> {
+  const reading = readBusiness(id, at);
   const [business, underway, decisions, open, { file }] = await Promise.all([
-    readList('meetings/{id}/business', { id, at }, 'id', READ_MAX),
+    reading,
     readList('proposals', { underway: true }, 'id', READ_MAX),
-    loadDecisions(at),
+    reading.then(({ items }) => loadDecisions(at, items)),
     get('polls', { state: 'open', newest: true, limit: 20 }),
     get('constitution', { words: undefined }),
   ]);
@@ -148,6 +165,7 @@ export function useLastResults(meeting?: Api.Meeting) {
   const began = Number(meeting?.previous ?? (meeting?.next ? 0 : meeting?.at));
   const ended = began + Number(meeting?.for_ms);
   const isRecent = ended <= Date.now() && Date.now() < ended + RESULTS_STAY_MS;
-  const key = isRecent ? `decisions since ${began}` : null;
-  return useLoaded(key, () => loadDecisions(String(began)), movesProposals).value ?? [];
+  const [id, at] = [meeting?.id ?? '', String(began)];
+  const load = async () => loadDecisions(at, (await readBusiness(id, at)).items);
+  return useLoaded(isRecent ? `results ${id} ${at}` : null, load, movesProposals).value ?? [];
 }

@@ -89,7 +89,7 @@ export function dateRange(first: number, last: number) {
   return from === to ? from : t('{from} to {to}', { from, to });
 }
 
-const longDay = formatter(LONG_DAY);
+const longDay = withYearIfFar(LONG_DAY);
 const monthOf = formatter({ month: 'short' });
 
 /** Formats a day: "Today", "Tomorrow" or "Thursday 24 December". */

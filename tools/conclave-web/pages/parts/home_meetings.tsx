@@ -2,12 +2,11 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded, type Loading } from '../lib/answer.ts';
 import { t } from '../lib/language.tsx';
-import { loadComing } from '../lib/meetings.ts';
+import { isInvitedTo, loadComing } from '../lib/meetings.ts';
+import { useReader } from '../lib/reader.ts';
 import { useReloadAt } from '../lib/sitting.ts';
 import { MeetingItem, RunningMeeting } from './meeting_item.tsx';
 import { Section } from './parts.tsx';
-
-const COMING_READ = 2; // the first may have been closed already
 
 /** Shows those of the `meetings` in the to-do list that run, and reloads it when one begins. */
 export function RunningMeetings({
@@ -29,13 +28,12 @@ export function RunningMeetings({
 }
 
 export function NextMeeting() {
-  const coming = useLoaded(
-    'coming meetings',
-    () => loadComing(COMING_READ),
-    ({ type }) => type.startsWith('meeting.'),
+  const coming = useLoaded('coming meetings', loadComing, ({ type }) =>
+    type.startsWith('meeting.'),
   );
-  const next = coming.value?.at(0);
-  if (!next) return null;
+  const { id, member } = useReader();
+  const next = coming.value?.find(({ meeting }) => isInvitedTo(meeting, member));
+  if (!next || (id && !member)) return null;
   return (
     <Section
       title={t('Next meeting')}

@@ -13,7 +13,6 @@ import { Icon } from './icon.tsx';
 import { Empty, Item, Loaded, More } from './parts.tsx';
 
 const STEP = 20;
-export const COMING_MAX = 100;
 
 /** `attended` is missing if nothing of the occurrence was recorded, so that it has no minutes. */
 type Held = Dated & { attended?: number };
@@ -36,10 +35,7 @@ async function heldOf(meeting: Api.Meeting, isBound: boolean, limit: number): Pr
 
 /** Returns the latest `most` occurrences of the meetings that have all `words` in their title. */
 async function loadHeld(most: number, words: string[]) {
-  const [{ constitution }, coming] = await Promise.all([
-    get('cluster', {}),
-    loadComing(COMING_MAX),
-  ]);
+  const [{ constitution }, coming] = await Promise.all([get('cluster', {}), loadComing()]);
   // The list begins with the coming meetings, and a series among them has past occurrences too.
   const { items, more } = await readList('meetings', { recent: true }, 'id', coming.length + most);
   const found = await Promise.all(

@@ -6,6 +6,7 @@ import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
+import { isInvitedTo, withNextTimes } from '../lib/meetings.ts';
 import { list } from '../lib/pages.ts';
 import { maySome, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
@@ -58,13 +59,20 @@ type Dated = {
  * earliest first.
  */
 async function loadEvents(member: string | undefined): Promise<Dated[]> {
-  const [calendar, meetings] = await Promise.all([
+  const [calendar, meetings, reader] = await Promise.all([
     get('calendar', { format: 'json', member }),
-    list('meetings', { coming: true }, 'id'),
+    list('meetings', { coming: true }, 'id').then(withNextTimes),
+    member === undefined ? undefined : get('members/{id}', { id: member }),
   ]);
-  const coming = meetings.flatMap(({ id, title, next, repeat, place }) =>
-    next ? { uid: `meeting-${id}@`, title: titleWords(id, title), at: next, place, repeat } : [],
-  );
+  const coming = meetings
+    .filter(({ meeting }) => isInvitedTo(meeting, reader))
+    .map(({ meeting: { id, title, repeat, place }, at }) => ({
+      uid: `meeting-${id}@`,
+      title: titleWords(id, title),
+      at: String(at),
+      place,
+      repeat,
+    }));
   const deadlines = calendar.items.filter(
     ({ uid, cancelled }) => !uid.startsWith('meeting-') && !cancelled,
   );
@@ -75,7 +83,8 @@ function Days({ items }: { items: Dated[] }) {
   const days = new Map<string, Dated[]>();
   const now = Date.now();
   for (const item of items) {
-    const day = Number(item.at) < now && !item.repeat ? t('Overdue') : dayOf(Number(item.at));
+    const begun = item.uid.startsWith('meeting-') ? t('Taking place now') : t('Overdue');
+    const day = Number(item.at) < now ? begun : dayOf(Number(item.at));
     days.set(day, [...(days.get(day) ?? []), item]);
   }
   if (items.length === 0)

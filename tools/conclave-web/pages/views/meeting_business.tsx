@@ -191,22 +191,24 @@ export function Business({ sitting }: Props) {
     <Loaded from={useBusiness(sitting)}>
       {({ current, unseconded, unnoticed, polls, decisions, track }) => (
         <>
-          <Section title={t('Current motions')}>
-            {sitting.quorum.map(
-              ({ met }, i) =>
-                !met && !sitting.closed && <p class="note warn">{sitting.words?.quorum[i]}</p>,
-            )}
-            {current.length === 0 ? (
-              <Empty>{t('No motion is under way.')}</Empty>
-            ) : (
-              <ul class="stack motions">
-                {current.map((motion) => (
-                  <CurrentItem key={motion.proposal.id} sitting={sitting} {...motion} />
-                ))}
-              </ul>
-            )}
-            <CallItem sitting={sitting} />
-          </Section>
+          {(!sitting.closed || current.length > 0) && (
+            <Section title={t('Current motions')}>
+              {sitting.quorum.map(
+                ({ met }, i) =>
+                  !met && !sitting.closed && <p class="note warn">{sitting.words?.quorum[i]}</p>,
+              )}
+              {current.length === 0 ? (
+                <Empty>{t('No motion is under way.')}</Empty>
+              ) : (
+                <ul class="stack motions">
+                  {current.map((motion) => (
+                    <CurrentItem key={motion.proposal.id} sitting={sitting} {...motion} />
+                  ))}
+                </ul>
+              )}
+              <CallItem sitting={sitting} />
+            </Section>
+          )}
           <Awaiting sitting={sitting} />
           <Listed title={t('Motions that need a second')}>
             {unseconded.map(({ id, title }) => (

@@ -6,7 +6,7 @@ import { maySome, useReader } from '../lib/reader.ts';
 import { useReloadAt } from '../lib/sitting.ts';
 import { MeetingItem, RunningMeeting } from '../parts/meeting_item.tsx';
 import { Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
-import { COMING_MAX, PastMeetings } from '../parts/past_meetings.tsx';
+import { PastMeetings } from '../parts/past_meetings.tsx';
 
 function Lists({ items }: { items: Dated[] }) {
   const running = items.filter(({ at }) => at <= Date.now());
@@ -41,7 +41,7 @@ export function Meetings() {
   const reader = useReader();
   const coming = useLoaded(
     'all coming meetings',
-    () => loadComing(COMING_MAX),
+    loadComing,
     ({ type }) => type.startsWith('meeting.') && type !== 'meeting.attendance',
   );
   useReloadAt(
