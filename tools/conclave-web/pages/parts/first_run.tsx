@@ -9,6 +9,9 @@ import { useReader } from '../lib/reader.ts';
 import { Icon } from './icon.tsx';
 import { Item, Section } from './parts.tsx';
 
+/** What `conclave-local` calls its group. */
+const TRIAL_NAME = 'local';
+
 const opensPoll = ({ type }: ClusterEvent) => type === 'poll.opened';
 const changesNode = ({ type }: ClusterEvent) => type === 'node.changed';
 
@@ -51,7 +54,7 @@ export function FirstRun() {
     <Section title={t('Set up your group')} aside={close}>
       <ol class="list first-steps">
         <Step
-          isDone={member.name !== '' && member.name !== member.id}
+          isDone={start.name !== TRIAL_NAME && member.name !== '' && member.name !== member.id}
           href="/settings"
           title={t('Name the group, and yourself')}
         >

@@ -118,7 +118,8 @@ function Head({ member }: { member: Api.MemberGetAnswer }) {
 function Invited({ member, reader }: { member: Api.MemberGetAnswer; reader: Reader }) {
   const { id, name, invitation } = member;
   const cluster = useConstitution().value;
-  if (member.joined !== false || !invitation || member.status === 'revoked') return null;
+  const hasLeft = member.status === 'retired' || member.status === 'revoked';
+  if (member.joined !== false || !invitation || hasLeft) return null;
   const { by, until, waiting } = invitation;
   const invites = mayInvite(reader, member);
   const isLate = joinsLate(cluster, member);
