@@ -3,6 +3,7 @@
 
 #include "client/answer/pager.h"
 #include "client/calendar/ical.h"
+#include "client/words/name.h"
 
 struct making {
     struct source *source;
@@ -108,10 +109,12 @@ const char *calendar_make(struct source *source, const struct calendar_options *
     if (cluster.json == NULL) {
         return "";
     }
+    words_begin_document(source->scope, source);
     making.view.site = options->site;
     const char *name = answer_text(cluster, "name");
     if (options->member != NULL) {
-        name = scope_format(source->scope, "%s: %s", name, options->member);
+        name = scope_format(source->scope, "%s: %s", name,
+                            words_name(source->scope, WORDS_MEMBER, options->member));
     }
     const char *problem = ical_open(&making.ical, source->scope, name, options->remind_ms);
     if (problem == NULL && !add_lists(&making)) {

@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "client/words/account.h"
+#include "client/words/name.h"
 #include "client/words/page.h"
 #include "client/words/words.h"
 #include "common/base/numbers.h"
@@ -51,6 +52,13 @@ static void describe(struct event *event, const struct event_view *view, struct 
 static bool is_recent(const struct event_view *view, uint64_t time_ms)
 {
     return time_ms >= view->now_ms || view->now_ms - time_ms <= EVENT_SHOWN_MS;
+}
+
+/* Returns the title of a subject such as "proposal/P-7", unless its id may be shown. */
+static const char *name_subject(struct scope *scope, const char *subject)
+{
+    const char *title = words_subject(scope, subject);
+    return title == nullptr ? subject : title;
 }
 
 /* Returns how often an object was changed. `key` is the field with the number of its versions. */
@@ -122,7 +130,8 @@ bool event_of_meeting(const struct event_view *view, struct answer meeting, stru
     struct builder text = builder_begin(meeting.scope);
     builder_add(&text, event->cancelled ? answer_format(meeting, "[Reason: {reason}\n]") : "");
     answer_foreach (topic, meeting, "agenda") {
-        builder_format(&text, "%zu. %s\n", topic_index + 1, answer_text(topic, ""));
+        builder_format(&text, "%zu. %s\n", topic_index + 1,
+                       name_subject(meeting.scope, answer_text(topic, "")));
     }
     describe(event, view, meeting, text.text, "meeting/{id}", "meeting show {id}");
     /* A repeating meeting has no end date. So after its cancellation it is shown for a month. */
@@ -158,7 +167,11 @@ bool event_of_task(const struct event_view *view, struct answer task, struct eve
     event->sequence = changes_of(task, "changes");
     event->changed_ms = answer_u64(task, "changed");
     summarize(event, "calendar.task", task);
-    describe(event, view, task, answer_format(task, "For {owner}, on {on}\n"), "{on}",
+    const char *text =
+        scope_format(task.scope, "For %s, on %s\n",
+                     words_name(task.scope, WORDS_MEMBER, answer_text(task, "owner")),
+                     name_subject(task.scope, answer_text(task, "on")));
+    describe(event, view, task, text, "{on}",
              event->cancelled ? "task show {task}" : "task update {task} --status done");
     return due_ms != 0 && strcmp(status, "done") != 0 &&
            (!event->cancelled || is_recent(view, due_ms));
@@ -220,8 +233,11 @@ bool event_of_step(const struct event_view *view, struct answer proposal, struct
     begin_proposal(event, view, proposal, "step-{id}-{step.since}", due_ms);
     summarize(event, kinds[i].what, proposal);
     bool is_own_review = i == 0 && is_author(view, proposal); /* authors do not review */
-    describe(event, view, proposal, answer_format(proposal, "Step {step.name} of proposal {id}\n"),
-             "proposal/{id}", is_own_review ? "proposal show {id}" : kinds[i].command);
+    const char *text =
+        scope_format(proposal.scope, "Step %s of proposal %s\n", answer_text(step, "name"),
+                     words_name(proposal.scope, WORDS_PROPOSAL, answer_text(proposal, "id")));
+    describe(event, view, proposal, text, "proposal/{id}",
+             is_own_review ? "proposal show {id}" : kinds[i].command);
     return true;
 }
 
@@ -235,8 +251,10 @@ bool event_of_report(const struct event_view *view, struct answer proposal, stru
     }
     begin_proposal(event, view, proposal, "report-{id}-{step.report_due}", due_ms);
     summarize(event, "calendar.report", proposal);
-    describe(event, view, proposal,
-             answer_format(proposal, "{author} reports on the work for proposal {id}\n"),
-             "proposal/{id}", "comment add {id}");
+    const char *text =
+        scope_format(proposal.scope, "%s reports on the work for proposal %s\n",
+                     words_name(proposal.scope, WORDS_MEMBER, answer_text(proposal, "author")),
+                     answer_text(proposal, "id"));
+    describe(event, view, proposal, text, "proposal/{id}", "comment add {id}");
     return true;
 }

@@ -51,10 +51,11 @@ static bool is_same_title(const char *one, const char *other)
 static const char *tell_apart(struct answer tally, const char *id, const char *title)
 {
     answer_foreach (option, tally, "options") {
-        if (words_have_names() && answer_is(option, "id", id) && answer_has(option, "member")) {
+        if (answer_is(option, "id", id) && answer_has(option, "member")) {
             const char *name =
                 words_name(tally.scope, WORDS_SUBJECT, answer_text(option, "member"));
-            if (strlen(name) > strlen(title) && strncmp(name, title, strlen(title)) == 0) {
+            if (!answer_is(option, "member", name) && strlen(name) > strlen(title) &&
+                strncmp(name, title, strlen(title)) == 0) {
                 return name;
             }
         }
@@ -66,7 +67,8 @@ const char *result_name(struct answer tally, const char *id)
 {
     const char *title = result_title(tally, id);
     if (title[0] == '\0') {
-        return id; /* a member whom an election has seated instead */
+        /* An election has seated this member instead. */
+        return words_name(tally.scope, WORDS_MEMBER, id);
     }
     answer_foreach (other, tally, "options") {
         if (!answer_is(other, "id", id) && is_same_title(title, answer_text(other, "title"))) {

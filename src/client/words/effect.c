@@ -49,6 +49,7 @@ static const struct headline {
     {"link.open", "effect.open_link", {"key"}},
     {"meeting.call", "effect.call", {"id", "at"}},
     {"meeting.cancel", "effect.cancel_meeting", {"id"}},
+    {"meeting.close", "effect.adjourn", {"id", "resume_at"}},
     {"meeting.close", "effect.close_meeting", {"id"}},
     {"meeting.set-occurrence", "effect.occurrence", {"id", "day"}},
     {"meeting.update", "effect.change_meeting", {"id"}},
@@ -106,8 +107,9 @@ static const struct headline {
     " comment day entry group id kind members nodes number of on order owner part peer"   \
     " policy proposal reads remove_classes remove_roles repeat replaces role roles rules" \
     " status supersedes task to token winners "
-#define TIME_FIELDS     " at closes_at due expires local time until "
+#define TIME_FIELDS     " at claimed_at closes_at created due expires local resume_at time until "
 #define DURATION_FIELDS " for_ms open_for_ms "
+#define MEMBER_FIELDS   " member members of owner "
 #define SUBJECT_FIELDS  " agenda on "
 #define KEYWORD_FIELDS  " kind reads repeat status "
 #define AMOUNT_FIELDS   " weight "
@@ -181,17 +183,22 @@ static const char *time_words(struct scope *scope, const char *key, uint64_t tim
                                                            : scope_time(scope, time_ms);
 }
 
-/* Returns a subject's title, a step's name or a keyword as pages and mails show it, or NULL. */
+/* Returns a name, a subject's title, or a step or keyword as pages show it, or else NULL. */
 static const char *known_words(struct scope *scope, const char *key, const char *text)
 {
-    if (!words_have_names() || !is_label(text)) {
+    if (!is_label(text)) {
         return NULL;
     }
     if (is_listed(scope, SUBJECT_FIELDS, key)) {
         return words_subject(scope, text);
     }
-    if (strcmp(key, "of") == 0 || strcmp(key, "owner") == 0) {
+    bool is_random_member = text[0] == 'm' && words_has_random_id(text);
+    if (is_listed(scope, MEMBER_FIELDS, key) ||
+        (is_random_member && is_listed(scope, NAME_FIELDS, key))) {
         return words_name(scope, WORDS_SUBJECT, text);
+    }
+    if (!words_have_names()) {
+        return NULL;
     }
     if (strcmp(key, "to") == 0) {
         return words_lookup(scope, "builtin.name.", text, NULL);
@@ -351,8 +358,8 @@ static const char *invitees_words(struct answer texts, struct answer people)
     struct answer names = words_list(people.scope);
     answer_foreach (person, people, "") {
         const char *id = answer_text(person, "id");
-        words_add(names, words_have_names() ? words_name(people.scope, WORDS_MEMBER, id)
-                                            : name_words(texts, id));
+        words_add(names, is_label(id) ? words_name(people.scope, WORDS_MEMBER, id)
+                                      : name_words(texts, id));
     }
     return words_and_all(names);
 }
@@ -369,7 +376,7 @@ static const char *headline_value(struct answer texts, const char *kind, const c
     }
     for (size_t i = 0; i < sizeof named_fields / sizeof named_fields[0]; i++) {
         const struct named_field *field = &named_fields[i];
-        if (words_have_names() && strcmp(key, field->key) == 0 &&
+        if (strcmp(key, field->key) == 0 &&
             strncmp(kind, field->kinds, strlen(field->kinds)) == 0) {
             return named_words(texts, field, value);
         }

@@ -1,6 +1,8 @@
 /* See name.h. */
 #include "client/words/name.h"
 
+#include <conclave/limits.h>
+#include <ctype.h>
 #include <string.h>
 
 #include "client/answer/fields.h"
@@ -9,11 +11,18 @@
 /* A search for namesakes reads thousands of members, and a report can name as many. */
 #define SEARCHES_MAX 100u
 
+/* A document remembers this many names, to find namesakes in bounded memory. */
+static constexpr size_t BEARERS_MAX = 10'000;
+
 struct names {
     struct source *source;
     json_t *known; /* by kind of object and id, so that a list asks once for each object */
     struct names *outer;
     unsigned searches;
+    bool is_plain;    /* words_use_names is in force */
+    bool is_document; /* words_begin_document is in force */
+    bool has_read_members;
+    json_t *bearers; /* by folded name: the id of the member who has it, or "" if several do */
 };
 
 static thread_local struct names *current;
@@ -41,14 +50,34 @@ static void release(void *data)
     current = names->outer;
 }
 
-void words_use_names(struct scope *scope, struct source *source)
+static void begin(struct scope *scope, struct source *source, bool is_plain)
 {
     struct names *names = scope_allocate(scope, 1, sizeof *names);
     json_t *known = scope_json(scope, json_object());
-    if (names != NULL && known != NULL) {
-        *names = (struct names){.source = source, .known = known, .outer = current};
+    json_t *bearers = scope_json(scope, json_object());
+    if (names != NULL && known != NULL && bearers != nullptr) {
+        *names = (struct names){.source = source,
+                                .known = known,
+                                .outer = current,
+                                .is_plain = is_plain,
+                                .bearers = bearers};
         current = names;
         (void)scope_own(scope, names, release);
+    }
+}
+
+void words_use_names(struct scope *scope, struct source *source)
+{
+    begin(scope, source, true);
+}
+
+void words_begin_document(struct scope *scope, struct source *source)
+{
+    if (current == nullptr) {
+        begin(scope, source, false);
+    }
+    if (current != nullptr) {
+        current->is_document = true;
     }
 }
 
@@ -75,7 +104,7 @@ static void learn_title(struct scope *scope, size_t object, const char *id, cons
 
 void words_learn_titles(struct answer file)
 {
-    for (size_t i = 0; current != NULL && i < sizeof lookups / sizeof lookups[0]; i++) {
+    for (size_t i = 0; words_have_names() && i < sizeof lookups / sizeof lookups[0]; i++) {
         if (lookups[i].section == NULL) {
             continue;
         }
@@ -87,12 +116,107 @@ void words_learn_titles(struct answer file)
 
 bool words_have_names(void)
 {
-    return current != NULL;
+    return current != NULL && current->is_plain;
 }
 
 struct source *words_source(void)
 {
-    return current == NULL ? NULL : current->source;
+    return words_have_names() ? current->source : NULL;
+}
+
+/* Returns the size of the random id that begins at `at` in `text`, or 0. Members get "m-" and 12
+ * digits of Crockford's base 32. The pages give polls "v-", and attached proposals "a-", and 8. */
+static size_t random_id_size(const char *text, const char *at)
+{
+    if (strchr("amv", at[0]) == nullptr || at[1] != '-' ||
+        (at > text && isalnum((unsigned char)at[-1]))) {
+        return 0;
+    }
+    size_t digits = strspn(at + 2, "0123456789abcdefghjkmnpqrstvwxyz");
+    bool is_whole = !isalnum((unsigned char)at[2 + digits]);
+    return is_whole && digits == (at[0] == 'm' ? 12 : 8) ? 2 + digits : 0;
+}
+
+bool words_has_random_id(const char *text)
+{
+    for (const char *at = text; *at != '\0'; at++) {
+        if (random_id_size(text, at) > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *words_with_names(struct scope *scope, const char *text)
+{
+    struct builder named = builder_begin(scope);
+    const char *rest = text;
+    for (const char *at = text; *at != '\0'; at++) {
+        bool is_address = at > text && (at[-1] == '/' || at[-1] == '=');
+        size_t size = *at == 'm' && !is_address ? random_id_size(text, at) : 0;
+        if (size > 0) {
+            builder_add_slice(&named, slice_of(rest, (size_t)(at - rest)));
+            builder_add(&named,
+                        words_name(scope, WORDS_MEMBER, scope_copy(scope, slice_of(at, size))));
+            rest = at + size;
+        }
+    }
+    builder_add(&named, rest);
+    return named.text;
+}
+
+static const char *with_distinction(struct answer member, const char *name)
+{
+    return words_say(member.scope, "text.namesake", "name", name, "date",
+                     words_day(member.scope, answer_u64(member, "time"), 0, false), "number",
+                     answer_text(member, "number"));
+}
+
+static const char *name_or_id(struct answer member)
+{
+    return answer_text(member, answer_is(member, "name", "") ? "id" : "name");
+}
+
+/* Remembers who has a name. Returns whether another member is known to have it too. */
+static bool add_bearer(struct answer member)
+{
+    const char *key = words_folded(member.scope, name_or_id(member));
+    const char *bearer = json_string_value(json_object_get(current->bearers, key));
+    bool is_shared = bearer != nullptr && !answer_is(member, "id", bearer);
+    if ((is_shared || json_object_size(current->bearers) < BEARERS_MAX) &&
+        json_object_set_new_nocheck(current->bearers, key,
+                                    json_string(is_shared ? "" : answer_text(member, "id"))) != 0) {
+        scope_fail(member.scope);
+    }
+    return is_shared;
+}
+
+/* Reads the first page of members, which is all of most groups. In a larger group, the first
+ * member of a name may go unmarked, but no two in one document look alike. */
+static void read_members(struct scope *scope)
+{
+    struct scope round = {.parent = scope};
+    enum conclave_code before = current->source->code;
+    struct answer page = source_ask(current->source, "member.list",
+                                    PARAMS(param_number("limit", LIMIT_PAGE_ITEMS)),
+                                    .scope = &round, .is_quiet = true);
+    answer_foreach (member, page, "items") {
+        (void)add_bearer(member);
+    }
+    current->has_read_members = true;
+    current->source->code = before;
+    scope_clear(&round);
+}
+
+const char *words_member(struct answer member)
+{
+    if (current == nullptr || !current->is_document || member.json == nullptr) {
+        return name_or_id(member);
+    }
+    if (!current->has_read_members) {
+        read_members(member.scope);
+    }
+    return add_bearer(member) ? with_distinction(member, name_or_id(member)) : name_or_id(member);
 }
 
 /* Returns true if a search has shown that only one member has this name. */
@@ -112,12 +236,7 @@ static bool is_unique(struct scope *scope, const char *name)
 static const char *distinct_name(struct answer member)
 {
     const char *name = answer_text(member, "name");
-    if (name[0] == '\0' || is_unique(member.scope, name)) {
-        return name;
-    }
-    return words_say(member.scope, "text.namesake", "name", name, "date",
-                     words_day(member.scope, answer_u64(member, "time"), 0, false), "number",
-                     answer_text(member, "number"));
+    return name[0] == '\0' || is_unique(member.scope, name) ? name : with_distinction(member, name);
 }
 
 /* Returns "" if the object has no name. A name is an ornament, so a failed query fails nothing. */
@@ -128,8 +247,9 @@ static const char *ask(struct scope *scope, const struct lookup *lookup, const c
     struct answer found = source_ask(current->source, lookup->method,
                                      PARAMS(param_text(lookup->param, id)), .scope = &round,
                                      .is_quiet = true);
-    const char *name = scope_safe(scope, lookup == &lookups[WORDS_SUBJECT]
-                                             ? distinct_name(found)
+    const char *name = scope_safe(scope, lookup == &lookups[WORDS_SUBJECT] ? distinct_name(found)
+                                         : lookup == &lookups[WORDS_MEMBER]
+                                             ? words_member(found)
                                              : answer_text(found, lookup->field));
     current->source->code = before;
     scope_clear(&round);
@@ -154,6 +274,12 @@ const char *words_of_part(struct scope *scope, const char *name, const char *tit
 const char *words_name(struct scope *scope, enum words_object object, const char *id)
 {
     if (current == NULL || id[0] == '\0') {
+        return words_label(id);
+    }
+    if (!current->is_plain && object == WORDS_SUBJECT) { /* nobody votes on a document */
+        object = WORDS_MEMBER;
+    }
+    if (!current->is_plain && object != WORDS_MEMBER && !words_has_random_id(id)) {
         return words_label(id);
     }
     const struct lookup *lookup = &lookups[object];
@@ -211,7 +337,8 @@ const char *words_subject(struct scope *scope, const char *subject)
         const char *prefix;
         enum words_object object;
     } kinds[] = {{"proposal/", WORDS_PROPOSAL}, {"poll/", WORDS_POLL}, {"meeting/", WORDS_MEETING}};
-    if (current == NULL || strcmp(words_label(subject), subject) != 0) {
+    if (current == NULL || strcmp(words_label(subject), subject) != 0 ||
+        (!current->is_plain && !words_has_random_id(subject))) {
         return NULL;
     }
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {

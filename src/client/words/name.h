@@ -1,5 +1,6 @@
 /* Names members and other objects in sentences. A terminal and an agent get ids, which they can use
- * in the next command. Pages and mails get names and titles. */
+ * in the next command. Pages and mails get names and titles. Documents get the names of members,
+ * and titles in place of random ids. */
 #ifndef WORDS_NAME_H
 #define WORDS_NAME_H
 
@@ -21,6 +22,21 @@ enum words_object {
  * long. Sentences then contain texts of members, so never use this for an agent. */
 void words_use_names(struct scope *scope, struct source *source);
 
+/* Like words_use_names, for a document. Members of the same name are told apart. Unless
+ * words_use_names is in force too, the wording stays that of a terminal, and other objects than
+ * members keep an id that is not random. */
+void words_begin_document(struct scope *scope, struct source *source);
+
+/* Returns whether a text has an id that Conclave has drawn at random, such as "v-7k2m9xq4". */
+bool words_has_random_id(const char *text);
+
+/* Returns a text with the name of each member in place of their random id, except in addresses. */
+const char *words_with_names(struct scope *scope, const char *text);
+
+/* Returns the name, or else the id, of an item of member.list. In a document, adds what tells the
+ * member from others of that name. */
+const char *words_member(struct answer member);
+
 /* Lets words_name know the parts of a constitution, which need not be in force.
  * Titles that it knows already stay. */
 void words_learn_titles(struct answer file);
@@ -32,7 +48,7 @@ bool words_have_names(void);
 struct source *words_source(void);
 
 /* Returns a member's name, or the title of another object. Returns the id (words_label) if it has
- * none, or if words_use_names is not in force. */
+ * none, or if neither words_use_names nor words_begin_document asks for it. */
 const char *words_name(struct scope *scope, enum words_object object, const char *id);
 
 /* Returns the title of a part of the rules, translated if it is a template's. */
@@ -46,7 +62,7 @@ const char *words_of_title(struct scope *scope, const char *title);
 const char *words_of_name(struct scope *scope, const char *name);
 
 /* Returns the title of a subject such as "proposal/P-7" or "decision/POLL/QUESTION". Returns NULL
- * for any other text, or if words_use_names is not in force. */
+ * for any other text, or if words_name would keep the id. */
 const char *words_subject(struct scope *scope, const char *subject);
 
 #endif

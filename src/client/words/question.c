@@ -5,6 +5,16 @@
 
 #include "client/answer/phrase.h"
 #include "client/words/count.h"
+#include "client/words/name.h"
+
+enum words_names words_names_in_document(struct answer tally)
+{
+    bool has_random_id = false;
+    answer_foreach (option, tally, "options") {
+        has_random_id |= words_has_random_id(answer_text(option, "id"));
+    }
+    return words_have_names() || has_random_id ? WORDS_TITLES : WORDS_IDS_AND_TITLES;
+}
 
 const char *words_title(struct words_question question, const char *title)
 {

@@ -29,6 +29,9 @@ static inline struct words_question words_for_agent(struct answer tally, bool is
     return (struct words_question){tally, is_final, WORDS_IDS};
 }
 
+/* Returns how a document names the options of a tally: by title alone if an id is random. */
+enum words_names words_names_in_document(struct answer tally);
+
 /* Returns the name of an option, or of "none of these". */
 const char *words_option(struct words_question question, const char *id);
 

@@ -196,10 +196,14 @@ void counts_add_proposal(struct counts *counts, const struct facts *facts, struc
     if (facts_is_imported(facts_poll(facts, answer_text(proposal, "poll"), proposal.scope))) {
         return;
     }
-    counts->proposals++;
-    part_at(counts, answer_u64(proposal, "time"))->proposals++;
-    if (!answer_has(proposal, "election")) {
-        people_get(&counts->people, answer_text(proposal, "author"))->proposals++;
+    if (answer_has(proposal, "election")) {
+        return;
+    }
+    /* A nomination or an amendment is a contribution of its author, but no new matter. */
+    people_get(&counts->people, answer_text(proposal, "author"))->proposals++;
+    if (!answer_has(proposal, "attachment")) {
+        counts->proposals++;
+        part_at(counts, answer_u64(proposal, "time"))->proposals++;
     }
 }
 

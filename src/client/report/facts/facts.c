@@ -21,6 +21,12 @@ bool facts_is_imported(struct answer poll)
     return answer_has(poll, "imported");
 }
 
+bool facts_is_procedure(const struct facts *facts, struct answer decision)
+{
+    const char *id = answer_text(decision, "tally.proposal");
+    return answer_has(facts_proposal(facts, id, decision.scope), "attachment");
+}
+
 bool counts_has_end_of(const struct counts *counts, struct answer poll)
 {
     return !answer_is(poll, "state", "open") && counts_has(counts, answer_u64(poll, "closed_at"));

@@ -101,6 +101,9 @@ bool facts_load_proposal(const struct facts *facts, const char *id) MUST_USE;
 /* Returns whether the poll holds imported minutes. */
 bool facts_is_imported(struct answer poll);
 
+/* Returns whether a decision is on an attached proposal, such as a motion to close a debate. */
+bool facts_is_procedure(const struct facts *facts, struct answer decision);
+
 /* Returns whether the poll ended in this period. */
 bool counts_has_end_of(const struct counts *counts, struct answer poll);
 

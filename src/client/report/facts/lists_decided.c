@@ -7,16 +7,14 @@
 #include "client/words/count.h"
 #include "client/words/effect.h"
 #include "client/words/election.h"
-#include "client/words/name.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
 
 /* The facts have the latest revision of each proposal, which is the adopted one. */
 static struct account account_in(const struct facts *facts, struct answer decision)
 {
-    /* Readers of the pages never see the ids of options, so their report has only titles. */
     struct account account =
-        account_of_decision(decision, words_have_names() ? WORDS_TITLES : WORDS_IDS_AND_TITLES);
+        account_of_decision(decision, words_names_in_document(answer_at(decision, "tally")));
     struct answer proposal =
         facts_proposal(facts, answer_text(decision, "tally.proposal"), decision.scope);
     if (answer_is(proposal, "revision", answer_text(decision, "tally.proposal_revision"))) {
@@ -66,6 +64,7 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
                       compose_value("replaces",
                                     answer_has(replaces, "") ? replaces : compose_array(scope)),
                       param_flag("imported", facts_is_imported(poll)),
+                      param_if(facts_is_procedure(facts, decision), param_flag("procedure", true)),
                       param_if(tie[0] != '\0', param_text("tie", tie))));
     if (answer_has(tally, "unenacted") || answer_has(tally, "to_runoff")) {
         compose_set(item, PARAMS(param_text("verdict", account_outcome(&account))));

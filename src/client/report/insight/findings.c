@@ -68,7 +68,8 @@ static const char *question_of(const struct writer *writer, struct answer item)
 {
     const char *id = answer_text(item, "question");
     answer_foreach (question, writer->questions, "") {
-        if (words_have_names() && answer_is(question, "question", id)) {
+        if ((words_have_names() || words_has_random_id(id)) &&
+            answer_is(question, "question", id)) {
             return words_say(item.scope, "text.title", "title", answer_text(question, "title"));
         }
     }
@@ -241,7 +242,7 @@ static void add_reading(const struct writer *writer, struct answer item)
 static void add_change(const struct writer *writer, struct answer item)
 {
     /* `from` and `to` can be ids of options, which readers of the pages do not know. */
-    bool has_ids = !words_have_names();
+    bool has_ids = !words_have_names() && !words_has_random_id(answer_format(item, "{from} {to}"));
     const char *text = scope_format(
         writer->scope, "%s changed the answer to %s%s after %s, when %s others had answered %s.",
         member_at(item, "member"), question_of(writer, item),

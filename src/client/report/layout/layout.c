@@ -27,8 +27,7 @@ static const char *describe_day(const struct layout *layout, const char *id, str
 
 static const char *name_member(struct answer item, const char *path)
 {
-    const char *id = answer_text(item, path);
-    return words_have_names() ? words_name(item.scope, WORDS_MEMBER, id) : id;
+    return words_name(item.scope, WORDS_MEMBER, answer_text(item, path));
 }
 
 static const char *name_subject(const struct layout *layout, const char *subject)
@@ -59,7 +58,7 @@ static const char *describe_fitting(struct answer decision, const char *list)
     answer_foreach (part, decision, list) {
         if (text.size + strlen(answer_text(part, "")) > LIST_BYTES) {
             builder_add_item(&text, "; ",
-                             words_have_names()
+                             words_have_names() || words_has_random_id(answer_text(decision, "id"))
                                  ? "…"
                                  : scope_format(decision.scope,
                                                 "%zu more %s are in `conclave decision show %s`",
@@ -101,7 +100,7 @@ static void write_decision(struct layout *layout, struct answer decision)
     }
     const char *facts = scope_join(
         layout->scope, "", describe_day(layout, "report.closed", decision, "closed"),
-        layout->form->is_letter
+        !layout_shows_id(layout, answer_text(decision, "proposal"))
             ? ""
             : answer_format(decision, "[, proposal {proposal}][, replaces {replaces:list}]"
                                       "[, under version {constitution} of the constitution]"));
@@ -118,7 +117,7 @@ static void write_decision(struct layout *layout, struct answer decision)
         .tone = is_straw ? LAYOUT_PLAIN : tone_of(outcome),
         .details = {sums.text, describe_fitting(decision, "stages"), describe_voters(decision),
                     describe_effects(decision), scope_join(layout->scope, "; ", facts, force)}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 static uint64_t votes_of(struct answer decision)
@@ -132,7 +131,20 @@ static void write_unvoted_item(struct layout *layout, struct answer proposal)
     const struct layout_item item = {.title = answer_text(proposal, "title"),
                                      .id = answer_text(proposal, "id"),
                                      .details = {facts}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
+}
+
+/* Writes decisions that come after the main ones, below the message `id`. */
+static void write_lesser(struct layout *layout, struct answer decisions, const char *id,
+                         const char *shown)
+{
+    struct layout_choice choice = layout_choose(decisions, votes_of);
+    if (choice.count > 0) {
+        layout_keep_order(&choice);
+        layout_say(layout, id);
+        layout_write_list(layout, &choice, write_decision);
+        layout_write_rest(layout, &choice, shown);
+    }
 }
 
 static void write_decided(struct layout *layout)
@@ -140,11 +152,14 @@ static void write_decided(struct layout *layout)
     uint64_t imported = 0;
     uint64_t passed = 0;
     struct answer decided = compose_array(layout->scope);
+    struct answer procedure = compose_array(layout->scope);
     struct answer straw = compose_array(layout->scope);
     long_list_foreach (decision, layout->report, "decided") {
         if (answer_has(decision, "imported")) {
             imported++;
             passed += answer_is(decision, "outcome", "passed");
+        } else if (answer_has(decision, "procedure")) {
+            long_list_add(procedure, decision.json);
         } else {
             long_list_add(answer_has(decision, "straw") ? straw : decided, decision.json);
         }
@@ -158,16 +173,11 @@ static void write_decided(struct layout *layout)
     if (unvoted.count > 0) {
         layout_write_list(layout, &unvoted, write_unvoted_item);
         layout_write_rest(layout, &unvoted, "that were enacted first");
-    } else if (choice.count == 0) {
+    } else if (choice.count + long_list_count(procedure, "") == 0) {
         layout_say(layout, "report.no_decisions");
     }
-    choice = layout_choose(straw, votes_of);
-    if (choice.count > 0) {
-        layout_keep_order(&choice);
-        layout_say(layout, "report.straw_polls");
-        layout_write_list(layout, &choice, write_decision);
-        layout_write_rest(layout, &choice, "straw polls with the most votes");
-    }
+    write_lesser(layout, procedure, "report.procedure", "motions with the most votes");
+    write_lesser(layout, straw, "report.straw_polls", "straw polls with the most votes");
     if (imported > 0) {
         /* Only their number, because old minutes can have hundreds of decisions. */
         layout->form->paragraph(layout, words_count(layout->scope, "report.imported", imported,
@@ -178,7 +188,8 @@ static void write_decided(struct layout *layout)
 
 static void write_superseded_item(struct layout *layout, struct answer decision)
 {
-    const char *later = !layout->form->is_letter ? answer_text(decision, "by")
+    const char *later = layout_shows_id(layout, answer_text(decision, "by"))
+                            ? answer_text(decision, "by")
                         : answer_has(decision, "by_title")
                             ? answer_text(decision, "by_title")
                             : name_subject(layout, answer_format(decision, "decision/{by}"));
@@ -187,7 +198,7 @@ static void write_superseded_item(struct layout *layout, struct answer decision)
     const struct layout_item item = {.title = answer_text(decision, "title"),
                                      .id = answer_text(decision, "id"),
                                      .details = {facts}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 static void write_superseded(struct layout *layout)
@@ -240,7 +251,7 @@ static void write_poll(struct layout *layout, struct answer poll)
                                                             : words_say(scope, "todo.short.vote"),
                                      .tone = lacks_quorum ? LAYOUT_WARN : LAYOUT_PLAIN,
                                      .details = {facts, answer_text(poll, "hidden.progress")}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 static bool is_late(struct answer proposal)
@@ -264,7 +275,7 @@ static void write_proposal(struct layout *layout, struct answer proposal)
         .status = words_lookup(layout->scope, "report.status.", status, status),
         .tone = is_late(proposal) ? LAYOUT_WARN : LAYOUT_PLAIN,
         .details = {answer_text(proposal, "state"), facts}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 /* Returns the open proposals that are late if `late` is true, else the others. */
@@ -335,7 +346,7 @@ static void write_task(struct layout *layout, struct answer task)
                 : is_done ? LAYOUT_GOOD
                           : LAYOUT_PLAIN,
         .details = {facts, note}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 static void write_tasks(struct layout *layout)
@@ -366,9 +377,9 @@ static void write_roadmap(struct layout *layout)
     layout->form->section(layout, "roadmap", words_say(layout->scope, "report.roadmap"));
     answer_foreach (goal, layout->report, "roadmap") {
         struct layout_choice choice = layout_choose(answer_at(goal, "milestones"), NULL);
-        const char *title = words_note(layout->scope,
-                                       phrase_title(layout->scope, answer_text(goal, "title")),
-                                       layout->form->is_letter ? "" : answer_text(goal, "on"));
+        const char *title = words_note(
+            layout->scope, phrase_title(layout->scope, answer_text(goal, "title")),
+            layout_shows_id(layout, answer_text(goal, "on")) ? answer_text(goal, "on") : "");
         layout_say(layout,
                    choice.count < answer_u64(goal, "of") ? "report.goal_partly" : "report.goal",
                    "title", title, "done", words_number(goal, "done"), "of",
@@ -400,7 +411,7 @@ static void write_alert(struct layout *layout, struct answer alert)
             words_say(layout->scope, is_critical(alert) ? "report.critical" : "report.warning"),
         .tone = is_critical(alert) ? LAYOUT_BAD : LAYOUT_WARN,
         .details = {has_time ? layout_time(layout, alert, "time") : ""}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 static void write_alerts(struct layout *layout)

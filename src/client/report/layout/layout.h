@@ -114,6 +114,12 @@ struct layout_choice layout_choose(struct answer list, uint64_t (*weight)(struct
 /* Sorts the chosen items back into the order of the list. */
 void layout_keep_order(struct layout_choice *choice);
 
+/* Returns whether an id, or a command with ids, is shown: not in a letter, and not if random. */
+bool layout_shows_id(const struct layout *layout, const char *text);
+
+/* Writes an item of a list. Leaves out its id and its command unless layout_shows_id. */
+void layout_write_item(struct layout *layout, struct layout_item item);
+
 /* Writes the chosen items as a list, each by calling `write`. Writes nothing if there are none. */
 void layout_write_list(struct layout *layout, const struct layout_choice *choice,
                        void (*write)(struct layout *layout, struct answer item));

@@ -8,7 +8,7 @@ static void write_finding(struct layout *layout, struct answer finding)
                                      .id = "",
                                      .status = "",
                                      .command = answer_text(finding, "show.0")};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 void layout_write_insight(struct layout *layout)

@@ -5,6 +5,7 @@
 #include "client/report/timezone.h"
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
+#include "client/words/name.h"
 #include "client/words/time.h"
 #include "common/base/numbers.h"
 
@@ -129,12 +130,10 @@ static uint64_t contributions_of(struct answer person)
 static const char *name_of(const struct layout *layout, struct answer person)
 {
     const char *id = answer_text(person, "id");
-    if (answer_is(person, "name", id)) {
-        return id;
+    if (!layout_shows_id(layout, id)) {
+        return words_name(person.scope, WORDS_MEMBER, id);
     }
-    return answer_format(person, layout->form->is_letter && answer_has(person, "name")
-                                     ? "{name}"
-                                     : "{id}[ ({name})]");
+    return answer_is(person, "name", id) ? id : answer_format(person, "{id}[ ({name})]");
 }
 
 static void write_person(struct layout *layout, struct answer person)
@@ -221,7 +220,7 @@ static void write_operation(struct layout *layout, struct answer row)
                                      .tone = strcmp(level, "ok") == 0 ? LAYOUT_GOOD
                                                                       : tones[urgency_of(row)],
                                      .details = {limit}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 void layout_write_operations(struct layout *layout)

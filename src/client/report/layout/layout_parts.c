@@ -6,6 +6,7 @@
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
 #include "client/report/timezone.h"
+#include "client/words/name.h"
 #include "client/words/time.h"
 
 void layout_set_columns(struct layout *layout, const struct layout_column *columns, size_t count,
@@ -55,6 +56,18 @@ void layout_paragraph(struct layout *layout, const char *format, ...)
     va_start(arguments, format);
     layout->form->paragraph(layout, scope_vformat(layout->scope, format, arguments));
     va_end(arguments);
+}
+
+bool layout_shows_id(const struct layout *layout, const char *text)
+{
+    return text != nullptr && !layout->form->is_letter && !words_has_random_id(text);
+}
+
+void layout_write_item(struct layout *layout, struct layout_item item)
+{
+    item.id = layout_shows_id(layout, item.id) ? item.id : "";
+    item.command = layout_shows_id(layout, item.command) ? item.command : "";
+    layout->form->item(layout, &item);
 }
 
 /* --- Long lists --- */

@@ -18,7 +18,7 @@ static void write_line(struct layout *layout, struct answer line)
                            : words_say(layout->scope, "report.range", "from", first, "to", last);
     const struct layout_item item = {.title = answer_text(line, "text"),
                                      .details = {scope_join(layout->scope, ", ", count, when)}};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 /* Of lines with the same weight, a long list keeps those with the most acts. */

@@ -4,6 +4,7 @@
 #include "client/answer/phrase.h"
 #include "client/report/compose.h"
 #include "client/report/tables/tables.h"
+#include "client/words/name.h"
 #include "common/base/numbers.h"
 
 #define NAMED 3u /* most members named in a line; the others are only counted */
@@ -76,18 +77,19 @@ static void write_group(struct layout *layout, struct answer group)
     struct builder title = builder_begin(layout->scope);
     for (size_t i = 0; i < named; i++) {
         builder_add_item(&title, i + 1 == count ? " and " : ", ",
-                         answer_text(answer_item(answer_at(group, "members"), i), ""));
+                         words_name(layout->scope, WORDS_MEMBER,
+                                    answer_text(answer_item(answer_at(group, "members"), i), "")));
     }
     if (named < count) {
         builder_format(&title, " and %zu others", count - named);
     }
     builder_format(&title, " wrote %s as %s", is_same ? "the same" : "nearly the same",
-                   answer_text(group, "of"));
+                   words_name(layout->scope, WORDS_MEMBER, answer_text(group, "of")));
     const char *alike = is_same ? "" : count == 1 ? "{percent} % alike" : "from {percent} % alike";
     const struct layout_item item = {.title = title.text,
                                      .id = answer_format(group, "{poll}/{question}"),
                                      .status = answer_format(group, alike)};
-    layout->form->item(layout, &item);
+    layout_write_item(layout, item);
 }
 
 static void write_copies(struct layout *layout, struct answer copies)

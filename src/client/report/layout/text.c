@@ -100,15 +100,14 @@ static void write_item(struct layout *layout, const struct layout_item *item)
                                    layout_has(item->status) ? item->status : "",
                                    words_of_title(layout->scope, item->title));
     put_words(layout, INDENT,
-              layout_has(item->id) && !layout->form->is_letter
-                  ? scope_format(layout->scope, "%s [%s]", title, item->id)
-                  : title);
+              layout_has(item->id) ? scope_format(layout->scope, "%s [%s]", title, item->id)
+                                   : title);
     for (size_t i = 0; i < LAYOUT_DETAILS; i++) {
         if (layout_has(item->details[i])) {
             put_words(layout, 3 * INDENT, item->details[i]);
         }
     }
-    if (layout_has(item->command) && !layout->form->is_letter) {
+    if (layout_has(item->command)) {
         put_spaces(layout, 3 * INDENT);
         layout_put(layout, item->command);
         layout_put(layout, "\n");

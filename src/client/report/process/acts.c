@@ -149,7 +149,7 @@ static void describe_resignation(struct draft *draft)
 
 static const char *name_poll(const struct draft *draft, bool is_straw, const char *title)
 {
-    if (words_have_names()) {
+    if (words_have_names() || words_has_random_id(id_of(draft))) {
         return quoted(draft, title);
     }
     return words_say(draft->scope, is_straw ? "process.straw_poll" : "process.poll", "id",

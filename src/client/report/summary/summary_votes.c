@@ -48,9 +48,10 @@ static const char *describe_votes(const struct facts *facts, struct answer repor
                                                                     : "report.summary.no_decision");
     }
     if (counts->decisions == 1) {
-        const char *end =
-            words_vote_ended(title_of(first), answer_text(first, "outcome"),
-                             answer_at(first, words_have_names() ? "chosen" : "winners"));
+        bool has_titles = words_have_names() ||
+                          words_has_random_id(answer_format(first, "[{winners:list}]"));
+        const char *end = words_vote_ended(title_of(first), answer_text(first, "outcome"),
+                                           answer_at(first, has_titles ? "chosen" : "winners"));
         if (answer_has(first, "verdict")) {
             end = words_say(scope, "decided.because", "outcome", title_of(first), "reason",
                             answer_text(first, "verdict"));
@@ -142,7 +143,7 @@ static struct answer find_closest(const struct facts *facts)
             !counts_has(&facts->periods[PERIOD_NOW], answer_u64(decision, "time"))) {
             continue;
         }
-        if (!answer_has(decision, "straw") &&
+        if (!answer_has(decision, "straw") && !facts_is_procedure(facts, decision) &&
             !facts_is_imported(facts_poll(facts, answer_text(decision, "poll"), decision.scope))) {
             closest = answer_keep(facts->scope, decision);
             smallest = margin;
@@ -166,7 +167,8 @@ static struct answer find_widest(struct answer report)
     size_t widest = SIZE_MAX;
     uint64_t most = 0;
     long_list_foreach (item, report, "decided") {
-        if (is_vote(item) && (widest == SIZE_MAX || answer_u64(item, "voted") > most)) {
+        if (is_vote(item) && !answer_has(item, "procedure") &&
+            (widest == SIZE_MAX || answer_u64(item, "voted") > most)) {
             widest = item_walk.count - 1;
             most = answer_u64(item, "voted");
         }

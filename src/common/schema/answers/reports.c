@@ -118,6 +118,7 @@ const struct shape shapes_of_reports[] = {
         MAY("roll_groups", LIST(OBJECT(F("group", TEXT, ""), N("heads", ""), N("weight", ""))),
             "Who could vote, unless it is imported"),
         MAY("voters", LIST(TEXT), "The same in words"),
+        MAY("procedure", FLAG, "On an attached proposal, such as an amendment"),
         MAY("constitution", JSON_NUMBER, "Its version; the other fields below come with it"),
         MAY("straw", FLAG, "Of a straw poll, and not counted as a decision"),
         MAY("call", JSON_NUMBER, "From 2 for a further call; otherwise 0"),

@@ -2376,6 +2376,8 @@ export type ReportDecision = {
   }>;
   /** The same in words */
   voters?: Array<string>;
+  /** On an attached proposal, such as an amendment */
+  procedure?: boolean;
   /** Its version; the other fields below come with it */
   constitution?: number;
   /** Of a straw poll, and not counted as a decision */

@@ -64,7 +64,7 @@ function Binding({ decision }: { decision: Api.ReportDecision }) {
   return sentences.length > 0 ? <p class="small">{sentences.join(' ')}</p> : null;
 }
 
-export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
+function Decisions({ title: heading, decided }: { title: string; decided: Api.ReportDecision[] }) {
   const shown = decided.slice(-SHOWN_MAX).reverse();
   const ids = shown.map(({ id }) => id);
   const decisions = useLoaded(
@@ -77,7 +77,7 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
       ),
   );
   return (
-    <Section title={t('Decided')}>
+    <Section title={heading}>
       {decided.length === 0 && <Empty>{t('No vote ended in this time.')}</Empty>}
       <ul class="list">
         {shown.map((decision, i) => {
@@ -112,5 +112,20 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
         </p>
       )}
     </Section>
+  );
+}
+
+export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
+  const main = decided.filter(({ procedure }) => !procedure);
+  const motions = decided.filter(({ procedure }) => procedure);
+  return (
+    <>
+      {(main.length > 0 || motions.length === 0) && (
+        <Decisions title={t('Decided')} decided={main} />
+      )}
+      {motions.length > 0 && (
+        <Decisions title={t('Amendments and motions on procedure')} decided={motions} />
+      )}
+    </>
   );
 }

@@ -115,6 +115,9 @@ static void make_report(struct api_job *job, struct conclave_client *client)
         return;
     }
     period.now_ms = now_ms;
+    if (strcmp(format, "json") != 0) {
+        words_begin_document(&job->scope, source);
+    }
     struct answer report = report_make(source, &period);
     if (is_brief && report.json != NULL) {
         brief_report(report);
@@ -156,6 +159,7 @@ static void make_minutes(struct api_job *job, struct conclave_client *client)
     if (!words_have_names()) { /* minutes always show names instead of ids */
         words_use_names(&job->scope, source);
     }
+    words_begin_document(&job->scope, source);
     answer_in_format(job, meeting_minutes_make(source, &request), format,
                      meeting_minutes_write_html, meeting_minutes_write_markdown);
 }

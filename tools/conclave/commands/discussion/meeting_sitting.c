@@ -167,6 +167,7 @@ int meeting_minutes_run(struct cli *cli)
         TRY(find_occurrence(cli, args_word(&cli->args, 1), false, &request.at_ms));
     }
     words_use_names(&cli->scope, cli_source(cli));
+    words_begin_document(&cli->scope, cli_source(cli));
     struct answer minutes = meeting_minutes_make(cli_source(cli), &request);
     if (minutes.json == NULL && cli->status == 0) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot make the minutes");

@@ -254,6 +254,9 @@ static int run_report(struct cli *cli)
     if (language != NULL) {
         words_use_names(&cli->scope, cli_source(cli));
     }
+    if (form->write != NULL) {
+        words_begin_document(&cli->scope, cli_source(cli));
+    }
     struct answer report = make_report(cli, &period);
     if (report.json != NULL) {
         TRY(put_report(cli, form, report));

@@ -9,6 +9,7 @@
 #include "client/words/count.h"
 #include "client/words/effect.h"
 #include "client/words/formula.h"
+#include "client/words/name.h"
 #include "client/words/outcome.h"
 #include "common/codec/utf8.h"
 #include "client/report/layout/escape.h"
@@ -28,6 +29,11 @@ static void add_record_link(cmark_node *document, const char *before, struct ans
     (void)cmark_node_set_url(link, decision_document_name(id.scope, answer_text(id, "")));
     block_text(link, answer_text(id, ""));
     block_text(line, ".");
+}
+
+static const char *name_at(struct answer item, const char *path)
+{
+    return words_name(item.scope, WORDS_MEMBER, answer_text(item, path));
 }
 
 /* --- Front matter --- */
@@ -108,7 +114,7 @@ static bool emit_deciders(yaml_emitter_t *emitter, const struct decision_documen
         yaml_sequence_start_event_initialize(&event, NULL, NULL, 1, YAML_FLOW_SEQUENCE_STYLE) &&
         yaml_emitter_emit(emitter, &event);
     for (size_t i = 0; ok && i < answer_count(items, ""); i++) {
-        ok = emit_scalar(emitter, answer_text(answer_item(items, i), "member"),
+        ok = emit_scalar(emitter, name_at(answer_item(items, i), "member"),
                          YAML_DOUBLE_QUOTED_SCALAR_STYLE);
     }
     return ok && yaml_sequence_end_event_initialize(&event) && yaml_emitter_emit(emitter, &event);
@@ -172,9 +178,11 @@ static void add_context(cmark_node *document, const struct decision_document *re
     }
     decision_document_add_context(document, answer_text(record->proposal, "body"));
     cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
-    block_line(line, "Proposal %s, revision %s%s: ", answer_text(tally, "proposal"),
+    block_line(line, "Proposal %s, revision %s%s%s: ",
+               words_name(tally.scope, WORDS_PROPOSAL, answer_text(tally, "proposal")),
                answer_text(tally, "proposal_revision"),
-               answer_format(record->proposal, "[, by {author}]"));
+               answer_is(record->proposal, "author", "") ? "" : ", by ",
+               name_at(record->proposal, "author"));
     block_code(
         line,
         answer_format(tally, "conclave proposal show {proposal} --revision {proposal_revision}"));
@@ -273,7 +281,7 @@ static void add_tasks(cmark_node *document, struct answer decision)
         cmark_node *item = block_item(list);
         block_line(item, "%s: ", answer_text(task, "status"));
         block_text(item, answer_text(task, "title"));
-        block_line(item, " (%s, task %s", answer_text(task, "owner"), answer_text(task, "task"));
+        block_line(item, " (%s, task %s", name_at(task, "owner"), answer_text(task, "task"));
         if (answer_u64(task, "due") != 0) {
             block_line(item, ", due %s", day_of(answer_at(task, "due")));
         }
@@ -364,7 +372,7 @@ static void add_reasons(cmark_node *document, const struct decision_document *re
                 list = block_list(document);
             }
             cmark_node *item = block_item(list);
-            block_line(item, "%s, because %s wrote: ", argument, answer_text(ballot, "member"));
+            block_line(item, "%s, because %s wrote: ", argument, name_at(ballot, "member"));
             add_reason(item, answer_text(answer, "why"));
         }
     }
@@ -395,7 +403,7 @@ enum conclave_code decision_document_write(const struct decision_document *recor
     struct answer tally = answer_at(record->decision, "tally");
     TRY(write_front_matter(record, markdown));
     cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
-    struct account account = account_of_decision(record->decision, WORDS_IDS_AND_TITLES);
+    struct account account = account_of_decision(record->decision, words_names_in_document(tally));
     account.proposal = answer_borrow(tally.scope, record->proposal.json);
     block_heading(document, 1, account_title(&account));
     add_context(document, record);

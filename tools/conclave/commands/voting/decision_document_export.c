@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "client/constitution/planner.h"
+#include "client/words/name.h"
 #include "common/base/portable.h"
 #include "common/base/whole_file.h"
 #include "shell/files/kept_file.h"
@@ -34,6 +35,7 @@ static void documents_open(struct documents *documents, struct cli *cli)
 {
     *documents = (struct documents){
         .cli = cli, .directory = args_word(&cli->args, 0), .poll_scope = {.parent = &cli->scope}};
+    words_begin_document(&cli->scope, cli_source(cli));
     buffer_init(&documents->markdown, DECISION_DOCUMENT_BYTES);
     buffer_init(&documents->existing, DECISION_DOCUMENT_BYTES);
 }

@@ -26,10 +26,13 @@ static void add_results(cmark_node *list, struct answer tally)
 {
     struct result_ids ids;
     result_order(tally, &ids);
+    const struct words_question question = {tally, true, words_names_in_document(tally)};
     for (size_t i = 0; i < ids.count; i++) {
-        const char *mark = words_mark(words_question(tally, true), ids.ids[i]);
-        block_line(block_item(list), "%s: %s%s%s%s", ids.ids[i], result_title(tally, ids.ids[i]),
-                   mark[0] == '\0' ? "" : " (", mark, mark[0] == '\0' ? "" : ")");
+        const char *id = ids.ids[i];
+        const char *name = question.names == WORDS_TITLES
+                               ? result_name(tally, id)
+                               : scope_format(tally.scope, "%s: %s", id, result_title(tally, id));
+        block_line(block_item(list), "%s", words_note(tally.scope, name, words_mark(question, id)));
     }
     if (result_none(tally) > 0) {
         block_line(block_item(list), "%s: %s (%s)", RESULT_NONE, result_title(tally, RESULT_NONE),
@@ -55,10 +58,16 @@ void decision_document_add_options(cmark_node *document, struct answer tally)
 
 void decision_document_add_winners(cmark_node *line, struct answer tally)
 {
-    size_t count = answer_count(words_chosen(tally), "");
+    bool has_titles = words_names_in_document(tally) == WORDS_TITLES;
+    struct answer chosen = words_list(tally.scope);
+    answer_foreach (option, words_chosen(tally), "") {
+        const char *id = answer_text(option, "");
+        words_add(chosen, has_titles ? result_name(tally, id) : id);
+    }
+    size_t count = answer_count(chosen, "");
     block_text(line, count == 0   ? "No option was chosen"
                      : count == 1 ? "Chosen option: "
                                   : "Chosen options: ");
-    block_text(line, answer_format(words_chosen(tally), "{:quoted}"));
+    block_text(line, answer_format(chosen, "{:quoted}"));
     block_text(line, ", because ");
 }

@@ -12,6 +12,7 @@
  * A chat's stored message is never replaced. Later news wait in the log until it is settled. */
 #include "services/notify/deliver.h"
 
+#include "client/words/name.h"
 #include "common/base/clock.h"
 #include "shared/session/own_clock.h"
 #include "services/notify/announcement.h"
@@ -181,6 +182,7 @@ static int begin_mail(struct delivery *delivery, struct served *member)
 {
     TRY(use_zone(delivery, member->recipient));
     struct scope scope = {.parent = &delivery->cli->scope};
+    words_begin_document(&scope, cli_source(delivery->cli));
     struct mime_mail mail = message_mail(answer_borrow(&scope, member->stored.message),
                                          member->recipient, delivery_now_ms(delivery));
     bool has_begun = !scope.failed &&

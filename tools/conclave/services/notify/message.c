@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "client/words/account.h"
+#include "client/words/name.h"
 #include "client/words/page.h"
 #include "client/words/time.h"
 #include "client/words/todo.h"
@@ -70,7 +71,8 @@ const char *message_item(struct answer item, const char *site, bool with_detail)
     const char *what = words_capital(scope, words_todo(item));
     const char *title = words_note(
         scope, safe_text(item, "title"),
-        words_commas(scope, account_notes_of(item), with_detail ? safe_text(item, "detail") : ""));
+        words_commas(scope, account_notes_of(item),
+                     with_detail ? words_with_names(scope, safe_text(item, "detail")) : ""));
     const char *line =
         title[0] == '\0' ? what : words_say(scope, "todo.item", "what", what, "title", title);
     if (answer_is(item, "change", "reminder")) {
@@ -80,7 +82,8 @@ const char *message_item(struct answer item, const char *site, bool with_detail)
                                   : words_say(scope, "todo.deadline", "due", words_todo_due(item),
                                               "time", words_date(scope, due_ms));
     answer_foreach (notice, item, "notices") {
-        line = scope_format(scope, "%s\n  - %s", line, safe_text(notice, ""));
+        line =
+            scope_format(scope, "%s\n  - %s", line, words_with_names(scope, safe_text(notice, "")));
     }
     return scope_join(scope, "\n  ", line, due, words_list_join(answer_at(item, "lines"), "\n  "),
                       site[0] == '\0' ? safe_text(item, "command")
@@ -139,9 +142,9 @@ struct mime_mail message_mail(struct answer message, const struct recipient *rec
     struct scope *scope = message.scope;
     struct answer items = answer_at(message, "data.items");
     struct builder body = builder_begin(scope);
-    builder_format(
-        &body, "%s\n\n",
-        words_say(scope, "todo.mail_greeting", "member", answer_text(message, "subject")));
+    builder_format(&body, "%s\n\n",
+                   words_say(scope, "todo.mail_greeting", "member",
+                             words_with_names(scope, answer_text(message, "subject"))));
     answer_foreach (item, items, "") {
         builder_format(&body, "%s\n", message_item(item, recipient->site, true));
     }

@@ -1331,8 +1331,9 @@ ReportDecision = TypedDict("ReportDecision", {"id": str, "title": str, "proposal
     "winners": NotRequired[list[str]], "chosen": NotRequired[list[str]],
     "verdict": NotRequired[str], "stages": NotRequired[list[str]],
     "roll_groups": NotRequired[list[ReportDecision_RollGroups]], "voters": NotRequired[list[str]],
-    "constitution": NotRequired[int], "straw": NotRequired[bool], "call": NotRequired[int],
-    "in_force": NotRequired[bool], "force": NotRequired[str], "effects": NotRequired[list[str]]})
+    "procedure": NotRequired[bool], "constitution": NotRequired[int], "straw": NotRequired[bool],
+    "call": NotRequired[int], "in_force": NotRequired[bool], "force": NotRequired[str],
+    "effects": NotRequired[list[str]]})
 Report_Unvoted = TypedDict("Report_Unvoted", {"id": str, "title": str, "track": str, "time": int})
 Report_Superseded = TypedDict("Report_Superseded", {"id": str, "title": str, "by": str, "time": int,
     "by_title": NotRequired[str]})
