@@ -24,6 +24,26 @@ static bool is_optional(utf8proc_int32_t code)
            (code >= 0x591 && code <= 0x670 && utf8proc_category(code) == UTF8PROC_CATEGORY_MN);
 }
 
+/* Returns what people type for a case-folded character that Unicode does not decompose, or NULL.
+ * The table is sorted by code. foldedText of the pages has the same table. */
+static const char *plain_spelling(utf8proc_int32_t code)
+{
+    static const struct {
+        utf8proc_int32_t code;
+        const char *plain;
+    } spellings[] = {
+        {U'æ', "ae"}, {U'ð', "d"}, {U'ø', "o"}, {U'þ', "th"}, {U'đ', "d"},
+        {U'ħ', "h"},  {U'ı', "i"}, {U'ł', "l"}, {U'ŋ', "n"},  {U'œ', "oe"},
+        {U'ŧ', "t"},  {U'ʻ', "'"}, {U'ʼ', "'"}, {U'‘', "'"},  {U'’', "'"},
+    };
+    for (size_t i = 0; i < sizeof spellings / sizeof *spellings && spellings[i].code <= code; i++) {
+        if (spellings[i].code == code) {
+            return spellings[i].plain;
+        }
+    }
+    return nullptr;
+}
+
 /* Folds the first character of `text`, and removes it. Returns the number of bytes in `folded`. */
 static size_t fold_next(struct slice *text, uint8_t folded[4 * PARTS_MAX])
 {
@@ -41,7 +61,12 @@ static size_t fold_next(struct slice *text, uint8_t folded[4 * PARTS_MAX])
         UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_IGNORE, NULL);
     size_t written = 0;
     for (utf8proc_ssize_t i = 0; count <= (utf8proc_ssize_t)PARTS_MAX && i < count; i++) {
-        if (!is_optional(parts[i])) {
+        const char *plain = plain_spelling(parts[i]);
+        if (plain != nullptr) {
+            while (*plain != '\0') {
+                folded[written++] = (uint8_t)*plain++;
+            }
+        } else if (!is_optional(parts[i])) {
             written += (size_t)utf8proc_encode_char(parts[i], folded + written);
         }
     }

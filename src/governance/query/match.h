@@ -1,8 +1,9 @@
 /* Finds words in texts, whatever their letter case, accents and Unicode form.
  *
  * Texts and words are folded alike: compatibility decomposition (NFKD) and case folding by
- * utf8proc, without accents, Arabic and Hebrew vowel signs, and invisible characters. A word is
- * found anywhere, also inside another one, because many scripts have no spaces.
+ * utf8proc, without accents, Arabic and Hebrew vowel signs, and invisible characters. Letters such
+ * as ł and œ become l and oe, and all apostrophes are the same. A word is found anywhere, also
+ * inside another one, because many scripts have no spaces.
  *
  * Only queries may use this, because the result depends on the library's Unicode version. */
 #ifndef GOVERNANCE_MATCH_H

@@ -95,6 +95,19 @@ static void letter_case_and_accents_do_not_matter(void **state)
     expect_found("कतब", ""); /* these vowel signs belong to the word */
 }
 
+static void letters_and_apostrophes_are_found_as_people_type_them(void **state)
+{
+    (void)state;
+    propose("A", "Łeba or Tromsø", "We don’t pay for the CHŒUR, Đorđe, Þór, Kırşehir or Ærø.");
+    propose("B", "Lodz", "We can\\u0027t.");
+    static const char *const found[] = {"leba",  "TROMSO", "don\\u0027t", "choeur",
+                                        "dorde", "thor",   "kirsehir",    "aero"};
+    for (size_t i = 0; i < sizeof found / sizeof found[0]; i++) {
+        expect_found(found[i], "proposal A");
+    }
+    expect_found("Łódź can’t", "proposal B");
+}
+
 static void hidden_and_earlier_texts_are_not_found(void **state)
 {
     (void)state;
@@ -208,6 +221,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         ASSEMBLY_TEST(every_kind_is_found_whatever_the_size_of_a_page),
         ASSEMBLY_TEST(letter_case_and_accents_do_not_matter),
+        ASSEMBLY_TEST(letters_and_apostrophes_are_found_as_people_type_them),
         ASSEMBLY_TEST(hidden_and_earlier_texts_are_not_found),
         ASSEMBLY_TEST(the_excerpt_is_one_line_around_the_word),
         ASSEMBLY_TEST(one_call_reads_a_bounded_part),

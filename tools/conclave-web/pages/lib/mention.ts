@@ -2,6 +2,7 @@
 // read and type `@Name`, and get suggestions after an "@".
 import type * as Api from 'conclave-client/answers.ts';
 import { get } from './api.ts';
+import { foldedText } from './folded.ts';
 import { membersSpelled } from './member_id.ts';
 
 const SMALL_TEAM = 200;
@@ -57,10 +58,10 @@ export async function findMembers(start: string): Promise<Api.Member[]> {
     return null;
   });
   const known = await team;
-  const wanted = start.toLowerCase();
+  const wanted = foldedText(start);
   if (known) {
     const fits = ({ id, name }: Api.Member) =>
-      [id, ...name.split(/\s+/)].some((word) => word.toLowerCase().startsWith(wanted));
+      [id, ...name.split(/\s+/)].some((word) => foldedText(word).startsWith(wanted));
     return known
       .filter(fits)
       .filter(({ status }) => status !== 'revoked' && status !== 'historic')

@@ -1,5 +1,6 @@
 // Checks and texts about members that several pages share.
 import type * as Api from 'conclave-client/answers.ts';
+import { foldedText } from './folded.ts';
 import { t } from './language.tsx';
 import type { ClusterEvent } from './live.ts';
 import type { Tone } from './tone.ts';
@@ -18,10 +19,7 @@ export function wrongId(id: string) {
 
 /** Suggests an id for a title or a name: ada-lind for "Ada Lind". */
 export const idFrom = (text: string) =>
-  text
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
+  foldedText(text)
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-+|-+$/g, '')
     .slice(0, 48);
@@ -35,10 +33,7 @@ export const callingName = (name: string) =>
 
 /** Returns the same text for names that differ only in accents, letter case, spaces or commas. */
 export const foldedName = (name: string) =>
-  name
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
+  foldedText(name)
     .replace(/[\s,]+/g, ' ')
     .trim();
 

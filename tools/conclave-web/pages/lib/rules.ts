@@ -4,6 +4,7 @@ import { fromBase64, toBase64 } from 'conclave-client/bytes.ts';
 import { decode, encode } from 'conclave-client/msgpack.ts';
 import { problemOf } from 'conclave-client/problem.ts';
 import { request } from './api.ts';
+import { foldedText } from './folded.ts';
 import { useKept } from './kept.ts';
 import { language } from './language.tsx';
 
@@ -194,7 +195,7 @@ export function withValue(rules: Rules, path: Path, value: unknown): Rules {
 
 /** Makes a name for a new group, policy or track. Its title is what people see. */
 export function freeName(title: string, taken: object = {}) {
-  const letters = title.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '');
+  const letters = foldedText(title);
   const stem = (letters.match(/[a-z0-9]+/g) ?? ['part']).join('-').slice(0, 24).replace(/-$/, '');
   const isFree = (name: string) =>
     /^[a-z]/.test(name) &&

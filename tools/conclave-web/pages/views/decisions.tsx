@@ -6,6 +6,7 @@ import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
+import { hasWords } from '../lib/folded.ts';
 import { t } from '../lib/language.tsx';
 import { listFields } from '../lib/pages.ts';
 import { navigate } from '../lib/router.ts';
@@ -22,9 +23,7 @@ const PAGE = 25;
 
 /** Returns true if a decision has all words in its title or ids. */
 const matches = ({ id, tally }: Api.Decision, words: string[]) =>
-  words.every((word) =>
-    `${id} ${tally.title} ${tally.proposal ?? ''}`.toLowerCase().includes(word),
-  );
+  hasWords(`${id} ${tally.title} ${tally.proposal ?? ''}`, words);
 
 /** Returns the decisions of the polls that opened last, or before the poll `after`. */
 async function loadLatest(after?: string) {
@@ -90,7 +89,7 @@ function useUnvoted(words: string[]) {
     (event) => event.type === 'proposal.enacted',
   );
   return (value ?? [])
-    .filter(({ id, title }) => words.every((word) => `${id} ${title}`.toLowerCase().includes(word)))
+    .filter(({ id, title }) => hasWords(`${id} ${title}`, words))
     .toSorted((one, other) => Number(other.standing?.enacted) - Number(one.standing?.enacted));
 }
 
@@ -167,7 +166,7 @@ export function Decisions({ search }: { search: URLSearchParams }) {
     event.preventDefault();
     navigate(addressOf(all, String(new FormData(event.currentTarget).get('q')).trim()));
   };
-  const words = text.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = text.split(/\s+/).filter(Boolean);
   const unvoted = useUnvoted(words);
   return (
     <>
