@@ -93,6 +93,7 @@ test('refused changes', { timeout: 1_500_000 }, async (t) => {
   await cluster.local('kill', '3');
   await cluster.is('degraded');
   await drill.refused(6, /2 voting nodes would remain, 1 of them are up, and a majority is 2/, 'cluster', 'remove', '2');
+  await drill.refused(5, /node 3 cannot become the leader, because it is down/, 'cluster', 'transfer', '3');
   await cluster.local('restart', '3');
   await cluster.is('healthy');
 

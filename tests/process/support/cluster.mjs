@@ -239,7 +239,7 @@ export class Cluster {
     });
   }
 
-  // Makes a node the leader. Repeats the request, because another node may win the election, and a new leader ignores earlier requests.
+  // Makes a node the leader. Repeats the request, because the node may still be starting.
   transferLeadership(node) {
     return until(`node ${node} leads`, async () => {
       if (await this.leader() === node) return true;

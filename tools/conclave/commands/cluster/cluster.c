@@ -311,8 +311,7 @@ static const struct command cluster_commands[] = {
     {.verb = "transfer",
      .summary = "Transfer leadership to a voting node (chair, or power nodes)",
      .usage = "ID",
-     .details = "The command ends before the election does. If `conclave cluster status` then "
-                "shows that another node has won, repeat the command.",
+     .details = "Waits until the node leads. Fails if the node is down, or after --timeout.",
      .examples = "conclave cluster transfer 2\n",
      .words_min = 1,
      .words_max = 1,

@@ -1,4 +1,4 @@
-/* conclave cluster status, add, replace, promote, demote, remove, transfer and ticket.
+/* conclave cluster status, add, replace, promote, demote, remove and ticket.
  *
  * Each change is one signed command with the wanted configuration. The leader then changes the
  * actual configuration step by step, and `cluster status` shows the progress. Before sending the
@@ -403,11 +403,6 @@ int cluster_run_remove(struct cli *cli)
             "retire`, as \"Replace the CA\" in docs/operating/NODES.md describes.");
     }
     return 0;
-}
-
-int cluster_run_transfer(struct cli *cli)
-{
-    return change(cli, "node.lead", NULL, "becomes the leader", false);
 }
 
 /* --- Tickets --- */
