@@ -94,7 +94,7 @@ const ALERTS = [
     kind: 'backup_incomplete',
     async raise(club) {
       await onAll('systemctl stop conclave-mail@hive')(club);
-      await club.hosts[1].run('conclave host backup');
+      await club.hosts[1].run('! conclave host backup');
     },
     cure: [
       ['check that the mailers and the trustees run', onAll('systemctl start conclave-mail@hive')],

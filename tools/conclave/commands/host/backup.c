@@ -102,10 +102,8 @@ static int back_up(struct cli *cli, const char *name, const char *unit, json_t *
         warnings_now(cli, OFFSITE_PLAIN_ADVICE "%s", backup.plain_copies);
     }
     if (is_saved && backup.lacks_private) {
-        warnings_now(
-            cli,
-            "the current key shares and mail addresses were not saved: `journalctl -u %s` says why",
-            unit);
+        return cli_error(cli, CONCLAVE_UNREACHABLE, units_journal_hint(cli, unit),
+                         "the current key shares and mail addresses were not saved");
     }
     return status;
 }
