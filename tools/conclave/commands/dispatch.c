@@ -7,6 +7,7 @@
 #include "client/answer/format.h"
 #include "client/words/catalogue.h"
 #include "commands/commands.h"
+#include "commands/dash.h"
 #include "commands/guess.h"
 #include "common/auth/fast_verify.h"
 #include "common/json/convert.h"
@@ -202,6 +203,7 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
     if (cli->args.word_count > command->words_max) {
         return cli_usage(cli, "%s is one word too many", args_word(&cli->args, command->words_max));
     }
+    TRY(dash_check(cli));
     TRY(read_globals(cli, timeout_ms));
     TRY(poll_id_argument(cli));
     int status = command->run(cli);
