@@ -266,7 +266,8 @@ static enum conclave_code parse_argument(const char *word, const struct node_fil
     node->node_id = node_id;
     (void)snprintf(node->old, sizeof node->old, "%s", old);
     TRY(copy_address(word + start, (size_t)(comma - word - start), node->peer, error));
-    return copy_address(comma + 1, strlen(comma + 1), node->client, error);
+    const char *client = comma + 1 + strspn(comma + 1, " \t");
+    return copy_address(client, strlen(client), node->client, error);
 }
 
 static enum conclave_code readdress(const struct offline *offline, char **words, int count,

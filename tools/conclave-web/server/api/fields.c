@@ -7,6 +7,7 @@
 /* Returns the first name of `*names`, and moves on to the next. After the last, that is NULL. */
 static struct slice take_name(const char **names)
 {
+    *names += strspn(*names, " ");
     struct slice name = slice_of(*names, strcspn(*names, ","));
     *names = (*names)[name.size] == '\0' ? NULL : *names + name.size + 1;
     return name;

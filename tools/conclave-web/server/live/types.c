@@ -33,7 +33,7 @@ bool types_parse(const char *list, type_set *types, struct slice *unknown)
         if (list[size] == '\0') {
             return true;
         }
-        list += size + 1;
+        list += size + 1 + strspn(list + size + 1, " ");
     }
 }
 

@@ -4,6 +4,7 @@
 #include "client/constitution/effect_preview.h"
 #include "client/constitution/removal.h"
 #include "client/words/group.h"
+#include "common/base/commas.h"
 #include "common/base/state_version.h"
 #include "common/json/convert.h"
 #include "shared/proposals/consent.h"
@@ -36,12 +37,7 @@ struct label_option {
 static int add_labels(struct cli *cli, const struct label_option *option, const char *text,
                       json_t *labels, struct change *change)
 {
-    while (*text != '\0') {
-        struct slice label = slice_of(text, strcspn(text, ","));
-        text += label.size + (text[label.size] == ',');
-        if (label.size == 0) {
-            continue;
-        }
+    for (struct slice label; commas_next(&text, &label);) {
         struct member_word word = option->parse != NULL
                                       ? option->parse(&cli->scope, label)
                                       : member_words_removed_role(option->roles, label);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/words/effect.h"
+#include "common/base/commas.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
 #include "shared/constitutions/rules_file.h"
@@ -25,12 +26,10 @@ const char *effect_options_given(const struct cli *cli)
 static int read_members(struct cli *cli, const char *text, struct answer members)
 {
     int status = 0;
-    while (status == 0 && *text != '\0') {
-        size_t size = strcspn(text, ",");
-        const char *id = scope_safe(&cli->scope, scope_copy(&cli->scope, slice_of(text, size)));
-        status = size == 0 ? 0 : member_id_resolve_to_sign(cli, &id);
+    for (struct slice name; status == 0 && commas_next(&text, &name);) {
+        const char *id = scope_safe(&cli->scope, scope_copy(&cli->scope, name));
+        status = member_id_resolve_to_sign(cli, &id);
         words_add(members, id);
-        text += size + strspn(text + size, ", ");
     }
     return status;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/clock.h"
+#include "common/base/commas.h"
 #include "shell/files/map_file.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"
@@ -17,12 +18,9 @@
 static void add_groups(struct cli *cli, const char *option, json_t *groups)
 {
     for (size_t i = 0; i < args_count(&cli->args, option); i++) {
-        for (const char *text = args_nth(&cli->args, option, i); *text != '\0';) {
-            size_t size = strcspn(text, ",");
-            if (size > 0) {
-                (void)json_array_append_new(groups, json_stringn(text, size));
-            }
-            text += size + (text[size] == ',');
+        const char *text = args_nth(&cli->args, option, i);
+        for (struct slice group; commas_next(&text, &group);) {
+            (void)json_array_append_new(groups, json_stringn((const char *)group.data, group.size));
         }
     }
 }

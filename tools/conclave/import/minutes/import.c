@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/commas.h"
 #include "shell/frame/cli.h"
 #include "client/answer/format.h"
 #include "shared/session/member_id.h"
@@ -20,13 +21,10 @@
 /* Returns whether the comma-separated list `names` contains `name`. */
 static bool list_has(const char *names, const char *name)
 {
-    size_t size = strlen(name);
-    while (*names != '\0') {
-        size_t length = strcspn(names, ",");
-        if (length == size && memcmp(names, name, size) == 0) {
+    for (struct slice item; commas_next(&names, &item);) {
+        if (slice_is_text(item, name)) {
             return true;
         }
-        names += length + (names[length] == ',');
     }
     return false;
 }
@@ -34,10 +32,9 @@ static bool list_has(const char *names, const char *name)
 /* Checks that every name in --class is a voter's. Returns 0, or the exit status. */
 static int check_class(struct import *import, const char *names)
 {
-    for (const char *name = names; *name != '\0';) {
-        size_t length = strcspn(name, ",");
-        const char *wanted = scope_copy(&import->cli->scope, slice_of(name, length));
-        bool voted = length == 0;
+    for (struct slice name; commas_next(&names, &name);) {
+        const char *wanted = scope_copy(&import->cli->scope, name);
+        bool voted = false;
         for (size_t i = 0; i < import->minutes.ballot_count && !voted; i++) {
             const struct minutes_ballot *ballot = &import->minutes.ballots[i];
             voted = strcmp(ballot->voter, wanted) == 0 || strcmp(ballot->name, wanted) == 0;
@@ -45,7 +42,6 @@ static int check_class(struct import *import, const char *names)
         if (!voted) {
             return cli_usage(import->cli, "--class: no ballot of these minutes is by %s", wanted);
         }
-        name += length + (name[length] == ',');
     }
     return 0;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/words/todo.h"
+#include "common/base/commas.h"
 #include "services/mcp/arguments.h"
 #include "services/mcp/reading.h"
 #include "shared/session/session.h"
@@ -18,16 +19,14 @@
 
 const char *items_unknown_kind(struct scope *scope, const char *kinds)
 {
-    for (const char *rest = kinds;; rest++) {
-        const char *kind = scope_copy(scope, slice_of(rest, strcspn(rest, ",")));
+    const char *unknown = ""; /* the list is empty */
+    for (struct slice item; commas_next(&kinds, &item); unknown = NULL) {
+        const char *kind = scope_copy(scope, item);
         if (todo_command(NULL, answer_own(scope, json_pack("{s:s}", "kind", kind)))[0] == '\0') {
             return kind;
         }
-        rest = strchr(rest, ',');
-        if (rest == NULL) {
-            return NULL;
-        }
     }
+    return unknown;
 }
 
 static bool is_wanted(const struct items_source *source, struct answer item)

@@ -7,6 +7,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "common/base/commas.h"
 #include "shell/arguments/nearest.h"
 #include "client/answer/builder.h"
 #include "client/library/address.h"
@@ -331,13 +332,12 @@ int contexts_lock(struct cli *cli, struct scope *scope)
 json_t *contexts_endpoints_json(const char *endpoints)
 {
     json_t *array = json_array();
-    for (const char *at = endpoints; *at != '\0';) {
-        size_t size = strcspn(at, ",");
-        if (json_array_append_new(array, json_stringn(at, size)) != 0) {
+    for (struct slice endpoint; commas_next(&endpoints, &endpoint);) {
+        if (json_array_append_new(array,
+                                  json_stringn((const char *)endpoint.data, endpoint.size)) != 0) {
             json_decref(array);
             return NULL;
         }
-        at += size + (at[size] == ',');
     }
     return array;
 }
@@ -422,40 +422,34 @@ bool contexts_replace_certificates(struct scope *scope, const char *name, struct
 const char *contexts_without_passwords(struct scope *scope, const char *endpoints)
 {
     struct builder list = builder_begin(scope);
-    for (const char *at = endpoints; *at != '\0';) {
-        size_t size = strcspn(at, ",");
-        const char *item = scope_copy(scope, slice_of(at, size));
+    for (struct slice endpoint; commas_next(&endpoints, &endpoint);) {
+        const char *item = scope_copy(scope, endpoint);
         const char *slashes = strstr(item, "://");
         const char *mark = strrchr(item, '@');
         if (slashes != NULL && mark != NULL && mark > slashes) {
             item = scope_format(scope, "%.*s://%s", (int)(slashes - item), item, mark + 1);
         }
         builder_add_item(&list, ",", item);
-        at += size + (at[size] == ',');
     }
     return list.text;
 }
 
-static bool list_has(const char *list, const char *item, size_t size)
+static bool list_has(const char *list, struct slice wanted)
 {
-    while (*list != '\0') {
-        size_t own = strcspn(list, ",");
-        if (own == size && memcmp(list, item, size) == 0) {
+    for (struct slice item; commas_next(&list, &item);) {
+        if (slice_equal(item, wanted)) {
             return true;
         }
-        list += own + (list[own] == ',');
     }
     return false;
 }
 
 bool contexts_has_endpoints(const struct saved_context *context, const char *endpoints)
 {
-    for (const char *at = endpoints; *at != '\0';) {
-        size_t size = strcspn(at, ",");
-        if (size > 0 && !list_has(context->endpoints, at, size)) {
+    for (struct slice endpoint; commas_next(&endpoints, &endpoint);) {
+        if (!list_has(context->endpoints, endpoint)) {
             return false;
         }
-        at += size + (at[size] == ',');
     }
     return true;
 }

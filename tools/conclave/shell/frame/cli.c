@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/commas.h"
 #include "shell/frame/message_times.h"
 #include "shell/frame/endpoint_kind.h"
 #include "common/base/decimal.h"
@@ -294,16 +295,11 @@ int cli_set_endpoints(struct cli *cli, const char *text)
     conclave_close(cli->client);
     cli->client = NULL;
     cli->endpoint_count = 0;
-    while (*text != '\0') {
-        size_t size = strcspn(text, ",");
-        if (size > 0) {
-            if (cli->endpoint_count == LIMIT_ENDPOINTS) {
-                return cli_usage(cli, "more than %u endpoints", LIMIT_ENDPOINTS);
-            }
-            cli->endpoints[cli->endpoint_count++] =
-                scope_copy(&cli->settings, slice_of(text, size));
+    for (struct slice endpoint; commas_next(&text, &endpoint);) {
+        if (cli->endpoint_count == LIMIT_ENDPOINTS) {
+            return cli_usage(cli, "more than %u endpoints", LIMIT_ENDPOINTS);
         }
-        text += size + (text[size] == ',');
+        cli->endpoints[cli->endpoint_count++] = scope_copy(&cli->settings, endpoint);
     }
     return cli->settings.failed ? cli_no_memory(cli) : 0;
 }
