@@ -50,7 +50,7 @@ if(NOT CONCLAVE_PROGRAMS)
     return()
 endif()
 
-conclave_layer(common/service DEPENDS conclave_codec conclave_base PkgConfig::INIH)
+conclave_layer(common/service DEPENDS conclave_codec conclave_base)
 conclave_layer(common/kv DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH Threads::Threads)
 conclave_layer(governance/tally DEPENDS conclave_base)
 # The same count for elections with more options than a poll has: see src/governance/tally/contest_set.h.

@@ -59,7 +59,6 @@ if(NOT CONCLAVE_PROGRAMS)
 endif()
 
 conclave_find(LMDB lmdb)
-conclave_find(INIH inih)
 conclave_find(XXHASH libxxhash)
 conclave_find(JANSSON jansson)
 conclave_find(YAJL yajl)

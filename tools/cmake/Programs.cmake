@@ -12,7 +12,7 @@ file(GLOB CLI_MAIN CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/conclave/main.
 list(REMOVE_ITEM CLI_SOURCES ${CLI_MAIN})
 set(CLI_DEPENDS conclave_trouble conclave_intercom conclave_history conclave_constitution conclave_mcp conclave_view conclave_calendar conclave_report conclave_fetch conclave_schema conclave_backup conclave_json conclave_library conclave_tls conclave_trustee conclave_audit conclave_tlog conclave_tally_wide conclave_tally conclave_codec conclave_auth
     conclave_base PkgConfig::JANSSON PkgConfig::NCURSES PkgConfig::SODIUM
-    PkgConfig::YAML PkgConfig::EXPAT PkgConfig::CMARK PkgConfig::INIH conclave_net PkgConfig::EVENT Iconv::Iconv Threads::Threads conclave_list)
+    PkgConfig::YAML PkgConfig::EXPAT PkgConfig::CMARK conclave_net PkgConfig::EVENT Iconv::Iconv Threads::Threads conclave_list)
 if(CLI_SOURCES)
     include(Templates)
     add_library(conclave_cli STATIC ${CLI_SOURCES} "${PROJECT_BINARY_DIR}/templates.c")

@@ -93,6 +93,11 @@ static enum conclave_code check_choice(const struct setting_info *info, const ch
     return CONCLAVE_CONFIG;
 }
 
+bool settings_is_path(const struct setting_info *info)
+{
+    return strcmp(info->value_name, "FILE") == 0 || strcmp(info->value_name, "DIR") == 0;
+}
+
 static enum conclave_code check_value(const struct setting_info *info, const char *text,
                                       const char *where, struct settings_error *error)
 {
@@ -104,6 +109,11 @@ static enum conclave_code check_value(const struct setting_info *info, const cha
     case SETTING_TEXT:
         if (text[0] == '\0' && info->default_value[0] != '\0') {
             settings_error_set(error, "%s: %s is empty", where, info->key);
+            return CONCLAVE_CONFIG;
+        }
+        if (settings_is_path(info) && strcmp(text, "-") == 0) {
+            settings_error_set(error, "%s: %s needs a path, not \"-\"%s", where, info->key,
+                               info->default_value[0] == '\0' ? ": leave it out to have none" : "");
             return CONCLAVE_CONFIG;
         }
         return info->check == NULL ? CONCLAVE_OK : info->check(text, where, error);

@@ -56,6 +56,7 @@ struct setting_table {
 
 struct setting_value {
     bool set;
+    bool overrides_file; /* it was set before the file was read */
     char text[SETTINGS_VALUE_BYTES];
     /* The value's source, for messages: "node.ini:3", "--node-id", "CONCLAVE_NODE_ID",
      * "default". */
@@ -64,6 +65,7 @@ struct setting_value {
 
 struct settings {
     const struct setting_table *table;
+    const char *file; /* the path that settings_read_file got, or NULL */
     struct setting_value values[SETTINGS_MAX];
 };
 
@@ -75,6 +77,7 @@ extern const char *const settings_log_formats[];
  * `table`. */
 void settings_begin(struct settings *settings, const struct setting_table *table);
 const struct setting_info *settings_info(const struct settings *settings, unsigned setting);
+bool settings_is_path(const struct setting_info *info);
 
 /* Checks and sets a value. Call it for the source with the highest priority first, because later
  * values of the same setting are ignored. Returns CONFIG with `error` set. */

@@ -1,184 +1,130 @@
-/* Reads the INI file with inih. inih gets its lines from read_line, which counts them for error
- * messages and refuses lines that inih would split. */
+/* See settings_file.h. */
 #include "common/service/settings_file.h"
 
-#include <ini.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "common/base/bounded_file.h"
-#include "common/base/file_owner.h"
+#include "common/base/logger.h"
+#include "common/codec/ini_file.h"
 #include "common/service/suggest.h"
 
-#define SECTION_BYTES 64u
-
-struct reading {
-    FILE *file;
-    const char *path;
-    unsigned line;
-    unsigned set_on[SETTINGS_MAX]; /* the line that set each setting; 0: not set in this file */
-    struct settings *settings;
-    struct settings_error *error;
-    enum conclave_code code; /* of the first error; the rest of the file is skipped */
-};
-
-static enum conclave_code refuse(struct reading *reading, const char *what, const char *meant)
+static void check_section(struct ini_file *file, const struct setting_table *table)
 {
-    if (meant[0] != '\0') {
-        settings_error_set(reading->error, "%s:%u: %s (did you mean \"%s\"?)", reading->path,
-                           reading->line, what, meant);
-    } else {
-        settings_error_set(reading->error, "%s:%u: %s", reading->path, reading->line, what);
-    }
-    return CONCLAVE_CONFIG;
-}
-
-static bool section_known(const struct setting_table *table, const char *section)
-{
-    for (unsigned i = 0; i < table->count; i++) {
-        if (strcmp(table->settings[i].section, section) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Checks a section header. `line` begins with '['. */
-static enum conclave_code check_section(struct reading *reading, const char *line)
-{
-    const struct setting_table *table = reading->settings->table;
-    char section[SECTION_BYTES], what[128];
-    size_t size = strcspn(line + 1, "]\r\n");
-    if (line[1 + size] != ']') {
-        return refuse(reading, "a section is written [name]", "");
-    }
-    (void)snprintf(section, sizeof section, "%.*s",
-                   (int)(size < sizeof section ? size : sizeof section - 1), line + 1);
-    if (section_known(reading->settings->table, section)) {
-        return CONCLAVE_OK;
-    }
     struct suggest best = {.word = ""};
     for (unsigned i = 0; i < table->count; i++) {
-        suggest_offer(&best, section, table->settings[i].section);
-    }
-    (void)snprintf(what, sizeof what, "there is no section [%s]", section);
-    return refuse(reading, what, best.word);
-}
-
-/* Reads a line for inih, in place of fgets. Removes leading blanks, because inih would treat the
- * line as a continuation of the previous one. */
-static char *read_line(char *line, int size, void *stream)
-{
-    struct reading *reading = stream;
-    if (reading->code != CONCLAVE_OK || fgets(line, size, reading->file) == NULL) {
-        return NULL;
-    }
-    reading->line++;
-    size_t length = strlen(line), blanks = strspn(line, " \t");
-    bool comment = line[blanks] == ';' || line[blanks] == '#';
-    if (comment && line[length - 1] != '\n') { /* comments may have any length: skip the rest */
-        for (int byte = 0; byte != EOF && byte != '\n';) {
-            byte = fgetc(reading->file);
+        if (strcmp(table->settings[i].section, file->section) == 0) {
+            return;
         }
-        return line;
+        suggest_offer(&best, file->section, table->settings[i].section);
     }
-    if ((length == 0 || line[length - 1] != '\n') && fgetc(reading->file) != EOF) {
-        char what[96] = "the file is in UTF-16: save it as UTF-8";
-        if (memcmp(line, "\xff\xfe", 2) != 0 && memcmp(line, "\xfe\xff", 2) != 0) {
-            (void)snprintf(what, sizeof what, "the line is longer than %d bytes or has a zero byte",
-                           size - 2);
-        }
-        reading->code = refuse(reading, what, "");
-        return NULL;
+    if (best.word[0] == '\0') {
+        ini_file_refuse(file, "there is no section [%s]", file->section);
+    } else {
+        ini_file_refuse(file, "there is no section [%s] (did you mean \"%s\"?)", file->section,
+                        best.word);
     }
-    memmove(line, line + blanks, length - blanks + 1);
-    if (line[0] == '[') {
-        reading->code = check_section(reading, line);
-    }
-    return reading->code == CONCLAVE_OK ? line : NULL;
 }
 
 /* Refuses an unknown key, and suggests the most similar key of the section, or of all sections. */
-static enum conclave_code refuse_key(struct reading *reading, const char *section, const char *key)
+static void refuse_key(struct ini_file *file, const struct setting_table *table)
 {
-    const struct setting_table *table = reading->settings->table;
-    struct suggest best = {.word = ""};
-    char what[192];
+    struct suggest own = {.word = ""};
+    struct suggest any = {.word = ""};
+    const char *home = nullptr;
     for (unsigned i = 0; i < table->count; i++) {
-        if (strcmp(table->settings[i].section, section) == 0) {
-            suggest_offer(&best, key, table->settings[i].key);
+        const struct setting_info *info = &table->settings[i];
+        suggest_offer(strcmp(info->section, file->section) == 0 ? &own : &any, file->key,
+                      info->key);
+        if (home == nullptr && strcmp(info->key, file->key) == 0) {
+            home = info->section;
         }
     }
-    if (best.word[0] != '\0') {
-        (void)snprintf(what, sizeof what, "there is no key \"%s\" in [%s]", key, section);
-        return refuse(reading, what, best.word);
+    char hint[128] = "";
+    if (own.word[0] == '\0' && home != nullptr) {
+        (void)snprintf(hint, sizeof hint, ": it belongs in [%s]", home);
+    } else if (own.word[0] != '\0' || any.word[0] != '\0') {
+        (void)snprintf(hint, sizeof hint, " (did you mean \"%s\"?)",
+                       own.word[0] != '\0' ? own.word : any.word);
     }
-    for (unsigned i = 0; i < table->count; i++) {
-        if (strcmp(table->settings[i].key, key) == 0) {
-            (void)snprintf(what, sizeof what, "there is no key \"%s\" in [%s]: it belongs in [%s]",
-                           key, section, table->settings[i].section);
-            return refuse(reading, what, "");
-        }
-        suggest_offer(&best, key, table->settings[i].key);
-    }
-    (void)snprintf(what, sizeof what, "there is no key \"%s\" in [%s]", key, section);
-    return refuse(reading, what, best.word);
+    ini_file_refuse(file, "there is no key \"%s\" in [%s]%s", file->key, file->section, hint);
 }
 
-static enum conclave_code set_key(struct reading *reading, const char *section, const char *key,
-                                  const char *value)
+/* `set_on` has the line that set each setting, or 0. */
+static void set_key(struct ini_file *file, struct settings *settings, unsigned set_on[SETTINGS_MAX],
+                    struct settings_error *error)
 {
-    const struct setting_table *table = reading->settings->table;
-    char what[192];
-    if (section[0] == '\0') {
-        (void)snprintf(what, sizeof what, "the key \"%s\" stands before any [section]", key);
-        return refuse(reading, what, "");
-    }
-    for (unsigned i = 0; i < table->count; i++) {
-        if (strcmp(table->settings[i].section, section) != 0 ||
-            strcmp(table->settings[i].key, key) != 0) {
+    for (unsigned i = 0; i < settings->table->count; i++) {
+        const struct setting_info *info = settings_info(settings, i);
+        if (strcmp(info->section, file->section) != 0 || strcmp(info->key, file->key) != 0) {
             continue;
         }
-        if (reading->set_on[i] != 0) {
-            (void)snprintf(what, sizeof what, "\"%s\" was set on line %u already", key,
-                           reading->set_on[i]);
-            return refuse(reading, what, "");
+        if (set_on[i] != 0) {
+            ini_file_refuse(file, "\"%s\" was set on line %u already", file->key, set_on[i]);
+            return;
         }
-        reading->set_on[i] = reading->line;
+        set_on[i] = file->line;
         char where[SETTINGS_WHERE_BYTES];
-        (void)snprintf(where, sizeof where, "%s:%u", reading->path, reading->line);
-        return settings_set(reading->settings, i, value, where, reading->error);
+        (void)snprintf(where, sizeof where, "%s:%u", file->path, file->line);
+        const char *value = ini_file_value(file, settings_is_path(info) ? INI_PATH : INI_WORDS);
+        if (value != nullptr) {
+            file->code = settings_set(settings, i, value, where, error);
+        }
+        return;
     }
-    return refuse_key(reading, section, key);
-}
-
-static int on_key(void *context, const char *section, const char *key, const char *value)
-{
-    struct reading *reading = context;
-    if (reading->code == CONCLAVE_OK) {
-        reading->code = set_key(reading, section, key, value);
-    }
-    return 1;
+    refuse_key(file, settings->table);
 }
 
 enum conclave_code settings_read_file(const char *path, struct settings *settings,
                                       struct settings_error *error)
 {
     ASSERT(path != NULL && settings != NULL && error != NULL);
-    char why[FILE_OWNER_TEXT_BYTES];
-    enum conclave_code code;
-    FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, NULL, &code, why);
-    if (file == NULL) {
-        settings_error_set(error, "%s: cannot be read: %s", path, why);
-        return code;
+    unsigned set_on[SETTINGS_MAX] = {};
+    struct ini_file file;
+    settings->file = path;
+    for (unsigned i = 0; i < settings->table->count; i++) {
+        settings->values[i].overrides_file = settings->values[i].set;
     }
-    struct reading reading = {
-        .file = file, .path = path, .settings = settings, .error = error, .code = CONCLAVE_OK};
-    int line = ini_parse_stream(read_line, &reading, on_key, &reading);
-    if (reading.code == CONCLAVE_OK && line != 0) {
-        reading.line = line > 0 ? (unsigned)line : reading.line;
-        reading.code = refuse(&reading, "this is neither [section] nor key = value", "");
+    ini_file_open(&file, path, BOUNDED_FILE_SETTINGS_BYTES);
+    while (ini_file_next(&file)) {
+        if (file.key == nullptr) {
+            check_section(&file, settings->table);
+        } else {
+            set_key(&file, settings, set_on, error);
+        }
     }
-    (void)fclose(file);
-    return reading.code;
+    if (file.error[0] != '\0') {
+        settings_error_set(error, "%s", file.error);
+    }
+    return ini_file_close(&file);
+}
+
+void settings_log_changes(const struct settings *running)
+{
+    struct stat info;
+    /* A pipe cannot be read again, and opening it may block. */
+    if (running->file == nullptr || (stat(running->file, &info) == 0 && !S_ISREG(info.st_mode))) {
+        return;
+    }
+    struct settings saved = *running;
+    struct settings_error error;
+    for (unsigned i = 0; i < saved.table->count; i++) {
+        saved.values[i].set = saved.values[i].overrides_file;
+    }
+    if (settings_read_file(running->file, &saved, &error) != CONCLAVE_OK ||
+        settings_finish(&saved, &error) != CONCLAVE_OK) {
+        LOG_ERROR("the configuration file is invalid: keeping the old settings, and a restart "
+                  "would fail",
+                  FIELD_TEXT("reason", error.text));
+        return;
+    }
+    for (unsigned i = 0; i < saved.table->count; i++) {
+        if (strcmp(settings_text(&saved, i), settings_text(running, i)) != 0) {
+            LOG_WARN("a changed setting needs a restart: keeping the old value",
+                     FIELD_TEXT("section", settings_info(running, i)->section),
+                     FIELD_TEXT("key", settings_info(running, i)->key),
+                     FIELD_TEXT("old", settings_text(running, i)),
+                     FIELD_TEXT("new", settings_text(&saved, i)));
+        }
+    }
 }

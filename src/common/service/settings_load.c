@@ -88,6 +88,12 @@ static enum conclave_code apply_flag(const struct loading *loading, unsigned fla
                                      const char *argument)
 {
     unsigned count = loading->settings->table->count;
+    bool is_setting = flag >= FLAG_SETTINGS && flag < FLAG_SETTINGS + count;
+    if (!is_setting && argument != NULL && strcmp(argument, "-") == 0) {
+        settings_error_set(loading->error, "--%s needs a path, not \"-\"",
+                           flag_name(loading, flag));
+        return CONCLAVE_CONFIG;
+    }
     switch (flag) {
     case FLAG_CONFIG:
         loading->request->file = argument;
@@ -102,7 +108,7 @@ static enum conclave_code apply_flag(const struct loading *loading, unsigned fla
         loading->request->action = SETTINGS_VERSION;
         return CONCLAVE_OK;
     default:
-        if (flag < FLAG_SETTINGS + count) {
+        if (is_setting) {
             return apply_setting(loading, flag - FLAG_SETTINGS, argument);
         }
         apply_own_flag(&loading->request->flags[flag - FLAG_SETTINGS - count], argument);

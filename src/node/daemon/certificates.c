@@ -225,3 +225,13 @@ void certificates_watch(struct certificates_warnings *warnings, const struct tls
               "after each",
               tls_context_ca_expires_ms(context), clock);
 }
+
+void certificates_log_reloaded(const struct config *config)
+{
+    LOG_INFO(
+        "the certificates were reloaded",
+        FIELD_TEXT("ca", settings_text(&config->settings, SETTING_TLS_CA)),
+        FIELD_TEXT("certificate", config->has_ca_key
+                                      ? "made by the node"
+                                      : settings_text(&config->settings, SETTING_TLS_CERTIFICATE)));
+}

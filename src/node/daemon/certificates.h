@@ -70,4 +70,7 @@ bool certificates_due(struct certificates_warning *warning, uint64_t ends_ms, ui
 void certificates_watch(struct certificates_warnings *warnings, const struct tls_context *context,
                         const struct clock *clock);
 
+/* Logs a reload, with the files that were read. */
+void certificates_log_reloaded(const struct config *config);
+
 #endif

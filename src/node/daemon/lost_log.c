@@ -9,6 +9,7 @@
 #include "common/base/log_repeat.h"
 #include "common/base/state_version.h"
 #include "common/base/version.h"
+#include "common/service/settings_file.h"
 #include "node/consensus/raft/message.h"
 #include "node/consensus/replica.h"
 #include "node/daemon/certificates.h"
@@ -130,7 +131,7 @@ static void watch_certificates(struct lost *lost, uint64_t now_ms)
     if (certificates_replaced(lost->config, lost->certificates_read, &lost->certificates_seen) ||
         certificates_need_renewal(lost->tls, clock_wall_ms(&clock_system))) {
         if (load_certificates(lost, CERTIFICATES_VALID_NOW, &error) == CONCLAVE_OK) {
-            LOG_INFO("the certificates were reloaded");
+            certificates_log_reloaded(lost->config);
         } else {
             LOG_REPEATING(LOGGER_ERROR, log_repeat_subject(0, error.text), CERTIFICATES_KEPT,
                           FIELD_TEXT("reason", error.text));
@@ -145,11 +146,12 @@ static void reload(struct lost *lost)
     struct settings_error error;
     notify_reloading();
     signals_reopen_log();
+    settings_log_changes(&lost->config->settings);
     if (lost->tls != NULL &&
         load_certificates(lost, CERTIFICATES_VALID_NOW, &error) != CONCLAVE_OK) {
         LOG_ERROR(CERTIFICATES_KEPT, FIELD_TEXT("reason", error.text));
     } else if (lost->tls != NULL) {
-        LOG_INFO("the certificates were reloaded");
+        certificates_log_reloaded(lost->config);
     }
     notify_ready();
 }

@@ -9,6 +9,7 @@
  * failed write no request may be answered.
  */
 #include "node/daemon/behind_file.h"
+#include "common/service/settings_file.h"
 #include "node/daemon/crash_note.h"
 #include "node/daemon/node_internal.h"
 
@@ -291,6 +292,7 @@ static void reload(struct node *node)
 {
     notify_reloading();
     signals_reopen_log();
+    settings_log_changes(&node->config->settings);
     node_reload_certificates(node);
     notify_ready();
 }

@@ -41,7 +41,7 @@ static bool replace_certificates(struct node *node, struct settings_error *error
         node->certificates_read = 0;
         return false;
     }
-    LOG_INFO("the certificates were reloaded");
+    certificates_log_reloaded(node->config);
     return true;
 }
 

@@ -15,6 +15,7 @@
 #include "common/base/logger.h"
 #include "common/base/version.h"
 #include "client/report/timezone.h"
+#include "common/service/settings_file.h"
 #include "server/api/mail.h"
 #include "server/api/openapi.h"
 #include "server/certificate/own_certificate.h"
@@ -104,9 +105,15 @@ static void reopen(struct gateway *gateway)
     }
 }
 
+struct reloading {
+    const struct gateway *gateway;
+    const struct settings *settings;
+};
+
 static void reload(evutil_socket_t signal_number, short what, void *context)
 {
-    const struct gateway *gateway = context;
+    const struct reloading *reloading = context;
+    const struct gateway *gateway = reloading->gateway;
     struct scope scope = {0};
     struct builder problem = builder_begin(&scope);
     (void)signal_number;
@@ -116,6 +123,7 @@ static void reload(evutil_socket_t signal_number, short what, void *context)
         LOG_WARN("cannot reopen the log file: keeping the old one",
                  FIELD_TEXT("reason", strerror(errno)));
     }
+    settings_log_changes(reloading->settings);
     if (http_reload(gateway->http, &problem) == CONCLAVE_OK) {
         LOG_INFO("reloaded");
     } else {
@@ -131,9 +139,10 @@ static void reload(evutil_socket_t signal_number, short what, void *context)
 
 static void serve(struct gateway *gateway, const struct web_config *config)
 {
+    struct reloading reloading = {.gateway = gateway, .settings = &config->settings};
     struct event *signals[] = {evsignal_new(gateway->base, SIGTERM, stop, gateway),
                                evsignal_new(gateway->base, SIGINT, stop, gateway),
-                               evsignal_new(gateway->base, SIGHUP, reload, gateway)};
+                               evsignal_new(gateway->base, SIGHUP, reload, &reloading)};
     for (size_t i = 0; i < sizeof signals / sizeof *signals; i++) {
         ASSERT(signals[i] != NULL && event_add(signals[i], NULL) == 0);
     }

@@ -145,6 +145,10 @@ static void test_file_from_the_environment(void **state)
     assert_int_equal(fixture->config.node_id, 9);
 }
 
+#define TWO_READINGS                                                                            \
+    "the ; or # could begin a comment or belong to the value: put the value in quotes, or the " \
+    "comment on a line of its own"
+
 static void test_wrong_lines_of_the_file(void **state)
 {
     struct fixture *fixture = *state;
@@ -162,7 +166,13 @@ static void test_wrong_lines_of_the_file(void **state)
         {"[ndoe]\nid = 1\n", ":1: there is no section [ndoe] (did you mean \"node\"?)"},
         {"[storage]\nengine = x\n", ":1: there is no section [storage]"},
         {"# x\n[logs]\n", ":2: there is no section [logs] (did you mean \"log\"?)"},
-        {"[node\nid = 1\n", ":1: a section is written [name]"},
+        {"[node\nid = 1\n", ":1: a section is written [name], on a line of its own"},
+        {"[node] id = 1\n", ":1: a section is written [name], on a line of its own"},
+        {"[log]\nfile = /x/node.log  # rotated daily\n", ":2: file: " TWO_READINGS},
+        {"[node]\ndata_dir = /x/a ;b\n", ":2: data_dir: " TWO_READINGS},
+        {"[node]\ndata_dir = /x; the fast disk\n", ":2: data_dir: " TWO_READINGS},
+        {"[node]\ndata_dir = /o'neill # it's fast\n", ":2: data_dir: " TWO_READINGS},
+        {"[log]\nfile = -\n", ":2: file needs a path, not \"-\": leave it out to have none"},
         {"id = 1\n", ":1: the key \"id\" stands before any [section]"},
         {"[node]\nid\n", ":2: this is neither [section] nor key = value"},
         {"[node]\nid = 1\nid = 2\n", ":3: \"id\" was set on line 2 already"},
@@ -217,6 +227,8 @@ static void test_good_files(void **state)
         "[node]\r\nid = 1\r\n",
         "\xef\xbb\xbf[node]\nid=1",
         "; a comment\n# another\n\n  [node]\n\tid = 1 ; the first\n[log]\nfile =\n",
+        "[node]\rid = 1\r",
+        "[ node ] # first\nid = 1 # the first\n",
         "[node]\nid : 1\n[node]\nworkers = 1\n",
     };
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
@@ -228,13 +240,34 @@ static void test_good_files(void **state)
     }
 }
 
+static void test_paths_are_taken_whole(void **state)
+{
+    struct fixture *fixture = *state;
+    static const struct {
+        const char *written, *path;
+    } cases[] = {
+        {"/srv/my club/a#1;b", "/srv/my club/a#1;b"},
+        {"\"/srv/club #2 ; old\"", "/srv/club #2 ; old"},
+        {"'/srv/a' # it's fast", "/srv/a"},
+        {"\"/srv/o'neill\"\t; \"fast\"", "/srv/o'neill"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char text[128];
+        (void)snprintf(text, sizeof text, "[node]\nid = 1\ndata_dir = %s\n", cases[i].written);
+        write_file(fixture, text, strlen(text));
+        assert_int_equal(load(fixture, FLAGS("--config", fixture->file), NULL), CONCLAVE_OK);
+        assert_string_equal(settings_text(&fixture->config.settings, SETTING_DATA_DIR),
+                            cases[i].path);
+    }
+}
+
 static void test_lines_that_cannot_be_read(void **state)
 {
     struct fixture *fixture = *state;
     char text[1024], expected[512];
     memset(text, 'x', sizeof text);
-    memcpy(text, "[node]\nid = 4\n# ", 17); /* a comment may have any length */
-    memcpy(text + sizeof text - 14, "\n[log]\nid = 1", 14);
+    memcpy(text, "[node]\nid = 4\n# ", 16); /* a comment may have any length */
+    memcpy(text + sizeof text - 13, "\n[log]\nid = 1", 13);
     write_file(fixture, text, sizeof text);
     (void)snprintf(expected, sizeof expected,
                    "%s:5: there is no key \"id\" in [log]: it belongs in [node]", fixture->file);
@@ -242,14 +275,14 @@ static void test_lines_that_cannot_be_read(void **state)
     memset(text, 'x', sizeof text);
     memcpy(text, "[node]\ndata_dir = /", 19);
     write_file(fixture, text, sizeof text);
-    (void)snprintf(expected, sizeof expected,
-                   "%s:2: the line is longer than 198 bytes or has a zero byte", fixture->file);
+    (void)snprintf(expected, sizeof expected, "%s:2: data_dir is longer than 511 bytes",
+                   fixture->file);
     expect_line(fixture, load(fixture, FLAGS("--config", fixture->file), NULL), expected);
     write_file(fixture, "[node]\nid = 1\0\n[log]\n", 21);
-    expect_line(fixture, load(fixture, FLAGS("--config", fixture->file), NULL), expected);
-    write_file(fixture, "\xff\xfe[\0n\0o\0d\0e\0]\0\n\0", 16);
-    (void)snprintf(expected, sizeof expected, "%s:1: the file is in UTF-16: save it as UTF-8",
-                   fixture->file);
+    (void)snprintf(
+        expected, sizeof expected,
+        "%s:2: byte 0x00 is not text, unless the encoding is UTF-16: save the file as UTF-8",
+        fixture->file);
     expect_line(fixture, load(fixture, FLAGS("--config", fixture->file), NULL), expected);
     expect_line(fixture, load(fixture, FLAGS("--config", "/nonexistent.ini"), NULL),
                 "/nonexistent.ini: cannot be read: No such file or directory");
@@ -463,6 +496,7 @@ int main(void)
         TEST(test_file_from_the_environment),
         TEST(test_wrong_lines_of_the_file),
         TEST(test_good_files),
+        TEST(test_paths_are_taken_whole),
         TEST(test_lines_that_cannot_be_read),
         TEST(test_wrong_flags),
         TEST(test_wrong_environment),

@@ -20,6 +20,7 @@
 #include "commands/cluster/init.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
+#include "common/codec/ini_file.h"
 #include "shared/session/session.h"
 #include "shell/files/directory.h"
 #include "shell/frame/cli.h"
@@ -46,7 +47,7 @@ static bool parse_node(struct scope *scope, const char *text, struct init_node *
         return false;
     }
     node->peer = scope_copy(scope, slice_of(peer, peer_size));
-    node->client = peer + peer_size + 1;
+    node->client = peer + peer_size + 1 + strspn(peer + peer_size + 1, " \t");
     struct client_address address;
     return client_address_parse(&address, node->peer) == CONCLAVE_OK &&
            client_address_parse(&address, node->client) == CONCLAVE_OK;
@@ -344,15 +345,25 @@ int init_write_genesis(struct cli *cli, const struct init *init)
     return write_file(cli, scope_format(scope, "%s/genesis", init->directory), text);
 }
 
+static const char *path_line(struct scope *scope, const char *key, const char *path)
+{
+    const char *quote = ini_file_quote(path);
+    return scope_format(scope, "%s = %s%s%s\n", key, quote, path, quote);
+}
+
 static int write_configuration(struct cli *cli, const struct init *init, size_t i)
 {
     unsigned long long id = init->nodes[i].id;
-    const char *path = scope_format(&cli->scope, "%s/node%llu.ini", init->directory, id);
+    struct scope *scope = &cli->scope;
+    const char *data = scope_format(scope, "%s/node%llu", init->directory, id);
+    const char *path = scope_format(scope, "%s.ini", data);
     const char *tls = "";
     if (init->tls) {
         const struct issue_files files = certs_node_files(&cli->scope, init->certs, id);
-        tls = scope_format(&cli->scope, "\n[tls]\nca = %s/ca.pem\ncertificate = %s\nkey = %s\n",
-                           init->certs, files.certificate, files.key);
+        tls = scope_format(scope, "\n[tls]\n%s%s%s",
+                           path_line(scope, "ca", scope_format(scope, "%s/ca.pem", init->certs)),
+                           path_line(scope, "certificate", files.certificate),
+                           path_line(scope, "key", files.key));
     }
     const char *text = scope_format(
         &cli->scope,
@@ -361,14 +372,14 @@ static int write_configuration(struct cli *cli, const struct init *init, size_t 
         "; peers %s, clients %s\n"
         "[node]\n"
         "id = %llu\n"
-        "data_dir = %s/node%llu\n"
-        "node_key = %s/node%llu.key\n\n"
+        "%s%s\n"
         "[log]\n"
         "level = info\n"
         "format = logfmt\n"
         "%s",
-        id, init->name, path, init->nodes[i].peer, init->nodes[i].client, id, init->directory, id,
-        init->directory, id, tls);
+        id, init->name, path, init->nodes[i].peer, init->nodes[i].client, id,
+        path_line(scope, "data_dir", data),
+        path_line(scope, "node_key", scope_format(scope, "%s.key", data)), tls);
     return write_file(cli, path, text);
 }
 

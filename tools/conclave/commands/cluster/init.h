@@ -7,7 +7,7 @@
 #include "common/base/buffer.h"
 #include "shell/frame/cli.h"
 
-/* the longest line that conclaved reads (inih's INI_MAX_LINE is 200) */
+/* the longest line of settings that every release reads, so that a host can go back to 1.1.0 */
 #define INIT_LINE_BYTES 198
 
 struct init_node {

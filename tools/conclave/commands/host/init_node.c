@@ -2,12 +2,13 @@
  * in its log, which the node has locked, so the address is taken from its sockets in /proc. */
 #include "commands/host/init_node.h"
 
-#include <ini.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/bounded_file.h"
 #include "common/net/address.h"
+#include "common/codec/ini_file.h"
 #include "shell/files/kept_file.h"
 #include "shared/session/session.h"
 #include "shared/hosts/assembly.h"
@@ -17,14 +18,13 @@
 #define WORD_DIGITS   8u
 #define HELLO_MS      3000u
 
-struct settings {
+struct node_file {
     struct scope *scope;
     const char *id, *ca, *certificate, *key, *client_certificates, *http_address;
 };
 
-static int read_setting(void *context, const char *section, const char *name, const char *value)
+static void read_setting(struct ini_file *file, struct node_file *settings)
 {
-    struct settings *settings = context;
     const struct {
         const char *section, *name, **value;
     } wanted[] = {{"node", "id", &settings->id},
@@ -34,12 +34,14 @@ static int read_setting(void *context, const char *section, const char *name, co
                   {"tls", "client_certificates", &settings->client_certificates},
                   {"http", "address", &settings->http_address}};
     for (size_t i = 0; i < sizeof wanted / sizeof *wanted; i++) {
-        if (strcmp(section, wanted[i].section) == 0 && strcmp(name, wanted[i].name) == 0) {
-            *wanted[i].value = value[0] == '\0' ? NULL
-                                                : scope_copy(settings->scope, slice_of_text(value));
+        if (strcmp(file->section, wanted[i].section) == 0 &&
+            strcmp(file->key, wanted[i].name) == 0) {
+            const char *value = ini_file_value(file, INI_WORDS); /* the node has accepted it */
+            *wanted[i].value = value == NULL || value[0] == '\0'
+                                   ? NULL
+                                   : scope_copy(settings->scope, slice_of_text(value));
         }
     }
-    return 1;
 }
 
 /* Converts "0100007F:1C21" from /proc/net/tcp or tcp6, which print an address as 32-bit words in
@@ -143,11 +145,20 @@ int init_node_use(struct cli *cli, struct local_node *node)
     const char *name = instance == NULL ? node->unit : instance + 1;
     const char *path =
         scope_format(&cli->scope, "/etc/conclave/%.*s.ini", (int)(strrchr(name, '.') - name), name);
-    struct settings settings = {.scope = &cli->settings};
-    if (ini_parse(path, read_setting, &settings) < 0 || settings.id == NULL) {
+    struct node_file settings = {.scope = &cli->settings};
+    struct ini_file file;
+    ini_file_open(&file, path, BOUNDED_FILE_SETTINGS_BYTES);
+    while (ini_file_next(&file)) {
+        if (file.key != NULL) {
+            read_setting(&file, &settings);
+        }
+    }
+    bool is_read = ini_file_close(&file) == CONCLAVE_OK;
+    if (!is_read || settings.id == NULL) {
         return cli_error(cli, CONCLAVE_CONFIG,
                          "restart that service by hand while `conclave status` says healthy",
-                         "%s does not have the id of the node of %s", path, node->unit);
+                         "%s does not have the id of the node of %s%s%s", path, node->unit,
+                         is_read ? "" : ": ", file.error);
     }
     node->id = settings.id;
     cli->ca = settings.ca;

@@ -10,6 +10,7 @@
 #include "common/net/endpoint.h"
 #include "commands/host/reach.h"
 #include "commands/host/trustee_secret.h"
+#include "common/codec/ini_file.h"
 #include "shared/hosts/settings.h"
 #include "shared/keys/key.h"
 #include "shared/session/session.h"
@@ -21,7 +22,8 @@
 static void add_line(struct builder *text, const char *key, const char *value)
 {
     if (value != NULL && value[0] != '\0') {
-        builder_format(text, "%s = %s\n", key, value);
+        const char *quote = ini_file_quote(value);
+        builder_format(text, "%s = %s%s%s\n", key, quote, value, quote);
     }
 }
 

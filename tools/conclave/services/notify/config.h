@@ -1,4 +1,4 @@
-/* Reads the recipients from an INI file, with inih:
+/* Reads the recipients from an INI file:
  *
  *     [*]                             settings for everybody
  *     zone = Europe/Berlin

@@ -77,6 +77,28 @@ static void members_have_settings_of_everybody_and_their_own(void **state)
     config_close(&config);
 }
 
+static void values_are_taken_whole(void **state)
+{
+    (void)state;
+    struct config config;
+    struct scope scope = {};
+    const char *command = "\"/opt/my bell\" 'a ; b' \"task #1\"; log";
+    const char *url = scope_format(&scope, "https://example.org/workflows/%0250d", 7);
+    write_file(
+        path,
+        scope_format(
+            &scope,
+            "[#all]\nteams = %s\n[ada]\ncommand = %s\n[bob]\nmail = bob@example.org # at work\n",
+            url, command),
+        0644);
+    assert_null(config_read(&scope, path, &config));
+    assert_string_equal(config.recipients[0].target, url);
+    assert_string_equal(config.recipients[1].target, command);
+    assert_string_equal(config.recipients[2].target, "bob@example.org");
+    config_close(&config);
+    scope_clear(&scope);
+}
+
 static void mistakes_are_named_with_their_line(void **state)
 {
     (void)state;
@@ -84,10 +106,15 @@ static void mistakes_are_named_with_their_line(void **state)
         const char *text, *problem;
     } cases[] = {
         {"", " names no member: write a section such as [ada]"},
-        {"mail = a@b\n", ":1: mail: it stands before any [MEMBER]"},
-        {"\xff\xfe[", ":1: the file is in UTF-16: save it as UTF-8"},
-        {"[ada\n", ":1: a section is written [MEMBER]"},
-        {"[ada]\nnonsense\n", ":2: this is neither [MEMBER] nor key = value"},
+        {"mail = a@b\n", ":1: the key \"mail\" stands before any [section]"},
+        {"[ada]\n; Wei\xdf\n", ":2: byte 0xdf is not valid UTF-8: save the file as UTF-8"},
+        {"[ada]\ncommand = ring ; log\n",
+         ":2: command: \" ;\" could begin a comment or a second command: put a comment on a line "
+         "of its own, or remove the blank before the semicolon"},
+        {"[ada]\nmail = a@b\ncommand = ring\n",
+         ":3: command: this section says already how to notify, and can have only one way"},
+        {"[ada\n", ":1: a section is written [name], on a line of its own"},
+        {"[ada]\nnonsense\n", ":2: this is neither [section] nor key = value"},
         {"[a b]\n", ":1: a b: this is not the id of a member"},
         {"[ada]\nmial = a@b\n", ":2: mial: there is no such key (did you mean \"mail\"?)"},
         {"[ada]\nmail = a@b\nmail = a@c\n", ":3: mail: it was set in this section already"},
@@ -152,6 +179,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(members_have_settings_of_everybody_and_their_own),
+        cmocka_unit_test(values_are_taken_whole),
         cmocka_unit_test(mistakes_are_named_with_their_line),
         cmocka_unit_test(a_secret_must_be_private),
     };
