@@ -49,8 +49,9 @@ function Marked({ text, words }: { text: string; words: string[] }) {
   return <bdi>{parts.map((part, at) => (at % 2 === 0 ? part : <mark>{part}</mark>))}</bdi>;
 }
 
-/** Removes the marks of Markdown's headings, bold text and code. */
-const plain = (excerpt: string) => excerpt.replace(/(?<=^|\s)#+ |\*\*|`/g, '');
+/** Removes the marks of Markdown's headings, bold text and code, but none within a sum. */
+const plain = (excerpt: string) =>
+  excerpt.replace(/(?<=^|\s)#+ |(?<![\w)])(?:\*\*|`)|(?:\*\*|`)(?![\w(+-])/g, '');
 
 /** Shows an excerpt with names for its mentions. Its end may have been cut in the middle of one. */
 function Excerpt({ text, words }: { text: string; words: string[] }) {
