@@ -104,13 +104,65 @@ async function showTables(world) {
   const pasted = rows.map((row) => row.join('\t')).join('\r\n');
   await propose(world, 'accounts', `We took:\r\n${pasted}\r\nThat is all.\n\n-\tone\n-\ttwo`);
   await page.waitForSelector('main .markdown table');
-  assert.deepEqual(await cellsOf(page), rows);
+  assert.deepEqual(await cellsOf(page), [...rows, ['-', 'one'], ['-', 'two']]);
   await look(page, 'table');
-  await propose(world, 'months', `Item\t${MONTHS.join('\t')}\nRent${'\t250'.repeat(12)}`);
+  const months = `Item|${MONTHS.join('|')}\n-${'|-'.repeat(12)}\nRent${'|250'.repeat(12)}`;
+  await propose(world, 'months', months);
   const last = await page.waitForSelector('main .markdown td:last-child');
   const label = await last.evaluate((cell) => getComputedStyle(cell, '::before').content);
   assert.match(label, /Dec/);
   await look(page, 'table-wide');
+}
+
+// Pastes with the clipboard and the keyboard, as a member does.
+async function paste(page, text) {
+  await page.browserContext().overridePermissions(page.url(), ['clipboard-sanitized-write']);
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.keyboard.press('v', { commands: ['Paste'] });
+}
+
+async function pasteCells({ page, site }) {
+  const pasted = 'Item\tIncome\tExpenses\r\n"Rope\n5*10*2"\t\t9000\r\n';
+  await page.goto(`${site}/submit?track=motion`);
+  await fillIn(page, 'What do you propose, and why?', 'Election: board');
+  await paste(page, pasted);
+  await page.waitForSelector('.preview table');
+  assert.deepEqual(await cellsOf(page), [
+    ['Item', 'Income', 'Expenses'],
+    ['Rope5*10*2', '', '9000'], // textContent leaves out the line break
+  ]);
+  assert.equal(await page.$eval('.preview p', (p) => p.textContent), 'Election: board');
+  await look(page, 'table-pasted');
+  await page.keyboard.press('z', { commands: ['Undo'] });
+  const text = await page.$eval('textarea', ({ value }) => value);
+  assert.equal(text, `Election: board${pasted.replaceAll('\r', '')}`);
+}
+
+// Returns the amounts that take more than one line or reach out of their cells.
+const brokenAmounts = (page) =>
+  page.$$eval('main .markdown td', (cells) =>
+    cells
+      .filter((cell) => {
+        const range = document.createRange();
+        range.selectNodeContents(cell);
+        const tops = new Set([...range.getClientRects()].map(({ top }) => top));
+        return (
+          /\d/.test(cell.textContent) && (tops.size > 1 || cell.scrollWidth > cell.clientWidth)
+        );
+      })
+      .map(({ textContent }) => textContent),
+  );
+
+async function keepAmounts(world) {
+  const tables = [2, 3, 4, 7].flatMap((count) => [
+    `|Item|${MONTHS.slice(0, count).join('|')}|\n|-${'|-:'.repeat(count)}|\n|Rent${'|12,345.67'.repeat(count)}|`,
+    `Item\t${MONTHS.slice(0, count).join('\t')}\nRent${'\t-12 345,67 €'.repeat(count)}`,
+  ]);
+  await propose(world, 'amounts', tables.join('\n\n'));
+  await world.page.$$eval('main details', (all) => all.forEach((each) => (each.open = true)));
+  await world.page.waitForSelector('main .markdown table', { visible: true });
+  assert.deepEqual(await brokenAmounts(world.page), []);
+  await look(world.page, 'table-amounts');
 }
 
 async function showTerms(world) {
@@ -176,7 +228,9 @@ test('what a voter sees', { timeout: 600_000 }, async (t) => {
   const world = { cluster, team, site, page };
   await t.test('an author adds a document', () => addDocument(world));
   await t.test('a ballot lists it, and checks a copy', () => checkDocument(world));
-  await t.test('pasted cells are a table', () => showTables(world));
+  await t.test('lines with tabs are a table', () => showTables(world));
+  await t.test('a paste becomes a table in the editor', () => pasteCells(world));
+  await t.test('no amount breaks on a phone', () => keepAmounts(world));
   await t.test('a ballot says for whom it counts, and who reads it', () => showTerms(world));
   await t.test('a poll for a date shows who can come, and is no election', () => findDate(world));
   assert.deepEqual(page.faults, []);

@@ -62,8 +62,8 @@ function textsOfAllInvisible() {
 
 // --- Comparisons ---
 
-// Markdown may turn white space and the punctuation of ASCII into formatting. All other characters must be shown, in their order.
-const wordsOf = (text) => text.replace(/[^A-Za-z0-9\P{ASCII}]|\s/gu, '');
+// Markdown may turn white space and the punctuation of ASCII into formatting. A tab may get the mark ⇥. All other characters must be shown, in their order.
+const wordsOf = (text) => text.replace(/[^A-Za-z0-9\P{ASCII}]|[\s⇥]/gu, '');
 const flat = (node) => (Array.isArray(node) ? node.flatMap(flat) : node?.props ? [node, ...flat(node.props.children)] : [node]);
 // People see the x of a task as a ticked box, and <br> as a line break.
 const shownAs = (node) => (typeof node === 'string' ? node : node?.props?.checked ? 'x' : node?.type === 'br' && node.props['data-mark'] ? 'br' : '');

@@ -18,12 +18,7 @@ const CLUB = 'Riverside Rowing Club';
 const ROOF = 'Shall we mend the boathouse roof?';
 const COMMENT = '[aria-label="Comment by Omar Haddad"]';
 const NAMES = ['Mira Novak', 'Omar Haddad', 'Ben Okafor'];
-const ACCOUNTS = [
-  'The board asks you to approve the accounts.\n',
-  '\tIncome\tExpenses',
-  'Regattas\t4,100\t900',
-  'Boathouse\t\t2,750\n\n',
-].join('\n');
+const ACCOUNTS = '\tIncome\tExpenses\nRegattas\t4,100\t900\nBoathouse\t\t2,750\n';
 
 const guides = ['START', 'MEMBERS', 'INVITATIONS', 'DOCUMENTS', 'TAKING_DOWN']
   .map((name) => read(`docs/guides/${name}.md`).replace(/\s+/g, ' '))
@@ -221,14 +216,18 @@ async function showAccounts(group) {
   await press(chair, 'New');
   await press(chair, 'Make a proposal');
   await fillIn(chair, 'Title', 'Approve the accounts for 2026');
-  await paste(chair, 'What do you propose, and why?', ACCOUNTS);
+  await paste(
+    chair,
+    'What do you propose, and why?',
+    'The board asks you to approve the accounts.',
+  );
+  await chair.keyboard.sendCharacter(ACCOUNTS);
+  await chair.waitForSelector('.preview table');
   await press(chair, 'Add a document');
   await chooseFile(group, chair, 'Choose the file');
   await fillIn(chair, 'Address where members get it', 'https://cloud.example.org/s/abc');
   await show(chair, 'document-add', 'Accounts 2026.pdf', 'Insert the link', 'Add a document');
   await press(chair, 'Insert the link');
-  await press(chair, 'Preview');
-  await chair.waitForSelector('.preview table');
   await press(chair, 'Submit the proposal');
   await waitFor(chair, 'the proposal', () => location.pathname.startsWith('/proposals/'));
   await omar.goto(chair.url());

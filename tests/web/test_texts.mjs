@@ -16,7 +16,8 @@ const { joinAbove, moveDown, moveUp } = await pageModule('lib/ranking.ts');
 const { tableOf } = await pageModule('lib/save.ts');
 const { listedCategory } = await pageModule('lib/steps.ts');
 const { groupsOf } = await pageModule('lib/thread.ts');
-const { isTooComplex, markdownElements } = await pageModule('parts/markdown_tree.ts');
+const { isTooComplex } = await pageModule('lib/markdown_cost.ts');
+const { markdownElements } = await pageModule('parts/markdown_tree.ts');
 
 // Returns elements as HTML: tags with their attributes, and escaped text.
 function written(node) {
@@ -47,7 +48,7 @@ test('what GitHub adds to Markdown is formatted', () => {
   assert.equal(markdown('a<br>b<BR />c<br d>'), '<p>a<br></br>b<br></br>c<span>&lt;br d></span></p>');
   assert.equal(markdown('a\n\n<br>\n<br/>\n\nb'), '<p>a</p><br></br><br></br><p>b</p>');
   assert.equal(markdown('a[^n] b[^m]\n\n[^n]: *c*\n[^unused]: d'),
-    '<p>a<sup><button>n</button></sup> b[^m]</p><div><sup>n</sup><div><p><em>c</em></p></div></div><div><sup>unused</sup><div><p>d</p></div></div>');
+    '<p>a<sup><button>[n]</button></sup> b[^m]</p><div><sup>n</sup><div><p><em>c</em></p></div></div><div><sup>unused</sup><div><p>d</p></div></div>');
   assert.equal(markdown('---\ntitle: A: b\ntags:\n  - c\n  - d: e\n---\n# f'), '<dl><dt>title</dt><dd>A: b</dd><dt>tags</dt><dd>  - c\n  - d: e</dd></dl><h3>f</h3>');
   assert.equal(markdown('\ufeff---\r\na: b\r\n---\r\n\ufeffc'), '<dl><dt>a</dt><dd>b</dd></dl><p>\\ufeffc</p>');
   assert.equal(markdown('---\n# a\nb: c\n---'), '<pre># a\nb: c</pre>');

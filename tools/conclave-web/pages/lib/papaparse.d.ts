@@ -3,6 +3,10 @@
  */
 declare module 'papaparse' {
   const papa: {
+    parse(
+      text: string,
+      options: { delimiter: string; newline: string; fastMode: boolean },
+    ): { data: string[][]; errors: unknown[] };
     unparse(
       table: { fields: string[]; data: unknown[][] },
       options: { escapeFormulae: boolean | RegExp },

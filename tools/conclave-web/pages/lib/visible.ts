@@ -73,6 +73,9 @@ const withElectionInWords = (text: string) =>
     t('Election: {group}', { group: titleWords(group.toLowerCase(), group) }),
   );
 
+/** Returns a member's text in pieces that `withElectionInWords` leaves alone. */
+export const untranslated = (text: string) => text.split(/(?<=^Election)(?=: )/);
+
 /**
  * Installs a rendering hook that escapes the invisible characters of every text, so no page can
  * forget it. The values of input fields stay as they are, because the member signs them.

@@ -10,6 +10,7 @@ type InputProps = {
   change: (value: string) => void;
   as?: 'textarea';
   type?: 'number' | 'date' | 'datetime-local';
+  onBeforeInput?: (event: InputEvent) => void;
   onKeyDown?: (event: KeyboardEvent) => void;
 } & Pick<
   InputHTMLAttributes,

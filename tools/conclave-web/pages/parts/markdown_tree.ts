@@ -2,13 +2,16 @@
 // each element itself, for known kinds of nodes only. All other content stays text, so a text
 // cannot insert HTML, scripts or pictures from other sites.
 //
-// AI agents read the source of a text, so people must see every word of it, also those that
-// Markdown usually hides: addresses and titles of links, link definitions, the words after a code
-// fence, entities, and the numbers of list items and footnotes. Only white space, punctuation, the
-// x of a task and <br> may turn into formatting. A block whose elements would lose anything else is
-// shown as its source. The id in a mention gives way to the member's name.
+// Formatting never adds, drops, changes or moves a letter, a digit, or the sign of an amount or a
+// sum. So a mark that could be a sign stays visible, and so do the words that Markdown usually
+// hides, which AI agents read in the source: addresses and titles of links, link definitions, the
+// words after a code fence, entities, and the numbers of list items and footnotes. Only other
+// punctuation, the x of a task and <br> may turn into formatting. A block whose elements would lose
+// anything else is shown as written. The id in a mention gives way to the member's name.
 import type {
   Code,
+  Delete,
+  Emphasis,
   FootnoteDefinition,
   FootnoteReference,
   Image,
@@ -18,31 +21,30 @@ import type {
   List,
   ListItem,
   Nodes as Node,
-  Table,
+  Strong,
+  Text,
 } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { gfmFromMarkdown } from 'mdast-util-gfm';
 import { cjkFriendlyExtension } from 'micromark-extension-cjk-friendly';
 import { gfm } from 'micromark-extension-gfm';
-import {
-  h,
-  isValidElement,
-  type ComponentChildren,
-  type ComponentType,
-  type TargetedMouseEvent,
-} from 'preact';
+import { h, type ComponentChildren, type ComponentType, type TargetedMouseEvent } from 'preact';
 import { t } from '../lib/language.tsx';
+import { isTooComplex } from '../lib/markdown_cost.ts';
 import { MENTIONS_MAX, splitMentions } from '../lib/mention.ts';
-import { COLUMNS_MAX, withTables } from '../lib/pasted.ts';
-import { visible } from '../lib/visible.ts';
+import { COLUMNS_MAX, hasAmounts, isTable, splitAtTabs } from '../lib/tabs.ts';
+import { untranslated, visible } from '../lib/visible.ts';
 import { CheckCopy, hashIn } from './document.tsx';
+import { tableOf, textOf } from './markdown_table.ts';
 
 /**
  * The context of a node. `outline` has the depths of the enclosing headings, and `links` the
- * addresses of links such as [text][name]. `mentioned` has the ids that `Mention` shows.
+ * addresses of links such as [text][name]. `mentioned` has the ids that `Mention` shows. In a text
+ * with items that begin with "+" (`hasPlus`), the "-" of an item is a sign too.
  */
 type State = {
   source: string;
+  hasPlus?: boolean;
   level: number;
   outline: number[];
   links: Map<string, string>;
@@ -56,14 +58,13 @@ const AUTO = { dir: 'auto' } as const;
 const HEADING_MAX = 6;
 /** More lists and quotations inside each other would push words off the screen of a phone. */
 const NESTING_MAX = 6;
-/** In a table with more columns, a narrow screen shows each row as a list of its cells. */
-const NARROW_COLUMNS_MAX = 8;
-/** The minimum width of a table column fits words of up to this length. Longer words may break. */
-const WORD_MAX = 14;
-/** Each cell of a wide table repeats this many characters of its column's heading. */
-const LABEL_MAX = 40;
 /** White space and the punctuation of ASCII, which Markdown uses as markup. */
-const MARKS = /[\s!-/:-@[-`{-~]/g;
+const MARKS = /[\s!-/:-@[-`{-~]+/g;
+/** The start of an amount, such as "300", "**€5" or "EUR 20". */
+const AMOUNT = /[\s*_~`(=+−-]{0,9}[A-Z]{0,3}\p{Sc}?\s?[.,]?\p{N}/u.source;
+const SIGNED_ITEM = new RegExp(`^[-*]${AMOUNT}`, 'u');
+const GREATER_THAN = new RegExp(`^[ \\t>]*>${AMOUNT}`, 'mu');
+const THOUSANDS_SPACE = /(?<=\b\d{1,3}) (?=\d{3}\b)/g;
 /** The only HTML that takes effect. It is the only way to break a line in a table. */
 const LINE_BREAK = /<br ?\/?>/gi;
 /**
@@ -71,59 +72,6 @@ const LINE_BREAK = /<br ?\/?>/gi;
  * line that is not a comment must be a field.
  */
 const FRONT_MATTER = /^---[ \t]*\n((?:#.*\n)*[\w-][\w -]*:(?=\s)[^]*?)\n---[ \t]*(?:\n|$)/;
-/**
- * Matches the marks that can make the parser scan the rest of their block, including punctuation
- * and entities that could end a URL.
- */
-const COSTLY = /[*_~]{1,2}|[\]<]|[!"'),.:;?]{4}|&\w+;/g;
-/**
- * The parser's time grows with the square of the number of marks in a block. Ordinary texts stay
- * far below these limits.
- */
-const MARKS_MAX = 1000;
-/** The most characters that the parser may scan in all blocks together (see searchedIn). */
-const SEARCHED_MAX = 16_000_000;
-/**
- * The most pictures in a block, because nested pictures cost the parser much more than other
- * markup.
- */
-const PICTURES_MAX = 30;
-/**
- * The parser's time also grows with the square of the number of lines, list items and quotation
- * marks in a text.
- */
-const STARTS_MAX = 4000;
-/** The marks of lists, quotations and footnotes at the start of a line. */
-const PREFIX = /^(?:[ \t]*(?:>|\[\^[^\]\s]+]:|(?:[-*+]|\d{1,9}[.)])(?=\s)))+/gm;
-const DEPTH_MAX = 15;
-const FAR_INDENTED = /^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
-
-const countOf = (pattern: RegExp, text: string) => text.match(pattern)?.length ?? 0;
-
-const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + number, 0);
-
-/**
- * Estimates how many characters the parser searches in a block. If the block has a "[", the parser
- * also searches backwards from each word. That search is faster, so it is weighted less.
- */
-const searchedIn = (block: string) =>
-  block.length * countOf(COSTLY, block) +
-  (block.includes('[') ? countOf(/\w+|[^\w\s]/g, block) ** 2 / 12 : 0);
-
-/** Returns true if the parser would take too long for this text. */
-export function isTooComplex(text: string) {
-  const depths = (text.match(PREFIX) ?? []).map((prefix) => countOf(/>|[^>\s]+/g, prefix));
-  const blocks = text.split(/\n[ \t]*\n/);
-  return (
-    FAR_INDENTED.test(text) ||
-    depths.some((depth) => depth > DEPTH_MAX) ||
-    countOf(/\n/g, text) + sumOf(depths) > STARTS_MAX ||
-    blocks.some(
-      (block) => countOf(COSTLY, block) > MARKS_MAX || countOf(/!\[/g, block) > PICTURES_MAX,
-    ) ||
-    sumOf(blocks.map(searchedIn)) > SEARCHED_MAX
-  );
-}
 
 /** Returns the address if links to it are allowed, or else null. */
 export function safeAddress(address: string) {
@@ -131,7 +79,12 @@ export function safeAddress(address: string) {
   return url && ['http:', 'https:', 'mailto:'].includes(url.protocol) ? url.href : null;
 }
 
-const verbatim = (text: string) => h('p', { class: 'verbatim', ...AUTO }, text);
+/** Returns a piece of a member's text, in which no line ends within a number such as 12 345. */
+const literal = (text: string) => untranslated(text.replace(THOUSANDS_SPACE, '\xa0'));
+
+/** Returns a block as it was written, with its tabs marked. */
+const verbatim = (text: string) =>
+  h('p', { class: 'verbatim', ...AUTO }, literal(text.replaceAll('\t', ' ⇥ ')));
 
 const sourceOf = ({ position }: Node, { source }: State) =>
   source.slice(position?.start.offset ?? 0, position?.end.offset ?? 0);
@@ -141,6 +94,9 @@ const sourceOf = ({ position }: Node, { source }: State) =>
  * address it is only text.
  */
 function linkOf(node: Link | Image | LinkReference | ImageReference, state: State) {
+  // The parser removes all marks from the description of a picture.
+  if ('alt' in node && !sourceOf(node, state).startsWith(`![${node.alt}]`))
+    return sourceOf(node, state);
   const href = safeAddress('url' in node ? node.url : (state.links.get(node.identifier) ?? ''));
   const content =
     'children' in node
@@ -164,7 +120,7 @@ const codeOf = ({ lang, meta, value }: Code) =>
     'pre',
     null,
     lang && h('span', { class: 'quiet' }, meta ? `${lang} ${meta}\n` : `${lang}\n`),
-    h('code', null, value),
+    h('code', null, untranslated(value)),
   );
 
 /** Returns HTML as text, unless it has only line breaks. */
@@ -205,8 +161,25 @@ function boxOf(item: ListItem, state: State) {
 }
 
 /**
- * Returns a list. Its items have the numbers that the author wrote, and their paragraphs get
- * elements only if the list has blank lines.
+ * Returns bold, italic or struck text, unless one of its marks could be a sign in a sum, as in
+ * 12*80*2. Scripts without capitals may have no space beside a bold word.
+ */
+function emphasisOf(node: Emphasis | Strong | Delete, name: string, state: State) {
+  const [start, end] = [node.position?.start.offset ?? 0, node.position?.end.offset ?? 0];
+  const mark = state.source.slice(start, start + (name === 'em' ? 1 : 2));
+  const before = state.source.slice(Math.max(0, start - 9), start);
+  const after = state.source.slice(end, end + 9);
+  const [left, right] =
+    name === 'em'
+      ? [/(?:[\p{L}\p{Sc})\]%]|\p{N} ?)[*_~]*$/u, /^[*_~]*(?:[\p{L}\p{Sc}(]| ?\p{N})/u]
+      : [/[\p{LC}\p{N})][*_~]*$/u, /^[*_~]*[\p{LC}\p{N}(]/u];
+  const content = childrenOf(node, state);
+  return left.test(before) || right.test(after) ? [mark, content, mark] : h(name, null, content);
+}
+
+/**
+ * Returns a list. Its items have the numbers and signs that the author wrote, and their paragraphs
+ * get elements only if the list has blank lines.
  */
 function listOf({ ordered, spread, children: items }: List, state: State) {
   const contents = (item: ListItem) => {
@@ -216,22 +189,18 @@ function listOf({ ordered, spread, children: items }: List, state: State) {
     const box = boxOf(item, state);
     return box ? h('div', { class: 'checked-item' }, box, h('div', null, blocks)) : blocks;
   };
-  if (!ordered)
+  const sources = items.map((item) => sourceOf(item, state));
+  if (!ordered && !state.hasPlus && !sources.some((source) => SIGNED_ITEM.test(source)))
     return h(
       'ul',
       AUTO,
       items.map((item) => h('li', null, contents(item))),
     );
   return h(
-    'ol',
+    ordered ? 'ol' : 'ul',
     { role: 'list', ...AUTO },
-    items.map((item) =>
-      h(
-        'li',
-        null,
-        h('span', null, /\d+[.)]/.exec(sourceOf(item, state))?.[0]),
-        h('div', null, contents(item)),
-      ),
+    items.map((item, i) =>
+      h('li', null, h('span', null, /\S+/.exec(sources[i])?.[0]), h('div', null, contents(item))),
     ),
   );
 }
@@ -254,7 +223,7 @@ function referenceOf({ identifier, label }: FootnoteReference) {
         'aria-label': t('Footnote {label}', { label: label ?? '' }),
         onClick,
       },
-      label,
+      `[${label}]`, // without brackets, a label after a number would be its power
     ),
   );
 }
@@ -281,76 +250,12 @@ function frontMatterOf(yaml: string) {
   );
 }
 
-/** Returns the text that elements show. */
-function textOf(shown: unknown): string {
-  if (Array.isArray(shown)) return shown.map(textOf).join('');
-  if (!isValidElement(shown)) return typeof shown === 'string' ? shown : '';
-  const props: { 'data-mark'?: string; children?: unknown } = shown.props;
-  return props['data-mark'] ?? textOf(props.children);
-}
-
-/**
- * Returns the minimum width of each column: that of its longest word. Tables never scroll, so all
- * widths shrink in proportion if together they do not fit.
- * @param rows the elements of each cell
- */
-function widthsOf(rows: ComponentChildren[][]) {
-  const letters: number[] = [];
-  for (const row of rows) {
-    row.forEach((cell, i) => {
-      letters[i] = textOf(cell)
-        .split(/[ \n]/)
-        .reduce((most, word) => Math.max(most, Math.min(word.length, WORD_MAX)), letters[i] ?? 1);
-    });
-  }
-  const widths = letters.map((count) => count + 2); // with the gap to the next column
-  const all = sumOf(widths);
-  return widths.map((width) => `min(${width}ch, ${Math.floor((100 * width) / all)}cqw)`);
-}
-
-function tableOf({ align, children }: Table, state: State) {
-  const [head, ...rows] = children.map((row) =>
-    row.children.map((cell) => childrenOf(cell, state)),
-  );
-  const widths = widthsOf([head, ...rows]);
-  const isWide = widths.length > NARROW_COLUMNS_MAX;
-  const row = (cells: ComponentChildren[], name: string) =>
-    h(
-      'tr',
-      null,
-      cells.map((cell, i) =>
-        h(
-          textOf(cell) === '' ? 'td' : name, // an empty corner is no heading
-          {
-            class: align?.[i] ? `align-${align[i]}` : undefined,
-            style: { minWidth: widths[i] },
-            'data-label': isWide ? textOf(head[i]).slice(0, LABEL_MAX) : undefined,
-          },
-          cell,
-        ),
-      ),
-    );
-  return h(
-    'div',
-    { class: isWide ? 'table wide-table' : 'table' },
-    h(
-      'table',
-      AUTO,
-      h('thead', null, row(head, 'th')),
-      h(
-        'tbody',
-        null,
-        rows.map((each) => row(each, 'td')),
-      ),
-    ),
-  );
-}
-
 /** Returns a text with an element for each mention. Ids cost requests, so there is a limit. */
-function textWithMentions(text: string, { Mention, mentioned }: State) {
-  if (!Mention) return text;
-  return splitMentions(text).map((part, at) => {
-    if (at % 2 === 0) return part;
+function textWithMentions(node: Text, state: State) {
+  const { Mention, mentioned } = state;
+  if (!Mention || sourceOf(node, state).includes('\\@')) return literal(node.value);
+  return splitMentions(node.value).map((part, at) => {
+    if (at % 2 === 0) return literal(part);
     if (mentioned.size < MENTIONS_MAX) mentioned.add(part);
     const mark = `@${part}`;
     return mentioned.has(part) ? h('span', { 'data-mark': mark }, h(Mention, { id: part })) : mark;
@@ -360,21 +265,24 @@ function textWithMentions(text: string, { Mention, mentioned }: State) {
 function element(node: Node, state: State): ComponentChildren {
   switch (node.type) {
     case 'text':
-      return textWithMentions(node.value, state);
+      return textWithMentions(node, state);
     case 'html':
       return htmlOf(node.value);
     case 'paragraph':
       return h('p', AUTO, childrenOf(node, state));
     case 'heading':
+      // An underline of one or two characters could be a sign.
+      if (/\n[ \t>]*[-=]{1,2}[ \t]*$/.test(sourceOf(node, state)))
+        return verbatim(sourceOf(node, state));
       return h(`h${headingLevel(node.depth, state)}`, AUTO, childrenOf(node, state));
     case 'emphasis':
-      return h('em', null, childrenOf(node, state));
+      return emphasisOf(node, 'em', state);
     case 'strong':
-      return h('strong', null, childrenOf(node, state));
+      return emphasisOf(node, 'strong', state);
     case 'delete':
-      return h('del', null, childrenOf(node, state));
+      return emphasisOf(node, 'del', state);
     case 'inlineCode':
-      return h('code', null, node.value);
+      return h('code', null, untranslated(node.value));
     case 'code':
       return codeOf(node);
     case 'break':
@@ -382,11 +290,16 @@ function element(node: Node, state: State): ComponentChildren {
     case 'thematicBreak':
       return h('hr', null);
     case 'blockquote':
+      if (GREATER_THAN.test(sourceOf(node, state))) return verbatim(sourceOf(node, state));
       return h('blockquote', null, childrenOf(node, state));
     case 'list':
       return listOf(node, state);
     case 'table':
-      return tableOf(node, state);
+      return tableOf(
+        node.children.map((row) => row.children.map((cell) => childrenOf(cell, state))),
+        node.align ?? [],
+        true,
+      );
     case 'footnoteReference':
       return referenceOf(node);
     case 'footnoteDefinition':
@@ -402,40 +315,50 @@ function element(node: Node, state: State): ComponentChildren {
 }
 
 function isTooWide(node: Node, nesting = 0): boolean {
-  if (nesting > NESTING_MAX || (node.type === 'tableRow' && node.children.length > COLUMNS_MAX))
-    return true;
+  if (nesting > NESTING_MAX) return true;
+  if (node.type === 'table') {
+    const width = Math.min(node.children[0].children.length, COLUMNS_MAX);
+    return node.children.some((row) => row.children.length > width);
+  }
   const inner = nesting + Number(['list', 'blockquote', 'footnoteDefinition'].includes(node.type));
   return 'children' in node && node.children.some((child) => isTooWide(child, inner));
 }
+
+/** Returns a text without marks, but with a space in place of those between two digits. */
+const wordsOf = (text: string) =>
+  text.replace(MARKS, (marks, at: number) =>
+    /\p{N}{2}/u.test(text[at - 1] + text[at + marks.length]) ? ' ' : '',
+  );
 
 /**
  * Returns the elements of a block if they show all words of `source`, or else the source itself.
  */
 function blockOf(block: Node, source: string, state: State) {
   const shown = isTooWide(block) ? null : element(block, state);
-  return shown && textOf(shown).replace(MARKS, '') === source.replace(MARKS, '')
+  return shown && wordsOf(textOf(shown)) === wordsOf(source)
     ? shown
     : verbatim(source.replace(/^\s*\n/, '').trimEnd());
 }
 
 const parse = (source: string) =>
   fromMarkdown(source, {
-    extensions: [gfm(), cjkFriendlyExtension(), { disable: { null: ['characterReference'] } }],
+    extensions: [
+      gfm({ singleTilde: false }),
+      cjkFriendlyExtension(),
+      { disable: { null: ['characterReference'] } },
+    ],
     mdastExtensions: [gfmFromMarkdown()],
   });
 
-function blocksOf(text: string, level: number, Mention: State['Mention']) {
-  const source = withTables(text);
-  if (isTooComplex(source)) return verbatim(text);
+function blocksOf(state: State) {
+  const { source, links } = state;
   const tree = parse(source);
-  const links = new Map<string, string>();
   const collect = (node: Node) => {
     if (node.type === 'definition' && !links.has(node.identifier))
       links.set(node.identifier, node.url);
     if ('children' in node) node.children.forEach(collect);
   };
   collect(tree);
-  const state = { source, level, outline: [], links, Mention, mentioned: new Set<string>() };
   const ends = [
     0,
     ...tree.children.slice(0, -1).map(({ position }) => position?.end.offset),
@@ -444,14 +367,39 @@ function blocksOf(text: string, level: number, Mention: State['Mention']) {
   return tree.children.map((block, i) => blockOf(block, source.slice(ends[i], ends[i + 1]), state));
 }
 
+/** Returns lines with tabs as a table. Nothing tells whether its first row is a heading. */
+function cellsOf(text: string) {
+  const rows = text.split('\n').map((line) => line.split('\t'));
+  if (!isTable(rows)) return verbatim(text);
+  const align = rows[0].map((_, column) => (hasAmounts(rows, column) ? 'right' : null));
+  return tableOf(
+    rows.map((row) => row.map(literal)),
+    align,
+    false,
+  );
+}
+
 /** Returns the elements of a text. Its headings begin at `level`. */
 export function markdownElements(text: string, level: number, Mention?: State['Mention']) {
   // Editors on Windows begin a file with a byte order mark.
   const source = visible(text.replace(/^\ufeff/, ''));
+  if (isTooComplex(source)) return verbatim(source);
   const front = FRONT_MATTER.exec(source);
-  return front
-    ? [frontMatterOf(front[1]), blocksOf(source.slice(front[0].length), level, Mention)]
-    : blocksOf(source, level, Mention);
+  const hasPlus = /^[ \t>]*\+\s/m.test(source);
+  const shared = {
+    hasPlus,
+    level,
+    outline: [],
+    links: new Map(),
+    Mention,
+    mentioned: new Set<string>(),
+  };
+  return [
+    front && frontMatterOf(front[1]),
+    splitAtTabs(source.slice(front?.[0].length)).map((part) =>
+      part.isMarkdown ? blocksOf({ ...shared, source: part.text }) : cellsOf(part.text),
+    ),
+  ];
 }
 
 function documentsIn(node: Node): Link[] {

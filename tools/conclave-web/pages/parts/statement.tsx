@@ -3,6 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { t, tx } from '../lib/language.tsx';
+import { pasteTable } from '../lib/paste.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { fullTime } from '../lib/time.tsx';
 import { Act } from './act.tsx';
@@ -36,7 +37,13 @@ function Form({ place, present }: { place: Place; present: string }) {
     <details class="screen-only">
       <summary>{present ? t('Correct the statement') : t('Say what this means')}</summary>
       <div class="stack">
-        <Input as="textarea" label={t('Statement')} value={text} change={setText} />
+        <Input
+          as="textarea"
+          label={t('Statement')}
+          onBeforeInput={pasteTable}
+          value={text}
+          change={setText}
+        />
         <Act key={text} label={t('Publish the statement')} command={command}>
           <p>
             {t('It stands beside the result, with your name, and does not change it.')}{' '}

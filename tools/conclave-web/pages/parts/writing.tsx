@@ -12,6 +12,7 @@ import {
   withIds,
   withNames,
 } from '../lib/mention.ts';
+import { pasteTable } from '../lib/paste.ts';
 import { lazy } from './lazy.tsx';
 import { Markdown } from './markdown.tsx';
 import { Face, Name } from './person.tsx';
@@ -184,6 +185,9 @@ export function Writing({
           onInput={(event) => {
             named.type(event.currentTarget.value);
             look();
+          }}
+          onBeforeInput={async (event) => {
+            if (await pasteTable(event)) setPreview(true);
           }}
           onKeyDown={keyDown}
           onClick={look}

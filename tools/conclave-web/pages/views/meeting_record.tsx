@@ -12,6 +12,7 @@ import { locale, t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { useNames } from '../lib/names.ts';
 import { readList } from '../lib/pages.ts';
+import { pasteTable } from '../lib/paste.ts';
 import { isOpening } from '../lib/phase.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
@@ -180,6 +181,7 @@ function Minutes({
       <Input
         as="textarea"
         label={t('Minutes')}
+        onBeforeInput={pasteTable}
         help={t('Add what was said, and who else was there. They appear among the notes.')}
         value={text}
         change={setText}

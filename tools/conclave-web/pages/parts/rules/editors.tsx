@@ -2,6 +2,7 @@
 import { useId } from 'preact/hooks';
 import { useGroups } from '../../lib/groups.ts';
 import { t } from '../../lib/language.tsx';
+import { pasteTable } from '../../lib/paste.ts';
 import {
   DAY_MS,
   isSame,
@@ -77,7 +78,13 @@ export function TextValue({
       apply={(text) => withValue(rules, place.path, text.trim() || undefined)}
       editor={(text, set) =>
         isLong ? (
-          <Input as="textarea" label={t('Text')} value={text} change={set} />
+          <Input
+            as="textarea"
+            label={t('Text')}
+            onBeforeInput={pasteTable}
+            value={text}
+            change={set}
+          />
         ) : (
           <Input label={t('Name')} required value={text} change={set} />
         )

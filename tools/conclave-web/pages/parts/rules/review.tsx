@@ -6,6 +6,7 @@ import { pathOf } from '../../lib/api.ts';
 import { useKept } from '../../lib/kept.ts';
 import { t } from '../../lib/language.tsx';
 import { nextId } from '../../lib/next_id.ts';
+import { pasteTable } from '../../lib/paste.ts';
 import { isAmong, useReader } from '../../lib/reader.ts';
 import { navigate } from '../../lib/router.ts';
 import { checkRules, isSame, packedText, type InForce, type Rules } from '../../lib/rules.ts';
@@ -167,6 +168,7 @@ export function ReviewAmendment({ rules, inForce, done }: Draft & { inForce: InF
       <Input
         as="textarea"
         label={t('Why should we change it?')}
+        onBeforeInput={pasteTable}
         value={reason}
         change={setReason}
       />
