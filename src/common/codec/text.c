@@ -1,7 +1,6 @@
 /* Makes text from other users safe to print, and measures its width. See text.h. */
 #include "common/codec/text.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <wchar.h>
 
@@ -152,6 +151,21 @@ static bool needs_escape(uint32_t before, uint32_t code_point, struct slice rest
                      : !may_select(before, code_point, after);
 }
 
+/* Appends a number in hexadecimal, with at least so many digits. snprintf would make a text of
+ * control characters more than ten times slower than prose. */
+static void append_escape(struct buffer *buffer, const char *prefix, uint32_t number,
+                          unsigned digits)
+{
+    while (number >> (4 * digits) != 0) {
+        digits++;
+    }
+    buffer_append_text(buffer, prefix);
+    while (digits > 0) {
+        digits--;
+        buffer_append(buffer, &"0123456789abcdef"[(number >> (4 * digits)) & 0xfu], 1);
+    }
+}
+
 void text_safe(struct buffer *buffer, struct slice text, enum text_lines lines)
 {
     ASSERT(buffer != NULL);
@@ -160,10 +174,8 @@ void text_safe(struct buffer *buffer, struct slice text, enum text_lines lines)
         uint32_t code_point = 0;
         uint32_t kept = 0;
         size_t size = codec_utf8_decode(text, &code_point);
-        char escape[16];
         if (size == 0) {
-            snprintf(escape, sizeof escape, "\\x%02x", (unsigned)text.data[0]);
-            buffer_append(buffer, escape, strlen(escape));
+            append_escape(buffer, "\\x", text.data[0], 2);
             size = 1;
         } else if (code_point == '\n' || code_point == '\t') {
             buffer_append(buffer, lines == TEXT_LINES ? (const void *)text.data : " ", 1);
@@ -173,9 +185,8 @@ void text_safe(struct buffer *buffer, struct slice text, enum text_lines lines)
             size = flag_size(text);
             buffer_append(buffer, text.data, size);
         } else if (needs_escape(before, code_point, slice_of(text.data + size, text.size - size))) {
-            snprintf(escape, sizeof escape, code_point < 0x80 ? "\\x%02x" : "\\u%04x",
-                     (unsigned)code_point);
-            buffer_append(buffer, escape, strlen(escape));
+            bool is_ascii = code_point < 0x80;
+            append_escape(buffer, is_ascii ? "\\x" : "\\u", code_point, is_ascii ? 2 : 4);
         } else {
             buffer_append(buffer, text.data, size);
             kept = code_point;
