@@ -69,14 +69,15 @@ static const char *escape(struct scope *scope, void (*add)(struct builder *text,
 /* --- Limits --- */
 
 /* Returns the escaped text. If that has more than `limit_bytes`, it ends with an ellipsis after a
- * whole character. */
+ * whole character, and never inside a number. */
 static const char *shorten(struct scope *scope, const struct form *form, const char *text,
                            size_t limit_bytes)
 {
     struct builder escaped = builder_begin(scope);
     size_t cut = 0;
     for (size_t size; (size = words_character_size(text)) > 0; text += size) {
-        cut = escaped.size + strlen(ELLIPSIS) <= limit_bytes ? escaped.size : cut;
+        bool may_cut = strchr("0123456789.,", *text) == nullptr;
+        cut = may_cut && escaped.size + strlen(ELLIPSIS) <= limit_bytes ? escaped.size : cut;
         for (size_t i = 0; i < size; i++) {
             form->escape(&escaped, text[i]);
         }
