@@ -9,6 +9,9 @@
 /* Appends a text as one line of HTML, which is also valid in an attribute with double quotes. */
 void escape_html(struct buffer *out, const char *text);
 
+/* Appends a piece of a text that has passed text_safe as HTML, with its spaces and line feeds. */
+void escape_html_slice(struct buffer *out, struct slice text);
+
 /* Appends a text as one line of Markdown that is displayed as the original text. It may stand
  * anywhere in a line, begin a line or a list item, or fill a cell of a table. */
 void escape_markdown(struct buffer *out, const char *text);
@@ -17,23 +20,9 @@ void escape_markdown(struct buffer *out, const char *text);
  * also on GitHub. Changes the document's nodes. */
 void escape_document(struct buffer *out, cmark_node *document);
 
-/* Replaces the nodes that a viewer of Markdown would hide or obey by visible text: HTML, links,
- * images, the words after a code fence, and invisible characters. */
-void escape_make_visible(cmark_node *block);
-
-/* Parses a member's Markdown with its tables, also those that were pasted from a spreadsheet. A
- * text that is nested too deeply becomes one block of code. The caller frees the document. */
-cmark_node *escape_parse(const char *markdown) MUST_USE;
-
-/* What becomes of the headings in a quote. Only a secretary's may join the outline. */
-enum escape_headings {
-    ESCAPE_BOLD_LINES,
-    ESCAPE_HEADINGS
-};
-
-/* Append a member's Markdown as a block quote, so that it cannot imitate the text around it. */
-void escape_add_quote(cmark_node *parent, const char *markdown, enum escape_headings headings);
-void escape_quoted(struct buffer *out, const char *markdown, enum escape_headings headings,
-                   bool as_html);
+/* Appends a member's text as a fenced block inside a block quote, with `indent` before each line.
+ * Without the fence, a viewer of Markdown would renumber its lists and drop signs. The quote keeps
+ * it from imitating the lines of the file in an editor. */
+void escape_quote(struct buffer *out, const char *text, const char *indent);
 
 #endif

@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "client/report/layout/escape.h"
+#include "client/report/layout/formatted.h"
 #include "client/report/minutes/minutes.h"
+#include "client/words/words.h"
 
 /* The markup before and after a text, or around a list of them. */
 struct markup {
@@ -19,16 +21,15 @@ struct list_markup {
 /* Markdown or HTML. The same functions write both, so their contents cannot differ. */
 struct format {
     void (*escape)(struct buffer *out, const char *text);
-    struct markup kind, title, written, record, section, heading, paragraph, foot;
+    struct markup kind, title, record, section, heading, paragraph, foot;
     struct markup motion, motion_title, entries, entry, clock, entry_text, label, result;
-    struct list_markup facts, names, topics, lines, entry_quote, entry_lines, signers;
+    struct list_markup facts, names, topics, lines, entry_lines, signers;
 };
 
 static const struct format markdown = {
     .escape = escape_markdown,
     .kind = {"# ", ": "},
     .title = {"", "\n"},
-    .written = {"\n", ""},
     .record = {"\n# ", "\n"},
     .heading = {"\n## ", "\n"},
     .paragraph = {"\n", "\n"},
@@ -43,7 +44,6 @@ static const struct format markdown = {
     .names = {{"\n", ""}, {"- ", "\n"}},
     .topics = {{"\n", ""}, {". ", "\n"}, true},
     .lines = {{"", ""}, {"\n", "\n"}},
-    .entry_quote = {{"", ""}, {"\n  > ", "\n"}},
     .entry_lines = {{"\n", ""}, {"  - ", "\n"}},
     .signers = {{"", ""}, {"\n", ": ______________________________\n"}},
 };
@@ -52,7 +52,6 @@ static const struct format html = {
     .escape = escape_html,
     .kind = {"<p class=\"kind\">", "</p>\n"},
     .title = {"<h1 dir=\"auto\">", "</h1>\n"},
-    .written = {"<div dir=\"auto\">", "</div>\n"},
     .record = {"<h2 class=\"record\">", "</h2>\n"},
     .section = {"<section>\n", "</section>\n"},
     .heading = {"<h2>", "</h2>\n"},
@@ -70,7 +69,6 @@ static const struct format html = {
     .names = {{"<ul class=\"names\">\n", "</ul>\n"}, {"<li><bdi>", "</bdi></li>\n"}},
     .topics = {{"<ol>\n", "</ol>\n"}, {"<li><bdi>", "</bdi></li>\n"}},
     .lines = {{"", ""}, {"<p>", "</p>\n"}},
-    .entry_quote = {{"<blockquote>", "</blockquote>"}, {"<p dir=\"auto\">", "</p>"}},
     .entry_lines = {{"", ""}, {"<p class=\"detail\">", "</p>"}},
     .signers = {{"<ul class=\"signers\">\n", "</ul>\n"}, {"<li>", "</li>\n"}},
 };
@@ -85,14 +83,8 @@ static const char style[] =
     "content:counter(motion) \". \"}\n"
     "p{margin:0 0 .25rem}ul{list-style:none;margin:0;padding:0}ol{margin:0}\n"
     ".kind{font-weight:600}.kind,.facts,.clock,.detail,.foot{color:#49525f}\n"
-    "div ul{list-style:disc;padding-inline-start:2rem}.record{font-size:1.5rem;border:0}\n"
+    ".record{font-size:1.5rem;border:0}\n"
     ".names{columns:13rem}.names li{break-inside:avoid}\n"
-    "blockquote{margin:.375rem 0;padding-inline-start:.75rem;"
-    "border-inline-start:2px solid #8290a2}\n"
-    "table{border-collapse:collapse;margin:.5rem 0;font-size:.9375em;"
-    "font-variant-numeric:tabular-nums}tr{break-inside:avoid}\n"
-    "th,td{padding:.125rem .5rem;border-bottom:1px solid #8290a2;vertical-align:top}"
-    "th:not([align]){text-align:start}\n"
     /* A time hangs in the margin. A whole date is wider, so the text runs on after it. */
     ".entries>li{display:flow-root;padding-inline-start:3.5rem;margin:.5rem 0}\n"
     ".clock{float:inline-start;margin-inline:-3.5rem .5rem;font-variant-numeric:tabular-nums}\n"
@@ -143,37 +135,35 @@ static void put_list(const struct writer *writer, const struct list_markup *mark
     put(writer, markup->around.after);
 }
 
-/* Writes the whole text of a proposal. In Markdown, `indent` keeps it inside an item of a list. */
-static void put_wording(const struct writer *writer, struct answer from, const char *indent)
+/* Writes a signed text. In Markdown, `indent` keeps it inside an item of a list. */
+static void put_signed(const struct writer *writer, const char *text,
+                       enum formatted_headings headings, const char *indent)
 {
-    const char *text = answer_text(from, "wording");
-    struct buffer quoted;
     if (text[0] == '\0') {
         return;
     }
-    buffer_init(&quoted, writer->out->limit);
-    escape_quoted(&quoted, text, ESCAPE_BOLD_LINES, writer->format == &html);
-    put(writer, writer->format->written.before);
-    for (size_t at = 0, size; at < quoted.size; at += size) {
-        const uint8_t *end = memchr(quoted.data + at, '\n', quoted.size - at);
-        size = end == NULL ? quoted.size - at : (size_t)(end - quoted.data) + 1 - at;
-        put(writer, writer->format == &html ? "" : indent);
-        buffer_append(writer->out, quoted.data + at, size);
+    if (writer->format == &html) {
+        formatted_write(writer->out, text, headings);
+    } else {
+        put(writer, "\n");
+        escape_quote(writer->out, text, indent);
     }
-    put(writer, writer->format->written.after);
-    if (quoted.status != CONCLAVE_OK) {
-        writer->out->status = quoted.status;
-    }
-    buffer_close(&quoted);
 }
 
-/* Writes the lines at `path` of an entry, below their label if they have one. */
+/* Writes the lines at `path` of an entry, below their label if they have one. They are not
+ * formatted, because a passage may begin or end inside a table or a span. */
 static void put_quote(const struct writer *writer, struct answer entry, const char *path,
                       const char *label)
 {
-    if (answer_count(entry, path) > 0) {
-        put_field(writer, writer->format->label, entry, label);
-        put_list(writer, &writer->format->entry_quote, entry, path);
+    const char *text = words_list_join(answer_at(entry, path), "\n");
+    if (text[0] == '\0') {
+        return;
+    }
+    put_field(writer, writer->format->label, entry, label);
+    if (writer->format == &html) {
+        formatted_write_plain(writer->out, text);
+    } else {
+        put_signed(writer, text, FORMATTED_BOLD_LINES, "  ");
     }
 }
 
@@ -190,7 +180,7 @@ static void put_entries(const struct writer *writer, struct answer from)
         put_field(writer, format->entry_text, entry, "text");
         put_quote(writer, entry, "struck", "struck_label");
         put_quote(writer, entry, "quote", "quote_label");
-        put_wording(writer, entry, "  ");
+        put_signed(writer, answer_text(entry, "wording"), FORMATTED_BOLD_LINES, "  ");
         put_list(writer, &format->entry_lines, entry, "lines");
         put(writer, format->entry.after);
     }
@@ -204,7 +194,7 @@ static void put_motion(const struct writer *writer, struct answer motion)
     put_field(writer, format->motion_title, motion, "title");
     put_field(writer, format->paragraph, motion, "movers");
     put_field(writer, format->paragraph, motion, "wording_label");
-    put_wording(writer, motion, "");
+    put_signed(writer, answer_text(motion, "wording"), FORMATTED_BOLD_LINES, "");
     put_list(writer, &format->lines, motion, "lines");
     put_entries(writer, motion);
     put_field(writer, format->result, motion, "result");
@@ -218,10 +208,7 @@ static void put_minutes(const struct writer *writer, struct answer minutes)
     put_field(writer, format->title, minutes, "title");
     put_list(writer, &format->facts, minutes, "facts");
     if (answer_has(minutes, "written")) {
-        put(writer, format->written.before);
-        escape_quoted(writer->out, answer_text(minutes, "written.text"), ESCAPE_HEADINGS,
-                      format == &html);
-        put(writer, format->written.after);
+        put_signed(writer, answer_text(minutes, "written.text"), FORMATTED_HEADINGS, "");
         put_field(writer, format->paragraph, minutes, "written.signature");
         put_field(writer, format->record, minutes, "record");
     }
@@ -258,6 +245,7 @@ void meeting_minutes_write_html(struct answer minutes, struct buffer *buffer)
     put_field(&writer, (struct markup){"<title>", ": "}, minutes, "kind");
     put_field(&writer, (struct markup){"", "</title>\n<style>\n"}, minutes, "title");
     put(&writer, style);
+    put(&writer, formatted_style);
     put(&writer, "</style>\n</head>\n<body>\n<main>\n");
     put_minutes(&writer, minutes);
     put(&writer, "</main>\n</body>\n</html>\n");

@@ -36,6 +36,24 @@ static const char *name_at(struct answer item, const char *path)
     return words_name(item.scope, WORDS_MEMBER, answer_text(item, path));
 }
 
+static void add_quote(cmark_node *document, struct scope *scope, const char *text)
+{
+    if (text[0] == '\0') {
+        return;
+    }
+    struct buffer quote;
+    buffer_init(&quote, DECISION_DOCUMENT_BYTES);
+    escape_quote(&quote, text, "");
+    buffer_append(&quote, "", 1);
+    if (quote.status == CONCLAVE_OK) { /* libcmark copies a block of HTML unchanged */
+        (void)cmark_node_set_literal(block_add(document, CMARK_NODE_HTML_BLOCK),
+                                     (const char *)quote.data);
+    } else {
+        scope_fail(scope);
+    }
+    buffer_close(&quote);
+}
+
 /* --- Front matter --- */
 
 static const char *day_of(struct answer time)
@@ -176,7 +194,8 @@ static void add_context(cmark_node *document, const struct decision_document *re
                    answer_text(tally, "title"));
         return;
     }
-    decision_document_add_context(document, answer_text(record->proposal, "body"));
+    add_quote(document, tally.scope,
+              decision_document_context(tally.scope, answer_text(record->proposal, "body")));
     cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
     block_line(line, "Proposal %s, revision %s%s%s: ",
                words_name(tally.scope, WORDS_PROPOSAL, answer_text(tally, "proposal")),
@@ -247,7 +266,7 @@ static void add_text(cmark_node *document, const struct account *account)
     if (account_text(account)[0] != '\0') {
         block_heading(document, 3,
                       words_capital(account->poll.scope, account_text_heading(account)));
-        escape_add_quote(document, account_text(account), ESCAPE_BOLD_LINES);
+        add_quote(document, account->poll.scope, account_text(account));
     }
 }
 

@@ -35,10 +35,10 @@ enum conclave_code decision_document_write(const struct decision_document *recor
  * own name, which needs no escaping in links, and is valid on all systems. */
 const char *decision_document_name(struct scope *scope, const char *decision) MUST_USE;
 
-/* Appends the blocks of the proposal's text that describe its context to `parent`. These are the
- * sections with names such as "Abstract" and "Motivation", or the first section. HTML becomes
- * text. Appends nothing if that would be the whole text, which the record quotes later. */
-void decision_document_add_context(cmark_node *parent, const char *body);
+/* Returns the sections of a proposal's text that describe its context, as they were written. These
+ * have names such as "Abstract" and "Motivation", or else it is the first section. Returns "" if
+ * the text has only one section, because the record quotes the whole text later. */
+[[nodiscard]] const char *decision_document_context(struct scope *scope, const char *body);
 
 /* Adds the section "Considered Options" of a question. */
 void decision_document_add_options(cmark_node *document, struct answer tally);

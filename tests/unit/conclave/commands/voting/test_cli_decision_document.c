@@ -210,24 +210,20 @@ static void marks_of_github_stay_text(void **state)
     const char *text = write_record(
         &markdown,
         decision_with("~~a~~ www.b.example http://c d@e.example $f$ :+1: @g $5 at 10:30:00", "{}"),
-        machine_json("{'body': '| h | i\\n|-|-\\n| j | k | l, w&#119;w.m.example `n|~`'}"), NULL);
+        NULL, NULL);
     assert_non_null(strstr(text, "\n# \\~\\~a\\~\\~ www&#46;b.example http&#58;//c "
                                  "d<span>@</span>e.example $f<span>$</span> <span>:</span>+1: "
                                  "@g $5 at 10:30:00\n"));
-    assert_non_null(strstr(text, "\\|-\\|-  \n> \\| j \\| k \\| l, www&#46;m.example `n|~`\n"));
     buffer_close(&markdown);
 }
 
-/* GitHub needs no "|" for a table with one column. */
-static void a_table_stays_one_and_no_other_line_becomes_one(void **state)
+static void the_signed_text_is_quoted_in_a_fence(void **state)
 {
     (void)state;
     struct buffer markdown;
-    const char *text =
-        write_record(&markdown, decision_with("a", "{}"),
-                     machine_json("{'body': 'a|z\\n-|-\\n1|2\\n\\nb\\n\\\\:--\\nc :-)'}"), NULL);
-    assert_non_null(strstr(text, "> | a | z |\n> | --- | --- |\n> | 1 | 2 |\n"));
-    assert_non_null(strstr(text, "\n> b\n> &#58;--\n> c :-)\n"));
+    const char *text = write_record(&markdown, decision_with("a", "{}"),
+                                    machine_json("{'body': '+ 500 gifts\\n- 300 repairs'}"), NULL);
+    assert_non_null(strstr(text, "\n> ```\n> + 500 gifts\n> - 300 repairs\n> ```\n"));
     buffer_close(&markdown);
 }
 
@@ -262,12 +258,9 @@ static void statuses(void **state)
 /* Expects the context of a proposal with this text. */
 static void expect_context(const char *body, const char *expected)
 {
-    cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
-    decision_document_add_context(document, body);
-    char *text = cmark_render_commonmark(document, CMARK_OPT_DEFAULT, 0);
-    assert_string_equal(text, expected);
-    free(text);
-    cmark_node_free(document);
+    struct scope scope = {};
+    assert_string_equal(decision_document_context(&scope, body), expected);
+    scope_clear(&scope);
 }
 
 static void context_of_a_proposal(void **state)
@@ -275,35 +268,11 @@ static void context_of_a_proposal(void **state)
     (void)state;
     expect_context("# Why tea\n\nfirst\n\n## Abstract\n\na\n\n---\n\n## Plan\n\nb\n\n## "
                    "Motivation\n\nc\n\n### More\n\nd\n",
-                   "a\n\nc\n");
+                   "## Abstract\n\na\n\n---\n\n## Motivation\n\nc\n\n");
     expect_context("---\nid: x\n---\n# T\n\nfirst\n\nsecond\n\n## Plan\n\nb\n",
-                   "first\n\nsecond\n");
-    expect_context("# T\n\n## Plan\n\nb\n", "\n"); /* the record quotes the whole text anyway */
-    expect_context("", "\n");
-}
-
-/* A viewer of Markdown would show neither titles of links, nor the words after a fence. */
-static void context_hides_no_words(void **state)
-{
-    (void)state;
-    static const char *const cases[][2] = {
-        {"[*a*](b \"c\") ![d](e) [](f)", "<p><em>a</em> (b c) d (e)  (f)</p>\n"},
-        {"[a][b] <https://c>\n\n[b]: d 'e'", "<p>[a][b] https://c</p>\n<p>[b]: d 'e'</p>\n"},
-        {"```sh now\nls\n```", "<p><code>sh now</code></p>\n<pre><code>ls\n</code></pre>\n"},
-        {"a\u200b &#8238; `\033`", "<p>a\\u200b \\u202e <code>\\x1b</code></p>\n"},
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
-        char body[256];
-        (void)snprintf(body, sizeof body, "%s\n\n# Plan\n\nx", cases[i][0]);
-        decision_document_add_context(document, body);
-        char *markdown = cmark_render_commonmark(document, CMARK_OPT_DEFAULT, 0);
-        char *html = cmark_markdown_to_html(markdown, strlen(markdown), CMARK_OPT_DEFAULT);
-        assert_string_equal(html, cases[i][1]);
-        free(html);
-        free(markdown);
-        cmark_node_free(document);
-    }
+                   "# T\n\nfirst\n\nsecond\n\n");
+    expect_context("# T\n\n## Plan\n\nb\n", ""); /* the record quotes the whole text anyway */
+    expect_context("", "");
 }
 
 /* Two members approve tea, and one approves milk. More than half of 3 is 2. */
@@ -347,10 +316,9 @@ int main(void)
         cmocka_unit_test(sections_follow_madr),
         cmocka_unit_test(texts_stay_texts),
         cmocka_unit_test(marks_of_github_stay_text),
-        cmocka_unit_test(a_table_stays_one_and_no_other_line_becomes_one),
+        cmocka_unit_test(the_signed_text_is_quoted_in_a_fence),
         cmocka_unit_test(statuses),
         cmocka_unit_test(context_of_a_proposal),
-        cmocka_unit_test(context_hides_no_words),
         cmocka_unit_test(several_options_are_listed_with_the_winner),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
