@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/report/layout/formatted.h"
 #include "common/base/memory.h"
 #include "common/codec/text.h"
 
@@ -24,10 +25,11 @@ void draft_quote(struct draft *draft, struct builder *paragraph, const char *tex
         scope_own(draft->scope, text_safe_copy(slice_of_text(text), TEXT_LINES), memory_free);
     size_t before = paragraph->size;
     for (const char *at = safe_text; at != NULL && *at != '\0';) {
-        size_t size = strcspn(at, "\n");
-        builder_add(paragraph, "\n> ");
+        size_t size = strcspn(at, "\t\n");
+        builder_add(paragraph, at == safe_text || at[-1] == '\n' ? "\n> " : "");
         builder_add_slice(paragraph, slice_of(at, size));
-        at += size + (at[size] == '\n');
+        builder_add(paragraph, at[size] == '\t' ? FORMATTED_TAB : "");
+        at += size + (at[size] != '\0');
     }
     draft->quoted_bytes += paragraph->size - before;
 }
