@@ -1,6 +1,7 @@
 /* See minutes.h. */
 #include "client/report/minutes/minutes.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "client/answer/pager.h"
@@ -66,7 +67,9 @@ struct answer minute_taker_quote(struct scope *scope, const char *text)
 {
     struct answer lines = words_list(scope);
     size_t size = strnlen(text, QUOTE_BYTES);
-    while (size > 0 && ((uint8_t)text[size] & 0xc0u) == 0x80u) { /* do not split a character */
+    /* Split neither a character nor a number. */
+    while (size > 0 && (((uint8_t)text[size] & 0xc0u) == 0x80u || isdigit((uint8_t)text[size]) ||
+                        text[size] == '.' || text[size] == ',')) {
         size--;
     }
     for (const char *at = scope_copy(scope, slice_of(text, size)); *at != '\0';) {
