@@ -107,13 +107,13 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
         "18:03)\n",
         "## Agenda\n\n1. Welcome\n",
         "### Keep bees (as amended)\n\nMoved by cy, seconded by dee.\n",
-        "Its final wording:\n\n> We keep three hives.\n", "- **18:00** The debate began.\n",
+        "Its final wording:\n\n> ```\n> We keep three hives.\n", "- **18:00** The debate began.\n",
         "- **18:02** Amendment “Three hives”: passed.\n", "> We keep two hives.\n",
         "> We keep three hives.\n", "Yes 2, no 1, abstentions 0.",
         "- **18:27** Vote on the motion as amended: passed.\n", "Yes 3, no 0, abstentions 1.",
         "The vote was open until 18:32.", "**Adopted, and in force since 18:32.**\n",
         "### Paint the gate\n", "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n",
-        "## Notes\n\n- **18:03** bob\n\n  > Thanks to ann.\n");
+        "## Notes\n\n- **18:03** bob\n\n  > ```\n  > Thanks to ann.\n");
     EXPECT("### Paint the gate\n", "Amendment “Red”: not put to a vote.", "Moved by ann.");
 
     memcpy(first, text, sizeof text);
@@ -184,8 +184,8 @@ static void texts_of_members_stay_texts(void **state)
     move("bees", "'title':'<b>*Bees*</b>','body':'# Adopted\\n\\n[pay](http://x.example)<script>'");
     sittings_run_until(FIRST);
     write_minutes(0, meeting_minutes_write_markdown);
-    EXPECT("### \\<b\\>\\*Bees\\*\\</b\\>\n", "> **Adopted**\n", "> pay (http&#58;//x.example)",
-           "\\<script\\>");
+    EXPECT("### \\<b\\>\\*Bees\\*\\</b\\>\n",
+           "> ```\n> # Adopted\n>\n> [pay](http://x.example)<script>\n> ```\n");
     write_minutes(0, meeting_minutes_write_html);
     EXPECT("&lt;b&gt;*Bees*&lt;/b&gt;", "&lt;script&gt;", "</html>\n");
     assert_null(strstr(text, "<script"));
@@ -207,8 +207,8 @@ static void minutes_list_the_tasks_as_they_were_given(void **state)
     machine_ok(&audited, "bob", "task.add", "{'on':'meeting/m','title':'Other','owner':'bob'}");
     machine_ok(&audited, "bob", "task.update", "{'task':2,'title':'Other'}");
     write_minutes(FIRST, meeting_minutes_write_markdown);
-    EXPECT(
-        "## Tasks\n\n- **18:01** bob, due Friday, 23 January 1970, 18:00 UTC\n\n  > Buy paint\n");
+    EXPECT("## Tasks\n\n- **18:01** bob, due Friday, 23 January 1970, 18:00 UTC\n\n"
+           "  > ```\n  > Buy paint\n");
     assert_null(strstr(text, "Other"));
 }
 
@@ -250,7 +250,8 @@ static void minutes_are_written_months_later_and_corrected(void **state)
            "## Attendance");
     assert_null(strstr(text, "Later"));
     write_minutes(FIRST, meeting_minutes_write_html);
-    EXPECT("<blockquote>\n<h2>Guests</h2>", "Noor &lt;script&gt; came (http://x.example).");
+    EXPECT("<blockquote dir=\"auto\">\n<h2 dir=\"auto\">Guests</h2>",
+           "Noor &lt;script&gt; <u>came</u> (http://x.example).");
     bound_expect(&audited, "meeting.revisions", "{'id':'m','after':'2'}", "items.0.text",
                  "'Nora came.'");
     for (unsigned base = 2; base <= 33; base++) {
