@@ -124,16 +124,20 @@ test('trustees of a cluster with TLS that only members may read', async (t) => {
   });
 });
 
-test('trustees that start after a day say what the chair must run', async (t) => {
-  const cluster = await Cluster.start(t, 3, { trustees: true });
-  // Make the files again, and start only the nodes.
+/** Stops the cluster, and replaces its files by those of a plain `conclave init`. */
+async function initAgain(cluster, options) {
   await cluster.local('wipe');
   const nodes = [1, 2, 3].flatMap((n) => ['--node', `${n}=127.0.0.1:${cluster.portBase + n},${cluster.endpoint(n)}`]);
-  const yesterday = new Clock(path.join(cluster.directory, 'clock'));
-  yesterday.set(-25 * 3_600_000);
-  await cluster.json(['init', '--name', 'late', '--chair', 'chair', '--out', cluster.data, ...nodes], { environment: yesterday.environment });
+  await cluster.json(['init', '--name', 'late', '--chair', 'chair', '--out', cluster.data, ...nodes], options);
   fs.writeFileSync(path.join(cluster.data, 'port'), `${cluster.portBase}\n`);
   fs.writeFileSync(path.join(cluster.data, 'nodes'), '3\n');
+}
+
+test('trustees that start after a day say what the chair must run', async (t) => {
+  const cluster = await Cluster.start(t, 3, { trustees: true });
+  const yesterday = new Clock(path.join(cluster.directory, 'clock'));
+  yesterday.set(-25 * 3_600_000);
+  await initAgain(cluster, { environment: yesterday.environment });
   await cluster.local('up');
   const assembly = await Assembly.of(cluster);
   assert.equal((await cluster.json(['trustee', 'list'])).need, '0');
@@ -145,4 +149,22 @@ test('trustees that start after a day say what the chair must run', async (t) =>
   await assembly.hold('late', '--sealed');
   await assembly.close('late');
   await assembly.passes('late');
+});
+
+test('trustees that start late do not replace those that the chair has named', async (t) => {
+  const cluster = await Cluster.start(t, 3);
+  await initAgain(cluster);
+  await cluster.local('up');
+  const others = ['trustee-a', 'trustee-b', 'trustee-c'];
+  for (const id of others) {
+    const key = path.join(cluster.directory, `${id}.key`);
+    await cluster.json(['key', 'new', id, '--key', key]);
+    await cluster.json(['trustee', 'add', id, '--public-key', key]);
+  }
+  await cluster.json(['trustee', 'name', ...others]);
+  cluster.trustees = true;
+  await cluster.local('up');
+  const { trustees } = await cluster.json(['trustee', 'list']);
+  assert.deepEqual(trustees.map(({ id, named }) => [id, named]), [...others.map((id) => [id, true]), ...TRUSTEES.map((id) => [id, false])]);
+  for (const id of TRUSTEES) assert.ok(!fs.existsSync(path.join(cluster.data, id, 'enrolment')));
 });

@@ -37,7 +37,8 @@
       "Seconds without contact until a voting node is replaced; 0: never") \
     F(ballot_checks, WORD, OPTIONAL, 0, 0, "every_node or receiver") \
     F(confirm_joins, FLAG, OPTIONAL, 0, 0, "A second officer must confirm each join") \
-    F(trustees, LIST, OPTIONAL, 0, 0, "The trustees of later sealed and secret polls")
+    F(trustees, LIST, OPTIONAL, 0, 0, "The trustees of later sealed and secret polls") \
+    F(if_no_trustees, FLAG, OPTIONAL, 0, 0, "From version 8 on: refuse if trustees are named")
 
 #define CLUSTER_SET_ASIDE(F) \
     F(entry, INDEX, REQUIRED, 1, UINT64_MAX, "The entry at which the nodes are halted") \
@@ -86,8 +87,9 @@
           "At least one field is needed. `auto_replace_s` is 0 (the default) or at least " \
           "10. `ballot_checks` says which nodes check a ballot's signature. A cluster " \
           "that is founded under version 5 or later begins with `every_node`, an older one " \
-          "with `receiver`. Version 2 has only `reads`, and the last three fields need " \
-          "version 5. `trustees` has 3 to 7 ids, none, or only `nodes`. Then the trustees of the " \
+          "with `receiver`. Version 2 has only `reads`, and version 3 adds only " \
+          "`auto_replace_s`. `trustees` has 3 to 7 ids, none, or only `nodes`. Then the trustees " \
+          "of the " \
           "present nodes are named whenever they are at least 3. From version 6 on, 1 or 2 " \
           "are enough if 1 or 2 are named, or if none are and the cluster has at most 2 nodes.", \
       .example = "{'reads': 'members'}") \

@@ -16,6 +16,7 @@ struct set_body {
     struct slice ballot_checks;
     bool confirm_joins, sets_joining;
     const msgpack_object *trustees;
+    bool if_no_trustees;
 };
 
 const char *cluster_ballot_checks_name(const struct machine_head *head)
@@ -36,15 +37,19 @@ static enum conclave_code parse(struct machine_context *context, const struct co
         {"ballot_checks", CODEC_STRING, false, offsetof(struct set_body, ballot_checks), 0, 0},
         {"confirm_joins", CODEC_BOOL, false, offsetof(struct set_body, confirm_joins), 0, 0},
         {"trustees", CODEC_ARRAY, false, offsetof(struct set_body, trustees), 0, 0},
+        {"if_no_trustees", CODEC_BOOL, false, offsetof(struct set_body, if_no_trustees), 0, 0},
     };
     *body = (struct set_body){.auto_replace_s = NOT_GIVEN};
     if (context->head.state_version < STATE_VERSION_3) {
         return codec_decode_map(command->envelope->body, first_fields, 1, true, body,
                                 &context->error);
     }
-    /* The last three fields exist from version 5 on. */
-    size_t count = sizeof fields / sizeof fields[0] -
-                   (context->head.state_version < STATE_VERSION_5 ? 3 : 0);
+    size_t count = sizeof fields / sizeof fields[0];
+    if (context->head.state_version < STATE_VERSION_5) {
+        count = 2; /* up to auto_replace_s */
+    } else if (context->head.state_version < STATE_VERSION_8) {
+        count = 5; /* up to trustees */
+    }
     TRY(codec_decode_map(command->envelope->body, fields, count, true, body, &context->error));
     body->sets_joining = query_map_value(command->envelope->body, "confirm_joins") != NULL;
     if (!body->sets_joining && body->reads.data == NULL && body->auto_replace_s == NOT_GIVEN &&
@@ -83,6 +88,14 @@ static bool is_for_operators(const struct set_body *body)
     return body->reads.data == NULL && !body->sets_joining && body->trustees == NULL;
 }
 
+static enum conclave_code check_no_trustees(struct machine_context *context)
+{
+    struct trustee_list named;
+    TRY(trustees_named(context->transaction, &named));
+    return named.count > 0 || named.follows_nodes ? refuse(context, REFUSAL_TRUSTEES_NAMED)
+                                                  : CONCLAVE_OK;
+}
+
 enum conclave_code cluster_apply_set(struct machine_context *context, const struct command *command)
 {
     struct set_body body;
@@ -99,6 +112,9 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
     if ((body.reads.data != NULL || body.sets_joining) && has_constitution(context)) {
         return refuse(context, REFUSAL_POWER_ONLY_IN_FILE,
                       .field = slice_of_text(body.sets_joining ? "confirm_joins" : "reads"));
+    }
+    if (body.if_no_trustees) {
+        TRY(check_no_trustees(context));
     }
     if (body.trustees != NULL) {
         if (has_constitution(context)) {

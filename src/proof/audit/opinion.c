@@ -87,6 +87,10 @@ static enum conclave_code record_trustees(struct audit_case *command)
     struct audit_people *people = &command->audit->people;
     const struct audit_action action = audit_case_action(command);
     if (audit_action_is(&action, "cluster.set")) {
+        if (value_true(value_get(action.body, "if_no_trustees")) &&
+            (people->trustees.count > 0 || people->trustees_follow_nodes)) {
+            return audit_action_wrong(&action, "trustees were already named");
+        }
         audit_joining_set(people, command->author, action.body);
         return audit_trustees_name(&action, command->audit, action.body);
     }

@@ -3435,6 +3435,8 @@ export type ClusterSetBody = {
   confirm_joins?: boolean;
   /** The trustees of later sealed and secret polls */
   trustees?: Array<string>;
+  /** From version 8 on: refuse if trustees are named */
+  if_no_trustees?: boolean;
 };
 
 /** Set aside what the nodes cannot apply */
@@ -5477,6 +5479,8 @@ export type ClusterSetQuoted = {
   confirm_joins?: boolean;
   /** The trustees of later sealed and secret polls */
   trustees?: Array<string>;
+  /** From version 8 on: refuse if trustees are named */
+  if_no_trustees?: boolean;
 };
 
 export type CommentHideQuoted = {

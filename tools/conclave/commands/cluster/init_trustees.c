@@ -90,7 +90,8 @@ int init_trustees_write(struct cli *cli, const struct init *init)
                     PARAMS(param_text("id", id), param_bytes("key", slice_of(key, sizeof key))),
                     &lines);
     }
-    add_command(cli, init, "cluster.set", PARAMS(param_json("trustees", ids)), &lines);
+    add_command(cli, init, "cluster.set",
+                PARAMS(param_json("trustees", ids), param_flag("if_no_trustees", true)), &lines);
     for (size_t i = 0; i < init_trustees_count(init); i++) {
         const char *directory = directory_of(cli, init, i);
         const char *path = scope_format(&cli->scope, "%s/enrolment", directory);

@@ -8,23 +8,8 @@
 #include "common/json/convert.h"
 #include "shell/files/kept_file.h"
 #include "shared/keys/key.h"
-#include "proof/audit/value.h"
 
 #define SUBMIT_MS 2000u
-
-/* Returns whether the cluster has named trustees. The chair may have named others since `init`, and
- * a trustee that starts late must not undo that. If only members may read, a trustee that is not in
- * service cannot tell. */
-static bool has_trustees(struct conclave_client *client)
-{
-    struct conclave_bytes bytes = {.size = 0};
-    struct codec_tree list = {.zone = NULL};
-    bool has = conclave_query(client, "trustee.list", NULL, 0, &bytes) == CONCLAVE_OK &&
-               codec_parse(&list, slice_of(bytes.data, bytes.size)) == CONCLAVE_OK &&
-               value_u64(value_get(&list.root, "need"), 0) > 0;
-    codec_tree_close(&list);
-    return has;
-}
 
 static enum conclave_code submit_lines(struct scope *scope, struct conclave_client *client,
                                        const char *lines)
@@ -73,14 +58,14 @@ bool enrolment_submit(const struct home *home, const char *endpoint)
         code = conclave_cluster_id(client, cluster);
         is_silent = code != CONCLAVE_OK;
     }
-    if (code == CONCLAVE_OK && !has_trustees(client)) {
+    if (code == CONCLAVE_OK) {
         code = submit_lines(&scope, client, scope_copy(&scope, buffer_slice(text)));
     }
     bool is_temporary =
         is_silent || code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_NO_MEMORY ||
         conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE);
-    if (code == CONCLAVE_OK) {
-        (void)unlink(path); /* if it stays, the next start finds the trustees named */
+    if (code == CONCLAVE_OK || code == CONCLAVE_WRONG_STAGE) { /* or the chair has named others */
+        (void)unlink(path); /* if it stays, the commands change nothing at the next start */
     } else if (!done && !is_temporary) {
         const char *why = client == NULL ? "" : conclave_last_failure(client)->message;
         say_what_to_run(&scope, home, why[0] != '\0' ? why : conclave_code_text(code));

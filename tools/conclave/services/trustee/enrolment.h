@@ -2,8 +2,9 @@
  *
  * `conclave init` makes a directory for each trustee. Its file `enrolment` has the chair's signed
  * commands that add all trustees and then name them, one a line in base64url. Each trustee submits
- * all of them in this order at its first start, and the cluster counts each once. Like every
- * command they expire after a day. The trustee then says what the chair must run instead. */
+ * all of them in this order at its first start, and the cluster counts each once. The last is
+ * refused if the chair has named other trustees meanwhile. Like every command they expire after a
+ * day. The trustee then says what the chair must run instead. */
 #ifndef CONCLAVE_TRUSTEE_ENROLMENT_H
 #define CONCLAVE_TRUSTEE_ENROLMENT_H
 

@@ -214,7 +214,8 @@ ClusterArchiveQuoted = TypedDict("ClusterArchiveQuoted", {"before": Integer})
 ClusterSetQuoted = TypedDict("ClusterSetQuoted", {"reads": NotRequired[Literal["public",
     "members"]], "auto_replace_s": NotRequired[Integer],
     "ballot_checks": NotRequired[Literal["every_node", "receiver"]],
-    "confirm_joins": NotRequired[bool], "trustees": NotRequired[list[str]]})
+    "confirm_joins": NotRequired[bool], "trustees": NotRequired[list[str]],
+    "if_no_trustees": NotRequired[bool]})
 CommentHideQuoted = TypedDict("CommentHideQuoted", {"comment": Integer, "reason": str})
 CommentUnhideQuoted = TypedDict("CommentUnhideQuoted", {"comment": Integer})
 GroupAddQuoted = TypedDict("GroupAddQuoted", {"group": str, "members": list[str],
@@ -1520,7 +1521,8 @@ ClusterDescribeBody = TypedDict("ClusterDescribeBody", {"name": NotRequired[str]
 EmptyResult = TypedDict("EmptyResult", {})
 ClusterSetBody = TypedDict("ClusterSetBody", {"reads": NotRequired[Literal["public", "members"]],
     "auto_replace_s": NotRequired[int], "ballot_checks": NotRequired[Literal["every_node",
-    "receiver"]], "confirm_joins": NotRequired[bool], "trustees": NotRequired[list[str]]})
+    "receiver"]], "confirm_joins": NotRequired[bool], "trustees": NotRequired[list[str]],
+    "if_no_trustees": NotRequired[bool]})
 ClusterSetAsideBody = TypedDict("ClusterSetAsideBody", {"entry": int, "part": str})
 ClusterSignersBody = TypedDict("ClusterSignersBody", {"number": int, "nodes": list[tuple[int,
     bytes]]})
