@@ -69,7 +69,7 @@ ATTACK(leave_before_an_expulsion_in_order_to_read_on)
     act("eve", "member.leave", "{}");
     propose("ada", "out", TRACK("remove-member") ABOUT("eve"));
     settle("out", "ada bob cy dee", "");
-    expect_member("eve", "status", "'revoked'");
+    expect_member("eve", "ended_by", "'out'");
 }
 
 ATTACK(make_others_leave_by_the_effect_of_a_proposal)

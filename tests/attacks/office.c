@@ -34,7 +34,7 @@ ATTACK(be_the_last_holder_of_nodes)
     resign("bob", "reviewer");
     propose("eve", "expel", TRACK("remove-member") ABOUT("ada"));
     decide("expel", "bob cy dee eve", "");
-    expect_member("ada", "status", "'revoked'");
+    expect_member("ada", "status", "'retired'");
     expect_holders("leader", "");
     restore("eve");
 }

@@ -72,7 +72,7 @@ ATTACK(expel_a_voter_of_an_open_poll)
     approve("m2", "recall");
     vote("m1", "yes", "recall");
     wait_for(2 * DAY);
-    expect_member("m1", "status", "'revoked'");
+    expect_member("m1", "status", "'retired'");
     decide("recall", "m2..m10", COUNCIL);
     expect_result("recall", "passed 10/15");
 }

@@ -57,7 +57,7 @@ CLAUSE(N2)
     decide("short", "ada bob cy", "");
     expect_holders("voting", "ada bob cy dee gus hal");
     expect_member("fay", "status", "'active'");
-    expect_member("eve", "status", "'revoked'");
+    expect_member("eve", "status", "'retired'");
 }
 
 /* At most a quarter of the voting members have one employer: two of eight, and one of seven. */

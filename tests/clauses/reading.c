@@ -10,6 +10,7 @@
     "'policies':{'p':{'title':'Majority','method':'yesno','pass':[1,2,'>']}},'tracks':{"          \
     "'text':{'categories':['text'],'from':['members','applicants']," VOTE "},"                    \
     "'admit':{'admits':true," VOTE "},'status':{'may':['membership']," VOTE "},"                  \
+    "'remove':{'effects':[{'member.update':{'id':'$member','status':'retired'}}]," VOTE "},"      \
     "'amend':{'may':['rules']," VOTE "}}}}"
 #define HANDOVER "{'reason':'The group is set up'}"
 
@@ -177,4 +178,16 @@ STORY(reading_is_not_regained_by_applying_again_or_by_the_founders_reason)
     expect_reading("bob", "ada m1 zoe");
     settle("third", "bob cy", "");
     expect_reading("zoe", "ada");
+}
+
+STORY(reading_ends_for_a_reader_whom_a_vote_removes)
+{
+    found("");
+    make_history();
+    propose("bob", "no-auditor", TRACK("remove") ABOUT("auditor"));
+    settle("no-auditor", "bob cy", "");
+    propose("bob", "no-job", TRACK("remove") ABOUT("job"));
+    settle("no-job", "bob cy", "");
+    expect_reading("contributor", "auditor job");
+    expect_may_read("auditor", "proposal/no-auditor", "true");
 }

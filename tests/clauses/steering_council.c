@@ -176,7 +176,7 @@ CLAUSE(P8)
     expect_result("eject-eve", "passed 4/5");
     wait_for(28 * DAY + 1);
     expect_member("m1", "status", "'active'");
-    expect_member("eve", "status", "'revoked'");
+    expect_member("eve", "status", "'retired'");
     expect_holders("council", "ada bob cy dee");
 }
 

@@ -123,7 +123,7 @@ STORY(pace_a_former_member_is_ready_for_nobody)
     bring_to_discussion("routine");
     say_ready("eve", "p"); /* her expulsion keeps its time, although all others have voted */
     wait_for(HOUR + MOMENT);
-    expect_member("eve", "status", "'revoked'");
+    expect_member("eve", "status", "'retired'");
     say_ready("ada bob cy", "p");
     expect_proposal("p", "step.ready", "{'said':3,'of':4}");
     say_ready("dee", "p");

@@ -192,7 +192,7 @@ STORY(silence_of_the_leader_leads_to_a_new_one)
     propose("eve", "remove-ada", TRACK("remove-member") ABOUT("ada"));
     expect_todo("cy", "silent", "");
     settle("remove-ada", OTHERS, "");
-    expect_member("ada", "status", "'revoked'");
+    expect_member("ada", "status", "'retired'");
     expect_todo("cy", "silent", "");
 
     expect_way("cy", "vacancy", "leader effect track/offices");

@@ -67,7 +67,7 @@ STORY(template_team_removes_one_of_two_silent_members)
     expect_status("half", "rejected");
     propose("ada", "out", TRACK("remove-member") ABOUT("lost1"));
     settle("out", "ada bob cy", "");
-    expect_member("lost1", "status", "'revoked'");
+    expect_member("lost1", "status", "'retired'");
 }
 
 STORY(template_team_removes_a_silent_majority)

@@ -110,7 +110,7 @@ static void a_member_is_removed(void)
     REFUSED("member_not_on_roll", vote("dee", "no", "remove-dee"));
     decide("remove-dee", "ada cy eve fay", "bob");
     expect_result("remove-dee", "passed 4/5");
-    expect_member("dee", "status", "'revoked'");
+    expect_member("dee", "status", "'retired'");
     expect_holders("pmc", "ada bob cy eve fay");
 }
 

@@ -108,7 +108,7 @@ static void go_through_a_crisis(void)
     decide("recall", "m4..m7", "ada bob cy");
     expect_result("recall", "failed 4/7");
     wait_for(15 * DAY);
-    expect_member("m6", "status", "'revoked'");
+    expect_member("m6", "status", "'retired'");
 
     propose("m7", "dissolve", TRACK("dissolve"));
     approve("m4", "dissolve");

@@ -108,7 +108,7 @@ static void dee_is_replaced(void)
 {
     propose("bob", "lost-keys", TRACK("remove-member") ABOUT("dee"));
     decide("lost-keys", "ada bob cy eve fay", "");
-    expect_member("dee", "status", "'revoked'");
+    expect_member("dee", "status", "'retired'");
     expect_holders("expert:technical", "bob cy");
 
     propose("cy", "new-expert",

@@ -275,7 +275,7 @@ async function lose(team, id, others) {
   await team.wakeAt(team.now + 7 * DAY_MS + MINUTE_MS);
   await team.until(
     `${id} is removed`,
-    async () => (await team.alice.json('member', 'show', id)).status === 'revoked',
+    async () => (await team.alice.json('member', 'show', id)).status === 'retired',
   );
 }
 

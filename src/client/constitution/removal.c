@@ -2,6 +2,7 @@
 #include "client/constitution/removal.h"
 
 #include <conclave/limits.h>
+#include <string.h>
 
 #include "client/answer/fields.h"
 #include "client/words/words.h"
@@ -126,7 +127,8 @@ const char *removal_advice(struct answer file, struct answer effects)
     answer_foreach_field (id, track, file, "tracks") {
         struct answer fixed = answer_at(track, "effects.0");
         if (member[0] != '\0' && answer_has(track, "recuse") &&
-            answer_is(answer_field(fixed, "member.revoke"), "id", "$member")) {
+            strcmp(leaver_of(fixed), "$member") == 0 &&
+            !answer_is(answer_field(fixed, "member.update"), "status", "suspended")) {
             return words_say(file.scope, "plan.warn.removal_track", "track", id, "member", member);
         }
     }

@@ -311,6 +311,9 @@ enum conclave_code member_note_voted_out(struct machine_context *context, uint32
     struct proposal proposal;
     TRY(member_note_left(context, member));
     TRY(proposal_load(context->transaction, enactment->proposal, &proposal));
+    if (enactment->fixed) { /* a track for removals also ends the reading of a mere reader */
+        TRY(reading_mark(context, member, READING_WAS_MEMBER, 0));
+    }
     return reading_note_proposal(context, member, proposal.number);
 }
 

@@ -12,7 +12,9 @@ export const HasLeft = ({ member: { status, reading_ended, ended_by } }: { membe
   <p class="note" role="status">
     {status === 'applicant'
       ? t('Your application was not accepted.')
-      : t('You have left the group. To return, ask a member or an officer.')}{' '}
+      : ended_by
+        ? t('A vote has ended your membership.')
+        : t('You have left the group. To return, ask a member or an officer.')}{' '}
     {reading_ended &&
       t(
         'You now see only your account, your receipts, and votes that you can still take part in.',

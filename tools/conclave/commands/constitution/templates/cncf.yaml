@@ -124,7 +124,13 @@ tracks:
       - {name: vote, kind: vote, by: [board-seats, user-seat, own-seats], policy: two-thirds,
          open_for: 7d}
 
-  membership: # expels several members at once, or replaces lost or stolen keys
+  expel: # the member thereby leaves all groups
+    effects: [{member.update: {id: $member, status: retired}}]
+    steps:
+      - {name: vote, kind: vote, by: [board-seats, user-seat, own-seats], policy: two-thirds,
+         open_for: 7d}
+
+  membership: # revokes or replaces lost or stolen keys
     may: [member.revoke, recover]
     steps:
       - {name: vote, kind: vote, by: [board-seats, user-seat, own-seats], policy: two-thirds,

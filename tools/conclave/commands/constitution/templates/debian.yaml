@@ -121,7 +121,11 @@ tracks:
          within: 90d, late: reject}
       - {name: vote, kind: vote, by: [members], policy: membership, open_for: 14d}
 
-  membership: # expels several members at once, or replaces lost or stolen keys
+  expel: # the member thereby leaves all groups
+    effects: [{member.update: {id: $member, status: retired}}]
+    steps: [{name: vote, kind: vote, by: [members], policy: membership, open_for: 28d}]
+
+  membership: # revokes or replaces lost or stolen keys
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [members], policy: membership, open_for: 28d}]
 

@@ -100,7 +100,11 @@ tracks:
           "group:generals"]
     steps: [{name: vote, kind: vote, by: [members], policy: constitutional, open_for: 7d}]
 
-  membership: # expels several members at once, or replaces lost or stolen keys
+  expel: # the member thereby leaves all groups
+    effects: [{member.update: {id: $member, status: retired}}]
+    steps: [{name: vote, kind: vote, by: [members], policy: constitutional, open_for: 7d}]
+
+  membership: # revokes or replaces lost or stolen keys
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [members], policy: constitutional, open_for: 7d}]
 

@@ -81,7 +81,11 @@ tracks:
          late: reject}
       - {name: vote, kind: vote, by: [steering], policy: six-of-seven, open_for: 7d}
 
-  membership: # expels several members at once, or replaces lost or stolen keys
+  expel: # the member thereby leaves all groups
+    effects: [{member.update: {id: $member, status: retired}}]
+    steps: [{name: vote, kind: vote, by: [steering], policy: membership, open_for: 14d}]
+
+  membership: # revokes or replaces lost or stolen keys
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [steering], policy: membership, open_for: 14d}]
 

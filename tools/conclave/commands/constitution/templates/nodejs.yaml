@@ -53,10 +53,10 @@ tracks:
     steps: [{name: vote, kind: vote, by: [voting], policy: majority, open_for: 7d}]
 
   remove:
-    effects: [{member.revoke: {id: $member}}]
+    effects: [{member.update: {id: $member, status: retired}}]
     steps: [{name: vote, kind: vote, by: [voting], policy: majority, open_for: 7d}]
 
-  membership: # expels several members at once, or replaces lost or stolen keys
+  membership: # revokes or replaces lost or stolen keys
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [voting], policy: majority, open_for: 14d}]
 

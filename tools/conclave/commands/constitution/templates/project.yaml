@@ -100,11 +100,11 @@ tracks:
   remove: # expels a member, who thereby leaves all groups
     title: Expel a member
     from: [pmc]
-    effects: [{member.revoke: {id: $member}}]
+    effects: [{member.update: {id: $member, status: retired}}]
     recuse: true # the member in question does not vote
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]
 
-  membership: # expels several members at once, or replaces lost or stolen keys
+  membership: # revokes or replaces lost or stolen keys
     title: Change a membership
     from: [pmc]
     may: [member.revoke, recover]

@@ -133,7 +133,11 @@ tracks: # without managers, only the member who raised a concern can resolve it
     may: ["group:council"]
     steps: [{name: vote, kind: vote, by: [council], policy: two-thirds, open_for: 14d}]
 
-  membership: # expels several members at once, or replaces lost or stolen keys
+  expel: # the member thereby leaves all groups
+    effects: [{member.update: {id: $member, status: retired}}]
+    steps: [{name: vote, kind: vote, by: [council], policy: two-thirds, open_for: 14d}]
+
+  membership: # revokes or replaces lost or stolen keys
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [council], policy: two-thirds, open_for: 14d}]
 

@@ -112,7 +112,7 @@ tracks:
   # On purpose (few-decide): under PEP 13, four council members can eject anybody.
   eject: # expels a member, who thereby leaves all groups
     from: [council]
-    effects: [{member.revoke: {id: $member}}]
+    effects: [{member.update: {id: $member, status: retired}}]
     steps:
       - {name: vote, kind: vote, by: [council], policy: council-two-thirds, open_for: 7d}
       # The delay gives the core team time to recall the council, or to amend this track.
@@ -136,7 +136,7 @@ tracks:
          late: reject}
       - {name: vote, kind: vote, by: [core], policy: two-thirds, open_for: 14d}
 
-  membership: # expels several members at once, or replaces lost or stolen keys
+  membership: # revokes or replaces lost or stolen keys
     from: [core]
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [core], policy: two-thirds, open_for: 14d}]

@@ -152,7 +152,7 @@ tracks:
   # `unanimous` by expelling its opponents.
   remove-member:
     title: Remove a member
-    effects: [{member.revoke: {id: $member}}]
+    effects: [{member.update: {id: $member, status: retired}}]
     recuse: true # the member concerned does not vote
     steps: [{name: vote, kind: vote, by: [members], policy: expulsion, open_for: 7d}]
 
