@@ -2,6 +2,8 @@
 #include "governance/text/protected.h"
 
 #include "common/base/state_version.h"
+#include "governance/effect/effect_store.h"
+#include "governance/group/power.h"
 #include "governance/member/member.h"
 #include "governance/poll/poll.h"
 #include "governance/proposal/proposal.h"
@@ -143,6 +145,81 @@ static enum conclave_code is_protected_proposal(struct kv_transaction *transacti
                                         : CONCLAVE_OK;
 }
 
+/* Sets `ends` if an effect ends the term of a whole group that may take texts down. The officer may
+ * have lost the seat through it, so the present holders do not matter. */
+static enum conclave_code ends_office(struct kv_transaction *transaction,
+                                      const msgpack_object *effects, bool *ends)
+{
+    struct labels offices;
+    TRY(power_groups(transaction, POWER_MODERATE, slice_of("", 0), &offices));
+    for (uint32_t i = 0; !*ends && i < effects->via.array.size; i++) {
+        const msgpack_object *effect = &effects->via.array.ptr[i];
+        const msgpack_object *body = texts_field(effect, "group.remove");
+        body = body != nullptr ? body : texts_field(effect, "group.call-election");
+        *ends = body != nullptr && texts_field(body, "members") == nullptr &&
+                labels_have(&offices, texts_bytes(texts_field(body, "group")));
+    }
+    return CONCLAVE_OK;
+}
+
+/* Sets `is_about` if the effects of the proposal name the officer, or end the officer's term. */
+static enum conclave_code is_proposal_about(struct kv_transaction *transaction, struct slice id,
+                                            struct slice officer, bool *is_about)
+{
+    struct slice packed = {};
+    struct codec_tree effects;
+    if (envelope_id_valid(id)) {
+        TRY(effects_load(transaction, id, LIMIT_REVISIONS, &packed));
+    }
+    if (packed.size == 0) {
+        return CONCLAVE_OK;
+    }
+    TRY(codec_parse(&effects, packed));
+    *is_about = names(&effects.root, officer);
+    enum conclave_code code = ends_office(transaction, &effects.root, is_about);
+    if (code == CONCLAVE_OK && !*is_about) {
+        code = removes_group_of(transaction, &effects.root, officer, is_about);
+    }
+    codec_tree_close(&effects);
+    return code;
+}
+
+static enum conclave_code is_poll_about(struct kv_transaction *transaction, struct slice id,
+                                        struct slice officer, bool *is_about)
+{
+    uint32_t number;
+    enum conclave_code code = poll_find(transaction, id, &number);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct poll *poll = poll_new();
+    code = poll == nullptr ? CONCLAVE_NO_MEMORY : poll_load(transaction, number, poll);
+    if (code == CONCLAVE_OK && poll->author.size == 0) {
+        code = is_proposal_about(transaction, poll->questions[0].proposal, officer, is_about);
+    }
+    poll_free(poll);
+    return code;
+}
+
+/* Sets `is_about` if the map is a proposal about the officer, or repeats its title. */
+static enum conclave_code is_about_officer(struct kv_transaction *transaction,
+                                           const struct texts_place *place, struct slice officer,
+                                           bool *is_about)
+{
+    if (is(place, "proposal") || is(place, "proposal.get") || is(place, "proposal.submit") ||
+        is(place, "proposal.revise")) {
+        return is_proposal_about(transaction, texts_bytes(texts_field(place->map, "id")), officer,
+                                 is_about);
+    }
+    if (strcmp(place->field, "title") != 0) {
+        return CONCLAVE_OK;
+    }
+    const struct slice proposal = texts_bytes(texts_field(place->map, "proposal"));
+    return proposal.size == 0 && poll_of(place).size > 0
+               ? is_poll_about(transaction, poll_of(place), officer, is_about)
+               : is_proposal_about(transaction, proposal, officer, is_about);
+}
+
 /* Pages and mails show names instead of ids, so an officer without a name would act unseen. */
 static bool is_own_name(const struct texts_place *place, struct slice by)
 {
@@ -176,6 +253,9 @@ enum conclave_code protected_text(struct kv_transaction *transaction,
          place = place->outer) {
         *shown = is_constitution(place, head.constitution);
         bool covers_all = head.state_version >= STATE_VERSION_6;
+        if (!*shown && by.size > 0 && head.state_version >= STATE_VERSION_8) {
+            TRY(is_about_officer(transaction, place, by, shown));
+        }
         if (!*shown && (by.size > 0 || covers_all)) {
             code = is_protected_from(transaction, place, by, covers_all, shown);
         }

@@ -12,7 +12,10 @@
  * vote, or to an undecided proposal whose effects name that officer or empty one of their groups.
  *
  * From STATE_VERSION_6 on, the protection covers all texts that members are deciding on, whoever
- * has withheld them. Holding up such a proposal instead would give moderators a veto. */
+ * has withheld them. Holding up such a proposal instead would give moderators a veto.
+ *
+ * From STATE_VERSION_8 on, a proposal about the officer stays protected after it is decided, with
+ * its earlier revisions and its title in polls, decisions and meetings. */
 enum conclave_code protected_text(struct kv_transaction *transaction,
                                   const struct texts_place *place, struct slice by, bool *shown)
     MUST_USE;

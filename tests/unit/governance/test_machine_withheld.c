@@ -290,6 +290,37 @@ static void nobody_hides_the_recall_of_their_whole_group(void **state)
     assembly_expect("b", "title", MARK(2));
 }
 
+static void expect_shown_after_recall(const char *effects)
+{
+    adopt();
+    submit("bob", "a", "Recall", effects);
+    withhold("ada", "Recall");
+    withhold("ada", "Body");
+    assembly_pass(DAY_MS);
+    assembly_carry("a");
+    assembly_expect("a", "stage", "'accepted'");
+    assembly_expect("a", "title", "'Recall'");
+    assembly_expect("a", "body", "'Body'");
+    assembly_expect("a", "history.0.title", "'Recall'");
+    assembly_expect_answer("poll.get", "{'id':'a-vote'}", "title", "'Recall'");
+    assembly_expect_answer("poll.list", "{}", "items.0.title", "'Recall'");
+    assembly_expect_answer("decision.list", "{}", "items.0.tally.title", "'Recall'");
+}
+
+static void the_decision_on_a_recall_keeps_its_title(void **state)
+{
+    (void)state;
+    expect_shown_after_recall(RECALL);
+    withhold("cy", "Recall");
+    assembly_expect_answer("decision.list", "{}", "items.0.tally.title", MARK(3));
+}
+
+static void the_recall_of_a_whole_group_stays_after_its_holders_are_gone(void **state)
+{
+    (void)state;
+    expect_shown_after_recall(RECALL_ALL("mods"));
+}
+
 static void nobody_hides_their_own_name(void **state)
 {
     (void)state;
@@ -363,6 +394,8 @@ int main(void)
         ASSEMBLY_TEST(nobody_hides_their_own_recall),
         ASSEMBLY_TEST(another_officer_is_not_blocked_by_the_first),
         ASSEMBLY_TEST(nobody_hides_the_recall_of_their_whole_group),
+        ASSEMBLY_TEST(the_decision_on_a_recall_keeps_its_title),
+        ASSEMBLY_TEST(the_recall_of_a_whole_group_stays_after_its_holders_are_gone),
         ASSEMBLY_TEST(nobody_hides_their_own_name),
         ASSEMBLY_TEST(a_revision_removes_a_text_from_a_vote),
         ASSEMBLY_TEST(the_constitution_stays),
