@@ -17,6 +17,10 @@
     F(imported, MAP, OPTIONAL, 0, 0, \
       "From a chair, before a constitution: the text was written elsewhere (version 7)")
 
+#define PROPOSAL_MAIN_TITLE(F) \
+    F(main_title, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, \
+      "For an amendment: the main proposal's new title; empty: it stays (version 8)")
+
 #define PROPOSAL_REVISE(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
     F(title, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "The new title") \
@@ -25,7 +29,8 @@
     F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces") \
     PROPOSAL_EFFECTS(F) \
     PROPOSAL_MAIN_REVISION(F) \
-    PROPOSAL_IMPORTED(F)
+    PROPOSAL_IMPORTED(F) \
+    PROPOSAL_MAIN_TITLE(F)
 
 #define PROPOSAL_SUBMIT(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The proposal's id") \
@@ -37,7 +42,8 @@
     PROPOSAL_EFFECTS(F) \
     F(main, ID, OPTIONAL, 0, 0, "The proposal to which it is attached") \
     PROPOSAL_MAIN_REVISION(F) \
-    PROPOSAL_IMPORTED(F)
+    PROPOSAL_IMPORTED(F) \
+    PROPOSAL_MAIN_TITLE(F)
 
 #define PROPOSAL_ANSWER_OFFER(F) F(id, ID, REQUIRED, 0, 0, "The proposal")
 

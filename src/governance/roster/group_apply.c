@@ -16,6 +16,7 @@ struct change {
     struct slice group;
     const msgpack_object_array *members; /* texts; NULL: all holders */
     bool by_effect;                      /* an aim that is reached already is no mistake */
+    bool needs_holders;                  /* removing somebody who has no seat is a mistake */
     bool resigns;
     uint64_t asked_index; /* see struct enactment */
     change_function *function;
@@ -99,7 +100,7 @@ static enum conclave_code remove_named(struct holders *holders, const struct cha
     for (uint32_t i = 0; i < change->members->size; i++) {
         struct member member;
         TRY(holders_find(holders, id_at(change, i), &member));
-        TRY(holder_remove(holders, &member, word, change->by_effect));
+        TRY(holder_remove(holders, &member, word, !change->needs_holders));
     }
     return CONCLAVE_OK;
 }
@@ -170,6 +171,10 @@ static enum conclave_code apply(struct machine_context *context, const struct co
     struct group group;
     change->by_effect = command->enactment != NULL;
     change->asked_index = change->by_effect ? command->enactment->asked_index : 0;
+    /* With further effects, the others can still be worth a vote. */
+    change->needs_holders = !change->by_effect || (context->head.state_version >= STATE_VERSION_8 &&
+                                                   command->enactment->is_proposed &&
+                                                   command->enactment->effect_count == 1);
     TRY(group_named(context, change->group, &group));
     if (!change->resigns) {
         TRY(power_require(context, command, POWER_GROUP, change->group));

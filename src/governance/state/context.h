@@ -147,6 +147,7 @@ struct enactment {
     bool fixed;               /* the track fixes the effects, so they need no power */
     const struct labels *may; /* otherwise the powers and commands that the track allows */
     uint64_t asked_index;     /* log entry in which its deciders were asked; 0 in a mere check */
+    bool is_proposed;         /* the effects are checked for a submission or a revision */
     uint32_t effect_count;    /* of the proposal; set by effects_check and effects_run */
 };
 

@@ -177,7 +177,8 @@ static enum conclave_code make_effects(struct search *search)
     const struct enactment enactment = {.proposal = search->request->proposal,
                                         .track = slice_of_text(search->placement->track),
                                         .fixed = track->effects.size > 0,
-                                        .may = &track->may};
+                                        .may = &track->may,
+                                        .is_proposed = true};
     buffer_clear(effects);
     if (track->attaches != ATTACHES_NONE) {
         return search->placement->main == 0
@@ -336,6 +337,9 @@ static enum conclave_code check_content(struct search *search)
         (placement->of_applicant || (track->effects.size > 0 && !is_option))) {
         return refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = id);
     }
+    if (search->request->main_title.data != nullptr && track->attaches != ATTACHES_AMEND) {
+        return refuse(context, REFUSAL_NOT_AMENDMENT, .proposal = search->request->proposal);
+    }
     TRY(is_option
             ? option_check_replaces(context, placement->main, replaces)
             : placement_check_replaces(context, id, slice_of_text(placement->category), replaces));
@@ -481,21 +485,36 @@ struct kept {
     char main[LIMIT_ID_BYTES + 1];
     char track[LIMIT_ID_BYTES + 1];
     char member[LIMIT_ID_BYTES + 1];
+    char main_title[LIMIT_TITLE_BYTES + 1];
+    uint32_t outdated;     /* the replaced revision for which an amendment was written, or 0 */
     struct buffer effects; /* only if the author has written them */
     struct codec_tree tree;
     bool postponed;
 };
 
-static enum conclave_code keep_attached(struct kv_transaction *transaction, uint32_t main_number,
-                                        struct slice effects, struct kept *kept)
+static enum conclave_code keep_attached(const struct machine_context *context,
+                                        const struct workflow_run *run, struct slice effects,
+                                        struct kept *kept)
 {
-    struct workflow_run run;
-    enum conclave_code code = workflow_run_load(transaction, main_number, NULL, &run);
+    struct workflow_view view;
+    enum conclave_code code = workflow_view_load(context->transaction, run->main, &view);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    COPY_TEXT(kept->main, run.id);
+    COPY_TEXT(kept->main, view.run.id);
+    TRY(attached_new_title(effects, kept->main_title));
     TRY(attached_carried(effects, &kept->effects));
+    if (context->head.state_version >= STATE_VERSION_8 && run->attaches == ATTACHES_AMEND &&
+        run->main_revision != view.proposal.revision) {
+        bool left_alone = false;
+        kept->outdated = run->main_revision;
+        TRY(attached_left_effects(context->transaction, run, view.run.id, &left_alone));
+        if (left_alone) {
+            /* It takes the present ones, so that it undoes no later change of them. */
+            buffer_clear(&kept->effects);
+            return CONCLAVE_OK;
+        }
+    }
     if (kept->effects.size == 0) {
         codec_write_array(&kept->effects, 0);
     }
@@ -531,7 +550,7 @@ static enum conclave_code load_kept(struct machine_context *context,
     COPY_TEXT(kept->track, run.track);
     COPY_TEXT(kept->member, revision.member);
     if (run.main != 0) {
-        return keep_attached(transaction, run.main, effects, kept);
+        return keep_attached(context, &run, effects, kept);
     }
     if (effects.size == 0 || version.track.effects.size > 0) {
         return CONCLAVE_OK;
@@ -577,6 +596,14 @@ enum conclave_code placement_for_revision(struct machine_context *context,
     }
     if (kept.main[0] != '\0') {
         request.main = slice_of_text(kept.main);
+    }
+    if (request.main_title.data == nullptr && kept.main_title[0] != '\0') {
+        request.main_title = slice_of_text(kept.main_title);
+    }
+    /* The old text would undo whatever has changed in the main proposal since. */
+    if (code == CONCLAVE_OK && kept.outdated != 0 && request.keeps_text) {
+        code = refuse(context, REFUSAL_ATTACHED_OUTDATED, .proposal = request.main,
+                      .expected = kept.outdated);
     }
     if (request.effects == NULL && kept.effects.size > 0) {
         request.effects = &kept.tree.root;

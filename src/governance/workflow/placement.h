@@ -19,8 +19,10 @@ struct placement_request {
     const msgpack_object *effects;
     struct slice member; /* for `$member` */
     const struct replaces *replaces;
-    struct slice main;      /* the proposal to which it is attached */
-    uint32_t main_revision; /* the revision of `main` that the author has read; 0: the newest */
+    struct slice main;       /* the proposal to which it is attached */
+    uint32_t main_revision;  /* the revision of `main` that the author has read; 0: the newest */
+    struct slice main_title; /* the title that an amendment gives `main`; empty: none */
+    bool keeps_text;         /* it is the author's revision, and has no new body */
 };
 
 /* The texts are copies, so they stay valid after writes. */

@@ -134,6 +134,7 @@ struct audit_attachment {
     struct audit_authorship *main; /* NULL: it is not attached */
     enum audit_attaches kind;
     uint32_t revision;   /* of the main proposal, at the latest revision of this one */
+    bool keeps_effects;  /* it carries exactly the effects of that revision */
     uint64_t step_index; /* of the log entry in which its present step began */
     const struct audit_person *recused;  /* the main proposal's recused member, or NULL */
     uint32_t sponsors;                   /* of an option's newest revision */
@@ -151,6 +152,7 @@ struct audit_debate {
     const struct audit_authorship *last_voted;
     const struct audit_poll *last_poll;
     uint64_t amended_ms; /* when an amendment last changed the text without ending the step */
+    uint64_t rewrite_ms; /* the end of the latest time for rewriting outdated amendments */
 };
 
 /* A proposal, with its author, its reviews and its workflow run. */

@@ -485,6 +485,56 @@ static void an_amendment_can_name_the_revision_that_its_author_read(void **state
                      "{'id':'main','body':'Not attached','main_revision':1}");
 }
 
+static void raise_to_8(void)
+{
+    machine_ok(&assembly, "chair", "cluster.upgrade", "{'rules':8}");
+}
+
+static void an_amendment_can_give_a_new_title(void **state)
+{
+    (void)state;
+    raise_to_8();
+    begin();
+    expect_refused("not_amendment", "bob", "'track':'rest','main_title':'New'");
+    assembly_submit_refused("not_amendment", "bob", "'main_title':'New'");
+    assembly_refused("not_amendment", "ada", "proposal.revise", "{'id':'main','main_title':'N'}");
+    attach_with("bob", "a", "change", "'main_title':'First'");
+    machine_ok(&assembly, "bob", "proposal.revise", "{'id':'a','main_title':''}");
+    assembly_expect("a", "effects", "[{'proposal.amend':{'id':'main','revision':1}}]");
+    machine_ok(&assembly, "bob", "proposal.revise", "{'id':'a','main_title':'New'}");
+    machine_ok(&assembly, "bob", "proposal.revise", "{'id':'a','body':'Other'}");
+    assembly_expect("a", "effects",
+                    "[{'proposal.amend':{'id':'main','revision':1,'title':'New'}}]");
+    assembly_expect("main", "title", "'T'");
+    second("a");
+    assembly_carry("a");
+    assembly_expect("main", "title", "'New'");
+    assembly_expect("main", "history.0.title", "'T'");
+    attach_seconded("cy", "b", "change");
+    assembly_carry("b");
+    assembly_expect("main", "body", "'b'");
+    assembly_expect("main", "title", "'New'");
+}
+
+static void a_returned_amendment_undoes_nothing_by_itself(void **state)
+{
+    (void)state;
+    raise_to_8();
+    begin_with(USUAL_STEPS, SEAT("ada"));
+    attach_with("bob", "a", "change", SEAT("bob"));
+    attach_with("cy", "words", "change", "");
+    attach_with("ada", "seat", "change", SEAT("cy"));
+    second("a");
+    assembly_carry("a");
+    assembly_expect("words", "attachment.next_effects",
+                    "[{'group.add':{'group':'board','members':['bob']}}]");
+    assembly_refused("attached_outdated", "cy", "proposal.revise", "{'id':'words','title':'U'}");
+    machine_ok(&assembly, "cy", "proposal.revise", "{'id':'words','body':'Both'}");
+    machine_ok(&assembly, "ada", "proposal.revise", "{'id':'seat','body':'Both'}");
+    assembly_expect("words", "effects.1", "{'group.add':{'group':'board','members':['bob']}}");
+    assembly_expect("seat", "effects.1", "{'group.add':{'group':'board','members':['cy']}}");
+}
+
 static void a_withheld_amendment_stays_withheld_as_the_main_text(void **state)
 {
     (void)state;
@@ -569,6 +619,8 @@ int main(void)
         AUDITED_ASSEMBLY_TEST(a_new_attached_track_starts_its_proposals_again),
         AUDITED_ASSEMBLY_TEST(an_amendment_can_name_the_revision_that_its_author_read),
         AUDITED_ASSEMBLY_TEST(a_withheld_amendment_stays_withheld_as_the_main_text),
+        AUDITED_ASSEMBLY_TEST(an_amendment_can_give_a_new_title),
+        AUDITED_ASSEMBLY_TEST(a_returned_amendment_undoes_nothing_by_itself),
         ASSEMBLY_TEST(ten_thousand_are_withdrawn_in_bounded_work),
         PROOF_ONLY_ASSEMBLY_TEST(an_amendment_becomes_the_next_revision),
         PROOF_ONLY_ASSEMBLY_TEST(motions_postpone_reject_and_close_the_debate),

@@ -67,6 +67,8 @@ const struct shape shapes_of_proposals[] = {
         ALL_OF("attaches"),
         F("revision", NUMBER, "The revision of the main proposal for which it was written"),
         F("keeps_effects", FLAG, "The main track fixes the effects, so they stay"),
+        MAY("next_effects", LIST(NAMED("effect")),
+            "The main proposal's present effects, if this amendment takes them when it is revised"),
         F("queued", FLAG, "Its vote waits for its turn"),
         F("qualified", FLAG, "The option has its sponsors, and waits for the ballot")),
     SHAPE("debate", "`proposal.list` with `main` lists the attached proposals.",

@@ -1,7 +1,9 @@
 /* See query_attached.h. */
 #include "governance/query/proposal/query_attached.h"
 
+#include "common/base/state_version.h"
 #include "governance/effect/effect.h"
+#include "governance/state/head.h"
 #include "governance/workflow/attached/attached.h"
 
 static const char *const kind_names[] = {
@@ -26,6 +28,30 @@ static enum conclave_code write_kind(struct buffer *buffer, const struct track *
     return CONCLAVE_OK;
 }
 
+/* Writes the effects that the next revision of an outdated amendment takes over, if it does. */
+static enum conclave_code write_next_effects(struct kv_transaction *transaction,
+                                             const struct workflow_run *run,
+                                             const struct workflow_view *main_view,
+                                             struct buffer *buffer)
+{
+    const struct proposal *amended = &main_view->proposal;
+    uint32_t version = 0;
+    bool left_alone = false;
+    if (run->attaches != ATTACHES_AMEND || run->main_revision == amended->revision ||
+        !attached_is_in(run, ATTACHED_OPEN) || main_view->version.track.may.count == 0) {
+        return CONCLAVE_OK;
+    }
+    TRY(head_state_version(transaction, &version));
+    TRY(attached_left_effects(transaction, run, amended->id, &left_alone));
+    if (version >= STATE_VERSION_8 && left_alone) {
+        struct slice effects;
+        TRY(effects_load(transaction, amended->id, amended->revision, &effects));
+        codec_write_text(buffer, "next_effects");
+        effects_write(buffer, effects);
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code write_attachment(struct kv_transaction *transaction,
                                            const struct workflow_run *run,
                                            const struct track *track, struct buffer *buffer)
@@ -38,6 +64,7 @@ static enum conclave_code write_attachment(struct kv_transaction *transaction,
     pair_u64(buffer, "revision", run->main_revision);
     pair_bool(buffer, "queued", attached_is_in(run, ATTACHED_QUEUE));
     pair_bool(buffer, "qualified", attached_is_in(run, ATTACHED_OPTIONS));
+    TRY(write_next_effects(transaction, run, &view, buffer));
     TRY(write_kind(buffer, track));
     codec_map_end(map);
     return CONCLAVE_OK;

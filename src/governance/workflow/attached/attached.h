@@ -52,6 +52,17 @@ enum conclave_code attached_make_effects(struct machine_context *context,
  * nothing if there are none. `packed` has all its effects. */
 enum conclave_code attached_carried(struct slice packed, struct buffer *carried) MUST_USE;
 
+/* Sets `left_alone` to whether an amendment carries exactly the effects of the revision of the
+ * proposal `main_id` for which it was written. */
+[[nodiscard]] enum conclave_code attached_left_effects(struct kv_transaction *transaction,
+                                                       const struct workflow_run *run,
+                                                       struct slice main_id, bool *left_alone);
+
+/* Copies the title that an amendment gives its main proposal, or else "". `packed` has all effects
+ * of an attached proposal. */
+[[nodiscard]] enum conclave_code attached_new_title(struct slice packed,
+                                                    char title[LIMIT_TITLE_BYTES + 1]);
+
 /* Calls workflow_open and workflow_copy_proposal for a main proposal. */
 enum conclave_code attached_open_main(struct workflow *main_workflow,
                                       struct machine_context *context, uint32_t number) MUST_USE;

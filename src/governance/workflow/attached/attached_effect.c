@@ -1,5 +1,6 @@
 /* Carries out an enacted amendment or motion on its main proposal. See attached.h. */
 #include "common/base/mutant.h"
+#include "governance/effect/effect_store.h"
 #include "governance/workflow/attached/attached.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/placement.h"
@@ -100,18 +101,25 @@ static enum conclave_code keep_fixed(struct kv_transaction *transaction,
 static enum conclave_code amend(struct workflow *amended, const struct proposal *amendment)
 {
     struct kv_transaction *transaction = amended->context->transaction;
-    struct proposal *proposal = &amended->proposal;
+    struct proposal proposal = amended->proposal;
+    struct slice effects;
+    char title[LIMIT_TITLE_BYTES + 1];
+    TRY(effects_load(transaction, amendment->id, amendment->revision, &effects));
+    TRY(attached_new_title(effects, title));
+    if (title[0] != '\0') {
+        proposal.title = slice_of_text(title);
+    }
     struct placement placement;
     placement_open(&placement);
-    enum conclave_code code = place_amended(amended, proposal->category, &placement);
+    enum conclave_code code = place_amended(amended, proposal.category, &placement);
     if (code == CONCLAVE_OK && amended->version.track.effects.size > 0) {
-        code = keep_fixed(transaction, proposal, &placement);
+        code = keep_fixed(transaction, &proposal, &placement);
     } else if (code == CONCLAVE_OK && !MUTANT(amendment_drops_effects)) {
         code = option_effects(transaction, amendment->id, amendment->revision, false,
                               &placement.effects);
     }
     if (code == CONCLAVE_OK) {
-        code = proposal_amend(amended->context, proposal, amendment, &placement);
+        code = proposal_amend(amended->context, &proposal, amendment, &placement);
     }
     placement_close(&placement);
     return code;

@@ -2,6 +2,7 @@
 #include "common/base/mutant.h"
 #include "common/codec/object.h"
 #include "governance/effect/effect.h"
+#include "governance/effect/effect_kind.h"
 #include "governance/workflow/attached/attached.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/placement.h"
@@ -126,6 +127,22 @@ enum conclave_code attached_carried(struct slice packed, struct buffer *carried)
     return carried->status == CONCLAVE_OK ? CONCLAVE_OK : store_buffer_failure(carried);
 }
 
+enum conclave_code attached_left_effects(struct kv_transaction *transaction,
+                                         const struct workflow_run *run, struct slice main_id,
+                                         bool *left_alone)
+{
+    struct slice own;
+    struct slice amended;
+    struct buffer carried;
+    TRY(effects_load(transaction, run->id, LIMIT_REVISIONS, &own));
+    TRY(effects_load(transaction, main_id, run->main_revision, &amended));
+    buffer_init(&carried, KV_VALUE_BYTES);
+    enum conclave_code code = attached_carried(own, &carried);
+    *left_alone = slice_equal(amended, buffer_slice(&carried));
+    buffer_close(&carried);
+    return code;
+}
+
 enum conclave_code attached_check_carried(const struct workflow *main_workflow,
                                           struct slice carried)
 {
@@ -184,10 +201,25 @@ static enum conclave_code check_amendable(const struct workflow *main_workflow,
 
 /* --- All effects --- */
 
+enum conclave_code attached_new_title(struct slice packed, char title[LIMIT_TITLE_BYTES + 1])
+{
+    struct codec_tree tree;
+    struct effect first;
+    TRY(effects_parse(packed, &tree));
+    struct slice found = {};
+    if (tree.root.via.array.size > 0 && effect_read(&tree.root.via.array.ptr[0], &first)) {
+        found = effect_text(&first, "title");
+    }
+    placement_copy_text(title, LIMIT_TITLE_BYTES + 1, found);
+    codec_tree_close(&tree);
+    return CONCLAVE_OK;
+}
+
 /* Writes the track's fixed effect, and adds the id of the main proposal to its fields. For an
- * amendment, also adds the revision that it amends. */
+ * amendment, also adds the revision that it amends and any new title, so that its hash covers
+ * them. */
 static void write_attaching(struct buffer *packed, const msgpack_object *fixed,
-                            const struct proposal *proposal, bool amends)
+                            const struct proposal *proposal, bool amends, struct slice title)
 {
     const msgpack_object_kv *effect = &fixed->via.map.ptr[0];
     const msgpack_object_map *fields = &effect->val.via.map;
@@ -200,6 +232,10 @@ static void write_attaching(struct buffer *packed, const msgpack_object *fixed,
         codec_write_text(packed, "revision");
         codec_write_u64(packed, proposal->revision);
     }
+    if (title.size > 0) {
+        codec_write_text(packed, "title");
+        codec_write_string(packed, title);
+    }
     for (uint32_t i = 0; i < fields->size; i++) {
         codec_write_object(packed, &fields->ptr[i].key);
         codec_write_object(packed, &fields->ptr[i].val);
@@ -210,7 +246,8 @@ static void write_attaching(struct buffer *packed, const msgpack_object *fixed,
 
 /* Packs the fixed effect, followed by the carried effects. */
 static enum conclave_code join(struct slice fixed, struct slice carried,
-                               const struct proposal *proposal, bool amends, struct buffer *packed)
+                               const struct proposal *proposal, bool amends, struct slice title,
+                               struct buffer *packed)
 {
     struct codec_tree first = {0};
     struct codec_tree rest = {.root.type = MSGPACK_OBJECT_ARRAY};
@@ -220,7 +257,7 @@ static enum conclave_code join(struct slice fixed, struct slice carried,
     }
     if (code == CONCLAVE_OK) {
         codec_write_array(packed, 1 + rest.root.via.array.size);
-        write_attaching(packed, &first.root.via.array.ptr[0], proposal, amends);
+        write_attaching(packed, &first.root.via.array.ptr[0], proposal, amends, title);
         for (uint32_t i = 0; i < rest.root.via.array.size; i++) {
             codec_write_object(packed, &rest.root.via.array.ptr[i]);
         }
@@ -273,7 +310,7 @@ enum conclave_code attached_make_effects(struct machine_context *context,
     }
     if (code == CONCLAVE_OK) {
         code = join(buffer_slice(&fixed), buffer_slice(&carried), &main_workflow.proposal, amends,
-                    &placement->effects);
+                    request->main_title, &placement->effects);
     }
     placement->is_heavy = placement->is_heavy && carried.size > 0;
     placement->is_rival_amendment = placement->is_heavy && track->attaches == ATTACHES_OPTION;

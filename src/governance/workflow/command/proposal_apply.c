@@ -30,6 +30,7 @@ struct proposal_body {
     struct slice main;              /* from STATE_VERSION_5 on */
     uint64_t main_revision;         /* from STATE_VERSION_5 on */
     const msgpack_object *imported; /* from STATE_VERSION_7 on */
+    struct slice main_title;        /* from STATE_VERSION_8 on */
     struct proposal_origin origin;  /* the contents of `imported` */
 };
 
@@ -51,12 +52,13 @@ static enum conclave_code read_origin(struct machine_context *context,
 }
 
 /* Decodes a body by the fields of the current state machine version. The last field is new in
- * version 7, the `since_5` fields before it in version 5, and the `since_4` fields before them in
- * version 4. */
+ * version 8, the one before it in version 7, the `since_5` fields before that in version 5, and the
+ * `since_4` fields before them in version 4. */
 static enum conclave_code decode(struct machine_context *context, const struct command *command,
                                  const struct codec_field *fields, size_t count, size_t since_4,
                                  size_t since_5, struct proposal_body *body)
 {
+    count -= context->head.state_version < STATE_VERSION_8 ? 1 : 0;
     count -= context->head.state_version < STATE_VERSION_7 ? 1 : 0;
     count -= context->head.state_version < STATE_VERSION_5 ? since_5 : 0;
     count -= context->head.state_version < STATE_VERSION_4 ? since_4 : 0;
@@ -68,6 +70,10 @@ static enum conclave_code decode(struct machine_context *context, const struct c
                             : body->main.data != NULL   ? "main"
                                                         : "main_revision";
         return refuse(context, REFUSAL_EFFECTS_NEED_CONSTITUTION, .field = slice_of_text(field));
+    }
+    TRY(check_text(context, "main_title", body->main_title, 0, LIMIT_TITLE_BYTES));
+    if (!has_constitution(context) && body->main_title.data != nullptr) {
+        return refuse(context, REFUSAL_NOT_AMENDMENT, .proposal = body->id);
     }
     return body->imported == NULL ? CONCLAVE_OK : read_origin(context, command, body);
 }
@@ -101,6 +107,8 @@ static struct placement_request request_of(const struct command *command,
                                       .member = body->member,
                                       .replaces = replaces,
                                       .main = body->main,
+                                      .main_title = body->main_title,
+                                      .keeps_text = body->body.data == nullptr,
                                       .main_revision = (uint32_t)body->main_revision};
 }
 
@@ -193,6 +201,7 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         {"main_revision", CODEC_U64, false, offsetof(struct proposal_body, main_revision), 1,
          LIMIT_REVISIONS},
         {"imported", CODEC_MAP, false, offsetof(struct proposal_body, imported), 0, 0},
+        {"main_title", CODEC_STRING, false, offsetof(struct proposal_body, main_title), 0, 0},
     };
     struct proposal_body body = {0};
     TRY(decode(context, command, fields, sizeof fields / sizeof fields[0], 2, 4, &body));
@@ -318,11 +327,13 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
         {"main_revision", CODEC_U64, false, offsetof(struct proposal_body, main_revision), 1,
          LIMIT_REVISIONS},
         {"imported", CODEC_MAP, false, offsetof(struct proposal_body, imported), 0, 0},
+        {"main_title", CODEC_STRING, false, offsetof(struct proposal_body, main_title), 0, 0},
     };
     struct proposal_body body = {0};
     TRY(decode(context, command, fields, sizeof fields / sizeof fields[0], 1, 3, &body));
     if (body.title.data == NULL && body.category.data == NULL && body.body.data == NULL &&
-        body.replaces == NULL && body.effects == NULL && body.member.data == NULL) {
+        body.replaces == NULL && body.effects == NULL && body.member.data == NULL &&
+        body.main_title.data == nullptr) {
         return refuse(context, REFUSAL_REVISION_EMPTY);
     }
     if (body.title.data != NULL) {

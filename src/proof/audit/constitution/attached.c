@@ -41,6 +41,11 @@ msgpack_object audit_attached_carried(const struct audit_authorship *proposal)
     return carried;
 }
 
+const msgpack_object *audit_attached_title(const struct audit_authorship *proposal)
+{
+    return value_get(value_get(value_item(proposal->effects, 0), "proposal.amend"), "title");
+}
+
 /* --- The state of an attached proposal --- */
 
 static bool is_at(const struct audit_authorship *proposal, enum audit_step_kind kind)
@@ -136,25 +141,40 @@ enum conclave_code audit_attached_place(struct audit_case *command,
     if (attachment->main == NULL) {
         return CONCLAVE_OK;
     }
+    const bool catches_up = audit->links.rules >= AUDIT_RULES_BALLOTS && named == nullptr &&
+                            attachment->kind == AUDIT_ATTACHES_AMENDMENT &&
+                            attachment->revision != attachment->main->revision;
+    if (catches_up && value_get(command->envelope->body, "body") == nullptr) {
+        return audit_break(audit, AUDIT_INVARIANT_EFFECTS,
+                           "amendment \"%s\" kept its text, although \"%s\" had changed",
+                           proposal->id, attachment->main->id);
+    }
     attachment->kind = audit_attached_kind(track);
     attachment->revision = attachment->main->revision;
     attachment->recused = audit_steps_recused(audit, attachment->main);
-    if (named != NULL && *written == NULL && attachment->kind == AUDIT_ATTACHES_AMENDMENT &&
+    static const msgpack_object none = {.type = MSGPACK_OBJECT_ARRAY};
+    const msgpack_object *present =
+        attachment->main->effects == nullptr ? &none : attachment->main->effects;
+    if ((named != NULL || (catches_up && attachment->keeps_effects)) && *written == NULL &&
+        attachment->kind == AUDIT_ATTACHES_AMENDMENT &&
         !audit_file_fixes_effects(audit_steps_track(attachment->main))) {
-        *written = attachment->main->effects;
+        *written = present;
     }
+    attachment->keeps_effects = msgpack_object_equal(
+        *written == nullptr ? audit_attached_carried(proposal) : **written, *present);
     return CONCLAVE_OK;
 }
 
 void audit_attached_pack(struct buffer *packed, const struct audit_authorship *proposal,
                          const msgpack_object *track, const struct audit_variables *variables,
-                         const msgpack_object *carried)
+                         const msgpack_object *carried, const msgpack_object *title)
 {
     const struct audit_attachment *attachment = &proposal->attachment;
     const msgpack_object own = audit_attached_carried(proposal);
     const msgpack_object *effect = value_item(value_get(track, "effects"), 0);
     const msgpack_object *fields = value_at(effect, 0);
     carried = carried != NULL ? carried : &own;
+    title = title != nullptr ? title : audit_attached_title(proposal);
     codec_write_array(packed, 1 + value_count(carried));
     struct codec_map command = codec_map_begin(packed);
     codec_write_string(packed, value_key(effect, 0));
@@ -164,6 +184,10 @@ void audit_attached_pack(struct buffer *packed, const struct audit_authorship *p
     if (audit_attached_kind(track) == AUDIT_ATTACHES_AMENDMENT) {
         codec_write_text(packed, "revision");
         codec_write_u64(packed, attachment->revision);
+        if (value_bytes(title).size > 0) {
+            codec_write_text(packed, "title");
+            codec_write_string(packed, value_bytes(title));
+        }
     }
     for (uint32_t i = 0; i < value_pairs(fields); i++) {
         codec_write_string(packed, value_key(fields, i));

@@ -25,20 +25,23 @@ bool audit_attached_is_qualified(const struct audit_authorship *proposal);
  * The array points into proposal->effects. */
 msgpack_object audit_attached_carried(const struct audit_authorship *proposal);
 
+/* Returns the title that an amendment gives its main proposal, or NULL. */
+const msgpack_object *audit_attached_title(const struct audit_authorship *proposal);
+
 /* --- Revisions --- */
 
-/* Links a new revision to its main proposal, if there is one. If a new amendment names no effects,
- * sets `written` to those of the main proposal. */
+/* Links a new revision to its main proposal, if there is one. If an amendment names no effects, and
+ * is new or has left those of an earlier text alone, sets `written` to the main proposal's. */
 enum conclave_code audit_attached_place(struct audit_case *command,
                                         struct audit_authorship *proposal,
                                         const msgpack_object *track, const msgpack_object **written)
     MUST_USE;
 
 /* Appends the fixed effect of the track, and then `carried`. If `carried` is NULL, appends the
- * effects that the proposal carries now. */
+ * effects that the proposal carries now. Likewise for the new `title` of the main proposal. */
 void audit_attached_pack(struct buffer *packed, const struct audit_authorship *proposal,
                          const msgpack_object *track, const struct audit_variables *variables,
-                         const msgpack_object *carried);
+                         const msgpack_object *carried, const msgpack_object *title);
 
 /* Returns why the rules for attached proposals keep the proposal off the track `id`, or NULL. */
 const char *audit_attached_object(const struct audit *audit,

@@ -178,12 +178,12 @@ static void pack_fixed(struct buffer *packed, const msgpack_object *track,
 /* Appends the effects that the proposal has on this track: the fixed ones, or else `written`. */
 static void pack_effects(struct audit *audit, const struct audit_authorship *proposal,
                          const msgpack_object *track, const msgpack_object *written,
-                         struct buffer *packed)
+                         const msgpack_object *main_title, struct buffer *packed)
 {
     const struct audit_variables variables = {
         slice_of_text(audit->people.all[proposal->author]->id), slice_of_text(proposal->member)};
     if (proposal->attachment.main != NULL && audit_attached_kind(track) != AUDIT_ATTACHES_NOTHING) {
-        audit_attached_pack(packed, proposal, track, &variables, written);
+        audit_attached_pack(packed, proposal, track, &variables, written, main_title);
     } else if (audit_file_fixes_effects(track)) {
         pack_fixed(packed, track, &variables);
     } else if (value_count(written) > 0) {
@@ -210,12 +210,13 @@ static void hash_revision(const uint8_t text_sha256[32], struct slice effects, u
 
 /* Records the effects and the hash of a new revision. */
 static enum conclave_code take_effects(struct audit *audit, struct audit_authorship *proposal,
-                                       const msgpack_object *track, const msgpack_object *written)
+                                       const msgpack_object *track, const msgpack_object *written,
+                                       const msgpack_object *main_title)
 {
     struct buffer packed;
     msgpack_object *kept = NULL;
     buffer_init(&packed, 2 * LIMIT_COMMAND_BYTES);
-    pack_effects(audit, proposal, track, written, &packed);
+    pack_effects(audit, proposal, track, written, main_title, &packed);
     enum conclave_code code = packed.status;
     if (code == CONCLAVE_OK && packed.size > 0) {
         code = audit_keep(audit->people.heap, buffer_slice(&packed), &kept);
@@ -235,7 +236,7 @@ enum conclave_code audit_place_check_effects(struct audit *audit,
     uint8_t sha256[32];
     buffer_init(&packed, 2 * LIMIT_COMMAND_BYTES);
     pack_effects(audit, proposal, track, value_get(track, "may") == NULL ? NULL : proposal->effects,
-                 &packed);
+                 nullptr, &packed);
     hash_revision(proposal->text_sha256, buffer_slice(&packed), sha256);
     enum conclave_code code = packed.status;
     buffer_close(&packed);
@@ -445,7 +446,13 @@ enum conclave_code audit_place_revision(struct audit_case *command,
                            "proposal \"%s\" was attached to another revision than it names",
                            proposal->id);
     }
-    TRY(take_effects(audit, proposal, track, written));
+    const msgpack_object *main_title = value_get(body, "main_title");
+    if (main_title != nullptr && (audit->links.rules < AUDIT_RULES_BALLOTS ||
+                                  audit_attached_kind(track) != AUDIT_ATTACHES_AMENDMENT)) {
+        return audit_break(audit, AUDIT_INVARIANT_EFFECTS,
+                           "proposal \"%s\" could not give another one a new title", proposal->id);
+    }
+    TRY(take_effects(audit, proposal, track, written, main_title));
     TRY(audit_place_check(audit, proposal, id));
     if (command->author == proposal->co_owner) {
         TRY(audit_place_check_owner(audit, proposal, track, command->author));
@@ -461,7 +468,11 @@ enum conclave_code audit_place_amendment(struct audit *audit, struct audit_autho
     const msgpack_object carried = audit_attached_carried(amendment);
     proposal->revision++;
     memcpy(proposal->text_sha256, amendment->text_sha256, sizeof proposal->text_sha256);
-    TRY(take_effects(audit, proposal, track, &carried));
+    const struct slice title = value_bytes(audit_attached_title(amendment));
+    if (title.size > 0) {
+        TRY(audit_authorship_set_title(&audit->rights, proposal, title));
+    }
+    TRY(take_effects(audit, proposal, track, &carried, nullptr));
     TRY(audit_steps_amended(audit, proposal, audit_place_is_outdated(audit, proposal)));
     return audit_place_announce(audit, proposal, track);
 }
