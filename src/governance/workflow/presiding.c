@@ -259,25 +259,65 @@ uint64_t presiding_anybody_ms(const struct workflow_run *run)
     return run->kind == STEP_DISCUSSION ? run->due_ms : run->floor_ms + PATIENCE_MS;
 }
 
+/* Sets `is_rewrite` to whether the debate's `least_ms` is the end of the time that an amendment has
+ * left for rewriting others. Before STATE_VERSION_8 only the latest amendment counts. */
+static enum conclave_code find_rewrite_time(struct kv_transaction *transaction,
+                                            const struct workflow_view *view, uint32_t version,
+                                            bool *is_rewrite)
+{
+    const struct workflow_run *run = &view->run;
+    *is_rewrite = false;
+    for (uint32_t number = view->proposal.revision; number > 0 && !*is_rewrite; number--) {
+        struct proposal_revision revision;
+        TRY(proposal_revision_load(transaction, run->number, number, &revision));
+        const uint64_t end_ms = revision.time_ms + PRESIDING_REWRITE_MS;
+        const bool is_cut = version >= STATE_VERSION_8 && number > 1 && end_ms > run->due_ms;
+        *is_rewrite = run->least_ms == (is_cut ? run->due_ms : end_ms);
+        if (version < STATE_VERSION_8 || end_ms < run->least_ms || run->least_ms == 0) {
+            break;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Sets `number` to the oldest undecided amendment that is not in a poll, or to 0. Before
+ * STATE_VERSION_8 other motions count too. */
+static enum conclave_code find_rewritten(struct kv_transaction *transaction, uint32_t item,
+                                         uint32_t version, uint32_t *number)
+{
+    struct scan scan;
+    struct workflow_run each;
+    enum conclave_code code;
+    attached_scan(&scan, item, ATTACHED_OPEN);
+    do {
+        code = workflow_run_next(transaction, &scan, &each);
+    } while (code == CONCLAVE_OK && version >= STATE_VERSION_8 && each.attaches != ATTACHES_AMEND);
+    *number = code == CONCLAVE_OK ? each.number : 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 enum conclave_code presiding_vote_from(struct kv_transaction *transaction, uint32_t item,
-                                       uint64_t *from_ms)
+                                       uint64_t *from_ms, uint32_t *awaited)
 {
     struct workflow_view view;
     struct proposal_revision newest;
     uint32_t version = 0;
-    bool has_open = false;
+    bool is_rewrite = false;
     TRY(workflow_view_load(transaction, item, &view));
     const struct workflow_run *run = &view.run;
     const struct track_step *step = &view.version.track.steps[run->step];
     uint64_t least_ms = run->least_ms;
+    *awaited = 0;
     TRY(head_state_version(transaction, &version));
     TRY(proposal_revision_load(transaction, item, view.proposal.revision, &newest));
-    TRY(attached_any(transaction, item, ATTACHED_OPEN, &has_open));
-    /* The time for rewriting amendments is needless once none is left. */
-    if (version >= STATE_VERSION_7 && !has_open && step->quiet_ms == 0 &&
-        step->at_least_ms < PRESIDING_REWRITE_MS &&
-        least_ms == newest.time_ms + PRESIDING_REWRITE_MS) {
-        least_ms = newest.time_ms + step->at_least_ms;
+    TRY(find_rewrite_time(transaction, &view, version, &is_rewrite));
+    const uint64_t usual_ms = newest.time_ms + step->at_least_ms;
+    if (is_rewrite && usual_ms < least_ms) {
+        TRY(find_rewritten(transaction, item, version, awaited));
+        /* The time for rewriting amendments is needless once none is left. */
+        if (version >= STATE_VERSION_7 && *awaited == 0 && step->quiet_ms == 0) {
+            least_ms = usual_ms;
+        }
     }
     *from_ms = run->since_ms + step->at_least_ms;
     if (least_ms > *from_ms) {

@@ -72,9 +72,10 @@ enum conclave_code presiding_over(const struct room *room, uint32_t item, struct
 /* Returns from when anybody present may open the vote on the item that has the floor. */
 uint64_t presiding_anybody_ms(const struct workflow_run *run);
 
-/* Sets `from_ms` to the time from which the vote on the item that has the floor can be opened. */
+/* Sets `from_ms` to the time from which the vote on the item that has the floor can be opened. Sets
+ * `awaited` to an amendment whose author has until then to rewrite it, or to 0. */
 enum conclave_code presiding_vote_from(struct kv_transaction *transaction, uint32_t item,
-                                       uint64_t *from_ms) MUST_USE;
+                                       uint64_t *from_ms, uint32_t *awaited) MUST_USE;
 
 /* Sets `obstacle` to why the member may not call a waiting item, or open the vote on the item that
  * has the floor, or else to REFUSAL_NONE. Checks only the member, and not the item's step. */

@@ -190,6 +190,8 @@ const struct shape shapes_of_teamwork[] = {
           "`motion`: a seconded motion about it is pending. `ready`: only its vote remains"),
         F("poll", NULLABLE(ID), "Its open vote"),
         F("vote_from", TIME, "From when its vote can be opened"),
+        MAY("rewriting", OBJECT(F("proposal", ID, ""), F("title", TEXT, "")),
+            "An amendment that can be revised and seconded until then, because another has passed"),
         F("anybody_from", TIME, "From when anybody present may open it"),
         F("presiding", LIST(ID), "Those of `presiding` whom it does not name"),
         MAY("may_open_vote", FLAG, "`member` presides over it. `state` and `vote_from` say when"),

@@ -40,7 +40,8 @@ static enum conclave_code write_floor(const struct query *query, const struct ro
     struct codec_map map = codec_map_begin(buffer);
     TRY(write_item(query, run->number, &view));
     uint64_t from_ms = 0;
-    TRY(presiding_vote_from(query->transaction, run->number, &from_ms));
+    uint32_t awaited = 0;
+    TRY(presiding_vote_from(query->transaction, run->number, &from_ms, &awaited));
     pair_text(buffer, "state",
               run->floor == FLOOR_VOTING ? "voting"
               : run->kind == STEP_VOTE   ? "ready"
@@ -48,6 +49,12 @@ static enum conclave_code write_floor(const struct query *query, const struct ro
                                          : "debate");
     pair_string_or_nil(buffer, "poll", run->poll);
     pair_u64(buffer, "vote_from", from_ms);
+    if (awaited != 0 && room->now_ms < from_ms) {
+        codec_write_text(buffer, "rewriting");
+        struct codec_map amendment = codec_map_begin(buffer);
+        TRY(write_item(query, awaited, &view));
+        codec_map_end(amendment);
+    }
     pair_u64(buffer, "anybody_from", presiding_anybody_ms(run));
     TRY(write_members(query, "presiding", unnamed.members, unnamed.count));
     if (member != NULL && room_holds_floor(room)) {

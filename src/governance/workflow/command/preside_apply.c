@@ -112,7 +112,8 @@ static enum conclave_code open_vote(const struct act *act, struct workflow *work
             return code == CONCLAVE_OK ? refuse_for(act, REFUSAL_FLOOR_TAKEN, motion.number) : code;
         }
         uint64_t least_ms = 0;
-        TRY(presiding_vote_from(context->transaction, run->number, &least_ms));
+        uint32_t awaited = 0;
+        TRY(presiding_vote_from(context->transaction, run->number, &least_ms, &awaited));
         if (context->head.time_ms < least_ms) {
             return refuse(context, REFUSAL_FLOOR_EARLY, .proposal = run->id, .time = least_ms);
         }

@@ -107,6 +107,7 @@ void audit_discussion_amended(struct audit *audit, struct audit_authorship *prop
     const uint64_t now_ms = audit->times.now_ms;
     if (audit_floor_of(proposal) != NULL && audit_attached_has_queued_amendment(audit, proposal)) {
         (void)keep_open(rights, &proposal->run, now_ms, REWRITE_MS);
+        proposal->debate.rewrite_ms = now_ms + REWRITE_MS;
     }
     proposal->debate.amended_ms = now_ms;
     if (!audit_discussion_stir(rights, proposal, now_ms)) {
@@ -120,7 +121,12 @@ uint64_t audit_discussion_vote_ms(const struct audit *audit,
     const struct audit_workflow_run *run = &proposal->run;
     const uint64_t amended_ms = proposal->debate.amended_ms;
     const uint64_t least_ms = audit_step_least_ms(run);
-    if (audit->links.rules < AUDIT_RULES_FAILURES || least_ms != amended_ms + REWRITE_MS ||
+    bool is_rewrite = least_ms == amended_ms + REWRITE_MS;
+    if (audit->links.rules >= AUDIT_RULES_BALLOTS) { /* also an earlier one, or one that was cut */
+        is_rewrite = least_ms == proposal->debate.rewrite_ms ||
+                     (least_ms == audit_step_due_ms(run) && least_ms <= amended_ms + REWRITE_MS);
+    }
+    if (audit->links.rules < AUDIT_RULES_FAILURES || !is_rewrite ||
         audit_attached_has_returned_amendment(audit, proposal)) {
         return least_ms;
     }
