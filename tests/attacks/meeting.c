@@ -98,7 +98,7 @@ static void expect_present(const char *id, unsigned present)
 }
 
 /* Of the 35 members, 7 are a quorum. Each counts once, whether they attend, vote or both. A void
- * ballot makes nobody present, and neither does an arrival after the close. */
+ * ballot keeps nobody present who has left, and an arrival after the close does not count. */
 static void inflate_the_quorum(const char *mode)
 {
     await_votes("m1..m30", "a b", mode);
@@ -110,7 +110,8 @@ static void inflate_the_quorum(const char *mode)
     vote_void("m1 m8", "a");
     vote_void("m1 m8", "b");
     attend("m6", "false");
-    attend("m3", "true"); /* she has voted, and so still counts */
+    attend("m7 m8", "true"); /* their ballots were their arrivals */
+    attend("m3", "true");    /* she has voted, and so still counts */
     expect_present("a", 7);
     expect_answer("tally", "{'poll':'a-vote'}", "questions.0.conditions.1.text",
                   "'yes + no + abstain >= 1/3 of present else no_quorum'");

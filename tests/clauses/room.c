@@ -195,6 +195,81 @@ STORY(room_waits_no_longer_for_an_amendment_that_was_withdrawn)
     expect_status("roof", "accepted");
 }
 
+STORY(room_names_the_amendment_for_which_it_waits_until_that_is_decided)
+{
+    found();
+    move("roof");
+    meet_annually("ada m1..m4");
+    take_up("ada", "annual", "roof");
+    attach_seconded("m3", "slate", "amend-motion");
+    attach_seconded("m4", "straw", "amend-motion");
+    vote("ada m1..m4", "yes", "slate");
+    wait_for(2 * MINUTE);
+    expect_answer("meeting.sitting", "{'id':'annual'}", "floor.rewriting.proposal", "'straw'");
+    act("m4", "proposal.revise", "{'id':'straw','body':'Both'}");
+    expect_answer("meeting.sitting", "{'id':'annual'}", "floor.rewriting.proposal", "'straw'");
+    approve("m2", "straw");
+    wait_for(MOMENT);
+    vote("ada m1..m4", "yes", "straw");
+    wait_for(2 * MINUTE);
+    REFUSED("floor_early", act("ada", "meeting.open-vote", "{'id':'annual','proposal':'roof'}"));
+    attach("m3", "later", "roof", "postpone"); /* nobody seconds it */
+    wait_for(MINUTE + 1000);
+    act("ada", "meeting.open-vote", "{'id':'annual','proposal':'roof'}");
+}
+
+/* --- Those present --- */
+
+STORY(room_lists_a_voter_as_present_unless_the_voter_has_left)
+{
+    open_vote("ada m1..m4");
+    act("m4", "meeting.attend", "{'id':'annual','leave':true}");
+    vote("m4 m5", "no", "roof");
+    vote("m5", "yes", "roof");
+    expect_answer("meeting.sitting", "{'id':'annual'}", "attended", "6");
+    expect_answer("meeting.sitting", "{'id':'annual'}", "present", "5");
+    act("ada", "meeting.close", "{'id':'annual'}");
+    vote("m6", "yes", "roof");
+    expect_answer("meeting.sitting", "{'id':'annual'}", "attended", "7");
+}
+
+STORY(room_keeps_a_closed_meeting_where_it_was)
+{
+    found();
+    act("ada", "meeting.call", "{'id':'night','title':'Night','at':%llu,'for_ms':7200000}",
+        time_in(12 * DAY));
+    wait_for(12 * DAY + MINUTE);
+    act("ada", "meeting.attend", "{'id':'night'}");
+    act("ada", "meeting.close", "{'id':'night'}");
+    REFUSED("meeting_ended",
+            act("ada", "meeting.update", "{'id':'night','at':%llu}", time_in(30 * DAY)));
+    REFUSED("meeting_ended", act("ada", "meeting.cancel", "{'id':'night'}"));
+}
+
+STORY(room_keeps_a_closed_occurrence_of_a_series)
+{
+    found();
+    act("ada", "meeting.call",
+        "{'id':'night','title':'Night','at':%llu,'for_ms':7200000,'repeat':'weekly'}",
+        (unsigned long long)(ANNUAL_MS - 7 * DAY));
+    stage_run_until(ANNUAL_MS - 7 * DAY + MINUTE);
+    act("ada", "meeting.attend", "{'id':'night'}");
+    act("ada", "meeting.close", "{'id':'night'}");
+    REFUSED("occurrence_over", act("ada", "meeting.set-occurrence",
+                                   "{'id':'night','day':'2027-03-13','status':'cancelled'}"));
+    act("ada", "meeting.set-occurrence", "{'id':'night','day':'2027-03-27','status':'cancelled'}");
+}
+
+STORY(club_recalls_only_members_of_the_board)
+{
+    found();
+    REFUSED("group_not_held", propose("m1", "idle", TRACK("recall") ABOUT("m2")));
+    propose("m1", "recall", TRACK("recall") ABOUT("bob"));
+    resign("bob", "board");
+    decide("recall", "ada cy m1..m13", "");
+    expect_status("recall", "accepted");
+}
+
 /* --- Notice --- */
 
 /* The roof is seconded a week before the meeting, and m3 moves to treat it as urgent. */

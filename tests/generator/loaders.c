@@ -265,6 +265,7 @@ static enum conclave_code load_sitting(const struct record *record)
     return part == SITTING_HEAD      ? sitting_read(record->value, &sitting)
            : part == SITTING_MEMBER  ? sitting_read_member(record->value, &member)
            : part == SITTING_MINUTES ? minutes_read(record->value, &revision)
+           : part == SITTING_OF_POLL ? expect(record->value.size > 8)
            : part == SITTING_ITEM
                ? sitting_read_item(record->value, &item)
                : expect((part == SITTING_SET || part == SITTING_CLOSED) && record->value.size == 8);

@@ -100,6 +100,12 @@
  *      (governance/cluster/pulse.h)
  *    - reading ends with membership (governance/member/reading.h). Leaving never revokes an active
  *      member, and a departure gives a notice when it takes effect
+ *    - an amendment can change its main proposal's title, and an outdated one needs a new text
+ *      (governance/workflow/placement.c)
+ *    - a ballot at a meeting is an arrival (governance/meeting/attendance.h), a closed meeting
+ *      cannot be changed, and no time for rewriting outlasts the last amendment
+ *    - only a holder can be recalled, and no officer withholds a proposal about themselves
+ *      (governance/text/protected.h)
  *
  * A command that is new in a version says so in its description (src/common/schema).
  *

@@ -24,6 +24,13 @@ static void poll_key(struct key *key, const struct sitting_id *id, uint32_t poll
     key_u32(key, poll);
 }
 
+static void sitting_of_poll_key(struct key *key, uint32_t poll)
+{
+    key_begin(key, KEY_SITTING);
+    key_u8(key, SITTING_OF_POLL);
+    key_u32(key, poll);
+}
+
 enum conclave_code attendance_count(struct machine_context *context, const struct sitting_id *id,
                                     struct poll *poll)
 {
@@ -33,6 +40,13 @@ enum conclave_code attendance_count(struct machine_context *context, const struc
     struct slice value;
     struct sitting_member member;
     uint32_t read = 0;
+    if (poll->has_rules_8) {
+        sitting_of_poll_key(&key, poll->number);
+        buffer_clear(&context->record);
+        encode_u64(&context->record, id->at_ms);
+        encode_bytes(&context->record, id->meeting, id->meeting_size);
+        TRY(store_put(context->transaction, &key, &context->record));
+    }
     if (!poll_meter_counts_present(poll)) {
         return CONCLAVE_OK;
     }
@@ -83,6 +97,73 @@ static enum conclave_code count_in_polls(struct machine_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* --- Arriving and leaving --- */
+
+/* `group` is the group that meets, or empty for all members. */
+static enum conclave_code is_invited(const struct machine_context *context, uint32_t number,
+                                     struct slice group, bool *invited)
+{
+    const struct labels groups = {.count = 1, .items = {group}};
+    struct member member;
+    *invited = group.size == 0;
+    TRY(member_load(context->transaction, number, &member));
+    return *invited ? CONCLAVE_OK
+                    : groups_include(context->transaction, &groups, &member, context->head.time_ms,
+                                     invited);
+}
+
+/* Updates the polls and sends the event, after the sitting has recorded the author's change. */
+static enum conclave_code follow_change(struct machine_context *context,
+                                        const struct command *command, const struct sitting_id *id,
+                                        bool arrives, uint32_t present)
+{
+    TRY(count_in_polls(context, id, command->author, arrives));
+    if (arrives && present == 1 && context->head.state_version >= STATE_VERSION_6) {
+        /* An item that was carried over gets the floor once somebody is there. */
+        TRY(meeting_queue_look_at(context, context->head.time_ms));
+    }
+    const struct meeting_attendance_event event = {.meeting = sitting_meeting(id),
+                                                   .at = id->at_ms,
+                                                   .member = command->envelope->author,
+                                                   .left = !arrives,
+                                                   .present = present};
+    return event_emit(context, "meeting.attendance", &event);
+}
+
+enum conclave_code attendance_note_ballot(struct machine_context *context,
+                                          const struct command *command, const struct poll *poll)
+{
+    struct key key;
+    struct slice value;
+    if (!poll->has_rules_8 || poll->author.size > 0 || !has_constitution(context)) {
+        return CONCLAVE_OK;
+    }
+    sitting_of_poll_key(&key, poll->number);
+    enum conclave_code code = store_get(context->transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    if (value.size <= 8 || value.size > 8 + LIMIT_ID_BYTES) {
+        return CONCLAVE_CORRUPT;
+    }
+    const struct sitting_id id =
+        sitting_id_of(slice_of(value.data + 8, value.size - 8), load_be64(value.data));
+    struct sitting_member member;
+    code = sitting_load_member(context->transaction, &id, command->author, &member);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code; /* a member who has left is listed, and counts in no further quorum */
+    }
+    /* A voter from outside the group that meets is only listed, and so cannot stand in to preside.
+     */
+    struct meeting meeting;
+    bool stays = false;
+    uint32_t present = 0;
+    TRY(meeting_load(context->transaction, sitting_meeting(&id), &meeting));
+    TRY(is_invited(context, command->author, meeting.group, &stays));
+    TRY(sitting_note_voter(context, &id, command->author, stays, &present));
+    return follow_change(context, command, &id, stays, present);
+}
+
 /* --- meeting.attend --- */
 
 /* Refuses an occurrence that is closed, or not about to begin. */
@@ -107,14 +188,8 @@ static enum conclave_code check_sitting(struct machine_context *context,
 static enum conclave_code admit(struct machine_context *context, const struct command *command,
                                 const struct meeting *meeting)
 {
-    const struct labels groups = {.count = 1, .items = {meeting->group}};
-    struct member member;
-    bool invited = meeting->group.size == 0;
-    TRY(member_load(context->transaction, command->author, &member));
-    if (!invited) {
-        TRY(groups_include(context->transaction, &groups, &member, context->head.time_ms,
-                           &invited));
-    }
+    bool invited = false;
+    TRY(is_invited(context, command->author, meeting->group, &invited));
     if (!invited) {
         return refuse(context, REFUSAL_ATTEND_UNINVITED, .meeting = meeting->id,
                       .group = meeting->group);
@@ -131,17 +206,7 @@ static enum conclave_code change(struct machine_context *context, const struct c
         TRY(admit(context, command, meeting));
     }
     TRY(sitting_note_member(context, id, command->author, arrives, &present));
-    TRY(count_in_polls(context, id, command->author, arrives));
-    if (arrives && present == 1 && context->head.state_version >= STATE_VERSION_6) {
-        /* An item that was carried over gets the floor once somebody is there. */
-        TRY(meeting_queue_look_at(context, context->head.time_ms));
-    }
-    const struct meeting_attendance_event event = {.meeting = meeting->id,
-                                                   .at = id->at_ms,
-                                                   .member = command->envelope->author,
-                                                   .left = !arrives,
-                                                   .present = present};
-    return event_emit(context, "meeting.attendance", &event);
+    return follow_change(context, command, id, arrives, present);
 }
 
 static enum conclave_code attend(struct machine_context *context, const struct command *command,

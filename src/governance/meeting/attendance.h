@@ -10,4 +10,10 @@
 enum conclave_code attendance_count(struct machine_context *context, const struct sitting_id *id,
                                     struct poll *poll) MUST_USE;
 
+/* Lets a member arrive who has just cast a ballot in a poll of a sitting, and has no record there.
+ * Does nothing for other polls. Afterwards another poll may be the current one. */
+[[nodiscard]] enum conclave_code attendance_note_ballot(struct machine_context *context,
+                                                        const struct command *command,
+                                                        const struct poll *poll);
+
 #endif

@@ -334,6 +334,30 @@ enum conclave_code meeting_load_coming(struct machine_context *context, struct s
     return CONCLAVE_OK;
 }
 
+enum conclave_code meeting_is_final(const struct machine_context *context,
+                                    const struct meeting *meeting, uint64_t at_ms, bool *is_final)
+{
+    const struct sitting_id id = sitting_id_of(meeting->id, at_ms);
+    *is_final = false;
+    return context->head.state_version < STATE_VERSION_8
+               ? CONCLAVE_OK
+               : sitting_is_closed(context->transaction, &id, is_final);
+}
+
+/* Like meeting_load_coming, but also refuses a single meeting that was closed before its time. */
+static enum conclave_code load_changeable(struct machine_context *context, struct slice id,
+                                          struct buffer *copy, struct meeting *meeting)
+{
+    bool is_final = false;
+    TRY(meeting_load_coming(context, id, copy, meeting));
+    if (meeting->times.repeat == MEETING_ONCE) {
+        TRY(meeting_is_final(context, meeting, meeting->times.at_ms, &is_final));
+    }
+    return is_final ? refuse(context, REFUSAL_MEETING_ENDED, .meeting = id,
+                             .state = slice_of_text("over"))
+                    : CONCLAVE_OK;
+}
+
 enum conclave_code meeting_load_current(struct machine_context *context, struct slice meeting_id,
                                         struct buffer *copy, struct meeting *meeting,
                                         struct sitting_id *id)
@@ -536,7 +560,7 @@ static enum conclave_code update(struct machine_context *context, const struct c
                                  struct meeting_draft *draft)
 {
     struct meeting was;
-    TRY(meeting_load_coming(context, body->id, &draft->copy, &was));
+    TRY(load_changeable(context, body->id, &draft->copy, &was));
     bool may_place = false;
     TRY(officers_may_place(context, &was, &may_place));
     bool is_more = changes_title_or_times(body) || (body->place.data != NULL && !may_place);
@@ -594,7 +618,7 @@ static enum conclave_code cancel(struct machine_context *context, const struct c
                                  const struct meeting_cancel_body *body, struct buffer *copy)
 {
     struct meeting was;
-    enum conclave_code code = meeting_load_coming(context, body->id, copy, &was);
+    enum conclave_code code = load_changeable(context, body->id, copy, &was);
     if (code == refusal_code(REFUSAL_MEETING_ENDED) && command->enactment != NULL) {
         return meeting_check_power(context, command, was.group); /* the aim is reached */
     }

@@ -70,6 +70,12 @@ static inline uint8_t meeting_origin_of(const struct command *command)
 enum conclave_code meeting_load_coming(struct machine_context *context, struct slice id,
                                        struct buffer *copy, struct meeting *meeting) MUST_USE;
 
+/* Sets `is_final` to whether the occurrence is closed. From STATE_VERSION_8 on it then counts as
+ * over, because moving or cancelling it would hide its minutes. */
+[[nodiscard]] enum conclave_code meeting_is_final(const struct machine_context *context,
+                                                  const struct meeting *meeting, uint64_t at_ms,
+                                                  bool *is_final);
+
 /* Refuses a start time that is not after the current log time, or is too far ahead. */
 enum conclave_code meeting_check_beginning(struct machine_context *context, uint64_t at_ms)
     MUST_USE;

@@ -40,7 +40,9 @@ static enum conclave_code check_wanted(struct machine_context *context,
         return refuse(context, REFUSAL_OCCURRENCE_UNKNOWN, .meeting = meeting->id, .value = day);
     }
     uint64_t present_ms = meeting_occurrence_on(times, wanted->day).at_ms;
-    if (meeting_has_ended(times, present_ms, now_ms)) {
+    bool is_final = false;
+    TRY(meeting_is_final(context, meeting, present_ms, &is_final));
+    if (is_final || meeting_has_ended(times, present_ms, now_ms)) {
         return refuse(context, REFUSAL_OCCURRENCE_OVER, .meeting = meeting->id, .time = present_ms);
     }
     if (wanted->status == OCCURRENCE_MOVED) {

@@ -174,10 +174,19 @@ enum conclave_code sitting_load_to_change(struct machine_context *context,
                                 sitting);
 }
 
+static enum conclave_code save_member(struct machine_context *context, const struct sitting_id *id,
+                                      uint32_t number, const struct sitting_member *member)
+{
+    struct key key;
+    sitting_member_encode(record_begin(context, SITTING_VERSION), member);
+    sitting_key(&key, SITTING_MEMBER, id);
+    key_u32(&key, number);
+    return store_put(context->transaction, &key, &context->record);
+}
+
 enum conclave_code sitting_note_member(struct machine_context *context, const struct sitting_id *id,
                                        uint32_t number, bool arrives, uint32_t *present)
 {
-    struct key key;
     struct sitting sitting = {0};
     struct sitting_member member = {.arrived_ms = context->head.time_ms};
     enum conclave_code code = sitting_load_member(context->transaction, id, number, &member);
@@ -192,10 +201,22 @@ enum conclave_code sitting_note_member(struct machine_context *context, const st
     *present = sitting.present;
     TRY(sitting_save(context, id, &sitting));
     member.left_ms = arrives ? 0 : context->head.time_ms;
-    sitting_member_encode(record_begin(context, SITTING_VERSION), &member);
-    sitting_key(&key, SITTING_MEMBER, id);
-    key_u32(&key, number);
-    return store_put(context->transaction, &key, &context->record);
+    return save_member(context, id, number, &member);
+}
+
+/* A vote can outlast its sitting, so the sitting's texts and times stay as they are. */
+enum conclave_code sitting_note_voter(struct machine_context *context, const struct sitting_id *id,
+                                      uint32_t number, bool stays, uint32_t *present)
+{
+    const uint64_t now_ms = context->head.time_ms;
+    struct sitting sitting;
+    TRY(sitting_load(context->transaction, id, &sitting));
+    sitting.attended++;
+    sitting.present += stays ? 1u : 0u;
+    *present = sitting.present;
+    TRY(sitting_save(context, id, &sitting));
+    const struct sitting_member member = {.arrived_ms = now_ms, .left_ms = stays ? 0 : now_ms};
+    return save_member(context, id, number, &member);
 }
 
 enum conclave_code sitting_add_item(struct machine_context *context, const struct sitting_id *id,

@@ -21,7 +21,8 @@ enum sitting_part {
                       */
     SITTING_MINUTES, /* ~revision u32: a struct minutes_revision */
     SITTING_PRESIDER, /* member u32: empty; the member has presided */
-    SITTING_CARRIED   /* position u32, proposal u32: empty; it was left to the next meeting */
+    SITTING_CARRIED,  /* position u32, proposal u32: empty; it was left to the next meeting */
+    SITTING_OF_POLL   /* after the kind only a poll u32: the start time u64 and the meeting's id */
 };
 
 struct sitting_id {
@@ -110,6 +111,12 @@ enum conclave_code sitting_load_member(struct kv_transaction *transaction,
  * number of members who are present afterwards. */
 enum conclave_code sitting_note_member(struct machine_context *context, const struct sitting_id *id,
                                        uint32_t number, bool arrives, uint32_t *present) MUST_USE;
+
+/* Records a member who has voted in a stored sitting, but has never arrived. The member is present
+ * afterwards only if `stays`. Sets `present` as sitting_note_member does. */
+[[nodiscard]] enum conclave_code sitting_note_voter(struct machine_context *context,
+                                                    const struct sitting_id *id, uint32_t number,
+                                                    bool stays, uint32_t *present);
 
 /* Appends an item to the business of a running sitting. No slice may point into the store. */
 enum conclave_code sitting_add_item(struct machine_context *context, const struct sitting_id *id,

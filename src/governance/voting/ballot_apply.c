@@ -11,6 +11,7 @@
 #include "common/base/numbers.h"
 #include "common/base/state_version.h"
 #include "governance/hidden/hidden.h"
+#include "governance/meeting/attendance.h"
 #include "governance/poll/ballot_by.h"
 #include "governance/poll/ballot_check.h"
 #include "governance/poll/ballot_count.h"
@@ -111,7 +112,8 @@ static enum conclave_code check_revote(struct machine_context *context, const st
     return CONCLAVE_OK;
 }
 
-/* Writes the result and sends the event. `number` counts the member's ballots in the poll. */
+/* Writes the result, sends the event, and lists the voter as present at the poll's meeting.
+ * `number` counts the member's ballots in the poll. */
 static enum conclave_code announce(struct machine_context *context, const struct command *command,
                                    const struct poll *poll, uint32_t number, uint32_t answered)
 {
@@ -127,7 +129,8 @@ static enum conclave_code announce(struct machine_context *context, const struct
                                        .member_number = command->author,
                                        .ballot = number,
                                        .ballots = poll->voters};
-    return event_ballot_in(context, &event);
+    TRY(event_ballot_in(context, &event));
+    return attendance_note_ballot(context, command, poll);
 }
 
 /* Counts and stores a ballot. `earlier` is the one that it replaces, or NULL. */

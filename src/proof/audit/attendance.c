@@ -60,6 +60,11 @@ static const struct audit_presence *find_change(const struct audit_sitting *sitt
     return presence;
 }
 
+bool audit_sitting_lists(const struct audit_sitting *sitting, uint32_t member)
+{
+    return find_change(sitting, member, sitting->changes) != nullptr;
+}
+
 bool audit_sitting_has(const struct audit_sitting *sitting, uint32_t member)
 {
     const struct audit_presence *presence = find_change(sitting, member, sitting->changes);

@@ -45,6 +45,9 @@ struct audit_sitting *audit_sittings_find(const struct audit_sittings *sittings,
 struct audit_sitting *audit_sittings_take(struct audit_sittings *sittings, struct paged *heap,
                                           const struct audit_meeting *meeting, int64_t at_ms);
 
+/* Returns true if the member has ever arrived. */
+bool audit_sitting_lists(const struct audit_sitting *sitting, uint32_t member);
+
 /* Returns true if the member has arrived and not left. */
 bool audit_sitting_has(const struct audit_sitting *sitting, uint32_t member);
 

@@ -1,5 +1,6 @@
 /* The second opinion: passes entries and commands to the auditor's own records of members, rights,
  * polls and steps, which report a fault if the state machine has decided otherwise. */
+#include "proof/audit/constitution/convening.h"
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
@@ -76,9 +77,14 @@ static enum conclave_code cast(struct audit_case *command, struct audit_moment m
     const msgpack_object *body = command->envelope->body;
     struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "poll")));
     audit->summary.ballots++;
-    return poll != NULL && poll->hidden != NULL
-               ? audit_hidden_cast(command, poll)
-               : audit_polls_cast(&audit->polls, command->author, moment, body, &command->error);
+    TRY(poll != NULL && poll->hidden != NULL
+            ? audit_hidden_cast(command, poll)
+            : audit_polls_cast(&audit->polls, command->author, moment, body, &command->error));
+    if (poll == nullptr || poll->sitting == nullptr || poll->rules < AUDIT_RULES_BALLOTS) {
+        return CONCLAVE_OK;
+    }
+    const struct audit_action action = audit_case_action(command);
+    return audit_convening_ballot(&action, poll->sitting);
 }
 
 /* Handles trustee.* and cluster.set. */

@@ -110,7 +110,7 @@ struct audit_poll {
     enum audit_absence absence;    /* set when a vote closes */
 
     /* Only for a vote that opened during a meeting (attendance.h): */
-    const struct audit_sitting *sitting;
+    struct audit_sitting *sitting;
     uint64_t sitting_changes; /* the arrivals and departures that count in it */
     struct audit_poll *next_of_sitting;
     bool ends_with_room;   /* from `held_ms` on it closes if all who attend have voted */

@@ -327,7 +327,8 @@ static bool makes_up(const struct audit_action *action, const struct audit_meeti
            audit_convening_suffices(action->rights, meeting, to_ms - now_ms);
 }
 
-static enum conclave_code set_occurrence(const struct audit_action *action, bool is_made_up,
+static enum conclave_code set_occurrence(const struct audit_action *action,
+                                         const struct audit_meeting *meeting,
                                          struct audit_series *series)
 {
     const msgpack_object *status = value_get(action->body, "status");
@@ -345,7 +346,10 @@ static enum conclave_code set_occurrence(const struct audit_action *action, bool
     uint32_t place = audit_series_find(series, wanted.day);
     int64_t regular_ms = audit_series_regular(series, wanted.day);
     int64_t moved_ms = place < series->exception_count ? series->exceptions[place].moved_ms : 0;
-    if (!is_made_up && audit_series_ended(series, moved_ms == 0 ? regular_ms : moved_ms, now_ms)) {
+    int64_t present_ms = moved_ms == 0 ? regular_ms : moved_ms;
+    if (!makes_up(action, meeting) &&
+        (audit_series_ended(series, present_ms, now_ms) ||
+         audit_convening_is_final(action->rights, meeting, present_ms))) {
         return audit_action_wrong(action, "the occurrence was over");
     }
     if (value_is(status, "moved") ? !can_begin(action, wanted.moved_ms) : wanted.moved_ms != 0) {
@@ -452,7 +456,9 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
                       audit_floor_is_command(action->kind);
     bool goes_on = is_of_room && audit_convening_overtime(action->rights, meeting,
                                                           time_of(action->time_ms)) != NULL;
-    if (meeting->cancelled || (is_over(action, &meeting->series) && !goes_on)) {
+    bool is_final = !is_of_room && meeting->series.repeat == AUDIT_MEETING_ONCE &&
+                    audit_convening_is_final(action->rights, meeting, meeting->series.at_ms);
+    if (meeting->cancelled || is_final || (is_over(action, &meeting->series) && !goes_on)) {
         return cancels && action->origin == AUDIT_BY_EFFECT
                    ? CONCLAVE_OK
                    : audit_action_wrong(action, "the meeting was over or cancelled");
@@ -480,7 +486,7 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     }
     struct audit_meeting changed = *meeting;
     changed.origin = is_left ? meeting->origin : action->origin;
-    TRY(is_single ? set_occurrence(action, makes_up(action, meeting), &changed.series)
+    TRY(is_single ? set_occurrence(action, meeting, &changed.series)
                   : apply_times(action, &changed.series));
     TRY(check_agenda(action));
     if (!is_single) {

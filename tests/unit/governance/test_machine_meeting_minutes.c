@@ -126,8 +126,8 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
     write_minutes(FIRST, meeting_minutes_write_markdown);
     assert_string_equal(text, first);
     write_minutes(0, meeting_minutes_write_markdown);
-    EXPECT("# Minutes: New\n", "Nobody recorded their attendance.", "Vote on the motion: failed.",
-           "**Rejected.**");
+    EXPECT("# Minutes: New\n", "3 of 5 attended.", "- ann (from 18:21)",
+           "Vote on the motion: failed.", "**Rejected.**");
 }
 
 static void a_vote_without_a_quorum_decides_nothing(void **state)

@@ -116,6 +116,13 @@ struct audit_sitting *audit_convening_overtime(const struct audit_rights *rights
 
 /* --- Attendance --- */
 
+static bool is_invited(const struct audit_action *action, const struct audit_meeting *meeting)
+{
+    return meeting->group[0] == '\0' ||
+           audit_groups_include(&action->rights->constitution->groups,
+                                slice_of_text(meeting->group), action->author, action->time_ms);
+}
+
 enum conclave_code audit_convening_attend(const struct audit_action *action,
                                           const struct audit_meeting *meeting)
 {
@@ -138,15 +145,38 @@ enum conclave_code audit_convening_attend(const struct audit_action *action,
     if (sitting == NULL || audit_sitting_has(sitting, action->author->number) != leaves) {
         return sitting == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
     }
-    if (!leaves && meeting->group[0] != '\0' &&
-        !audit_groups_include(&rights->constitution->groups, slice_of_text(meeting->group),
-                              action->author, action->time_ms)) {
+    if (!leaves && !is_invited(action, meeting)) {
         return audit_action_wrong(action, "the author was not in the group that met");
     }
     if (sitting->present == 0) {
         rights->sittings.check_ms = 0;
     }
     return audit_sitting_change(sitting, rights->heap, action->author->number, action->time_ms);
+}
+
+enum conclave_code audit_convening_ballot(const struct audit_action *action,
+                                          struct audit_sitting *sitting)
+{
+    struct audit_rights *rights = action->rights;
+    const uint32_t member = action->author->number;
+    if (audit_sitting_lists(sitting, member)) {
+        return CONCLAVE_OK;
+    }
+    if (sitting->present == 0) {
+        rights->sittings.check_ms = 0;
+    }
+    TRY(audit_sitting_change(sitting, rights->heap, member, action->time_ms));
+    /* A voter from outside the group that meets leaves at once. */
+    return is_invited(action, sitting->key.meeting)
+               ? CONCLAVE_OK
+               : audit_sitting_change(sitting, rights->heap, member, action->time_ms);
+}
+
+bool audit_convening_is_final(const struct audit_rights *rights,
+                              const struct audit_meeting *meeting, int64_t at_ms)
+{
+    const struct audit_sitting *sitting = audit_sittings_find(&rights->sittings, meeting, at_ms);
+    return rights->links->rules >= AUDIT_RULES_BALLOTS && sitting != nullptr && sitting->closed;
 }
 
 /* --- Steps --- */

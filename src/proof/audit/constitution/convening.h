@@ -23,6 +23,16 @@ enum conclave_code audit_convening_move(const struct audit_action *action,
 enum conclave_code audit_convening_attend(const struct audit_action *action,
                                           const struct audit_meeting *meeting) MUST_USE;
 
+/* Records that a member who has voted in the sitting has arrived, unless it lists the member.
+ * Errors: NO_MEMORY. */
+[[nodiscard]] enum conclave_code audit_convening_ballot(const struct audit_action *action,
+                                                        struct audit_sitting *sitting);
+
+/* Returns whether the occurrence that begins at `at_ms` is closed, and so cannot be changed
+ * from version 8 on. */
+bool audit_convening_is_final(const struct audit_rights *rights,
+                              const struct audit_meeting *meeting, int64_t at_ms);
+
 /* Returns the record of the meeting's running occurrence, or NULL if it has none or is closed. */
 struct audit_sitting *audit_convening_running(const struct audit *audit,
                                               const struct audit_meeting *meeting);

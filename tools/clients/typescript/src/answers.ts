@@ -3975,6 +3975,8 @@ export type FixedEffectInput = {
     id?: string;
     /** The one that it amends */
     revision?: number;
+    /** The main proposal's new title */
+    title?: string;
   };
   'proposal.move'?: {
     id?: string;
@@ -4742,6 +4744,8 @@ export type EffectInput = {
     id?: string;
     /** The one that it amends */
     revision?: number;
+    /** The main proposal's new title */
+    title?: string;
   };
   'proposal.move'?: {
     id?: string;
@@ -4778,6 +4782,8 @@ export type ProposalReviseBody = {
   main_revision?: number;
   /** From a chair, before a constitution: the text was written elsewhere (version 7) */
   imported?: OriginInput;
+  /** For an amendment: the main proposal's new title; empty: it stays (version 8) */
+  main_title?: string;
 };
 
 /** Ask a member to own your proposal jointly */
@@ -4812,6 +4818,8 @@ export type ProposalSubmitBody = {
   main_revision?: number;
   /** From a chair, before a constitution: the text was written elsewhere (version 7) */
   imported?: OriginInput;
+  /** For an amendment: the main proposal's new title; empty: it stays (version 8) */
+  main_title?: string;
 };
 
 /** Give a proposal to another author */
@@ -5773,6 +5781,8 @@ export type FixedEffect = {
     id?: string;
     /** The one that it amends */
     revision?: Integer;
+    /** The main proposal's new title */
+    title?: string;
   };
   'proposal.move'?: {
     id?: string;
@@ -7601,6 +7611,11 @@ export type Floor = {
   poll: string | null;
   /** From when its vote can be opened */
   vote_from: Time;
+  /** An amendment that can be revised and seconded until then, because another has passed */
+  rewriting?: {
+    proposal: string;
+    title: string;
+  };
   /** From when anybody present may open it */
   anybody_from: Time;
   /** Those of `presiding` whom it does not name */
@@ -8353,6 +8368,8 @@ export type Effect = {
     id?: string;
     /** The one that it amends */
     revision?: Integer;
+    /** The main proposal's new title */
+    title?: string;
   };
   'proposal.move'?: {
     id?: string;
@@ -9050,6 +9067,8 @@ export type Attachment = {
   revision: Integer;
   /** The main track fixes the effects, so they stay */
   keeps_effects: boolean;
+  /** The main proposal's present effects, if this amendment takes them when it is revised */
+  next_effects?: Array<Effect>;
   /** Its vote waits for its turn */
   queued: boolean;
   /** The option has its sponsors, and waits for the ballot */
@@ -9801,6 +9820,8 @@ export type AttachingEffect = {
     id?: string;
     /** The one that it amends */
     revision?: Integer;
+    /** The main proposal's new title */
+    title?: string;
   };
   'proposal.move'?: {
     id?: string;

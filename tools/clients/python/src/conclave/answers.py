@@ -272,7 +272,7 @@ TaskUpdateQuoted = TypedDict("TaskUpdateQuoted", {"task": Integer,
 FixedEffect_OptionAdd = TypedDict("FixedEffect_OptionAdd", {"id": NotRequired[str],
     "member": NotRequired[str]})
 FixedEffect_ProposalAmend = TypedDict("FixedEffect_ProposalAmend", {"id": NotRequired[str],
-    "revision": NotRequired[Integer]})
+    "revision": NotRequired[Integer], "title": NotRequired[str]})
 FixedEffect_ProposalMove = TypedDict("FixedEffect_ProposalMove", {"id": NotRequired[str],
     "to": str})
 FixedEffect = TypedDict("FixedEffect", {"cluster.archive": NotRequired[ClusterArchiveQuoted],
@@ -684,12 +684,12 @@ Awaiting = TypedDict("Awaiting", {"proposal": str, "title": str, "author": str, 
     "kind": Literal["discussion", "vote"], "notice_ms": Integer, "has_notice": bool,
     "carried": NotRequired[bool], "nominations": NotRequired[bool],
     "may_take_up": NotRequired[bool]})
+Floor_Rewriting = TypedDict("Floor_Rewriting", {"proposal": str, "title": str})
 Floor = TypedDict("Floor", {"proposal": str, "title": str, "state": Literal["debate", "motion",
-    "ready", "voting"], "poll": Optional[str], "vote_from": Time, "anybody_from": Time,
-    "presiding": list[str], "may_open_vote": NotRequired[bool], "presides": NotRequired[bool]})
+    "ready", "voting"], "poll": Optional[str], "vote_from": Time,
+    "rewriting": NotRequired[Floor_Rewriting], "anybody_from": Time, "presiding": list[str],
+    "may_open_vote": NotRequired[bool], "presides": NotRequired[bool]})
 MeetingSittingAnswer_Resumes = TypedDict("MeetingSittingAnswer_Resumes", {"id": str, "at": Time})
-MeetingSittingAnswer_CarriedOver = TypedDict("MeetingSittingAnswer_CarriedOver", {"proposal": str,
-    "title": str})
 SittingWords = TypedDict("SittingWords", {"present": str, "quorum": list[str]})
 MeetingSittingAnswer = TypedDict("MeetingSittingAnswer", {"index": Integer, "meeting": str,
     "title": str, "at": Time, "until": Time, "state": Literal["coming", "running", "over"],
@@ -701,7 +701,7 @@ MeetingSittingAnswer = TypedDict("MeetingSittingAnswer", {"index": Integer, "mee
     "may_close": NotRequired[bool], "resume_notice_ms": NotRequired[Integer],
     "presided_by": NotRequired[list[str]], "closed": NotRequired[Time],
     "resumes": NotRequired[MeetingSittingAnswer_Resumes],
-    "carried_over": NotRequired[list[MeetingSittingAnswer_CarriedOver]], "quorum": list[Condition],
+    "carried_over": NotRequired[list[Floor_Rewriting]], "quorum": list[Condition],
     "words": NotRequired[SittingWords]})
 SittingSummary = TypedDict("SittingSummary", {"id": str, "at": Time, "attended": Integer,
     "business": Integer})
@@ -1137,7 +1137,7 @@ Standing = TypedDict("Standing", {"state": Literal["in_force", "superseded"], "d
     "superseded_by": Optional[str], "upheld_by": Optional[str], "upheld": Integer})
 Attachment = TypedDict("Attachment", {"main": str, "kind": Literal["amendment", "motion", "option",
     "nomination", "candidacy"], "to": Optional[str], "revision": Integer, "keeps_effects": bool,
-    "queued": bool, "qualified": bool})
+    "next_effects": NotRequired[list[Effect]], "queued": bool, "qualified": bool})
 TakenTrack = TypedDict("TakenTrack", {"track": str, "title": str, "from": list[str],
     "kind": Literal["amendment", "motion", "option", "nomination", "candidacy"],
     "to": Optional[str]})
@@ -1643,7 +1643,7 @@ TaskUpdateBody = TypedDict("TaskUpdateBody", {"task": int, "status": NotRequired
     "doing", "done", "dropped"]], "note": NotRequired[str], "title": NotRequired[str],
     "owner": NotRequired[str], "due": NotRequired[int]})
 FixedEffectInput_ProposalAmend = TypedDict("FixedEffectInput_ProposalAmend",
-    {"id": NotRequired[str], "revision": NotRequired[int]})
+    {"id": NotRequired[str], "revision": NotRequired[int], "title": NotRequired[str]})
 FixedEffectInput = TypedDict("FixedEffectInput",
     {"cluster.archive": NotRequired[ClusterArchiveBody], "cluster.set": NotRequired[ClusterSetBody],
     "comment.hide": NotRequired[CommentHideBody], "comment.unhide": NotRequired[CommentUnhideBody],
@@ -1838,14 +1838,15 @@ OriginInput = TypedDict("OriginInput", {"author": NotRequired[str], "date": NotR
 ProposalReviseBody = TypedDict("ProposalReviseBody", {"id": str, "title": NotRequired[str],
     "category": NotRequired[str], "body": NotRequired[str], "replaces": NotRequired[list[str]],
     "effects": NotRequired[list[EffectInput]], "member": NotRequired[str],
-    "main_revision": NotRequired[int], "imported": NotRequired[OriginInput]})
+    "main_revision": NotRequired[int], "imported": NotRequired[OriginInput],
+    "main_title": NotRequired[str]})
 ProposalReviseResult = TypedDict("ProposalReviseResult", {"revision": Integer, "sha256": Hex})
 ProposalShareBody = TypedDict("ProposalShareBody", {"id": str, "to": str})
 ProposalSubmitBody = TypedDict("ProposalSubmitBody", {"id": str, "title": str,
     "category": NotRequired[str], "body": str, "replaces": NotRequired[list[str]],
     "track": NotRequired[str], "effects": NotRequired[list[EffectInput]],
     "member": NotRequired[str], "main": NotRequired[str], "main_revision": NotRequired[int],
-    "imported": NotRequired[OriginInput]})
+    "imported": NotRequired[OriginInput], "main_title": NotRequired[str]})
 ProposalSubmitResult = TypedDict("ProposalSubmitResult", {"revision": Integer, "sha256": Hex})
 ProposalTransferBody = TypedDict("ProposalTransferBody", {"id": str, "to": str})
 ProposalWithdrawBody = TypedDict("ProposalWithdrawBody", {"id": str, "reason": NotRequired[str]})
