@@ -107,7 +107,7 @@ void fuzz_run(struct slice input)
         (void)fuzz_take(&input);
     }
     struct minutes minutes;
-    enum conclave_code code = minutes_open(&minutes, path, NULL, 0);
+    enum conclave_code code = minutes_open(&minutes, path, NULL, NULL, 0);
     ASSERT(code == CONCLAVE_OK || code == CONCLAVE_BAD_REQUEST);
     ASSERT(code == CONCLAVE_OK || json_array_size(minutes.problems) > 0);
     look_at(&minutes);

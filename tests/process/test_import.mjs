@@ -127,7 +127,7 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
     assert.equal(planned.recorded, false);
     const results = [{ proposal_id: '056', votes: 3, percentage: 80, status: 'approved' }, { proposal_id: '057', approval_rate: 0.7, status: 'rejected' }];
     const partly = write('partly published', { ...spelled, 'results.json': { results } });
-    const shown = await cluster.conclave(['import', 'minutes', partly, '--dry-run']);
+    const shown = await cluster.conclave(['import', 'minutes', partly, '--dry-run', '--map', 'approval_threshold=75%']);
     assert.match(shown.out, /\n0 of 2 published figures differ/);
     const report = await importOf(directory);
     assert.deepEqual(report.questions, planned.questions);
@@ -155,7 +155,7 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
     assert.match(otherCase.problems[0].text, /one voter with two ballots/);
     const half = await run('--map', 'ADA-LUND=ada-2');
     assert.deepEqual(half.problems.map((problem) => problem.name), ['ada-2/P-057']);
-    const answered = await run('--map', 'ADA-LUND=ada-2', '--map', 'ada-2/P-057=9');
+    const answered = await run('--map', 'ADA-LUND=ada-2', '--map', 'ada-2/P-057=9', '--map', 'P-057/threshold=75%');
     assert.deepEqual(answered.problems, []);
     assert.deepEqual(supportOf(answered), { 'P-056': [32, 40], 'P-057': [30, 40] });
     // 8 + 9 + 3 is two thirds of 30, but less than 66.7 %, which people write for two thirds.
@@ -166,12 +166,63 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
     assert.equal(meant.questions[0].outcome, 'passed');
   });
 
+  // A letter is a voter's answer: Support, Reject, Abstain, or a rejection with a Veto.
+  const voted = (name, answers, proposal, status) => write(name, {
+    'proposals.json': [{ id: 'Q', ...proposal }],
+    'results.json': { results: status ? [{ id: 'Q', status }] : [] },
+    ...Object.fromEntries([...answers].map((answer, i) => [`votes/${i}.json`, {
+      model: ['ann', 'bo', 'cem', 'dee', 'eli'][i],
+      proposals: [{ id: 'Q', vote: { S: 'SUPPORT', A: 'ABSTAIN' }[answer] ?? 'REJECT', veto: answer === 'V' }],
+    }])),
+  });
+  for (const [name, answers, proposal, status, outcomes] of [
+    ['no threshold', 'SSSRR', {}, 'rejected', { 'approval_threshold=2/3': 'failed' }],
+    ['no result', 'SSSRR', {}, null, { 'approval_threshold=majority': 'passed', 'approval_threshold=2/3': 'failed' }],
+    ['abstentions', 'SSRAA', { threshold: 60 }, null, { 'base=decisive': 'passed', 'base=cast': 'failed' }],
+    ['a veto', 'SSSSV', { threshold: 60 }, null, { 'veto_threshold=1/5': 'rejected_by_veto', 'veto_threshold=80%': 'passed' }],
+    ['a rejection', 'SSSSR', { threshold: 60 }, 'rejected', { 'Q/threshold=90%': 'failed', 'Q/threshold=60%': 'passed' }],
+  ]) {
+    await t.test(`no rule is assumed: ${name}`, async () => {
+      const directory = voted(name, answers, proposal, status);
+      const asked = await cluster.conclave(['import', 'minutes', directory, '--json', '--timeout', '60s']);
+      const { recorded, problems } = JSON.parse(asked.out);
+      assert.deepEqual([asked.status, recorded, problems.length], [1, false, 1]);
+      for (const [answer, outcome] of Object.entries(outcomes)) {
+        assert.ok(problems[0].text.includes(answer.split('=')[0]), problems[0].text);
+        const report = await importOf(directory, '--new-version', '--map', answer);
+        assert.deepEqual([report.recorded, report.questions[0].outcome], [true, outcome]);
+      }
+    });
+  }
+
+  await t.test('half of the points may be a majority or not', async () => {
+    const directory = write('half', { 'proposals.json': [{ id: 'Q', threshold: '50%' }], 'votes/a.json': ballot('ann', ['Q'], [5]) });
+    assert.match((await cluster.conclave(['import', 'minutes', directory, '--dry-run'])).out, /'Q\/threshold=majority' or --map 'Q\/threshold=50\/100'/);
+    for (const [answer, outcome] of [['majority', 'failed'], ['50/100', 'passed']]) {
+      assert.equal((await importOf(directory, '--dry-run', '--map', `Q/threshold=${answer}`)).questions[0].outcome, outcome);
+    }
+  });
+
+  await t.test('minutes with one reading need no answer', async () => {
+    for (const [answers, proposal, status] of [['SSS', {}], ['SSRAA', { threshold: 60 }, 'approved'], ['SSSSV', { threshold: 60 }, 'approved']]) {
+      const report = await importOf(voted(`clear ${answers}`, answers, proposal, status), '--dry-run');
+      assert.equal(report.questions[0].outcome, 'passed');
+    }
+  });
+
+  await t.test('minutes in another encoding', async () => {
+    const directory = write('latin', { 'proposals.json': [{ id: '1' }], 'votes/a.json': Buffer.from(JSON.stringify(ballot('Weiß', ['1'], [10])), 'latin1') });
+    assert.match((await cluster.conclave(['import', 'minutes', directory, '--dry-run'])).error, /a\.json:1: .*--encoding windows-1252/);
+    assert.equal((await importOf(directory, '--dry-run', '--encoding', 'windows-1252')).voters[0].name, 'Weiß');
+  });
+
   await t.test('corrected files supersede the imported ones, with any outcome', async () => {
     const directory = path.join(cluster.directory, 'summer meeting');
     write('summer meeting', { 'votes/cleo.json': ballot('cleo', ['P-056', 'P-057'], [1, 10]) }); // 18 and 25 of 30
-    const refused = await cluster.conclave(['import', 'minutes', directory, '--keys', path.join(cluster.directory, 'keys')]);
+    const confirmed = ['--map', 'P-057/threshold=75%']; // it was published as rejected
+    const refused = await cluster.conclave(['import', 'minutes', directory, ...confirmed, '--keys', path.join(cluster.directory, 'keys')]);
     assert.match(refused.error, /--new-version/);
-    const report = await importOf(directory, '--new-version');
+    const report = await importOf(directory, '--new-version', ...confirmed);
     assert.equal(report.supersedes, 'minutes-summer-meeting');
     assert.deepEqual(report.questions.map((q) => q.outcome), ['failed', 'passed']);
     for (const [question, stage] of [['P-056', 'rejected'], ['P-057', 'accepted']]) {
@@ -190,7 +241,7 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
     const second = path.join(cluster.directory, 'keys', 'fern.key');
     const request = await cluster.json(['key', 'request', 'fern', '--key', second]);
     await cluster.json(['key', 'add', request.request], { key: first });
-    const report = await importOf(write('two keys', { 'proposals.json': [{ id: 'P-1' }], 'votes/fern.json': ballot('fern', ['P-1'], [9]) }));
+    const report = await importOf(write('two keys', { 'proposals.json': [{ id: 'P-1', threshold: 60 }], 'votes/fern.json': ballot('fern', ['P-1'], [9]) }));
     assert.deepEqual(supportOf(report), { 'P-1': [9, 10] });
   });
 
@@ -239,7 +290,7 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
   const skip = real ? false : 'the hive\'s real minutes are not here';
 
   await t.test('the real minute 0001', { skip }, async () => {
-    const report = await importOf(path.join(hive, '0001'));
+    const report = await importOf(path.join(hive, '0001'), '--map', 'approval_threshold=majority');
     const sums = '012=98 006=92 009=91 019=90 011=89 002=88 007=88 018=87 001=83 005=83 017=83 015=80 010=79 008=77 013=74 003=72 016=67 004=64 014=64 020=53';
     assert.deepEqual(supportOf(report), Object.fromEntries(sums.split(' ').map((pair) => [pair.split('=')[0], [Number(pair.split('=')[1]), 100]])));
     assert.equal(differing(report), 15);
@@ -249,7 +300,8 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
   });
 
   await t.test('the real minute 0002', { skip }, async () => {
-    const report = await importOf(path.join(hive, '0002'));
+    const report = await importOf(path.join(hive, '0002'),
+      ...['approval_threshold', 'P-037/threshold', 'P-038/threshold'].flatMap((name) => ['--map', `${name}=majority`]));
     const special = { 'P-029': [9, 1], 'P-037': [6, 4], 'P-041': [2, 8], 'P-049': [1, 9] };
     for (const question of report.questions) {
       assert.deepEqual([question.yes, question.no].map(Number), special[question.question] ?? [10, 0], question.question);
@@ -263,7 +315,7 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
   });
 
   await t.test('the real minute 0003', { skip }, async () => {
-    const report = await importOf(path.join(hive, '0003'));
+    const report = await importOf(path.join(hive, '0003'), '--map', 'veto_threshold=80%', '--map', 'revision_threshold=50%');
     const sums = '037=100 021=93 023=92 025=91 024=90 036=89 035=88 022=84 027=84 026=83 030=83 033=82 034=81 010=74 015=73 013=71 016=63 031=57 014=56 003=55 029=47 004=46 028=30 020=25';
     assert.deepEqual(supportOf(report), Object.fromEntries(sums.split(' ').map((pair) => [pair.split('=')[0], [Number(pair.split('=')[1]), 100]])));
     assert.equal(differing(report), 18);

@@ -9,7 +9,7 @@ const page = (heading, number, author, date) =>
   `# ${heading}\n\n## Information\n**BIP**: ${number}\n**Author**: ${author}\n**Created**: ${date}\n\n## Abstract\nThe words of ${heading}.\n`;
 
 /** Returns the files of one set of minutes. `scores` has a score of each voter for each question. */
-export function minutesOf(name, questions, days, scores, more = {}) {
+export function minutesOf(name, questions, days, scores, more = { approval_threshold: 60 }) {
   const files = { [`${name}/proposals.json`]: JSON.stringify({ ...more, proposals: questions }) };
   Object.entries(days).forEach(([model, timestamp], i) => {
     const weights = questions.map(({ id }) => ({ proposal_id: id, weight: scores[id][i] }));
@@ -52,6 +52,7 @@ export const HIVE = {
     ],
     { owl: '2021-04-01T09:00:00Z', wren: '2021-04-02T09:00:00Z', lark: '[Timestamp]' },
     { '011': [9, 9, 9], '012': [7, 7, 7], '013': [8, 8, 8] },
+    { approval_threshold: 'simple majority' },
   ),
   ...minutesOf(
     'minutes/0002',
@@ -62,7 +63,6 @@ export const HIVE = {
     ],
     { owl: '2021-06-01T09:00:00Z', wren: '2021-06-01T10:00:00Z', finch: '2021-06-01T11:00:00Z' },
     { '012': [4, 4, 4], P014: [8, 8, 8], 'P-011': [9, 9, 9] },
-    { approval_threshold: 60 },
   ),
 };
 

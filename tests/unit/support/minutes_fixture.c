@@ -65,7 +65,8 @@ void minutes_fixture_read(struct minutes *minutes, struct minutes_option *option
     char found[1024] = "";
     size_t i;
     const json_t *problem;
-    assert_int_equal(minutes_open(minutes, minutes_fixture_directory, options, count), CONCLAVE_OK);
+    assert_int_equal(minutes_open(minutes, minutes_fixture_directory, NULL, options, count),
+                     CONCLAVE_OK);
     json_array_foreach(minutes->problems, i, problem)
     {
         if (!json_is_true(json_object_get(problem, "skipped"))) {

@@ -431,8 +431,9 @@ const char *minutes_share(const json_t *value, struct minutes_share *share)
 
 bool minutes_share_equal(struct minutes_share one, struct minutes_share other)
 {
-    return (uint64_t)one.numerator * other.denominator ==
-           (uint64_t)other.numerator * one.denominator;
+    return (one.denominator == 0) == (other.denominator == 0) &&
+           (uint64_t)one.numerator * other.denominator ==
+               (uint64_t)other.numerator * one.denominator;
 }
 
 bool minutes_share_is_two_thirds(struct minutes_share share)

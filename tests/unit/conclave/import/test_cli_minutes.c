@@ -315,8 +315,7 @@ static void withdrawn_proposals_are_asked_about(void **state)
     minutes_fixture_put("results.json",
                         "{'results': [{'proposal_id': 'P-021', 'status': 'approved'}, "
                         "{'proposal_id': 'P-021', 'status': 'rejected'}]}");
-    minutes_fixture_read(&minutes, NULL, 0, "");
-    assert_int_equal(json_array_size(minutes.notes), 1); /* P-021 is published twice */
+    minutes_fixture_read(&minutes, NULL, 0, "P-021 ");
     minutes_close(&minutes);
     minutes_fixture_put("proposals.json",
                         "[{'id': 'P-021', 'status': 'Withdrawn'}, {'id': 'P-022'}]");
@@ -360,10 +359,10 @@ static void a_truncated_text_is_reported(void **state)
     minutes_fixture_put("votes/ada.json",
                         "{'model': 'ada', 'weights': [{'proposal_id': 'P-021', 'weight': 8}, "
                         "{'proposal_id': 'P-022', 'weight': 8}]}");
-    minutes_fixture_read(&minutes, NULL, 0, "");
-    assert_int_equal(json_array_size(minutes.notes), 1);
-    const json_t *note = json_array_get(minutes.notes, 0);
-    assert_non_null(strstr(json_string_value(json_object_get(note, "text")), "P-021 has 65"));
+    minutes_fixture_read(&minutes, NULL, 0, "P-021/text ");
+    minutes_close(&minutes);
+    minutes_fixture_read(&minutes, &(struct minutes_option){.text = "P-021/text"}, 1, "");
+    assert_int_equal(minutes.question_count, 2);
     minutes_close(&minutes);
 }
 

@@ -110,7 +110,7 @@ static void rules_have_many_places(void **state)
     expect_rules(cases, sizeof cases / sizeof *cases);
 }
 
-/* Expects "simple majority" to be the rule without a threshold. It contradicts other thresholds. */
+/* Expects "simple majority" to be a rule like any threshold, which others can contradict. */
 static void a_simple_majority_may_be_named(void **state)
 {
     (void)state;
@@ -121,12 +121,12 @@ static void a_simple_majority_may_be_named(void **state)
         {"{'majority': 'simple', 'proposals': [{'id': 'P-021'}, {'id': 'P-022', 'threshold': 75}]}",
          "{}", ""},
         {"{'threshold': 'Simple majority', 'proposals': [{'id': 'P-021'}, {'id': 'P-022'}]}",
-         "{'approval_threshold': '50%'}", ""},
+         "{'approval_threshold': '50%'}", "approval_threshold "},
         {"[{'id': 'P-021', 'majority_type': 'simple'}, {'id': 'P-022'}]", "{}", ""},
         {"{'voting_rule': 'majority', 'proposals': [{'id': 'P-021'}, {'id': 'P-022'}]}",
-         "{'approval_threshold': 75}", "voting_rule "},
+         "{'approval_threshold': 75}", "approval_threshold "},
         {"[{'id': 'P-021', 'majority_type': 'simple'}, {'id': 'P-022'}]",
-         "{'approval_threshold': 75}", "P-021/majority_type "},
+         "{'approval_threshold': 75}", ""},
         {"{'majority': 'qualified', 'proposals': [{'id': 'P-021'}, {'id': 'P-022'}]}", "{}",
          "majority "},
         {"{'quorum': 'majority', 'proposals': [{'id': 'P-021'}, {'id': 'P-022'}]}", "{}",
@@ -151,7 +151,6 @@ static void other_files_may_have_ballots_or_rules(void **state)
         const char *problems;
     } cases[] = {
         {"README.md", "# Minutes\n\nWe met on 3 May.\n", ""},
-        {"README.md", "# Minutes\n\nA two-thirds majority is needed.\n", "README.md "},
         {"rules.json", "{'voter': 'YOUR NAME', 'votes': [{'id': 'P-021', 'vote': 'yes'}]}", ""},
         {"rules.json", "{'P-021': {'yes': 2, 'no': 1, 'majority': '67%'}}", ""},
         {"rules.json", "{'budget': {'majority': '67%'}}", "rules.json "},
@@ -162,7 +161,6 @@ static void other_files_may_have_ballots_or_rules(void **state)
          "'proposals': [{'id': 'P-021', 'model': 'dan', 'score': 8}]}",
          ""},
         {"rules.json", "{'details': {'threshold': 0.8}}", "rules.json "},
-        {"README.md", "A qualified majority (>50%) approves.\n", ""},
         {"rules.json", "[{'voter': 'dan', 'votes': [{'id': 'P-021', 'vote': 'no'}]}]",
          "rules.json "},
         {"votes/README", "How to vote", ""},
@@ -177,19 +175,9 @@ static void other_files_may_have_ballots_or_rules(void **state)
         snprintf(path, sizeof path, "%s/%s", minutes_fixture_directory, cases[i].file);
         assert_int_equal(unlink(path), 0);
     }
-    struct minutes minutes;
-    struct minutes_option skip[] = {{.text = "README.md"}};
-    minutes_fixture_put("README.md", "Quorum: 5 of 10\n");
-    minutes_fixture_read(&minutes, skip, 1, "");
-    minutes_close(&minutes);
-    minutes_fixture_put("README.md", "Everything needs a majority of 60%.\n");
-    /* README.md repeats this rule */
-    minutes_fixture_put("voting_chain.json", "{'approval_threshold': 60}");
-    minutes_fixture_read(&minutes, NULL, 0, "");
-    minutes_close(&minutes);
 }
 
-/* Expects a note if a folder has more files than are searched. */
+/* Expects a note for each file that is searched, and one for all others. */
 static void too_many_files_are_reported(void **state)
 {
     (void)state;
@@ -207,7 +195,7 @@ static void too_many_files_are_reported(void **state)
             }
         }
         minutes_fixture_read(&minutes, NULL, 0, "");
-        assert_int_equal(json_array_size(minutes.notes), pass == 0 ? 1 : 0);
+        assert_int_equal(json_array_size(minutes.notes), pass == 0 ? 1001 : 0);
         minutes_close(&minutes);
     }
 }

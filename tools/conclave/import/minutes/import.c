@@ -110,7 +110,8 @@ static int check_options(struct import *import)
 static int open_minutes(struct import *import, struct minutes_option *options, size_t count)
 {
     const char *directory = args_word(&import->cli->args, 0);
-    enum conclave_code code = minutes_open(&import->minutes, directory, options, count);
+    enum conclave_code code = minutes_open(
+        &import->minutes, directory, args_text(&import->cli->args, "encoding"), options, count);
     if (code == CONCLAVE_NOT_FOUND) {
         return cli_error(import->cli, code,
                          "name the directory of one minute: the one with proposals.json in it",
@@ -164,7 +165,7 @@ static int check_and_count(struct import *import)
                          import->minutes.id);
     }
     TRY(mark_veto_class(import));
-    import_count(import);
+    TRY(import_count(import));
     import_check_ballots(import);
     TRY(find_date(import));
     if (args_given(&import->cli->args, "join")) {
@@ -283,6 +284,7 @@ static const struct args_option minutes_options[] = {
     {.name = "class",
      .argument = "general=A,B",
      .help = "The voters who may veto. Without this option all may"},
+    INPUT_FILE_ENCODING_OPTION,
     KEY_IMPORTED_OPTION,
     ARGS_END};
 
@@ -296,8 +298,8 @@ static const struct command import_commands[] = {
          "DIR has the files proposals.json, votes/*.json, voting_chain.json and results.json. The "
          "command first reads everything. If a ballot, an answer or a rule is not clear, it "
          "records nothing, and the report names each problem with its solution: --skip NAME, --map "
-         "NAME=VALUE, or a correction in the file. Other files in DIR are not used, but the report "
-         "names those that seem to have a ballot or a rule.\n\n"
+         "NAME=VALUE, or a correction in the file. The report names the other files in DIR as "
+         "left out.\n\n"
          "Then the voters become members, with a new key for each. The proposals are submitted, "
          "and the ballots are cast in a poll minutes-NAME, marked as imported and with their "
          "original bytes. The cluster closes the poll and counts it. The report names every block "
@@ -314,12 +316,14 @@ static const struct command import_commands[] = {
          "given. Names become ids by one rule: " MINUTES_ID_RULE
          ". Ids of questions may differ in zeros or a prefix: 056 is P-056.\n\n"
          "The thresholds come from the minutes: approval_threshold and special_thresholds in any "
-         "of the files, or the proposal's own threshold. Without one, a simple majority decides, "
-         "unless you give --map approval_threshold=FRACTION. If ballots have vetoes, a score of at "
-         "most 2 with a reason is a veto, if the voter is in the group general. With SUPPORT and "
-         "REJECT, a veto is what the ballot calls one. If 80/100 of the group veto, the proposal "
-         "is rejected, and with 50/100 it goes to revision. The report shows the rules that were "
-         "used.\n\n"
+         "of the files, or the proposal's own threshold. No rule is assumed. If an outcome depends "
+         "on "
+         "one that the files lack, the command asks for it: --map approval_threshold=FRACTION or "
+         "majority, --map base=decisive, cast or eligible for abstentions, and --map "
+         "veto_threshold=FRACTION and revision_threshold=FRACTION for the shares of vetoes that "
+         "reject a proposal or send it to revision. If ballots have vetoes, a score of at most 2 "
+         "with a reason is a veto, if the voter is in the group general. With SUPPORT and REJECT, "
+         "a veto is what the ballot calls one. The report shows the rules that were used.\n\n"
          "Exit status 1: there are unsolved problems, and nothing was recorded.",
      .examples =
          "conclave import minutes cluster/minutes/0101 --dry-run\n"
@@ -351,7 +355,9 @@ static const struct command import_commands[] = {
          "ballots, and the columns that were left out. If a file has two readings, nothing is "
          "counted, and the message names the option that settles it.\n\n"
          "The report counts the ballots that are not a plain ranking, and says how they were read. "
-         "Elections have different rules for them: see --overvotes and --gaps.",
+         "Elections have different rules for them, so the command asks for --overvotes, "
+         "--gaps or --repeats if the winners depend on it. An import needs --method and --seats, "
+         "unless the file states them.",
      .manual = "See ELECTION FILES.",
      .examples = "conclave import election glasgow.blt --check\n"
                  "conclave import election steering.csv --check --method ranked \\\n"

@@ -2,6 +2,7 @@
  *
  * import.c         the command: its options, and the order of the steps
  * import_count.c   the counting rule, and the count before anything is recorded
+ * import_doubts.c  asks for the rules that the minutes do not state, if an outcome depends on them
  * import_check.c   finds existing members and earlier versions of the same minutes
  * import_join.c    finds the proposals and decisions that the questions are about, for --join
  * import_make.c    creates members, policies, proposals and the poll, each only if it is missing,
@@ -19,8 +20,6 @@
 #include "governance/tally/tally.h"
 
 #define IMPORT_VETO_SCORE   2u
-#define IMPORT_VETO_REJECT  80u /* percent of the veto class whose vetoes reject a proposal */
-#define IMPORT_VETO_REVISE  50u
 #define IMPORT_VERSIONS_MAX 100u
 
 /* What a question is about. */
@@ -41,7 +40,13 @@ struct import {
     const char *poll;          /* id of the poll: "minutes-0003" */
     const char *voters_class;  /* "minutes:0003": the members on the roll */
     const char *general_class; /* "minutes:0003:general": the members who may veto */
-    struct answer counted;     /* tallies by import_count, in the query's format */
+    /* The rules that only --map can give. Without it they are provisional, and no outcome may
+     * depend on them. */
+    enum tally_base base;
+    struct tally_fraction veto_reject, veto_revise;
+    bool has_base, has_veto_shares;
+    bool lacks_threshold;  /* a missing threshold was reported */
+    struct answer counted; /* tallies by import_count, in the query's format */
     /* Maps the id of each voter who was already a member to the member's record. */
     struct answer members;
     bool recorded; /* the cluster has these minutes */
@@ -53,9 +58,19 @@ bool import_name_version(struct import *import, unsigned version) MUST_USE;
 
 const char *import_poll_id(const struct import *import, unsigned version);
 
-/* Counts every question into `counted`. Reports a problem if a threshold may be a rounded two
- * thirds and the outcome depends on it. */
-void import_count(struct import *import);
+/* Reads the rules in --map, and counts every question into `counted`. Returns 0, or the exit
+ * status. */
+[[nodiscard]] int import_count(struct import *import);
+
+/* Reports a problem if the outcome of a question depends on a rule that nobody has stated. */
+void import_doubt_outcome(struct import *import, uint32_t question,
+                          const struct tally_verdict *verdict);
+
+/* Returns an outcome in the words of results.json: "approved", "rejected" or "vetoed". */
+const char *import_status_of(const char *outcome);
+
+/* The names of enum tally_base in a policy. */
+extern const char *const import_base_names[TALLY_ELIGIBLE + 1];
 
 struct tally_rule import_rule(const struct import *import, const struct minutes_question *question);
 

@@ -7,6 +7,11 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "import/minutes/minutes_internal.h"
+
+const char *const import_base_names[] = {
+    [TALLY_DECISIVE] = "decisive", [TALLY_CAST] = "cast", [TALLY_ELIGIBLE] = "eligible"};
+
 struct tally_rule import_rule(const struct import *import, const struct minutes_question *question)
 {
     bool score = import->minutes.method == MINUTES_SCORE;
@@ -14,7 +19,7 @@ struct tally_rule import_rule(const struct import *import, const struct minutes_
     return (struct tally_rule){.method = score ? TALLY_SCORE : TALLY_YESNO,
                                .score_min = score ? MINUTES_SCORE_MIN : 0,
                                .score_max = score ? MINUTES_SCORE_MAX : 0,
-                               .base = TALLY_DECISIVE,
+                               .base = import->base,
                                .pass = {is_given ? question->pass.numerator : 1,
                                         is_given ? question->pass.denominator : 2},
                                .comparison = is_given ? TALLY_AT_LEAST : TALLY_GREATER,
@@ -22,8 +27,8 @@ struct tally_rule import_rule(const struct import *import, const struct minutes_
                                .trigger = score ? TALLY_TRIGGER_SCORE : TALLY_TRIGGER_EXPLICIT,
                                .trigger_score = score ? IMPORT_VETO_SCORE : 0,
                                .veto_share_of = TALLY_OF_ROLL,
-                               .veto_reject = {IMPORT_VETO_REJECT, 100},
-                               .veto_revise = {IMPORT_VETO_REVISE, 100}};
+                               .veto_reject = import->veto_reject,
+                               .veto_revise = import->veto_revise};
 }
 
 const char *import_pass_text(const struct import *import, const struct minutes_question *question)
@@ -102,26 +107,6 @@ static void count_question(const struct import *import, uint32_t question,
     }
 }
 
-/* Reports a problem if the threshold may be a rounded two thirds (66.7) and the outcome depends on
- * it. */
-static void check_two_thirds(struct import *import, const struct minutes_question *question,
-                             const struct tally_verdict *verdict)
-{
-    static const struct tally_fraction two_thirds = {2, 3};
-    if (question->pass_name == NULL || !minutes_share_is_two_thirds(question->pass) ||
-        tally_share_reaches(verdict->support, verdict->support_of, two_thirds, TALLY_AT_LEAST) ==
-            verdict->support_passes) {
-        return;
-    }
-    minutes_add_problem(&import->minutes, question->pass_file, question->pass_name, NULL,
-                        "%s decides %s: %" PRIu64 "/%" PRIu64
-                        " is two thirds, and is not %u/%u: --map '%s=2/3' or --map '%s=%u/%u' says "
-                        "which is meant",
-                        question->pass_name, question->id, verdict->support, verdict->support_of,
-                        question->pass.numerator, question->pass.denominator, question->pass_name,
-                        question->pass_name, question->pass.numerator, question->pass.denominator);
-}
-
 static json_t *pair(uint64_t first, uint64_t second)
 {
     return json_pack("[o, o]", json_sprintf("%" PRIu64, first), json_sprintf("%" PRIu64, second));
@@ -143,14 +128,69 @@ static json_t *tally_json(const struct minutes_question *question, const struct 
                      pair(verdict->veto_have, verdict->veto_of));
 }
 
-void import_count(struct import *import)
+/* Reads the share that --map gives for `name`, if it does. Returns 0, or the exit status. */
+static int read_share(struct import *import, const char *name, struct tally_fraction *fraction)
 {
+    const char *text = minutes_map(&import->minutes, name);
+    if (text == nullptr) {
+        return 0;
+    }
+    struct minutes_share share;
+    const char *why = minutes_share(scope_json(&import->cli->scope, json_string(text)), &share);
+    if (why != nullptr || share.numerator == 0) {
+        return cli_usage(import->cli, "--map %s=%s: write a share such as 80%% or 1/10", name,
+                         text);
+    }
+    *fraction = (struct tally_fraction){share.numerator, share.denominator};
+    return 0;
+}
+
+static int read_veto_shares(struct import *import)
+{
+    import->has_veto_shares = import->minutes.vetoes &&
+                              minutes_map(&import->minutes, "veto_threshold") != nullptr;
+    import->veto_reject = (struct tally_fraction){80, 100};
+    import->veto_revise = (struct tally_fraction){50, 100};
+    if (!import->has_veto_shares) {
+        return 0;
+    }
+    TRY(read_share(import, "veto_threshold", &import->veto_reject));
+    import->veto_revise = import->veto_reject;
+    TRY(read_share(import, "revision_threshold", &import->veto_revise));
+    return tally_share_reaches(import->veto_reject.numerator, import->veto_reject.denominator,
+                               import->veto_revise, TALLY_AT_LEAST)
+               ? 0
+               : cli_usage(import->cli, "revision_threshold must not be above veto_threshold");
+}
+
+static int read_base(struct import *import)
+{
+    const char *name = minutes_map(&import->minutes, "base");
+    bool has_scores = import->minutes.method == MINUTES_SCORE;
+    import->has_base = name != nullptr;
+    for (enum tally_base base = TALLY_DECISIVE;
+         base <= (has_scores ? TALLY_DECISIVE : TALLY_ELIGIBLE); base++) {
+        if (name == nullptr || strcmp(name, import_base_names[base]) == 0) {
+            import->base = base;
+            return 0;
+        }
+    }
+    return cli_usage(import->cli, "--map base=%s: write %s", name,
+                     has_scores ? "decisive, the only base for scores"
+                                : "decisive, cast or eligible");
+}
+
+int import_count(struct import *import)
+{
+    TRY(read_base(import));
+    TRY(read_veto_shares(import));
     struct minutes *minutes = &import->minutes;
     struct tally_roll roll = {.heads = minutes->ballot_count, .weight = minutes->ballot_count};
     for (size_t i = 0; i < minutes->ballot_count; i++) {
         roll.veto_heads += minutes->vetoes && minutes->ballots[i].general ? 1 : 0;
     }
     apply_veto_rule(import);
+    bool is_complete = minutes->unread == 0; /* otherwise the outcomes may still change */
     for (uint32_t i = 0; i < minutes->question_count; i++) {
         const struct minutes_question *question = &minutes->questions[i];
         struct tally_rule rule = import_rule(import, question);
@@ -158,8 +198,11 @@ void import_count(struct import *import)
         struct tally_verdict verdict;
         count_question(import, i, &rule, &tally);
         tally_decide(&tally, &rule, &roll, &verdict);
-        check_two_thirds(import, question, &verdict);
+        if (is_complete) {
+            import_doubt_outcome(import, i, &verdict);
+        }
         (void)json_array_append_new(import->counted.json,
                                     tally_json(question, &rule, &tally, &verdict));
     }
+    return 0;
 }

@@ -67,6 +67,18 @@ static size_t percent_shared(struct scope *scope, const char *title, const char 
     return words == 0 ? 100 : 100 * shared / words;
 }
 
+static void ask_for_proposal(struct joining *joining, const struct minutes_question *question,
+                             struct answer proposal)
+{
+    const char *id = answer_text(proposal, "id");
+    minutes_add_problem(&joining->import->minutes, "proposals.json", question->id, nullptr,
+                        "%s is \"%.100s\" here, and %s is \"%.100s\" in the cluster: give --map "
+                        "'%s/proposal=%s' if they are the same, or else --map '%s/proposal=%s'",
+                        question->id, question->title, id, answer_text(proposal, "title"),
+                        question->id, id, question->id,
+                        import_own_proposal(joining->import, question));
+}
+
 /* Returns the id of the proposal that a question is about. It need not exist yet. */
 static const char *find_proposal(struct joining *joining, const struct minutes_question *question)
 {
@@ -79,12 +91,7 @@ static const char *find_proposal(struct joining *joining, const struct minutes_q
     }
     if (same.json != NULL) {
         if (percent_shared(scope, question->title, answer_text(same, "title")) == 0) {
-            minutes_add_problem(minutes, "proposals.json", question->id, NULL,
-                                "%s is \"%.100s\" here, and \"%.100s\" in the cluster: give --map "
-                                "'%s/proposal=%s' if they are the same, or else --map "
-                                "'%s/proposal=%s'",
-                                question->id, question->title, answer_text(same, "title"),
-                                question->id, question->id, question->id, own);
+            ask_for_proposal(joining, question, same);
         }
         return question->id;
     }
@@ -92,11 +99,16 @@ static const char *find_proposal(struct joining *joining, const struct minutes_q
         if (!minutes_same_question(id, question->id)) {
             continue;
         }
-        if (strcmp(question->title, question->id) != 0 &&
-            percent_shared(scope, question->title, answer_text(proposal, "title")) > 50) {
+        bool has_title = strcmp(question->title, question->id) != 0;
+        size_t percent = percent_shared(scope, question->title, answer_text(proposal, "title"));
+        if (has_title && percent > 50) {
             minutes_note(minutes, "proposals.json", "%s is taken as the proposal %s", question->id,
                          id);
             return scope_copy(scope, slice_of_text(id));
+        }
+        if (!has_title || percent > 0) {
+            ask_for_proposal(joining, question, proposal);
+            break;
         }
         minutes_note(minutes, "proposals.json", "%s is not taken as %s, which has another title",
                      question->id, id);

@@ -136,6 +136,9 @@ static json_t *policy_map(const struct import *import, const struct minutes_ques
         (void)json_object_set_new(policy, "min", json_integer(rule.score_min));
         (void)json_object_set_new(policy, "max", json_integer(rule.score_max));
     }
+    if (rule.base != TALLY_DECISIVE) {
+        (void)json_object_set_new(policy, "base", json_string(import_base_names[rule.base]));
+    }
     if (rule.has_veto) {
         (void)json_object_set_new(policy, "veto", veto_map(import, &rule));
     }

@@ -137,8 +137,9 @@ static void print_threshold(const struct output *output, json_t *passes, const j
 }
 
 /* Prints the counting rule: the method, the thresholds and the veto. */
-static void print_rule(const struct output *output, struct answer rule)
+static void print_rule(const struct import *import, struct answer rule)
 {
+    const struct output *output = &import->cli->output;
     json_t *passes = answer_at(rule, "pass").json;
     json_t *printed = scope_json(rule.scope, json_object()); /* the set of printed thresholds */
     const char *id;
@@ -151,11 +152,6 @@ static void print_rule(const struct output *output, struct answer rule)
             print_threshold(output, passes, pass);
         }
     }
-    if (json_object_get(printed, "> 1/2") != NULL) {
-        output_print(
-            output, OUTPUT_NOTICE,
-            "\n      > 1/2 is the default: --map approval_threshold=FRACTION gives another");
-    }
     if (answer_has(rule, "veto")) {
         output_print(output, OUTPUT_DIM, "\n      veto by the %zu of the group general: ",
                      answer_count(rule, "classes.general"));
@@ -164,8 +160,9 @@ static void print_rule(const struct output *output, struct answer rule)
         } else {
             output_print(output, OUTPUT_DIM, "a score of at most %u", IMPORT_VETO_SCORE);
         }
-        output_print(output, OUTPUT_DIM, "; %u/100 reject, %u/100 send to revision",
-                     IMPORT_VETO_REJECT, IMPORT_VETO_REVISE);
+        output_print(output, OUTPUT_DIM, "; %u/%u reject, %u/%u send to revision",
+                     import->veto_reject.numerator, import->veto_reject.denominator,
+                     import->veto_revise.numerator, import->veto_revise.denominator);
     }
     output_print(output, OUTPUT_PLAIN, "\n\n");
 }
@@ -285,7 +282,7 @@ void import_print(const struct import *import, struct answer report)
     const struct output *output = &import->cli->output;
     struct answer questions = answer_at(report, "questions");
     print_head(import, questions);
-    print_rule(output, answer_at(report, "took"));
+    print_rule(import, answer_at(report, "took"));
     print_questions(output, questions);
     print_mapped(output, answer_at(report, "mapped"));
     print_chain(output, answer_at(report, "chain"));

@@ -6,18 +6,6 @@
 #include "common/json/convert.h"
 #include "import/minutes/import.h"
 
-/* Returns the outcome in the words of results.json: "approved", "rejected" or "vetoed". */
-static const char *decision_of(const char *outcome)
-{
-    if (strcmp(outcome, "passed") == 0) {
-        return "approved";
-    }
-    if (strcmp(outcome, "rejected_by_veto") == 0 || strcmp(outcome, "to_revision") == 0) {
-        return "vetoed";
-    }
-    return "rejected";
-}
-
 /* --- Published results --- */
 
 static const char *const unit_names[] = {
@@ -110,7 +98,7 @@ static json_t *question_report(const struct import *import, struct answer tally,
     bool whole = import->recorded || import->minutes.unread == 0;
     bool differs = whole && figure.exists && !figure_is(&figure, unit);
     bool flips = whole && minutes_status(status) != NULL &&
-                 strcmp(status, decision_of(outcome)) != 0;
+                 strcmp(status, import_status_of(outcome)) != 0;
     json_t *entry =
         json_pack("{s:s, s:O?, s:O?, s:s, s:s, s:O?, s:O?, s:s, s:s, s:b, s:b}", "question", id,
                   "title", answer_at(tally, "title").json, "support",

@@ -379,9 +379,10 @@ static void add_question(struct minutes *minutes, const json_t *proposal, size_t
                       sizeof question->category);
     size_t size = json_dumpb(proposal, NULL, 0, MINUTES_PROPOSAL_FORMAT);
     if (size > LIMIT_PROPOSAL_BODY_BYTES) {
-        minutes_note(minutes, "proposals.json",
-                     "%s has %zu bytes: the cluster keeps the first %u of its text", id, size,
-                     LIMIT_PROPOSAL_BODY_BYTES);
+        minutes_add_problem(minutes, "proposals.json", scope_format(&minutes->scope, "%s/text", id),
+                            nullptr,
+                            "%s has %zu bytes, and only %u fit: shorten it, or leave out the rest",
+                            id, size, LIMIT_PROPOSAL_BODY_BYTES);
     }
 }
 
@@ -471,6 +472,9 @@ static void make_minutes_id(struct minutes *minutes)
  * minutes. */
 static void add_options(const struct minutes *minutes, struct buffer *manifest)
 {
+    if (minutes->encoding != nullptr) {
+        buffer_append(manifest, minutes->encoding, strlen(minutes->encoding));
+    }
     for (size_t i = 0; i < minutes->option_count; i++) {
         const struct minutes_option *option = &minutes->options[i];
         buffer_append(manifest, option->map ? "map " : "skip ", option->map ? 4 : 5);
@@ -508,10 +512,12 @@ static enum conclave_code read_all(struct minutes *minutes, struct buffer *manif
 }
 
 enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
-                                struct minutes_option *options, size_t option_count)
+                                const char *encoding, struct minutes_option *options,
+                                size_t option_count)
 {
     ASSERT(minutes != NULL && directory != NULL);
-    *minutes = (struct minutes){.options = options, .option_count = option_count};
+    *minutes =
+        (struct minutes){.encoding = encoding, .options = options, .option_count = option_count};
     if (!resolve_directory(minutes, directory)) {
         return CONCLAVE_NOT_FOUND;
     }

@@ -49,9 +49,9 @@ struct minutes_question {
     char title[LIMIT_TITLE_BYTES + 1];
     char category[LIMIT_NAME_BYTES + 1];
     const json_t *proposal;    /* its JSON object in proposals.json */
-    struct minutes_share pass; /* the threshold; 0/0: the minutes have none */
+    struct minutes_share pass; /* the threshold; 0/0: a simple majority, or none */
     const char *pass_name;     /* the threshold's name for --map; NULL: none, or mapped */
-    const char *pass_file;     /* the file with the threshold */
+    const char *pass_file;     /* the file with the threshold; NULL: none */
 };
 
 struct minutes_answer {
@@ -81,6 +81,7 @@ struct minutes_ballot {
 struct minutes {
     struct scope scope; /* owns the other fields, except `options` */
     const char *directory;
+    const char *encoding;          /* of the files that are not UTF-8, or NULL; borrowed */
     char id[MINUTES_ID_BYTES + 1]; /* "0003": the directory's name */
     enum minutes_method method;
     bool vetoes; /* at least one ballot has a veto */
@@ -107,7 +108,8 @@ struct minutes {
  * there is nothing to vote on (the problems say why), or NO_MEMORY. Call minutes_close in any
  * case. */
 enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
-                                struct minutes_option *options, size_t option_count) MUST_USE;
+                                const char *encoding, struct minutes_option *options,
+                                size_t option_count) MUST_USE;
 void minutes_close(struct minutes *minutes);
 
 /* Copies a text as one line: without surrounding white space, and with spaces for control

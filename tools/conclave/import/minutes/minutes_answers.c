@@ -294,6 +294,16 @@ static bool check_method(struct minutes *minutes, const struct minutes_ballot *b
     if (score == vote) { /* the answer has both keys or neither, so the list's own key decides */
         score = minutes_field(ballot->root, "weights|scores") == list;
     }
+    if (vote && minutes_field(first, "score|points") != nullptr) {
+        const char *mapped = minutes_map(minutes, "method");
+        if (mapped == nullptr || !minutes_key_is(mapped, "score|yesno")) {
+            minutes_add_problem(minutes, ballot->file, nullptr, nullptr,
+                                "it has votes and scores: --map method=yesno or --map "
+                                "method=score says which count");
+            return false;
+        }
+        score = minutes_key_is(mapped, "score");
+    }
     enum minutes_method method = score ? MINUTES_SCORE : MINUTES_YESNO;
     if (minutes->ballot_count > 0 && method != minutes->method) {
         minutes_add_problem(minutes, ballot->file, NULL, NULL,
@@ -301,10 +311,6 @@ static bool check_method(struct minutes *minutes, const struct minutes_ballot *b
                             score ? "scores" : "votes", minutes->ballots[0].file,
                             score ? "votes" : "scores");
         return false;
-    }
-    if (vote && minutes_field(first, "score|points") != NULL) {
-        minutes_note(minutes, ballot->file, "it has votes and scores: the %s are counted",
-                     score ? "scores" : "votes");
     }
     minutes->method = method;
     return true;

@@ -117,13 +117,17 @@ static json_t *parse(struct minutes *minutes, const char *file, struct slice byt
     static const struct bounds_limits limits = {
         .value_bytes = MINUTES_FILE_BYTES, .items = MINUTES_ITEMS, .values = SIZE_MAX};
     struct buffer text;
-    struct saved_text_problem problem;
+    struct saved_text_problem problem = {};
     buffer_init(&text, MINUTES_FILE_BYTES);
     buffer_append(&text, bytes.data, bytes.size);
-    json_t *root = text.status == CONCLAVE_OK ? saved_text_json_within(&text, &limits, &problem)
-                                              : NULL;
+    json_t *root = text.status == CONCLAVE_OK &&
+                           saved_text_decode(&text, minutes->encoding, &problem)
+                       ? saved_text_json_within(&text, &limits, &problem)
+                       : NULL;
     if (root == NULL && text.status == CONCLAVE_OK) {
-        minutes_add_problem(minutes, file, NULL, &problem, "%s", problem.text);
+        minutes_add_problem(
+            minutes, file, NULL, &problem, "%s%s", problem.text,
+            problem.needs_encoding ? ", or name its encoding, as in --encoding windows-1252" : "");
         if (problem.line > 0) {
             size_t last = json_array_size(minutes->problems) - 1;
             (void)json_object_set_new(json_array_get(minutes->problems, last), "position",

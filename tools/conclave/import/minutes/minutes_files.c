@@ -1,8 +1,7 @@
-/* Looks for ballots and rules in the other files beside minutes: votes.json, rules.json, README.md,
- * late_votes/ada.json. The reader does not use these files. A file is a problem if it has a ballot
- * of a voter without one in votes/, or a threshold that is missing in what was read. Reports, and
- * texts that repeat what was read, are no problem. --skip with the file's name answers the problem.
- * Files in folders are examined one level deep. */
+/* Names the other files beside minutes as left out, and looks for ballots and rules in those with
+ * JSON: votes.json, rules.json, late_votes/ada.json. A file is a problem if it has a ballot of a
+ * voter without one in votes/, or a threshold that differs from those that were read. --skip with
+ * the file's name answers the problem. Files in folders are examined one level deep. */
 #include <string.h>
 #include <strings.h>
 
@@ -12,7 +11,6 @@
 
 #define BALLOT_DEPTH 8u /* levels of JSON that are searched for a ballot */
 #define FILES_MAX    1000u
-#define LINE_BYTES   79u /* most bytes of a line that a message quotes */
 
 /* --- Rules --- */
 
@@ -73,17 +71,6 @@ static const char *find_rule(struct minutes *minutes, const json_t *value)
     return found;
 }
 
-/* Reports a rule in a file that is not read. `place` may be NULL. */
-static void report_rule(struct minutes *minutes, const char *file,
-                        const struct saved_text_problem *place, const char *rule)
-{
-    minutes_add_problem(
-        minutes, file, NULL, place,
-        "%s looks like a rule, and is not read: count by it with --map "
-        "approval_threshold=FRACTION, or with --map QUESTION/threshold=FRACTION for one question",
-        rule);
-}
-
 /* --- Ballots --- */
 
 static bool has_ballot(const struct minutes *minutes, const char *name)
@@ -132,18 +119,26 @@ static const char *find_voter(const struct minutes *minutes, const json_t *value
 static void examine_json(struct minutes *minutes, const char *file, struct buffer *text)
 {
     struct saved_text_problem problem;
-    json_t *root = saved_text_json(text, &problem);
+    json_t *root = saved_text_decode(text, minutes->encoding, &problem)
+                       ? saved_text_json(text, &problem)
+                       : nullptr;
     const char *voter = find_voter(minutes, root, BALLOT_DEPTH);
     const char *rule = find_rule(minutes, root);
     if (root == NULL) {
-        minutes_note(minutes, file, "not read: %s", problem.text);
+        minutes_note(minutes, file, "left out: %s", problem.text);
     } else if (voter != NULL) {
         minutes_add_problem(minutes, file, NULL, NULL,
                             "it has a ballot of \"%.100s\", and only ballots in votes/ are read: "
                             "move it there, or leave the file out with --skip '%s'",
                             voter, file);
     } else if (rule != NULL) {
-        report_rule(minutes, file, NULL, rule);
+        minutes_add_problem(minutes, file, nullptr, nullptr,
+                            "%s looks like a rule, and is not read: count by it with --map "
+                            "approval_threshold=FRACTION, or with --map "
+                            "QUESTION/threshold=FRACTION for one question",
+                            rule);
+    } else {
+        minutes_note(minutes, file, "left out");
     }
     if (rule != NULL && minutes_skips(minutes, file)) {
         minutes_note_unused_rule(minutes, file, rule);
@@ -151,91 +146,7 @@ static void examine_json(struct minutes *minutes, const char *file, struct buffe
     json_decref(root);
 }
 
-/* --- Texts --- */
-
-/* Returns whether a line has one of the words, which end with NULL. */
-static bool has_word(const char *line, const char *const *words)
-{
-    while (*words != NULL && strcasestr(line, *words) == NULL) {
-        words++;
-    }
-    return *words != NULL;
-}
-
-/* Returns whether a line of text looks like a rule other than a simple majority: "A two-thirds
- * majority is needed", "Threshold: 75%". */
-static bool is_rule_line(const char *line)
-{
-    static const char *const rules[] = {"threshold", "majority", "quorum", NULL};
-    static const char *const amounts[] = {"third", "quarter", "2/3", "3/4", "3/5", "4/5", NULL};
-    static const char *const half[] = {"50%", "50 %", NULL};
-    static const char *const all[] = {"unanim", NULL};
-    static const char *const needs[] = {"must", "need", "requir", NULL};
-    const char *percent = strchr(line, '%');
-    bool amount = percent != NULL && percent > line && strpbrk(line, "0123456789") != NULL &&
-                  !has_word(line, half);
-    bool quorum = strcasestr(line, "quorum") != NULL && strpbrk(line, "0123456789") != NULL;
-    return (has_word(line, rules) && (amount || quorum || has_word(line, amounts))) ||
-           (has_word(line, all) && has_word(line, needs));
-}
-
-/* Returns whether a line of a rule has amounts, of which none repeats what was read. A line about
- * vetoes or attendance states another kind of rule, and "57%, below threshold" is a result. */
-static bool has_other_threshold(const struct minutes *minutes, const char *line)
-{
-    static const char *const others[] = {"veto", "quorum", "below threshold", "above threshold",
-                                         NULL};
-    for (const char *at = line; (at = strpbrk(at, "0123456789")) != NULL;) {
-        size_t size = strspn(at, "0123456789./%");
-        struct minutes_share share;
-        json_t *amount = json_stringn(at, size - (at[size - 1] == '.'));
-        bool is_known = minutes_share(amount, &share) == NULL && is_repeated(minutes, share);
-        json_decref(amount);
-        if (is_known) {
-            return false;
-        }
-        at += size;
-    }
-    return !has_word(line, others);
-}
-
-/* Reports the first line that looks like a missing rule. If every question has a threshold, a line
- * with another one is only noted, because reports also quote results and earlier rules. Only the
- * front matter of a proposal is examined, because its text may be about rules. */
-static void examine_text(struct minutes *minutes, const char *file, struct buffer *text)
-{
-    struct saved_text_problem place = {.line = 1, .column = 1};
-    bool is_missing = is_rule_missing(minutes);
-    if (!saved_text_decode(text, NULL, &place)) {
-        return; /* the file is not text */
-    }
-    saved_text_use_line_feeds(text);
-    buffer_append(text, "", 1);
-    char *line = text->status == CONCLAVE_OK ? (char *)text->data : NULL;
-    bool proposal = strchr(file, '/') != NULL;
-    place = (struct saved_text_problem){.line = 1, .column = 1};
-    for (; line != NULL; place.line++) {
-        char *end = strchr(line, '\n');
-        if (end != NULL) {
-            *end = '\0';
-        }
-        if (proposal && (strncmp(line, "---", 3) == 0) != (place.line == 1)) {
-            return;
-        }
-        if (is_rule_line(line) && (is_missing || has_other_threshold(minutes, line))) {
-            const char *rule = scope_format(&minutes->scope, "\"%s\"",
-                                            minutes_line(&minutes->scope, line, LINE_BYTES));
-            if (is_missing) {
-                report_rule(minutes, file, &place, rule);
-            }
-            if (!is_missing || minutes_skips(minutes, file)) {
-                minutes_note_unused_rule(minutes, file, rule);
-            }
-            return;
-        }
-        line = end == NULL ? NULL : end + 1;
-    }
-}
+/* --- Files --- */
 
 static void examine_file(struct minutes *minutes, const char *file)
 {
@@ -243,12 +154,11 @@ static void examine_file(struct minutes *minutes, const char *file)
     bool missing;
     const char *end = strrchr(file, '.');
     buffer_init(&text, MINUTES_FILE_BYTES);
-    if (!minutes_read_file(minutes, file, &text, &missing)) {
-        minutes_note(minutes, file, "not read");
-    } else if (end != NULL && strcasecmp(end, ".json") == 0) {
+    if (end != nullptr && strcasecmp(end, ".json") == 0 &&
+        minutes_read_file(minutes, file, &text, &missing)) {
         examine_json(minutes, file, &text);
     } else {
-        examine_text(minutes, file, &text);
+        minutes_note(minutes, file, "left out");
     }
     buffer_close(&text);
 }
@@ -279,8 +189,7 @@ static bool examine_folder(struct minutes *minutes, const char *folder)
     }
     if (files.count > FILES_MAX) {
         minutes_note(minutes, *folder == '\0' ? "." : folder,
-                     "more than %u files: the others are not searched for ballots and rules",
-                     FILES_MAX);
+                     "more than %u files: the others are left out too", FILES_MAX);
     }
     scope_clear(&scope);
     return is_folder;

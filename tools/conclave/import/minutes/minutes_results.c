@@ -109,6 +109,27 @@ static void examine_status(struct minutes *minutes, const char *question, const 
     }
 }
 
+/* Returns "approved", "rejected" or "vetoed" if the status means one of them, else the status as
+ * written. */
+static const char *status_of(const json_t *found)
+{
+    const char *text = convert_text(found, "status");
+    const char *known = minutes_status(text);
+    return known == NULL ? text : known;
+}
+
+/* Examines a second result of a question. `first` is the status of the first one. */
+static void examine_repeat(struct minutes *minutes, const char *question, const char *first,
+                           const json_t *published)
+{
+    const char *status = status_of(published);
+    if (*status != '\0' && strcmp(status, first) != 0) {
+        minutes_add_problem(minutes, "results.json", question, nullptr,
+                            "%s is published as \"%s\" and as \"%s\": remove one entry", question,
+                            first, status);
+    }
+}
+
 enum conclave_code minutes_read_results(struct minutes *minutes)
 {
     if (!json_is_object(minutes->results)) {
@@ -135,9 +156,7 @@ enum conclave_code minutes_read_results(struct minutes *minutes)
         (void)json_object_set_new(published, "question", json_integer(places[i]));
         if (places[i] >= 0 && minutes_published(minutes, (uint32_t)places[i], &status) !=
                                   json_object_get(published, "entry")) {
-            minutes_note(minutes, "results.json",
-                         "%s is published twice: the first entry is compared with the count",
-                         ids[i]);
+            examine_repeat(minutes, minutes->questions[places[i]].id, status, published);
         } else if (places[i] >= 0) {
             examine_status(minutes, minutes->questions[places[i]].id, published);
         }
@@ -149,15 +168,6 @@ enum conclave_code minutes_read_results(struct minutes *minutes)
             "write \"results\": [{\"proposal_id\": \"001\", \"status\": \"approved\"}, ...]");
     }
     return CONCLAVE_OK;
-}
-
-/* Returns "approved", "rejected" or "vetoed" if the status means one of them, else the status as
- * written. */
-static const char *status_of(const json_t *found)
-{
-    const char *text = convert_text(found, "status");
-    const char *known = minutes_status(text);
-    return known == NULL ? text : known;
 }
 
 const json_t *minutes_published(const struct minutes *minutes, uint32_t question,

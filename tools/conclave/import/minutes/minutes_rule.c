@@ -24,8 +24,8 @@ struct rule {
     const char *key;  /* the category, or the question's id */
     const char *name; /* the name for --skip and --map */
     const char *file;
-    struct minutes_share share;
-    bool chosen; /* the value is from --map */
+    struct minutes_share share; /* 0/0: a simple majority */
+    bool chosen;                /* the value is from --map */
 };
 
 struct rules {
@@ -33,10 +33,7 @@ struct rules {
     struct scope *scope; /* owns `items`, and the texts of the rules */
     struct rule *items;
     uint32_t count;
-    /* The first rule in words, such as "simple majority", that applies to all questions (`simple`),
-     * and the first for a single question (`simple_own`). A simple majority is the default, so
-     * these rules have no threshold. */
-    struct rule simple, simple_own;
+    const char *question; /* id of the proposal whose entry is being read, or NULL */
 };
 
 /* --- Categories --- */
@@ -115,6 +112,19 @@ static void note_unused(struct rules *rules, const char *file, const char *name,
     minutes_note_unused_rule(rules->minutes, file, minutes_rule_text(rules->scope, name, value));
 }
 
+static bool is_simple_majority(const json_t *value)
+{
+    return json_is_string(value) &&
+           minutes_key_is(json_string_value(value), "simple|simplemajority|majority|morethanhalf");
+}
+
+/* Like minutes_share, but also reads a simple majority. */
+static const char *read_share(const json_t *value, struct minutes_share *share)
+{
+    *share = (struct minutes_share){};
+    return is_simple_majority(value) ? nullptr : minutes_share(value, share);
+}
+
 static void add_rule(struct rules *rules, const struct rule *wanted, const json_t *value)
 {
     struct minutes *minutes = rules->minutes;
@@ -134,7 +144,7 @@ static void add_rule(struct rules *rules, const struct rule *wanted, const json_
     json_t *said = mapped == NULL ? NULL : json_string(mapped);
     struct rule rule = *wanted;
     rule.chosen = said != NULL;
-    const char *why = minutes_share(said != NULL ? said : value, &rule.share);
+    const char *why = read_share(said != NULL ? said : value, &rule.share);
     if (why != NULL) {
         minutes_add_problem(minutes, rule.file, rule.name, NULL,
                             "%s: %.60s %s, here or as --map '%s=VALUE'", rule.name,
@@ -145,7 +155,7 @@ static void add_rule(struct rules *rules, const struct rule *wanted, const json_
     } else {
         struct minutes_share stated;
         if (is_stated &&
-            (minutes_share(value, &stated) != NULL || !minutes_share_equal(stated, rule.share))) {
+            (read_share(value, &stated) != NULL || !minutes_share_equal(stated, rule.share))) {
             note_unused(rules, rule.file, rule.name, value);
         }
         if (rule.level == RULE_ALL) {
@@ -300,43 +310,16 @@ bool minutes_is_rule(const char *key, const json_t *value)
             (text && (strcasecmp(key, "rule") == 0 || strcasecmp(key, "rules") == 0)));
 }
 
-/* Records that `name` asks for a simple majority. Returns false if it does not. */
-static bool read_simple_majority(struct rules *rules, const char *file, const char *name,
-                                 const json_t *value)
+/* Returns the rule for the proposal whose entry is being read, or else for all proposals. */
+static struct rule current_rule(const struct rules *rules, const char *file)
 {
-    static const char *const words[] = {"simple", "simple majority", "simple_majority", "majority",
-                                        "more than half"};
-    const char *text = json_string_value(value);
-    struct rule *simple = strchr(name, '/') == NULL ? &rules->simple : &rules->simple_own;
-    /* "quorum": "majority" is about attendance, so it does not set the threshold. */
-    bool decides = minutes_key_has(name, "majority|rule|threshold") &&
-                   !minutes_key_has(name, "quorum");
-    for (size_t i = 0; decides && text != NULL && i < sizeof words / sizeof *words; i++) {
-        if (strcasecmp(text, words[i]) == 0) {
-            simple->name = scope_copy(rules->scope, slice_of_text(name));
-            simple->file = file;
-            return true;
-        }
+    if (rules->question == nullptr) {
+        return (struct rule){.level = RULE_ALL, .file = file, .name = "approval_threshold"};
     }
-    return false;
-}
-
-/* Reports a problem if a threshold contradicts a text such as "simple majority". */
-static void compare_simple(struct rules *rules)
-{
-    for (uint32_t i = 0; i < rules->count; i++) {
-        const struct rule *rule = &rules->items[i];
-        const struct rule *simple = rule->level == RULE_ALL && rules->simple.file != NULL
-                                        ? &rules->simple
-                                        : &rules->simple_own;
-        if (simple->file != NULL && 2 * rule->share.numerator != rule->share.denominator) {
-            minutes_add_problem(rules->minutes, simple->file, simple->name, NULL,
-                                "%s is a simple majority here, and %s is %u/%u in %s: correct one",
-                                simple->name, rule->name, rule->share.numerator,
-                                rule->share.denominator, rule->file);
-            return;
-        }
-    }
+    return (struct rule){.level = RULE_QUESTION,
+                         .key = rules->question,
+                         .file = file,
+                         .name = scope_format(rules->scope, "%s/threshold", rules->question)};
 }
 
 /* Reports a problem for each unknown key that looks like a rule. */
@@ -352,7 +335,12 @@ static void read_unknown(struct rules *rules, const char *file, const char *pref
         }
         struct scope round = {.parent = rules->scope};
         const char *name = name_of(&round, prefix, key);
-        if (!read_simple_majority(rules, file, name, value)) {
+        /* "quorum": "majority" is about attendance, so it does not set the threshold. */
+        if (is_simple_majority(value) && minutes_key_has(key, "majority|rule|threshold") &&
+            !minutes_key_has(name, "quorum")) {
+            const struct rule rule = current_rule(rules, file);
+            add_rule(rules, &rule, value);
+        } else {
             minutes_add_problem(
                 rules->minutes, file, name, NULL,
                 "%s looks like a rule, and only approval_threshold and special_thresholds, "
@@ -470,9 +458,9 @@ static void read_object(struct rules *rules, const char *file, const json_t *obj
 {
     json_t *general = minutes_field(object, "approval_threshold|threshold|pass_threshold");
     json_t *special = minutes_field(object, "special_thresholds|thresholds");
-    struct rule rule = {.level = RULE_ALL, .file = file, .name = "approval_threshold"};
+    const struct rule rule = current_rule(rules, file);
     special = json_is_object(special) ? special : NULL; /* read_unknown reports anything else */
-    if (general != NULL && !read_simple_majority(rules, file, rule.name, general)) {
+    if (general != NULL) {
         add_rule(rules, &rule, general);
     }
     read_special(rules, file, special);
@@ -485,11 +473,10 @@ static void read_own(struct rules *rules)
 {
     for (uint32_t i = 0; i < rules->minutes->question_count; i++) {
         const struct minutes_question *question = &rules->minutes->questions[i];
-        struct rule rule = {.level = RULE_QUESTION, .file = "proposals.json"};
+        rules->question = question->id;
+        const struct rule rule = current_rule(rules, "proposals.json");
         json_t *own = minutes_field(question->proposal, "threshold|approval_threshold");
         const char *prefix = scope_format(rules->scope, "%s/", question->id);
-        rule.key = question->id;
-        rule.name = name_of(rules->scope, prefix, "threshold");
         add_rule(rules, &rule, own);
         read_unknown(rules, "proposals.json", prefix, question->proposal, own, NULL);
         read_nested(rules, "proposals.json", prefix, question->proposal, NULL);
@@ -503,6 +490,7 @@ static void read_own(struct rules *rules)
                                 question->id);
         }
     }
+    rules->question = nullptr;
 }
 
 /* Reads the threshold for all questions from the ballots, which may each state it. */
@@ -511,7 +499,7 @@ static void read_ballots(struct rules *rules)
     const json_t *before = NULL;
     for (size_t i = 0; i < rules->minutes->ballot_count; i++) {
         const struct minutes_ballot *ballot = &rules->minutes->ballots[i];
-        struct rule rule = {.level = RULE_ALL, .file = ballot->file, .name = "approval_threshold"};
+        const struct rule rule = current_rule(rules, ballot->file);
         const json_t *own = minutes_field(ballot->root, "approval_threshold|threshold");
         if (own != NULL && (before == NULL || !json_equal(own, before))) {
             add_rule(rules, &rule, own);
@@ -567,6 +555,13 @@ static bool is_for(const struct rule *rule, const struct minutes_question *quest
            strcmp(rule->key, rule->level == RULE_CATEGORY ? category : question->id) == 0;
 }
 
+static const char *share_text(struct scope *scope, struct minutes_share share)
+{
+    return share.denominator == 0
+               ? "majority"
+               : scope_format(scope, "%u/%u", share.numerator, share.denominator);
+}
+
 static void choose(struct rules *rules, struct minutes_question *question, bool *asked)
 {
     const struct rule *best = NULL;
@@ -580,10 +575,9 @@ static void choose(struct rules *rules, struct minutes_question *question, bool 
         if (best != NULL && best->level == rule->level &&
             !minutes_share_equal(best->share, rule->share) && !asked[i]) {
             minutes_add_problem(rules->minutes, rule->file, rule->name, NULL,
-                                "%s is %u/%u here and %u/%u in %s: --map '%s=VALUE' says which",
-                                rule->name, rule->share.numerator, rule->share.denominator,
-                                best->share.numerator, best->share.denominator, best->file,
-                                rule->name);
+                                "%s is %s here and %s in %s: --map '%s=VALUE' says which",
+                                rule->name, share_text(rules->scope, rule->share),
+                                share_text(rules->scope, best->share), best->file, rule->name);
             asked[i] = true;
         }
         best = best == NULL || rule->level > best->level ? rule : best;
@@ -626,7 +620,6 @@ enum conclave_code minutes_read_rules(struct minutes *minutes)
     add_rule(&rules,
              &(struct rule){.level = RULE_ALL, .file = "--map", .name = "approval_threshold"},
              NULL);
-    compare_simple(&rules);
     for (uint32_t i = 0; i < minutes->question_count; i++) {
         choose(&rules, &minutes->questions[i], asked);
     }
