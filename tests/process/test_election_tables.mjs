@@ -17,7 +17,7 @@ const table = (header, cells, separator = ',') => lines(header, ballots.map((ord
 const ranks = (order, words = [1, 2, 3]) => names.map((name) => words[order.indexOf(name)]);
 const time = (i) => `2027/02/03 9:1${i}:00`;
 const grid = (question, labels = names) => labels.map((label) => `${question} [${label}]`).join(',');
-const google = (words, question = 'Chair') => table(`Timestamp,${grid(question)}`, (order, i) => [time(i), ranks(order, words)]);
+const google = (words, question = 'Rank for chair') => table(`Timestamp,${grid(question)}`, (order, i) => [time(i), ranks(order, words)]);
 const microsoft = (header, cells) => table(`ID,Start time,Completion time,Email,Name,Last modified time,${header}`,
   (order, i) => [i + 1, time(i), time(i), 'anonymous', '', '', cells(order, i)]);
 const counted = (header, cells = (order) => order) => lines(header, different.map(([count, ...order]) => [count, ...cells(order)].join(',')));
@@ -26,8 +26,14 @@ const CHOICES = 'Choice 1,Choice 2,Choice 3';
 const NAMES = names.join(',');
 const WORDS = ['First choice', 'Second choice', 'Third choice'];
 const APPROVAL = ['--method', 'approval'];
+const LOWEST = ['--best', 'lowest'];
 const plain = table(CHOICES, (order) => order);
-const dues = table(`Timestamp,${grid('Chair')},Have you paid your dues?`, (order, i) => [time(i), ranks(order), 'Yes']);
+const dues = table(`Timestamp,${grid('Chair')},Have you paid your dues?`, (order, i) => [time(i), ranks(order, WORDS), 'Yes']);
+const survey = (finished) => table(lines(
+  'StartDate,Progress,Finished,ResponseId,Q1_1,Q1_2,Q1_3',
+  `Start Date,Progress,Finished,Response ID,${names.map((name) => `Rank them - ${name}`)}`,
+  `${['startDate', 'progress', 'finished', '_recordId', 'QID1_1', 'QID1_2', 'QID1_3'].map((id) => `"{""ImportId"":""${id}""}"`)}`).trim(),
+  (order, i) => [time(i), 100, finished(i), `R_${i}`, ranks(order)]);
 const blt = '3 1\n4 1 2 3 0\n3 2 3 1 0\n2 3 2 1 0\n0\nOriel\nPell\nQuince\nChair\n';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-tables-'));
@@ -63,11 +69,11 @@ async function expectRefusal(text, options, says) {
 // [what, table, options]
 const read = [
   ['a row of units', table(`${CHOICES}\n(name),(name),(name)`, (order) => order)],
-  ['a row of units above numbers', table(`Voter,${NAMES}\n[id],,,`, (order, i) => [`v${i}`, ranks(order)])],
+  ['a row of units above numbers', table(`Voter,${NAMES}\n[id],,,`, (order, i) => [`v${i}`, ranks(order)]), LOWEST],
   ['points from 0', table(NAMES, (order) => ranks(order, [2, 1, 0])), ['--best', 'highest']],
-  ['scores below and far above the ranks', table(NAMES, (order) => ranks(order, [100, 0, -1])), ['--best', 'highest']],
-  ['scores on a scale for each voter', table(NAMES, (order, i) => ranks(order, [5000 * i + 2.5, 2.25, -i])), ['--best', 'highest']],
-  ['negative scores', table(NAMES, (order) => ranks(order, [-1, -2, -10])), ['--best', 'highest']],
+  ['scores below and far above the ranks', table(NAMES, (order) => ranks(order, [100, 0, -1])), ['--best', 'highest', '--candidates', '1-3']],
+  ['scores on a scale for each voter', table(NAMES, (order, i) => ranks(order, [5000 * i + 2.5, 2.25, -i])), ['--best', 'highest', '--candidates', '1-3']],
+  ['negative scores', table(NAMES, (order) => ranks(order, [-1, -2, -10])), ['--best', 'highest', '--candidates', '1-3']],
   ['points out of 100', google([90, 40, 5], 'Points'), ['--best', 'highest', '--gaps', '0']],
   ['ranks in different words', table('Who is your 1st choice?,Second preference (optional),Rank 3', (order) => order)],
   ['ranks in reverse, with a question between them', table('3rd choice,Why is this your 1st choice?,2nd choice,1st choice', ([a, b, c]) => [c, 'a fine person', b, a])],
@@ -79,7 +85,7 @@ const read = [
   ['a grid below a long question', google(WORDS, 'Please rank them with care. '.repeat(12).trim())],
   ['a grid with unranked candidates', google(['1st', '2nd', 'No preference'])],
   ['a grid with a row for each rank', table(`Timestamp,${grid('Board 2027', WORDS)}`, (order, i) => [time(i), order])],
-  ['a grid beside checkboxes of another question', table(`Timestamp,${grid('Chair')},Which days suit?`, (order, i) => [time(i), ranks(order), i % 2 ? 'Mon;Fri' : 'Fri'])],
+  ['a grid beside checkboxes of another question', table(`Timestamp,${grid('Chair')},Which days suit?`, (order, i) => [time(i), ranks(order, WORDS), i % 2 ? 'Mon;Fri' : 'Fri'])],
   ['a ranking of Microsoft Forms', microsoft('Chair', (order) => `${order.join(';')};`)],
   ['a grid of Microsoft Forms with other questions', microsoft(`${NAMES},How was this year?,Newsletter`, (order, i) => [...ranks(order, WORDS), 1 + (i % 5), 'Yes'])],
   ['a grid whose rows explain their ranks', table(`Timestamp,${grid('Chair', ['1 (most preferred)', '2', '3 (least preferred)'])}`, (order, i) => [time(i), order])],
@@ -94,46 +100,55 @@ const read = [
   ['a file of one column', table('Ranking', (order) => order, ';')],
   ['checkboxes of Google Forms', table('Timestamp,Whom do you support?', (order, i) => [time(i), `"${order.slice(0, 2).sort().join(', ')}"`]), APPROVAL],
   ['approvals in other words', google(['Approve', 'Approve', 'Oppose']), APPROVAL],
-  ['approvals with abstentions and sums', `${table(`Voter,${NAMES}`, (order, i) => [`v${i}`, ranks(order, ['For', 'For', 'Abstain'])])}Total,4,9,5\n`, APPROVAL],
+  ['approvals with abstentions and sums', `${table(`Voter,${NAMES}`, (order, i) => [`v${i}`, ranks(order, ['For', 'For', 'Abstain'])])}Total,4,9,5\n`, [...APPROVAL, '--candidates', '2-4']],
+  ['a line of dashes', table(`voter_id,precinct,${CHOICES}\n---,---,---,---,---`, (order, i) => [i, 'North', order])],
+  ['a survey with three header rows', survey(() => 'TRUE')],
+  ['a survey whose header is named', survey(() => 'TRUE'), ['--header', '2']],
 ];
 for (const [what, text, options] of read) test(`reads ${what}`, () => expectPell(text, options));
 
 // [what, table, the refusal, the options that settle it, options of both runs]
 const settled = [
-  ['reversed ranks', table(`${NAMES},Ada,Bo`, (order) => [ranks(order, [5, 4, 1]), 1, 1]), /may be reversed: give --best highest.*--best lowest/, ['--best', 'highest', '--without', 'Ada', '--without', 'Bo']],
+  ['reversed ranks', table(`${NAMES},Ada,Bo`, (order) => [ranks(order, [5, 4, 1]), 1, 1]), /ranks or points: give --best lowest.*--best highest/, ['--best', 'highest', '--candidates', '1-3', '--without', 'Ada', '--without', 'Bo']],
+  ['points that look like ranks', table(NAMES, (order) => ranks(order, [3, 2, 1])), /ranks or points/, ['--best', 'highest']],
+  ['numbers in a grid that does not explain them', google(undefined, 'Chair'), /ranks or points/, LOWEST],
+  ['approvals outside a grid', table(`${NAMES},Dinner`, (order) => [ranks(order, ['x', 'x', '']), 'x']), /4 "Dinner" may be other questions.*--candidates 1-4/, ['--candidates', '1-3'], APPROVAL],
+  ['an unfinished response', survey((i) => (i === 2 ? 'FALSE' : 'TRUE')), /:6: column "Finished" has "FALSE"/, ['--without', 'Finished']],
+  ['a voter id in two rows', table(`voter_id,${CHOICES}`, (order, i) => [i % 8, order]), /:10: "0" has voted in line 2/, ['--without', 'voter_id']],
+  ['a name in two rows', table(`Name,${CHOICES}`, (order, i) => [i === 8 ? 'kim 0' : `Kim ${i}`, order]), /"kim 0" has voted in line 2/, ['--without', 'Name']],
   ['a column of weights that is empty', table(`${CHOICES},Weight`, (order) => [order, '']), /"Weight" is empty/, ['--without', 'Weight']],
-  ['two offices', table(`${grid('President')},${grid('Vice President', ['Ada', 'Bo'])}`, (order) => [ranks(order), 1, 2]), /several contests.*--contest.*"Vice President"/, ['--contest', 'president']],
-  ['an office with one choice', table(`Timestamp,${grid('Chair')},Treasurer`, (order, i) => [time(i), ranks(order), 'Ada']), /several contests/, ['--contest', 'Chair']],
-  ['two offices without their names', microsoft(`${NAMES},Ada,Bo`, (order, i) => [...ranks(order), 1 + (i % 2), 2 - (i % 2)]), /--candidates/, ['--candidates', '7-9']],
+  ['two offices', table(`${grid('President')},${grid('Vice President', ['Ada', 'Bo'])}`, (order) => [ranks(order), 1, 2]), /several contests.*--contest.*"Vice President"/, ['--contest', 'president'], LOWEST],
+  ['an office with one choice', table(`Timestamp,${grid('Chair')},Treasurer`, (order, i) => [time(i), ranks(order), 'Ada']), /several contests/, ['--contest', 'Chair'], LOWEST],
+  ['two offices without their names', microsoft(`${NAMES},Ada,Bo`, (order, i) => [...ranks(order), 1 + (i % 2), 2 - (i % 2)]), /--candidates/, ['--candidates', '7-9'], LOWEST],
   ['a rank that is not named so', table('First choice,Backup', (order) => order.slice(0, 2)), /"Backup", with cells such as "Pell", could hold votes.*--ranks/, ['--ranks', 'first choice,Backup']],
   ['a header in German', table('Zweite Wahl,Erste Wahl', ([a, b]) => [b, a]), /no ballots were recognised.*--ranks/, ['--ranks', '2-1']],
   ['names without a header', counted([]), /--header none/, ['--header', 'none', '--count', '1', '--ranks', '2-4']],
   ['rankings without a header', table([], (order) => order, '>'), /--header none/, ['--header', 'none', '--ranking', '1']],
   ['weights under another name', counted(`Shares,${CHOICES}`), /--count "Shares"/, ['--count', 'Shares']],
-  ['weights beside candidates', counted(`n,${NAMES}`, ranks), /--count "n"/, ['--count', 'n']],
+  ['weights beside candidates', counted(`n,${NAMES}`, ranks), /1 "n".*may be other questions, weights/, ['--count', 'n'], LOWEST],
   ['numbers of voters that look like weights', table(`Number,${CHOICES}`, (order, i) => [i + 1, order]), /--without "Number"/, ['--without', 'Number']],
   ['a question of a form that looks like a candidate', microsoft(`${NAMES},Semester`, (order, i) => [...ranks(order), i < 2 ? 1 : 4]), /--candidates/,
-    ['--candidates', NAMES]],
+    ['--candidates', NAMES], LOWEST],
   ['None in place of a name', table(CHOICES, (order) => [order[0], order[1], 'None']), /--map "None=blank"/, ['--map', 'None=blank']],
-  ['a question with numbers beside candidates', table(`${NAMES},Guests`, (order, i) => [ranks(order), 1 + (i % 2)]), /--without "Guests"/, ['--without', 'column 4']],
-  ['a question beside approvals', table(`${NAMES},Have you paid?`, (order) => [ranks(order, ['Yes', 'Yes', 'No']), 'Yes']), /--without "Have you paid\?"/, ['--without', 'Have you paid?'], APPROVAL],
+  ['a question with numbers beside candidates', table(`${NAMES},Guests`, (order, i) => [ranks(order), 1 + (i % 2)]), /4 "Guests" may be other questions/, ['--without', 'column 4'], LOWEST],
+  ['a question beside approvals', table(`${NAMES},Have you paid?`, (order) => [ranks(order, ['Yes', 'Yes', 'No']), 'Yes']), /4 "Have you paid\?" may be other questions/, ['--candidates', '1-3'], APPROVAL],
   ['unknown answers', google(['Ja', 'Ja', 'Nein']), /"Ja" is no rank.*--map[^]*"Nein"/, ['--map', 'ja=yes', '--map', 'Nein=no'], APPROVAL],
-  ['a candidate with mostly unknown answers', table(NAMES, (order) => ranks(order, ['Yes', 'Yes', 'Maybe'])), /--map "Maybe=MEANING"/, ['--map', 'Maybe=blank'], APPROVAL],
+  ['a candidate with mostly unknown answers', table(NAMES, (order) => ranks(order, ['Yes', 'Yes', 'Maybe'])), /--map "Maybe=MEANING"/, ['--map', 'Maybe=blank', '--candidates', '1-3'], APPROVAL],
   ['crosses beside check marks', google(['✓', '✓', 'x']), /--map x=no/, ['--map', 'x=no'], APPROVAL],
   ['ranks that are counted as approvals', google(), /ranks or grades.*--map/, ['--map', '2=yes', '--map', '3=no'], APPROVAL],
   ['approvals that are counted as ranks', google(['Yes', 'Yes', 'No']), /--method approval/, APPROVAL],
-  ['points', google([3, 2, 1], 'Points'), /may be scores.*--map/, ['--map', '3=1', '--map', '1=3']],
-  ['a best number of 3', google([3, 2, 1], 'Rank them (3 = best)'), /may be scores.*--map 3=1/, ['--map', '3=1', '--map', '1=3']],
-  ['a worst number of 1', google([3, 2, 1], 'From 1 (least liked) to 3'), /may be scores/, ['--map', '3=1', '--map', '1=3']],
+  ['points', google([3, 2, 1], 'Points'), /ranks or points/, ['--map', '3=1', '--map', '1=3']],
+  ['a best number of 3', google([3, 2, 1], 'Rank them (3 = best)'), /ranks or points/, ['--map', '3=1', '--map', '1=3']],
+  ['a worst number of 1', google([3, 2, 1], 'From 1 (least liked) to 3'), /ranks or points/, ['--best', 'highest']],
   ['rows of a grid that are scores', table(grid('Chair', ['1', '2', '3 (best)']), (order) => [...order].reverse()), /may be a score.*--ranks/, ['--ranks', '3-1']],
   ['a last rank in a grid', table(`Timestamp,${grid('Chair', ['First', 'Second', 'Last'])}`, (order, i) => [time(i), order]), /"Chair \[Last\]".*could hold votes/, ['--ranks', '2-4']],
   ['votes against candidates', google(['No', 'No', 'Yes'], 'Whom do you oppose?'), /votes against.*--map/, ['--map', 'No=yes', '--map', 'Yes=no'], APPROVAL],
   ['a second response', table(`Email Address,${CHOICES}`, (order, i) => [`${i === 8 ? 'V0' : `v${i}`}@example.org`, order]), /:10: "V0@example.org" has voted in line 2.*--without "Email Address"/, ['--without', 'Email Address']],
-  ['a spoiled ballot', table(`${CHOICES},Notes`, (order, i) => [order, i === 3 ? 'Spoiled' : '']), /:5: .*marked as "Spoiled".*--without "Notes"/, ['--without', 'Notes']],
-  ['points in a title', `Borda points\n${table(NAMES, (order) => ranks(order, [3, 2, 1]))}`, /may be scores/, ['--map', '3=1', '--map', '1=3']],
+  ['a spoiled ballot', table(`${CHOICES},Notes`, (order, i) => [order, i === 3 ? 'came too late' : '']), /:5: column "Notes" has "came too late".*--without "Notes"/, ['--without', 'Notes']],
+  ['points in a title', `Borda points\n${table(NAMES, (order) => ranks(order, [3, 2, 1]))}`, /ranks or points/, ['--best', 'highest']],
   ['voters in the first of numbered questions', table('Q1,Q2,Q3,Q4', (order, i) => [`v${i}`, order]), /"Q1" may name the voters.*--ranks/, ['--ranks', '2-4']],
-  ['attendance beside approvals', table(`Present,${NAMES}`, (order) => ['x', ranks(order, ['x', 'x', ''])]), /--without "Present"/, ['--without', 'Present'], APPROVAL],
-  ['a question with ordinals beside numbers', table(`${NAMES},Floor`, (order, i) => [ranks(order), ['1st', '4th', '4th'][i % 3]]), /"Floor" has other answers.*--without "Floor"/, ['--without', 'Floor']],
+  ['attendance beside approvals', table(`Present,${NAMES}`, (order) => ['x', ranks(order, ['x', 'x', ''])]), /1 "Present".*may be other questions/, ['--candidates', '2-4'], APPROVAL],
+  ['a question with ordinals beside numbers', table(`${NAMES},Floor`, (order, i) => [ranks(order), ['1st', '4th', '4th'][i % 3]]), /4 "Floor" may be other questions/, ['--without', 'Floor'], LOWEST],
   ['checkboxes or rankings', microsoft('Chair', (order) => `${order.slice(0, 2).join(';')};`), /checkboxes or rankings.*--ranking 7/, ['--ranking', '7']],
 ];
 for (const [what, text, says, options, both = []] of settled) {
@@ -166,7 +181,8 @@ const refused = [
   ['ranks from 0 of which only the first is explained', google([0, 1, 2]), ['--map', '0=1'], /"1" is no rank/],
   ['weights in percent', lines(`Weight,${CHOICES}`, '60%,Pell', '40%,Oriel'), [], /"Weight".*could hold votes or their weights/],
   ['a row of a grid with another question', google(['1st', '2nd', ''], 'Who?').replace('Who? [Pell]', 'Whom? [Pell]'), [], /"Whom\? \[Pell\]".*could hold votes/],
-  ['a row for each candidate', 'Candidate,Ida,Tom\nOriel,x,\nPell,x,x\n', APPROVAL, /the rows are candidates/],
+  ['a row for each candidate', 'Candidate,Ida,Tom\nOriel,x,\nPell,x,x\n', APPROVAL, /seem to be voters/],
+  ['approvals with a column for each voter', ',Ida,Tom,Kim\nOriel,x,,x\nPell,x,x,\n', APPROVAL, /2 "Ida", 3 "Tom", 4 "Kim" may be other questions, weights or voters/],
   ['a first ballot as the header of named columns', table([], (order) => order), ['--ranks', '1-3'], /--header 1 or --header none/],
   ['ranks without a header', table([], (order) => ranks(order)), [], /--header none/],
   ['named columns beside weights', counted(`Shares,${CHOICES}`), ['--ranks', '2-4'], /--count "Shares"/],
@@ -208,23 +224,46 @@ test('options take the whole name of a column of a grid', async () => {
   assert.deepEqual(none.options.filter(({ id }) => id !== 'none').map(({ title }) => title), ['Pell', 'Quince']);
 });
 
-for (const header of [['Ann Ward', 'Pell', 'Jo Page'], ['Oriel', 'Town hall', 'Quince'], names.map((name) => `Do you approve of ${name}?`)]) {
+for (const [header, ...options] of [[['Ann Ward', 'Pell', 'Jo Page'], '--candidates', '1-3'], [names.map((name) => `Do you approve of ${name}?`)]]) {
   test(`counts the approvals of ${header}`, async () => {
-    const { questions: [{ result }] } = await count(table(`${header}`, (order) => ranks(order, ['Yes', 'Yes', 'No'])), APPROVAL);
+    const { questions: [{ result }] } = await count(table(`${header}`, (order) => ranks(order, ['Yes', 'Yes', 'No'])), [...APPROVAL, ...options]);
     assert.deepEqual(Object.values(result.approvals), ['4', '9', '5']);
   });
 }
 
-test('the report points to what the table cannot tell', async () => {
-  const remarks = async (text) => (await count(text, APPROVAL)).understood.remarks.join('\n');
-  assert.match(await remarks('Oriel,Dinner\nYes,No\nNo,Yes\n'), /if one is another question.*--without/);
-  assert.match(await remarks(',Ida,Tom,Kim\nOriel,x,,x\nPell,x,x,\n'), /if the columns are the voters/);
-  assert.match(await remarks('Name,Oriel,Pell\nIda,x,\nida,,x\n'), /"ida" is the voter in lines 2 and 3/);
+test('the proposed columns include candidates who are named like a question', () =>
+  expectRefusal('Ann Ward,Pell,Town hall\nYes,No,Yes\nNo,Yes,No\n', APPROVAL, /give --candidates 1-3\./));
+
+test('a row of single dashes is a ballot only if the user says so', async () => {
+  await expectRefusal(`${plain}-,-,-\n`, [], /:11: this row may be a line of dashes.*--map -=blank/);
+  assert.equal((await count(`${plain}-,-,-\n`, ['--map', '-=blank'])).ballots, '10');
+});
+
+// Ann has 4 first ranks and Bob 3, so the two odd ballots decide.
+for (const [odd, option, forAnn, forBob] of [
+  ['Ann|Cyd,Bob,', '--overvotes', 'stop', 'skip'],
+  ['Cyd,Cyd,Bob', '--repeats', 'stop', 'skip'],
+  ['Cyd,,Bob', '--gaps', '0', '1000'],
+]) {
+  test(`asks for ${option} only if the winner depends on it`, async () => {
+    const text = (ann) => lines(`Count,${CHOICES}`, `${ann},Ann,,`, '3,Bob,,', `2,${odd}`);
+    const winners = async (...given) => (await count(...given)).questions[0].result.winners;
+    await expectRefusal(text(4), [], new RegExp(`winners with ${option} \\w+ differ from those with ${option} \\w+:`));
+    assert.deepEqual(await winners(text(4), [option, forAnn]), ['Ann']);
+    assert.deepEqual(await winners(text(4), [option, forBob]), ['Bob']);
+    assert.deepEqual(await winners(text(6)), ['Ann']);
+  });
+}
+
+test('another encoding is read only if it is named', async () => {
+  const bytes = Buffer.from('Choice 1,Choice 2\nWei\xdf,Bo\n', 'latin1');
+  await expectRefusal(bytes, [], /ballots.csv:2: [^]*--encoding windows-1252/);
+  assert.deepEqual((await count(bytes, ['--encoding', 'windows-1252'])).understood.candidates, ['Weiß', 'Bo']);
 });
 
 test('a grid has 256 candidates', async () => {
   const many = Array.from({ length: 256 }, (_, i) => i + 1);
-  const { understood } = await count(lines(`Timestamp,${grid('Chair', many.map((i) => `Name ${i}`))}`, `${time(0)},${many}`));
+  const { understood } = await count(lines(`Timestamp,${grid('Rank them', many.map((i) => `Name ${i}`))}`, `${time(0)},${many}`));
   assert.equal(understood.candidates.length, 256);
 });
 
@@ -240,6 +279,7 @@ test('the report precedes the result', async () => {
     'left out      column 1 "Timestamp" (describes the ballot), such as "2027/02/03 9:10:00"',
     '              column 5 "Have you paid your dues?" (no votes in this contest), such as "Yes"',
     'remarks       the contest is "Chair"',
+    '              an import needs --method stv, ranked or approval and --seats N',
     '              no ballot needed --overvotes skip'));
   const { unused, understood } = await count(dues);
   assert.equal(unused, 'Timestamp, Have you paid your dues?');
@@ -254,7 +294,7 @@ test('the report escapes what would control a terminal', async () => {
 
 test('--best settles reversed ranks either way, and naming the columns does not', async () => {
   const text = lines('Ann,Bo,Cem,Dee', Array(3).fill(['4,3,1,1', '4,1,3,1', '3,4,1,1']).flat());
-  await expectRefusal(text, ['--candidates', '1-4'], /9 of 9 ballots give 1 to several/);
+  await expectRefusal(text, ['--candidates', '1-4'], /ranks or points/);
   for (const [best, winner] of [['highest', 'Ann'], ['lowest', 'Dee']]) {
     const { questions: [{ result }] } = await count(text, ['--method', 'ranked', '--unranked', 'last', '--candidates', '1-4', '--best', best]);
     assert.deepEqual(result.winners, [winner]);
@@ -263,7 +303,7 @@ test('--best settles reversed ranks either way, and naming the columns does not'
 
 test('equal scores share a rank, and an empty cell is unranked', async () => {
   const text = lines('Ann,Bo,Cem', '-1,0,0', '0,-1,-1', '0,-1,0', ',-7,3');
-  const { out } = await check(text, ['--method', 'ranked', '--unranked', 'last', '--best', 'highest']);
+  const { out } = await check(text, ['--method', 'ranked', '--unranked', 'last', '--best', 'highest', '--candidates', '1-3']);
   for (const ballot of ['1. Bo and Cem, 2. Ann', '1. Ann, 2. Bo and Cem', '1. Ann and Cem, 2. Bo']) assert.ok(out.includes(ballot), out);
   assert.match(out, /1\. +Cem +won/); // Cem beats Bo 2 to 0, and Ann 2 to 1
 });

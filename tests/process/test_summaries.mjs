@@ -67,10 +67,12 @@ test('summaries of results', { timeout: 600_000 }, async (t) => {
 
   await t.test('a ballot can end at a repeated candidate', async () => {
     const file = save('again.csv', 'Count,Choice 1,Choice 2,Choice 3\n4,Ann,,\n3,Bob,,\n2,Cyd,Cyd,Bob\n');
-    assert.deepEqual((await counted(file)).result.winners, ['Bob']);
+    assert.deepEqual((await counted(file, '--repeats', 'skip')).result.winners, ['Bob']);
     assert.deepEqual((await counted(file, '--repeats', 'stop')).result.winners, ['Ann']);
     assert.match(await printed('import', 'election', file, '--check', '--repeats', 'stop'), /2 ballots that ended at a repeated candidate/);
-    assert.deepEqual((await cluster.json(['import', 'election', file, '--repeats', 'stop'])).questions[0].result.winners, ['Ann']);
+    const { error } = await cluster.conclave(['import', 'election', file, '--repeats', 'stop']);
+    assert.match(error, /give --method stv, ranked or approval and --seats N/);
+    assert.deepEqual((await cluster.json(['import', 'election', file, '--repeats', 'stop', '--method', 'stv', '--seats', '1'])).questions[0].result.winners, ['Ann']);
     assert.equal((await cluster.json(['poll', 'show', 'election-again'])).imported.source, 'again.csv --repeats stop');
   });
 });

@@ -18,6 +18,8 @@ import { restoreAndExport } from './restore.mjs';
 // Tables that the release imports, each with its options.
 const GRID = 'Chair [Ann],Chair [Bob],Chair [Cem]\n1,2,3\n2,1,3\n1,3,2\n3,2,1\n1,2,\n';
 const RANKED = ['--method', 'ranked', '--unranked', 'last'];
+const STV = ['--method', 'stv'];
+const LOWEST = ['--best', 'lowest'];
 const TABLES = [
   ['grid.csv', GRID],
   ['without.csv', GRID.replace(/\d.*\n/g, '1,2,3\n'), '--without', 'Chair [Cem]'],
@@ -165,14 +167,16 @@ async function refuseOtherBytes(file) {
 
 async function importAgain(cluster) {
   const { directory } = cluster;
-  for (const [name, , ...options] of TABLES) {
+  for (const [name, , ...given] of TABLES) {
+    const method = given.includes('--method') ? [] : STV;
+    const options = [...given, ...method, ...LOWEST, '--seats', '1'];
     const { recorded } = await cluster.json(['import', 'election', name, ...options], {
       directory,
     });
     assert.equal(recorded, false, name);
   }
   const { error } = await cluster.conclave(
-    ['import', 'election', 'grid.csv', '--seats', '2', '--timeout', '60s'],
+    ['import', 'election', 'grid.csv', ...STV, ...LOWEST, '--seats', '2', '--timeout', '60s'],
     { directory },
   );
   assert.match(error, /election-grid is there already/);
@@ -182,7 +186,18 @@ async function importAgain(cluster) {
 async function refuseSimilarName(cluster) {
   const file = path.join(scratch(), `${'x'.repeat(250)}.csv`);
   fs.writeFileSync(file, 'Chair [Ann],Chair [Anna],Chair [Bob]\n1,2,3\n2,1,3\n');
-  const words = ['import', 'election', file, '--id', 'similar', '--without'];
+  const words = [
+    'import',
+    'election',
+    file,
+    ...STV,
+    ...LOWEST,
+    '--seats',
+    '1',
+    '--id',
+    'similar',
+    '--without',
+  ];
   await cluster.json([...words, 'Ann']);
   const { error } = await cluster.conclave([...words, 'Anna', '--timeout', '60s']);
   assert.match(error, /similar is there already/);

@@ -67,6 +67,7 @@ struct sample_file {
     /* Even a plain file may be refused, because a candidate's column can be taken for a rank or for
      * another question. */
     bool is_ambiguous;
+    bool has_bare_numbers; /* the ranks could be points, so the command needs --best */
 };
 
 struct sample_form {

@@ -101,9 +101,9 @@ static const struct question questions[] = {
     {"How many guests will you bring?", 2, {NULL}},
     {"How did you like this year? (1-5)", 5, {NULL}},
     {"Year of study", 0, {"1st", "2nd", "3rd", "1st"}},
-    {"Comments", 0, {"", "Good luck, all!", "My \"1st\" vote;\nthanks", ""}},
+    {"Any comments?", 0, {"", "Good luck, all!", "My \"1st\" vote;\nthanks", ""}},
     {"Anything else?", 0, {"", "", "", ""}},
-    {"Your name", 0, {"Ida Voss", "Tom Ames", "Uma Roy", "Bo Lind"}},
+    {"Who invited you?", 0, {"Ida Voss", "Tom Ames", "Uma Roy", "Bo Lind"}},
     {"Which evenings suit you?", 0, {"Monday;Friday", "Friday", "Tuesday;Friday;Monday", ""}}};
 
 static void add_question(const struct question *question)
@@ -129,7 +129,8 @@ static void add_voters(void)
         if (row < table.sample->candidate_count) {
             append(column->cells[row], "%s", table.sample->names[row]);
         } else {
-            append(column->cells[row], "Kim %c. Holm", (char)('A' + row % 26));
+            append(column->cells[row], "Kim %c. %s", (char)('A' + row % 26),
+                   row < 26 ? "Holm" : "Dahl");
         }
     }
 }
@@ -307,6 +308,7 @@ static void add_grid(const char *question)
                                                      : &SAMPLE_PICK(choice_wordings);
     const char *no_answer = SAMPLE_PICK(no_answers);
     table.file->option = "--candidates";
+    table.file->has_bare_numbers = wording == &number_wording;
     table.file->is_ambiguous = question == NULL &&
                                (table.sample->is_numbered || table.sample->has_equal_ranks);
     for (uint32_t i = 0; i < table.sample->candidate_count; i++) {
@@ -333,6 +335,7 @@ static void add_approvals(const char *question)
                                              {"For", "Against", "Abstain"},
                                              {"Yes", "No", "N/A"}};
     const char *const *answer = SAMPLE_PICK(answers);
+    table.file->is_ambiguous = question == NULL;
     table.file->option = "--candidates";
     for (uint32_t i = 0; i < table.sample->candidate_count; i++) {
         struct column *column = add_votes(question, table.sample->names[i]);

@@ -109,6 +109,13 @@ static bool count(struct trial *trial, const char *option, const char *value)
     if (trial->method == RANKED) {
         arguments[used++] = "--unranked";
         arguments[used++] = "last";
+    } else if (trial->method == STV) {
+        arguments[used++] = "--overvotes";
+        arguments[used++] = "stop";
+    }
+    if (trial->file.has_bare_numbers) {
+        arguments[used++] = "--best";
+        arguments[used++] = "lowest";
     }
     if (option != NULL) {
         arguments[used++] = option;

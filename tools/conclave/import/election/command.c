@@ -7,8 +7,11 @@
 #include "shared/session/session.h"
 #include "import/election/csv_options.h"
 #include "import/election/formats.h"
+#include "import/election/open_rules.h"
 #include "import/election/understood.h"
 #include "shared/counts/count.h"
+
+static constexpr char NOTHING_DONE[] = "nothing was counted or imported";
 
 /* --- Options --- */
 
@@ -127,13 +130,25 @@ static void add_options(struct election_import *import)
 {
     static const char *const names[] = {"overvotes", "gaps",  "repeats",    "contest", "without",
                                         "format",    "ranks", "candidates", "ranking", "count",
-                                        "header",    "map",   "best"};
+                                        "header",    "map",   "best",       "encoding"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         for (size_t j = 0; j < args_count(&import->cli->args, names[i]); j++) {
-            add_source(import, " --", names[i]);
-            add_source(import, " ", args_nth(&import->cli->args, names[i], j));
+            const char *value = args_nth(&import->cli->args, names[i], j);
+            /* --best lowest only confirms how numbers are read without it. */
+            if (strcmp(names[i], "best") != 0 || strcmp(value, "lowest") != 0) {
+                add_source(import, " --", names[i]);
+                add_source(import, " ", value);
+            }
         }
     }
+}
+
+static int read_contents(struct cli *cli, struct election *election, const char *path,
+                         struct buffer *contents)
+{
+    TRY(input_file_decode(cli, path, contents));
+    election_read(election, contents);
+    return election->scope.failed ? cli_no_memory(cli) : 0;
 }
 
 /* Reads the files into `contents`, which has a buffer for each. Returns 0, or the exit status. */
@@ -152,8 +167,7 @@ static int read_files(struct election_import *import, struct election *election,
             auth_sha256(buffer_slice(&contents[i]), import->sha256);
             buffer_append(&hashes, import->sha256, sizeof import->sha256);
             add_source(import, i == 0 ? "" : " ", slash == NULL ? path : slash + 1);
-            election_read(election, &contents[i]);
-            status = election->scope.failed ? cli_no_memory(import->cli) : 0;
+            status = read_contents(import->cli, election, path, &contents[i]);
         }
     }
     if (count > 1) { /* several files are identified by the hash of their hashes */
@@ -220,10 +234,13 @@ static int count_and_record(struct election_import *import, struct election *ele
                 recount_open(&import->recount, election, rules) &&
                 understood_has_votes(election, &import->recount);
     TRY(good ? check_options(cli, election)
-             : problems_report(cli, &election->problems, "nothing was counted or imported"));
+             : problems_report(cli, &election->problems, NOTHING_DONE));
     import->question = answer_own(&cli->scope, recount_count(&import->recount));
+    open_rules_check(election, &import->recount, import->question, &cli->args);
+    TRY(problems_report(cli, &election->problems, NOTHING_DONE));
     import->understood = understood_report(&cli->scope, election, &import->recount, &cli->args);
-    if (import->question.json == NULL || import->understood.json == NULL) {
+    if (import->question.json == NULL || import->understood.json == NULL ||
+        election->scope.failed) {
         return cli_no_memory(cli);
     }
     if (!cli->output.json) {
@@ -278,10 +295,11 @@ const struct args_option election_import_options[] = {
              "blt-openstv or blt-droop"},
     {.name = "method",
      .argument = "METHOD",
-     .help = "stv (single transferable vote; the default), ranked (Schulze) or approval"},
+     .help = "stv (single transferable vote; the default for BLT and with --check), ranked "
+             "(Schulze) or approval"},
     {.name = "seats",
      .argument = "N",
-     .help = "The number of seats. Without this option the file's, or 1"},
+     .help = "The number of seats. Without this option the file's, or 1 with --check"},
     {.name = "unranked",
      .argument = "last|skip",
      .help = "With ranked: whether candidates whom a ballot does not rank lose against the others "
@@ -331,12 +349,13 @@ const struct args_option election_import_options[] = {
          "The line of a table that has the names of the columns. With none, every row is a ballot"},
     {.name = "best",
      .argument = "lowest|highest",
-     .help = "Which number in the columns of candidates is the best (default lowest)"},
+     .help = "Which number in the columns of candidates is the best, unless the table says so"},
     {.name = "map",
      .argument = "ANSWER=MEANING",
      .help =
          "What an answer in a table means: yes, no, blank, overvote or a rank, where 1 is the best",
      .repeatable = true},
+    INPUT_FILE_ENCODING_OPTION,
     {.name = "id",
      .argument = "ID",
      .help = "The id of the imported poll. Without this option it is election- and the first "

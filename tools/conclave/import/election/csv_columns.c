@@ -6,8 +6,7 @@
 
 #define LIST_BYTES 600u
 
-/* Appends an item to a list in a message. Ends the list with "..." when it is full. */
-static void add_item(struct builder *list, const char *item)
+void csv_message_add(struct builder *list, const char *item)
 {
     if (list->size + strlen(item) + sizeof ", , ..." <= LIST_BYTES) {
         builder_add_item(list, ", ", item);
@@ -23,7 +22,7 @@ static const char *list_columns(const struct csv_table *table)
     for (size_t i = 0; i < table->count; i++) {
         const char *name =
             election_text(election, CSV_SAMPLE_BYTES, slice_of_text(table->columns[i].name));
-        add_item(&list, scope_format(list.scope, "%zu \"%s\"", i + 1, name));
+        csv_message_add(&list, scope_format(list.scope, "%zu \"%s\"", i + 1, name));
     }
     return list.text;
 }
@@ -244,10 +243,10 @@ static bool ask_for_contest(struct csv_table *table, size_t count)
     for (size_t i = 0; i < table->contest_count; i++) {
         const struct csv_contest *contest = &table->contests[i];
         if (contest->count > 0) {
-            add_item(&list, scope_format(list.scope, "\"%s\" (%zu column%s from column %zu)",
-                                         name_of(table, contest), contest->count,
-                                         contest->count == 1 ? "" : "s",
-                                         csv_column_number(table, contest->first)));
+            csv_message_add(&list, scope_format(list.scope, "\"%s\" (%zu column%s from column %zu)",
+                                                name_of(table, contest), contest->count,
+                                                contest->count == 1 ? "" : "s",
+                                                csv_column_number(table, contest->first)));
         }
     }
     if (list.size == 0) {

@@ -437,20 +437,6 @@ static bool is_like_ranks(const struct csv_column *column, const struct sums *ra
             column->highest <= count);
 }
 
-/* Returns whether a column with yes and no is a candidate although a word of its name suggests a
- * detail of the voter: it is named like "Ann Ward", or is between two candidates. */
-static bool is_like_approvals(const struct csv_table *table, const struct csv_column *column,
-                              const struct csv_contest *approvals)
-{
-    size_t number = csv_column_number(table, column);
-    bool is_between = number > 1 && number < table->count && (column - 1)->contest == approvals &&
-                      (column + 1)->contest == approvals && strchr(column->name, ' ') != NULL;
-    return approvals->count > 0 && column->highest <= 1 && column->cells[CSV_TEXT] == 0 &&
-           column->cells[CSV_NUMBER] == 0 && column->filled > 0 &&
-           (column->hints & CSV_HINT_QUESTION) == 0 &&
-           (is_between || (column->hints & CSV_HINT_PERSON) != 0);
-}
-
 /* Collects the columns with ranks into one contest, and those with yes and no into another. */
 static void find_candidates(struct csv_table *table)
 {
@@ -480,8 +466,6 @@ static void find_candidates(struct csv_table *table)
             csv_contest_join(rest, column);
         } else if (is_like_ranks(column, &sums, count, is_only)) {
             csv_contest_join(ranks, column);
-        } else if (rest == approvals && is_like_approvals(table, column, approvals)) {
-            csv_contest_join(approvals, column);
         }
     }
     struct csv_contest *both[] = {ranks, approvals};
@@ -513,6 +497,7 @@ static struct slice opening_of(const struct csv_column *column)
 static void find_questions(struct csv_table *table)
 {
     struct csv_contest *contest = csv_contest_add(table, CSV_CANDIDATE, slice_of(NULL, 0));
+    contest->is_sure = true;
     bool is_alike = table->election->method == TALLY_APPROVAL && !has_other_contest(table, contest);
     for (size_t i = 0; i < table->count && is_alike; i++) {
         struct csv_column *column = &table->columns[i];

@@ -1,61 +1,17 @@
 /* Looks for signs that a table was misread: ballots that do not look like rankings of one contest,
  * and columns that were left out although they could hold votes. See csv_table.h. A user who names
  * the columns turns off these checks, except those about weights and reversed ranks. */
-#include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 
 #include "import/election/csv_table.h"
-#include "import/minutes_value.h"
 
 /* --- The ballots --- */
 
-/* Updates `spans` and `splits` of each column for one ballot. If a ballot has the rank 1 both to
- * the left of a column and from that column on, a second contest may begin at the column. */
-static void look_for_split(struct csv_table *table, const uint32_t *ranks)
+void csv_doubts_collect(struct csv_table *table, const struct election_marks *marks)
 {
-    size_t first = SIZE_MAX;
-    size_t first_one = SIZE_MAX;
-    size_t last = 0;
-    size_t last_one = 0;
-    for (size_t i = 0; i < table->count; i++) {
-        first = ranks[i] > 0 && first == SIZE_MAX ? i : first;
-        last = ranks[i] > 0 ? i : last;
-        first_one = ranks[i] == 1 && first_one == SIZE_MAX ? i : first_one;
-        last_one = ranks[i] == 1 ? i : last_one;
-    }
-    for (size_t i = 0; i <= last; i++) {
-        table->columns[i].spans += i > first;
-        table->columns[i].splits += i > first_one && i <= last_one;
-    }
-}
-
-/* Updates `shared` and `alone` of each column for one ballot. If no other column has the same rank,
- * the column belongs to the ranking, because the ballot would have a gap without it. */
-static void look_for_need(struct csv_table *table, const struct election_marks *marks,
-                          const uint32_t *ranks)
-{
-    uint16_t counts[ELECTION_RANKS_MAX + 1];
-    uint32_t last = marks->items[marks->count - 1].rank;
-    memset(counts, 0, (last + 1) * sizeof counts[0]);
-    for (uint32_t i = 0; i < marks->count; i++) {
-        counts[marks->items[i].rank]++;
-    }
-    table->top_heavy += counts[1] > counts[last];
-    table->bottom_heavy += counts[last] > 1 && counts[last] > counts[1];
-    for (size_t i = 0; i < table->count; i++) {
-        if (ranks[i] > 0 && ranks[i] < last) {
-            table->columns[i].shared += counts[ranks[i]] > 1;
-            table->columns[i].alone += counts[ranks[i]] == 1;
-        }
-    }
-}
-
-void csv_doubts_collect(struct csv_table *table, const struct election_marks *marks,
-                        const uint32_t *ranks)
-{
-    ASSERT(table != NULL && marks != NULL && ranks != NULL);
-    uint32_t ties = 0;
-    uint32_t tied_rank = 0;
+    ASSERT(table != NULL && marks != NULL);
+    bool ties = false;
     bool repeats = false;
     bool is_marked[ELECTION_CANDIDATES_MAX] = {0};
     if (marks->count == 0) {
@@ -63,138 +19,77 @@ void csv_doubts_collect(struct csv_table *table, const struct election_marks *ma
     }
     for (uint32_t i = 0; i < marks->count; i++) {
         uint32_t candidate = marks->items[i].candidate;
-        if (i > 0 && marks->items[i].rank == marks->items[i - 1].rank) {
-            ties++;
-            tied_rank = marks->items[i].rank;
-        }
+        ties = ties || (i > 0 && marks->items[i].rank == marks->items[i - 1].rank);
         if (candidate != ELECTION_OVERVOTE) {
             repeats = repeats || is_marked[candidate];
             is_marked[candidate] = true;
         }
     }
     table->marked++;
-    table->tied += ties > 0;
-    table->tied_first += marks->count > 1 && marks->items[1].rank == 1;
-    table->without_first += marks->items[0].rank > 1;
+    table->tied += ties;
+    table->without_favourite += marks->items[0].rank > 1 ||
+                                (marks->count > 1 && marks->items[1].rank == 1);
+    table->irregular += ties || marks->items[marks->count - 1].rank != marks->count;
     table->repeating += repeats;
-    if (table->chosen->role == CSV_CANDIDATE) {
-        look_for_split(table, ranks);
-        look_for_need(table, marks, ranks);
-        for (size_t i = 0; i < table->count && ties == 1; i++) {
-            table->columns[i].ties += ranks[i] == tied_rank;
-        }
-    }
 }
 
-/* Returns whether `have` is at least two, and at least 90 % of `of`. */
-static bool is_usual(uint64_t have, uint64_t of)
+/* Returns whether a column may be a candidate of the chosen contest, whatever its name says. */
+static bool fits_contest(const struct csv_table *table, const struct csv_column *column)
 {
-    return have > 1 && 10 * have >= 9 * of;
+    return column->contest == table->chosen ||
+           (!table->chosen->has_ranks && column->role == CSV_LEFT_OUT && !column->is_without &&
+            column->highest == 1 && (column->hints & CSV_HINT_OWN) == 0);
 }
 
-/* Returns whether a column that was read as a candidate may be an unrelated question of the form.
- * `with_ranks` is the number of columns that have a number above 1. */
-static bool doubt_candidate(struct csv_table *table, const struct csv_column *column,
-                            size_t with_ranks)
-{
-    if (column->highest > 1 && with_ranks == 1 && table->tied_first > 0) {
-        return true;
-    }
-    if (csv_column_is_aside(column)) {
-        return column->shared > column->alone || (table->tied > 0 && column->ties == table->tied) ||
-               (column->alone == 0 && (column->hints & (CSV_HINT_QUESTION | CSV_HINT_WEIGHT)) != 0);
-    }
-    /* The other columns form complete rankings, and this column often duplicates one of their
-     * ranks. */
-    return (is_usual(column->shared, column->shared + column->alone) &&
-            2 * column->shared >= column->filled) ||
-           (column->alone == 0 && column->shared > 0 && column->ties == table->tied &&
-            2 * table->tied >= table->marked);
-}
-
-/* Checks that columns which are not in a grid belong to one question. */
+/* Outside a grid, no header says that the columns are the candidates of one contest. Only the
+ * ballots can prove it, by all being rankings without ties and gaps. */
 static void doubt_candidates(struct csv_table *table)
 {
-    const struct csv_column *odd = NULL;
-    const struct csv_column *split = NULL;
-    size_t with_ranks = 0;
-    size_t odd_count = 0;
-    for (size_t i = 0; i < table->count; i++) {
-        with_ranks += table->columns[i].role == CSV_CANDIDATE && table->columns[i].highest > 1;
-    }
+    struct builder numbers = builder_begin(&table->scope);
+    struct builder names = builder_begin(&table->scope);
+    bool is_proven = table->chosen->has_ranks && !table->has_scores && table->irregular == 0;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
-        if (column->role == CSV_CANDIDATE && doubt_candidate(table, column, with_ranks)) {
-            odd = odd == NULL || column->hints != 0 || (odd->hints == 0 && column->ties > odd->ties)
-                      ? column
-                      : odd;
-            odd_count++;
+        if (!fits_contest(table, column)) {
+            continue;
         }
-        if (column->role == CSV_CANDIDATE && split == NULL &&
-            is_usual(column->splits, column->spans)) {
-            split = column;
+        is_proven = is_proven && (column->hints & (CSV_HINT_QUESTION | CSV_HINT_WEIGHT)) == 0;
+        csv_message_add(&names, scope_format(names.scope, "%zu \"%s\"", i + 1, column->shown));
+        if (i == 0 || !fits_contest(table, column - 1)) {
+            builder_add_item(&numbers, ",", scope_number(numbers.scope, i + 1));
+        } else if (i + 1 == table->count || !fits_contest(table, column + 1)) {
+            builder_format(&numbers, "-%zu", i + 1);
         }
     }
-    if (odd != NULL && (split == NULL || odd_count == 1 || odd->hints != 0)) {
-        (void)csv_table_refuse(
-            table,
-            "the numbers in column \"%s\" do not fit the ranks in the other columns: leave it out "
-            "with --without \"%s\", give --count \"%s\" if it is the number of equal ballots, or "
-            "name the columns of the candidates with --candidates",
-            odd->shown, odd->handle, odd->handle);
-    } else if (split != NULL || is_usual(table->tied_first, table->marked)) {
-        (void)csv_table_refuse(
-            table,
-            "%" PRIu64 " of %" PRIu64 " ballots have several first ranks, so the "
-            "columns may be several contests%s%s%s: name the columns of one "
-            "contest with --candidates",
-            table->tied_first, table->marked, split == NULL ? "" : ", of which one begins at \"",
-            split == NULL ? "" : split->shown, split == NULL ? "" : "\"");
-    } else if (table->is_form && table->tied > 0) {
+    if (!is_proven) {
         (void)csv_table_refuse(table,
-                               "%" PRIu64 " of %" PRIu64 " ballots have equal ranks, so some "
-                               "columns may be other questions of the form: name the columns of "
-                               "the candidates with --candidates",
-                               table->tied, table->marked);
+                               "some of the columns %s may be other questions, weights or voters: "
+                               "if all are candidates of one contest, give --candidates %s. "
+                               "Otherwise name only those that are",
+                               names.text, numbers.text);
     }
 }
 
 static void doubt_ballots(struct csv_table *table)
 {
     const struct csv_contest *contest = table->chosen;
-    bool has_ranks = contest->role == CSV_CANDIDATE && contest->has_ranks;
     uint64_t values = 0;
-    bool has_withdrawn = false;
-    bool is_complete = true; /* every ballot has a number for every candidate */
-    bool is_graded = 2 * table->tied > table->marked;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
         values += column->role == CSV_RANK ? bag_count(&column->values) : 0;
-        is_complete = is_complete && (column->role != CSV_CANDIDATE ||
-                                      column->filled - column->cells[CSV_NO] >= table->marked);
-        has_withdrawn = has_withdrawn || (column->is_without && column->lowest == 1);
     }
     if (table->note_line > 0) {
         problems_add(&table->election->problems, table->note_line,
                      "this row may be a note, or a ballot for a candidate whom nobody else names: "
                      "remove it if it is a note, or name the columns with --%s",
                      csv_option_of(contest->role));
-    } else if (has_ranks && table->election->method == TALLY_APPROVAL &&
-               (is_graded || is_complete)) {
+    } else if (contest->role == CSV_CANDIDATE && contest->has_ranks &&
+               table->election->method == TALLY_APPROVAL) {
         (void)csv_table_refuse(table,
                                "the table has ranks or grades, and no approvals: choose another "
                                "--method, or say what each number means, as in --map 2=no. If "
                                "every number approves, name the columns with --candidates");
-    } else if (has_ranks && !has_withdrawn && !table->options->has_direction &&
-               table->without_first > 1 &&
-               (is_graded ? 5 : 2) * table->without_first > table->marked) {
-        (void)csv_table_refuse(
-            table,
-            "%" PRIu64 " of %" PRIu64 " ballots have no 1, so the numbers may be "
-            "scores: give --best highest, or each its rank, as in --map 5=1. If 1 "
-            "is the best, give --best lowest",
-            table->without_first, table->marked);
-    } else if (has_ranks && !contest->is_sure && !table->has_scores) {
+    } else if (contest->role == CSV_CANDIDATE && !contest->is_sure) {
         doubt_candidates(table);
     } else if (contest->role == CSV_RANK && !contest->is_sure && contest->count > 1 &&
                (3 * table->repeating > table->marked ||
@@ -207,40 +102,27 @@ static void doubt_ballots(struct csv_table *table)
     }
 }
 
-/* Voters tie the candidates whom they leave out, and rarely their favourites. So many ties at 1
- * suggest that it is the worst number, as in the proportional mode of CIVS. */
+/* Bare numbers may be ranks or points. They are ranks only if the table says so, and most ballots
+ * have one favourite. */
 static void doubt_direction(struct csv_table *table)
 {
-    bool are_most = table->top_heavy > 1 && 2 * table->top_heavy > table->marked;
-    bool are_many = table->top_heavy >= 5 && 5 * table->top_heavy >= table->marked &&
-                    table->top_heavy > 4 * table->bottom_heavy;
-    if ((are_most || are_many) && table->chosen->first->cells[CSV_ORDINAL] == 0 &&
-        !table->options->has_direction && !table->options->has_best &&
-        table->election->method != TALLY_APPROVAL) {
-        (void)csv_table_refuse(table,
-                               "%" PRIu64 " of %" PRIu64 " ballots give 1 to several candidates, "
-                               "so the ranks may be reversed: give --best highest if the highest "
-                               "number is the best, or --best lowest if 1 is",
-                               table->top_heavy, table->marked);
-    }
-}
-
-/* Adds remarks about possible misreadings that the table itself cannot reveal. */
-static void remark_guesses(struct csv_table *table)
-{
     const struct csv_contest *contest = table->chosen;
-    if (contest->role != CSV_CANDIDATE || contest->is_sure) {
-        return;
+    unsigned common = UINT_MAX; /* the hints that all candidates' columns have */
+    bool has_ordinals = false;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        if (column->role == CSV_CANDIDATE) {
+            common &= column->hints;
+            has_ordinals = has_ordinals || column->cells[CSV_ORDINAL] > 0;
+        }
     }
-    if (!contest->has_ranks) {
-        election_remark(table->election,
-                        "each column with approvals was read as a candidate: if one is "
-                        "another question, leave it out with --without");
-    }
-    if (contest->count > table->rows) {
-        election_remark(table->election,
-                        "there are more candidates than rows: if the columns are the voters, "
-                        "save the table with a row for each ballot");
+    bool is_stated = ((common | table->title_hints) & (CSV_HINT_ORDER | CSV_HINT_SCORE)) ==
+                         CSV_HINT_ORDER &&
+                     5 * table->without_favourite <= table->marked;
+    if (contest->role == CSV_CANDIDATE && contest->has_ranks && !has_ordinals && !is_stated &&
+        !table->options->has_direction && table->election->method != TALLY_APPROVAL) {
+        (void)csv_table_refuse(table, "the numbers may be ranks or points: give --best lowest if 1 "
+                                      "is the best, or --best highest");
     }
 }
 
@@ -347,14 +229,6 @@ static void doubt_column(struct csv_table *table, const struct csv_column *colum
             column->shown, sample, column->handle, column->handle);
     } else if (table->options->named != CSV_LEFT_OUT) {
         return;
-    } else if (table->chosen->role == CSV_CANDIDATE && !table->is_form &&
-               minutes_key_is(column->name,
-                              "candidate|candidates|nominee|nominees|option|options")) {
-        (void)csv_table_refuse(
-            table,
-            "column \"%s\" suggests that the rows are candidates: save the table with a row for "
-            "each ballot, or leave the column out with --without \"%s\"",
-            column->shown, column->handle);
     } else if (could_vote) {
         (void)csv_table_refuse(
             table,
@@ -410,7 +284,6 @@ void csv_doubts_report(struct csv_table *table)
         if (contest->role == CSV_RANK || contest->role == CSV_LIST) {
             csv_names_check(table);
         }
-        remark_guesses(table);
     }
     if (table->options->needs_ranks && contest->role == CSV_CANDIDATE && !contest->has_ranks &&
         table->tied > 0) {

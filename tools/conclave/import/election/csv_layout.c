@@ -32,6 +32,9 @@ static bool measure_row(const struct csv_row *row, void *context)
         election_copy_text(name, sizeof name, csv_field(row, i));
         signs += name[0] != '\0' && name[strlen(name) - 1] == ']' && strstr(name, " [") != NULL;
     }
+    if (layout->count > 0 && csv_row_has_survey_ids(row)) {
+        layout->rows[layout->count - 1].is_header = true; /* the codes are above the names */
+    }
     layout->rows[layout->count].line = row->line;
     layout->rows[layout->count].fields = row->count;
     layout->rows[layout->count].filled = row->filled;

@@ -31,7 +31,8 @@ static bool check_list(struct csv_table *table)
     return csv_contest_is_ranking(contest) ||
            csv_table_refuse(table,
                             "column \"%s\" may have ticked checkboxes or rankings: give --method "
-                            "approval for checkboxes, or --ranking %zu for rankings",
+                            "approval for checkboxes, or --ranking %zu for rankings. If this row "
+                            "is a ballot, also give --header none",
                             name, number);
 }
 
@@ -80,50 +81,6 @@ static bool check_ranks(struct csv_table *table, const struct csv_column *column
     return true;
 }
 
-/* Returns whether this column's word for approval also occurs in another candidate's column. */
-static bool shares_approval(struct csv_table *table, const struct csv_column *column)
-{
-    bool has_others = false;
-    char ours[CSV_NAME_BYTES] = "";
-    for (size_t i = 0; i < bag_count(&column->values) && ours[0] == '\0'; i++) {
-        if (csv_table_cell(table, csv_column_value(column, i), false).number == 1) {
-            csv_key(ours, csv_column_value(column, i));
-        }
-    }
-    for (size_t i = 0; i < table->count && ours[0] != '\0'; i++) {
-        const struct csv_column *other = &table->columns[i];
-        if (other == column || other->contest != column->contest || other->highest == 0) {
-            continue;
-        }
-        has_others = true;
-        if (csv_column_has(other, ours)) {
-            return true;
-        }
-    }
-    return !has_others || table->options->answer_count > 0;
-}
-
-/* Returns whether this column has only ranks such as "2nd", and the other candidates only numbers.
- */
-static bool has_own_ordinals(const struct csv_table *table, const struct csv_column *column)
-{
-    uint64_t numbers = 0;
-    if (column->filled < 2 || column->cells[CSV_ORDINAL] < column->filled ||
-        table->options->answer_count > 0) {
-        return false;
-    }
-    for (size_t i = 0; i < table->count; i++) {
-        const struct csv_column *other = &table->columns[i];
-        if (other != column && other->contest == column->contest) {
-            if (other->cells[CSV_ORDINAL] > 0) {
-                return false;
-            }
-            numbers += other->cells[CSV_NUMBER];
-        }
-    }
-    return numbers > 0;
-}
-
 /* Returns whether a cell of the contest is this word, and --map does not explain it. */
 static bool has_answer(struct csv_table *table, const char *word)
 {
@@ -166,9 +123,6 @@ static bool check_candidate(struct csv_table *table, const struct csv_column *co
         doubt = "has approvals, but the table has ranks too, perhaps in a row of sums";
     } else if (column->rank_name.is_sure && column->cells[CSV_ORDINAL] == 0 && column->filled > 0) {
         doubt = "is named like a rank, but has no names";
-    } else if (!contest->is_sure && (contest->has_ranks ? has_own_ordinals(table, column)
-                                                        : !shares_approval(table, column))) {
-        doubt = "has other answers than the other candidates";
     }
     return doubt == NULL ||
            csv_table_refuse(table,
@@ -190,7 +144,6 @@ static bool check_cells(struct csv_table *table)
                        (table->options->header_line != 0 ||
                         csv_cell_read(slice_of_text(first->name)).kind != CSV_NUMBER);
     bool has_ordinals = false;
-    uint32_t highest = 0;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
         if (column->contest == contest) {
@@ -198,7 +151,6 @@ static bool check_cells(struct csv_table *table)
                           column->rank_name.rank <= contest->count &&
                           strcmp(column->rank_name.stem, first->rank_name.stem) == 0;
             has_ordinals = has_ordinals || column->cells[CSV_ORDINAL] > 0;
-            highest = column->highest > highest ? column->highest : highest;
         }
     }
     if (has_answer(table, "x") &&
@@ -206,24 +158,12 @@ static bool check_cells(struct csv_table *table)
         return csv_table_refuse(
             table, "beside check marks, \"x\" may be yes or no: give --map x=yes or --map x=no");
     }
-    if (!contest->has_ranks || has_ordinals) {
-        return true;
-    }
-    if (is_numbered) {
-        return csv_table_refuse(table,
-                                "\"%s\" may be a candidate with ranks below it, or a rank with "
-                                "numbers of candidates: name the columns with --candidates or "
-                                "with --ranks",
-                                first->shown);
-    }
-    return table->options->is_reversed ||
-           ((csv_contest_hints(contest) | table->title_hints) & CSV_HINT_SCORE) == 0 ||
-           csv_table_refuse(
-               table,
-               "the numbers of \"%s\" may be scores, of which the highest is the best: "
-               "give --best highest, or each its rank, as in --map %u=1. If 1 is the best, name "
-               "the columns with --candidates",
-               first->shown, highest);
+    return !contest->has_ranks || has_ordinals || !is_numbered ||
+           csv_table_refuse(table,
+                            "\"%s\" may be a candidate with ranks below it, or a rank with "
+                            "numbers of candidates: name the columns with --candidates or "
+                            "with --ranks",
+                            first->shown);
 }
 
 /* Returns whether the columns seem to be voters and the rows candidates. Either the column names
@@ -243,7 +183,11 @@ static bool is_transposed(const struct csv_table *table)
                            bag_count(&column->values) == column->filled;
         }
     }
-    return are_named || (are_rankings && contest->has_ranks);
+    const struct csv_column *first = &table->columns[0];
+    bool has_candidate_rows =
+        contest->role == CSV_CANDIDATE && first->contest == nullptr && !first->is_without &&
+        minutes_key_is(first->name, "candidate|candidates|nominee|nominees|option|options");
+    return has_candidate_rows || are_named || (are_rankings && contest->has_ranks);
 }
 
 static bool check_contest(struct csv_table *table)

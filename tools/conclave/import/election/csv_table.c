@@ -3,6 +3,7 @@
 
 #include <stdarg.h>
 
+#include "import/election/scan.h"
 #include "import/minutes_value.h"
 
 #define HEADER_BYTES 4096u
@@ -307,12 +308,33 @@ static bool is_units(const struct csv_table *table, const struct csv_row *row)
     return is;
 }
 
+size_t csv_row_dashes(const struct csv_row *row)
+{
+    size_t longest = 0;
+    for (size_t i = 0; i < row->count && i < CSV_COLUMNS_MAX; i++) {
+        struct slice text = csv_field(row, i);
+        if (!scan_has_only(text, "-=_:+ ")) {
+            return 0;
+        }
+        longest = text.size > longest ? text.size : longest;
+    }
+    return row->filled > 0 ? longest : 0;
+}
+
+bool csv_row_has_survey_ids(const struct csv_row *row)
+{
+    struct slice text = csv_field(row, 0);
+    return scan_consume(&text, "{\"ImportId\"");
+}
+
 const char *csv_table_other_row(struct csv_table *table, const struct csv_row *row)
 {
-    return is_header_again(table, row) ? "the header again"
-           : is_units(table, row)      ? "a row of units"
-           : is_sum(table, row)        ? "a row of sums"
-                                       : NULL;
+    return is_header_again(table, row)   ? "the header again"
+           : csv_row_has_survey_ids(row) ? "the ids of a survey"
+           : csv_row_dashes(row) > 2     ? "a line of dashes"
+           : is_units(table, row)        ? "a row of units"
+           : is_sum(table, row)          ? "a row of sums"
+                                         : NULL;
 }
 
 struct survey {

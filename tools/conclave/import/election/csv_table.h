@@ -52,19 +52,10 @@ struct csv_column {
     enum csv_role role;
     uint32_t rank, candidate;
 
-    /* Counts of ballots, for csv_doubts.c. */
-    uint64_t ties; /* ballots with exactly one tie, which includes this column */
-    /* Ballots on which this column has the same rank as another column, and on which it has a rank
-     * of its own. A ballot does not count if the column has its last rank. */
-    uint64_t shared, alone;
-    /* Ballots with any rank (`spans`) or the rank 1 (`splits`) both to the left of this column and
-     * from this column on. */
-    uint64_t spans, splits;
-
     /* For csv_void.c: how many rows this column suggests are void, and the first such row. */
     uint64_t void_rows;
     uint32_t void_line, earlier_line;
-    char void_cell[CSV_SAMPLE_BYTES];
+    char void_cell[CSV_SAMPLE_BYTES], earlier_cell[CSV_SAMPLE_BYTES];
 };
 
 /* The candidates in the cells of a column, if it has several in a cell. */
@@ -107,10 +98,9 @@ struct csv_table {
     /* With --best highest: the numbers are too high for ranks, so they are scores. */
     bool has_scores;
     /* Numbers of ballots, in the order of the fields: with any mark; with two marks at one rank;
-     * with two marks at the first rank; without a first rank; with a candidate marked twice. */
-    uint64_t marked, tied, tied_first, without_first, repeating;
-    /* Ballots that tie more candidates at 1 than at their last rank, and the other way round. */
-    uint64_t top_heavy, bottom_heavy;
+     * without a first rank, or with several; with other ranks than 1, 2, 3 and so on; with a
+     * candidate marked twice. */
+    uint64_t marked, tied, without_favourite, irregular, repeating;
     uint32_t note_line; /* line of a row that may be a note instead of a ballot; 0: none */
 
     /* A cache of csv_table_cell, because most cells are one of a few names. */
@@ -143,6 +133,12 @@ struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool 
 /* Returns a description of a row below the header that is no ballot, such as "a row of sums".
  * Returns NULL for a ballot. */
 const char *csv_table_other_row(struct csv_table *table, const struct csv_row *row);
+
+/* Returns the length of the longest cell if a row has nothing but dashes, else 0. */
+size_t csv_row_dashes(const struct csv_row *row);
+
+/* Returns whether a row has the ids that Qualtrics writes below the names of the columns. */
+bool csv_row_has_survey_ids(const struct csv_row *row);
 
 /* Returns the number of a column, from 1. */
 size_t csv_column_number(const struct csv_table *table, const struct csv_column *column);
@@ -185,6 +181,9 @@ bool csv_list_find(struct csv_list *list, const struct csv_column *column, bool 
 /* Returns an item of a list without its number, or without the start of an arrow ("->"). */
 struct slice csv_list_name(const struct csv_list *list, struct slice item);
 
+/* Appends an item to a list in a message. Ends the list with "..." when it is full. */
+void csv_message_add(struct builder *list, const char *item);
+
 /* Sets `chosen` and the role of each column, and adds the candidates that the header names. */
 bool csv_columns_choose(struct csv_table *table) MUST_USE;
 
@@ -194,16 +193,13 @@ bool csv_readings_check(struct csv_table *table) MUST_USE;
 /* Refuses a header that may be a ballot, unless the user has given --header. */
 bool csv_readings_check_header(struct csv_table *table) MUST_USE;
 
-/* Collects the signs of a misreading in a row, whose ballot is `marks`. `ranks` has the rank in
- * each CANDIDATE column, or 0. */
-void csv_doubts_collect(struct csv_table *table, const struct election_marks *marks,
-                        const uint32_t *ranks);
+/* Collects the signs of a misreading in a ballot. */
+void csv_doubts_collect(struct csv_table *table, const struct election_marks *marks);
 
 /* Records whether an unused column suggests that a row with votes is void. */
 void csv_void_collect(struct csv_table *table, const struct csv_row *row);
 
-/* Adds a problem or a remark for each column that suggests void rows. Call it after the last
- * ballot. */
+/* Adds a problem for each column that suggests void rows. Call it after the last ballot. */
 void csv_void_report(struct csv_table *table);
 
 /* Adds a problem for each name in the cells that may be another spelling of a candidate, or no name

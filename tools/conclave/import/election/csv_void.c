@@ -2,10 +2,9 @@
  * marked as spoiled. The rules of the election decide about them, so the user must. See
  * csv_table.h. */
 #include <inttypes.h>
+#include <strings.h>
 
 #include "import/election/csv_table.h"
-
-#define VOTER_HINTS ((unsigned)CSV_HINT_VOTER_ID | (unsigned)CSV_HINT_VOTER_NAME)
 
 /* Returns the line of an earlier row of this voter, or 0. */
 static uint32_t find_earlier(struct csv_column *column, struct slice cell, uint32_t line)
@@ -18,25 +17,40 @@ static uint32_t find_earlier(struct csv_column *column, struct slice cell, uint3
         return 0;
     }
     /* Placeholders such as "anonymous" and "N/A" do not identify a voter. */
-    bool is_voter = (column->hints & CSV_HINT_VOTER_ID) != 0
-                        ? strpbrk(key, "@0123456789") != NULL
-                        : csv_cell_read(cell).kind == CSV_TEXT && strncmp(key, "anon", 4) != 0;
+    enum csv_cell_kind kind = csv_cell_read(cell).kind;
+    bool is_voter = (kind == CSV_TEXT || kind == CSV_NUMBER) && strncmp(key, "anon", 4) != 0;
     return is_voter ? (uint32_t)earlier->weight : 0;
+}
+
+/* Returns the line of the first ballot if its status differs from `cell`, or else 0. No word proves
+ * that a ballot is valid, so any difference needs the user's decision. */
+static uint32_t find_other_status(struct csv_column *column, struct slice cell, uint32_t line)
+{
+    char status[CSV_SAMPLE_BYTES];
+    election_copy_text(status, sizeof status, cell);
+    if (column->earlier_line == 0) {
+        column->earlier_line = line;
+        memcpy(column->earlier_cell, status, sizeof status);
+    }
+    return strcasecmp(status, column->earlier_cell) == 0 ? 0 : column->earlier_line;
 }
 
 void csv_void_collect(struct csv_table *table, const struct csv_row *row)
 {
     ASSERT(table != NULL && row != NULL);
-    for (size_t i = 0; i < table->count && i < row->count; i++) {
+    for (size_t i = 0; i < table->count; i++) {
         struct csv_column *column = &table->columns[i];
-        if ((column->hints & (VOTER_HINTS | CSV_HINT_STATUS)) == 0 ||
-            column->role != CSV_LEFT_OUT || column->is_without) {
+        /* In a form, the voters write the comments, and not a teller. */
+        bool has_status = (column->hints & CSV_HINT_STATUS) != 0 &&
+                          !(table->is_form && (column->hints & CSV_HINT_COMMENT) != 0);
+        bool has_voters = (column->hints & CSV_HINT_VOTER) != 0;
+        if (!(has_status || has_voters) || column->role != CSV_LEFT_OUT || column->is_without) {
             continue;
         }
-        struct slice cell = csv_field(row, i);
-        bool has_voters = (column->hints & VOTER_HINTS) != 0;
-        uint32_t earlier = has_voters ? find_earlier(column, cell, row->line) : 0;
-        if ((has_voters ? earlier > 0 : csv_is_void(cell)) && column->void_rows++ == 0) {
+        struct slice cell = i < row->count ? csv_field(row, i) : slice_of("", 0);
+        uint32_t earlier = has_voters ? find_earlier(column, cell, row->line)
+                                      : find_other_status(column, cell, row->line);
+        if (earlier > 0 && column->void_rows++ == 0) {
             column->void_line = row->line;
             column->earlier_line = earlier;
             election_copy_text(column->void_cell, sizeof column->void_cell, cell);
@@ -48,12 +62,7 @@ static void tell_column(struct csv_table *table, const struct csv_column *column
 {
     struct problems *problems = &table->election->problems;
     const char *rows = column->void_rows == 1 ? "row" : "rows";
-    if ((column->hints & CSV_HINT_VOTER_NAME) != 0) {
-        election_remark(
-            table->election,
-            "\"%s\" is the voter in lines %u and %u, and both count (%" PRIu64 " such %s)",
-            column->void_cell, column->earlier_line, column->void_line, column->void_rows, rows);
-    } else if ((column->hints & CSV_HINT_VOTER_ID) != 0) {
+    if ((column->hints & CSV_HINT_VOTER) != 0) {
         problems_add(problems, column->void_line,
                      "\"%s\" has voted in line %u already (%" PRIu64 " such %s): remove the rows "
                      "that do not count, or count all with --without \"%s\"",
@@ -61,9 +70,10 @@ static void tell_column(struct csv_table *table, const struct csv_column *column
                      column->handle);
     } else {
         problems_add(problems, column->void_line,
-                     "this ballot is marked as \"%s\" (%" PRIu64 " such %s): remove the rows that "
-                     "do not count, or count all with --without \"%s\"",
-                     column->void_cell, column->void_rows, rows, column->handle);
+                     "column \"%s\" has \"%s\" here and \"%s\" in line %u, so some ballots may "
+                     "not count: remove them, and count the others with --without \"%s\"",
+                     column->shown, column->void_cell, column->earlier_cell, column->earlier_line,
+                     column->handle);
     }
 }
 

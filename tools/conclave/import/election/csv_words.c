@@ -366,21 +366,11 @@ bool csv_is_total(struct slice text)
                                "totalresponses|average|summe|gesamt");
 }
 
-bool csv_is_void(struct slice text)
-{
-    struct words words;
-    read_words(&words, text);
-    return words.count <= 4 &&
-           word_is(&words, 0,
-                   "spoiled|spoilt|invalid|void|voided|rejected|disqualified|duplicate|"
-                   "informal|ung\xc3\xbcltig");
-}
-
 /* --- Names of columns --- */
 
 #define TIMESTAMPS                                                                    \
     "timestamp|starttime|completiontime|lastmodifiedtime|submissiondate|submittedat|" \
-    "zeitstempel|horodateur|marcatemporal"
+    "startdate|enddate|recordeddate|zeitstempel|horodateur|marcatemporal"
 
 static bool is_own(const char *name, const struct words *words)
 {
@@ -389,7 +379,9 @@ static bool is_own(const char *name, const struct words *words)
                           "row|rownumber|record|castvoterecord|precinct|precinctid|batch|batchid|"
                           "ballotstyle|ballotstyleid|boxid|boxposition|voter|voterid|date|nr|nr.|"
                           "no.|name|yourname|fullname|firstname|lastname|email|emailaddress|"
-                          "username|totalpoints|totalscore|quizfeedback|status|remade") ||
+                          "username|totalpoints|totalscore|quizfeedback|status|remade|"
+                          "progress|finished|duration(inseconds)|responsetype|locationlatitude|"
+                          "locationlongitude") ||
            word_is(words, words->count - 1, "id") || strncmp(name, "Points - ", 9) == 0 ||
            strncmp(name, "Feedback - ", 11) == 0;
 }
@@ -423,13 +415,6 @@ static bool asks_for_scores(const char *name, const struct words *words)
     return minutes_key_has(name, "howmuchdo|howwell|worsttobest|leasttomost|lowesttohighest");
 }
 
-static bool is_person(const struct words *words)
-{
-    return words->count >= 2 && words->count <= 3 && words->items[0].is_capitalized &&
-           words->items[words->count - 1].is_capitalized &&
-           word_is(words, words->count - 1, "ward|page|power|branch");
-}
-
 /* Returns the hints that depend on the whole name, and not on a single word. */
 static unsigned hints_of_name(const char *name)
 {
@@ -441,12 +426,12 @@ static unsigned hints_of_name(const char *name)
         {CSV_HINT_COUNT | CSV_HINT_WEIGHT,
          "count|weight|votes|ballots|number|numberofballots|frequency|multiplier"},
         {CSV_HINT_WEIGHT, "n|#|freq|qty|quantity|total|times|anzahl"},
-        {CSV_HINT_VOTER_ID, "email|emailaddress|emailadresse|youremail|youremailaddress|username|"
-                            "memberid|membernumber|memberno|memberno.|membershipnumber|studentid"},
+        {CSV_HINT_VOTER, "email|emailaddress|emailadresse|youremail|youremailaddress|username|"
+                         "memberid|membernumber|memberno|memberno.|membershipnumber|studentid"},
         {CSV_HINT_QUESTION, "present|attendance|attended|voted|signed|guests"},
-        {CSV_HINT_VOTER_NAME, "name|yourname|fullname|voter|votername|member"},
+        {CSV_HINT_VOTER, "name|yourname|fullname|voter|votername|voterid|voternumber|member"},
         {CSV_HINT_STATUS, "status|valid|valid?|validity|note|notes|remark|remarks|comment|comments|"
-                          "bemerkung"}};
+                          "bemerkung|finished|responsetype|spoiled|spoilt|invalid|void"}};
     unsigned hints = strchr(name, '?') != NULL || strncmp(name, "I ", 2) == 0 ? CSV_HINT_QUESTION
                                                                               : 0;
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
@@ -494,6 +479,5 @@ unsigned csv_hints(const char *name)
                      !has_word(&words, "approve|support|for")
                  ? CSV_HINT_AGAINST
                  : 0;
-    hints |= is_person(&words) ? CSV_HINT_PERSON : 0;
     return hints;
 }

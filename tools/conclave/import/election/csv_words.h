@@ -58,19 +58,14 @@ enum csv_hint {
     CSV_HINT_TIMESTAMP = 512, /* the time of a response to a form */
     /* A number in the name identifies a candidate, not a rank: "Proposal 2". */
     CSV_HINT_OPTION = 1024,
-    CSV_HINT_VOTER_ID = 2048,   /* identifies the voter: "Email Address" */
-    CSV_HINT_VOTER_NAME = 4096, /* names the voter, who may have a namesake */
-    CSV_HINT_STATUS = 8192,     /* may say that a ballot is void: "Notes" */
-    CSV_HINT_AGAINST = 16384,   /* asks which candidates the voter opposes */
-    CSV_HINT_PERSON = 32768 /* a person's name, although its surname matches a hint: "Ann Ward" */
+    CSV_HINT_VOTER = 2048,  /* identifies or names the voter: "Email Address" */
+    CSV_HINT_STATUS = 4096, /* may say that a ballot is void: "Notes" */
+    CSV_HINT_AGAINST = 8192 /* asks which candidates the voter opposes */
 };
 
 unsigned csv_hints(const char *name);
 
 /* Returns whether a cell labels a row of sums: "Total". */
 bool csv_is_total(struct slice text);
-
-/* Returns whether a cell says that its ballot does not count: "spoiled". */
-bool csv_is_void(struct slice text);
 
 #endif

@@ -12,6 +12,7 @@
  * read_json.c     cast vote records in the common data format of NIST (cdf.c)
  * read_xml.c      the same in XML
  * settle.c        applies the rules for ballots that are not a plain ranking, such as overvotes
+ * open_rules.c    asks for the rules that neither the files nor the options state
  * recount.c       counts the ballots without a cluster
  * recount_json.c  writes the count as the query `tally` does
  * record.c        imports the ballots into the cluster (record_ballot.c)
@@ -71,9 +72,10 @@ struct election {
     const char *without[ELECTION_WITHOUT_MAX];
     bool without_found[ELECTION_WITHOUT_MAX];
     uint32_t without_count;
-    enum tally_method method;  /* how the ballots will be counted; 0: not known */
-    bool has_contests;         /* the format can have several contests, so --contest applies */
-    struct csv_options *table; /* the options for CSV files, or NULL */
+    enum tally_method method;     /* how the ballots will be counted; 0: not known */
+    enum tally_method own_method; /* the method that the format is for; 0: any */
+    bool has_contests;            /* the format can have several contests, so --contest applies */
+    struct csv_options *table;    /* the options for CSV files, or NULL */
     /* For the report (understood.h): the unused columns of a table, and the readers' remarks. Both
      * are NULL while they are empty. */
     json_t *left_out, *remarks;

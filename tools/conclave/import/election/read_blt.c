@@ -404,6 +404,7 @@ void election_read_blt(struct election *election, struct slice text)
 {
     ASSERT(election != NULL);
     election->format = "BLT";
+    election->own_method = TALLY_STV;
     struct blt blt = {.place = first_place(election, text)};
     if (read_sizes(&blt) && read_options(&blt) && choose_reading(&blt) && read_ballots(&blt)) {
         blt_read_names(blt.place, text);

@@ -15,10 +15,10 @@ struct reader {
     struct csv_options defaults;
     const struct csv_row *row;
     struct election_marks marks;
-    /* For the current row: the rank in each CSV_CANDIDATE column. */
-    uint32_t ranks[CSV_COLUMNS_MAX];
-    /* Likewise the score, or NAN. Only if the table has_scores. */
+    /* If the table has_scores: the current row's score in each CSV_CANDIDATE column, or NAN, and
+     * the rank of that score. */
     double scores[CSV_COLUMNS_MAX];
+    uint32_t ranks[CSV_COLUMNS_MAX];
     json_t *names;    /* set of all cells in the CSV_RANK columns, as csv_key */
     json_t *unknown;  /* set of the unknown answers that were already reported, as csv_key */
     uint32_t highest; /* number in any CSV_CANDIDATE column */
@@ -249,7 +249,6 @@ static bool mark_rank(struct reader *reader, size_t i, struct slice text)
     if (cell.number < 1 || cell.number > ELECTION_RANKS_MAX || is_score) {
         return refuse_answer(reader, column, text);
     }
-    reader->ranks[i] = cell.number;
     return mark(reader, text, cell.number, column->candidate);
 }
 
@@ -338,6 +337,17 @@ static void watch_first_ballot(struct reader *reader, uint32_t candidates_before
     }
 }
 
+static bool is_dash_mapped(const struct csv_table *table)
+{
+    for (size_t i = 0; i < table->options->answer_count; i++) {
+        if (strcmp(table->options->answers[i].key, "-") == 0) {
+            table->options->answers[i].is_found = true;
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool read_row(const struct csv_row *row, void *context)
 {
     struct reader *reader = context;
@@ -376,12 +386,16 @@ static bool read_row(const struct csv_row *row, void *context)
             &election->problems, row->line,
             "this row may be the sum of the ballots or as many blank ones: write \"Total\" "
             "into its first cell, or \"blank\" as its first choice");
+    } else if (good && csv_row_dashes(row) > 0 && !is_dash_mapped(table)) {
+        problems_add(&election->problems, row->line,
+                     "this row may be a line of dashes or a blank ballot: remove it, or count it "
+                     "with --map -=blank");
     } else if (good) {
         bool is_new = election->candidate_count > candidates && table->marked > 1 &&
                       reader->marks.count == 1 && row->filled == 1 && is_sentence(row->source);
         table->note_line = !is_new ? 0 : table->note_line > 0 ? table->note_line : row->line;
         watch_first_ballot(reader, candidates);
-        csv_doubts_collect(table, &reader->marks, reader->ranks);
+        csv_doubts_collect(table, &reader->marks);
         if (reader->marks.count > 0 && weight > 0) {
             csv_void_collect(table, row);
         }

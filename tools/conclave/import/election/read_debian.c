@@ -200,8 +200,11 @@ void election_read_debian(struct election *election, struct slice text)
     struct election_marks marks;
     struct pairs pairs = {0};
     election->format = "tally sheet of Debian";
-    election_remark(election, "Debian counts with --method ranked --unranked last, and also has a "
-                              "quorum and majorities of 3:1, which are not applied here");
+    election->own_method = TALLY_RANKED;
+    election->seats = 1;
+    election_remark(election,
+                    "Debian also has a quorum and majorities of 3:1, which are not in the "
+                    "file, and are not applied");
     bool more = read_options(&scan) && scan.line.size > 0;
     while (more) {
         (void)read_vote(&scan, &marks, &pairs);
