@@ -98,7 +98,7 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
     write('proposals/budget.pdf', '%PDF');
     const { proposals, warnings } = await cluster.json(from);
     assert.equal(proposals.length, 2);
-    assert.match(warnings.join(), /only Markdown files \(\*\.md\) are read: budget\.pdf$/);
+    assert.match(warnings.join(), /budget\.pdf: left out, because only Markdown files \(\*\.md\) are read$/);
     const { title, sha256 } = await cluster.json(['proposal', 'show', 'P-1']);
     assert.deepEqual([title, sha256], ['Use: BLAKE3', crypto.createHash('sha256').update(first).digest('hex')]);
     assert.equal((await cluster.json(['proposal', 'show', 'meet-weekly'])).category, 'Process');

@@ -38,7 +38,7 @@ async function start(t) {
 
 test('a hive moves in', async (t) => {
   const { cluster, file, refusal, minutes } = await start(t);
-  const submit = ['proposal', 'submit', '--from', file('hive/proposals'), '--imported'];
+  const submit = ['proposal', 'submit', '--from', file('hive/proposals'), '--imported', '--yes'];
   const found = (...more) => [
     'constitution',
     'found',
@@ -56,6 +56,7 @@ test('a hive moves in', async (t) => {
   fs.writeFileSync(file('team.csv'), TEAM);
 
   await t.test('placeholders and missing fields stop no proposal', async () => {
+    assert.match(await refusal(submit.slice(0, -1)), /012-seeds.md: .* cannot replace 011.*--yes/);
     const { proposals, warnings } = await cluster.json(submit);
     assert.deepEqual(Object.fromEntries(proposals.map(({ id, imported }) => [id, imported])), {
       '011': { author: 'Owl 2 (Acme)', date: '2021-03-04' },
@@ -295,8 +296,7 @@ test('a threshold is never replaced in silence', async (t) => {
   const outcomes = ({ questions }) => questions.map(({ outcome }) => outcome);
   writeFiles(file('hive/minutes'), {
     '0001/report.json': '{"details": {"threshold": 0.8}}',
-    '0001/report.md': 'A majority of 80% was required.\n',
-    '0002/report.md': 'The threshold was 75%.\n',
+    '0001/report.md': 'We met in May.\n',
   });
 
   assert.match(
@@ -306,38 +306,32 @@ test('a threshold is never replaced in silence', async (t) => {
   const mapped = await cluster.json(
     minutes('0001', '--dry-run', '--map', 'approval_threshold=80%'),
   );
-  assert.deepEqual([outcomes(mapped), unused(mapped)], [['passed', 'failed', 'passed'], '']);
+  assert.deepEqual(outcomes(mapped), ['passed', 'failed', 'passed']);
+  assert.match(
+    unused(mapped),
+    /^proposals.json: it says "approval_threshold": "simple majority"[^\n]*$/,
+  );
   assert.match(
     await refusal(minutes('0001', '--map', 'approval_threshold=60%')),
     /report.json: "threshold": 0.8/,
   );
 
-  const skipped = await cluster.json(
-    minutes('0001', '--skip', 'report.json', '--skip', 'report.md'),
-  );
+  const skipped = await cluster.json(minutes('0001', '--skip', 'report.json'));
   assert.deepEqual(outcomes(skipped), ['passed', 'passed', 'passed']);
-  assert.match(
-    unused(skipped),
-    /report.json: it says "threshold": 0.8.*\nreport.md: it says "A majority of 80%/,
-  );
+  assert.match(unused(skipped), /report.json: it says "threshold": 0.8/);
+  assert.ok(skipped.notes.some((note) => note.file === 'report.md' && note.text === 'left out'));
   assert.match(
     (await cluster.json(['poll', 'show', 'minutes-0001'])).description,
     /report.json says "threshold": 0.8/,
   );
 
   assert.match(
-    unused(await cluster.json(minutes('0002', '--dry-run'))),
-    /report.md: it says "The threshold was 75%/,
-  );
-  assert.match(
     unused(await cluster.json(minutes('0002', '--dry-run', '--map', 'approval_threshold=75%'))),
     /^proposals.json: it says "approval_threshold": 60[^\n]*$/,
   );
 
   await t.test('--join says that it cannot change an earlier import', async () => {
-    const again = await cluster.json(
-      minutes('0001', '--skip', 'report.json', '--skip', 'report.md', '--join'),
-    );
+    const again = await cluster.json(minutes('0001', '--skip', 'report.json', '--join'));
     assert.match(JSON.stringify(again.notes), /--join cannot change/);
   });
 
@@ -351,7 +345,7 @@ test('a threshold is never replaced in silence', async (t) => {
     await cluster.json(['join'], { key: file('lark.key'), input: link });
     const { name, kind, status } = await cluster.json(['member', 'show', 'lark']);
     assert.deepEqual([name, kind, status], ['Lark', 'model', 'active']);
-    const forged = ['proposal', 'submit', '--from', file('hive/proposals'), '--imported'];
+    const forged = ['proposal', 'submit', '--from', file('hive/proposals'), '--imported', '--yes'];
     assert.match(
       await refusal(forged, { key: file('lark.key') }),
       /only a chair can import a proposal/,

@@ -12,7 +12,7 @@ test('imported records have their own dates and authors', { timeout: 300_000 }, 
   const cluster = await Cluster.start(t, 3, { web: true });
   const site = cluster.webUrl();
   const hive = writeFiles(path.join(cluster.directory, 'hive'), HIVE);
-  await cluster.json(['proposal', 'submit', '--from', `${hive}/proposals`, '--imported']);
+  await cluster.json(['proposal', 'submit', '--from', `${hive}/proposals`, '--imported', '--yes']);
   await cluster.json([
     'import',
     'minutes',

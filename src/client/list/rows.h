@@ -51,7 +51,6 @@ struct list {
     unsigned (*guess_field)(struct slice name, struct slice value);
     struct buffer text, cells, rows;
     bool is_tree;                   /* the file is YAML or JSON */
-    bool is_record;                 /* the file has a single entry, not a list */
     char unused[LIST_UNUSED_BYTES]; /* names of unknown columns: "Phone, Notes" */
 };
 

@@ -236,6 +236,7 @@ static const struct args_option submit_options[] = {
     {.name = "metadata",
      .argument = "FILE",
      .help = "With --from: a JSON, YAML or CSV file with the ids, titles and categories"},
+    INPUT_FILE_ENCODING_OPTION,
     {.name = "imported",
      .help = "With --from: the proposals are older than the cluster, so keep their authors and "
              "dates (chair, before a constitution)"},
@@ -292,7 +293,8 @@ static const struct command proposal_commands[] = {
          "the heading and file name. The text is the whole file. A line such as replaces: "
          "P-010 in the front matter has the effect of --replaces. The command first checks "
          "all files. If there are errors, it reports all of them and submits nothing. "
-         "Existing proposals are skipped, so you can repeat an interrupted command.\n\n"
+         "It skips proposals that exist with the same text, so you can repeat an interrupted "
+         "command.\n\n"
          "Under a constitution, a proposal can have effects: commands that the cluster runs when "
          "it enacts the proposal. Its track fixes them, or you write them with --remove, --add and "
          "--effects, which then choose the track. The command shows the effects and asks before it "

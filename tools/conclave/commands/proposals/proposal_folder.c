@@ -7,9 +7,9 @@
 #include <unistd.h>
 
 #include "common/base/bounded_file.h"
+#include "common/base/numbers.h"
 #include "common/codec/envelope.h"
 #include "shell/files/directory.h"
-#include "common/codec/saved_text.h"
 #include "shell/frame/warnings.h"
 #include "commands/proposals/proposal_list.h"
 #include "import/minutes/minutes.h"
@@ -54,7 +54,8 @@ static void set_origin(struct proposal_about *about, enum proposal_field field, 
     }
     if (field == PROPOSAL_DATE) {
         minutes_copy_line(text, about->date, sizeof about->date);
-    } else if (strstr(about->author, text) == NULL) {
+    } else if (strstr(scope_format(&scope, ", %s,", about->author),
+                      scope_format(&scope, ", %s,", text)) == NULL) {
         minutes_copy_line(scope_join(&scope, ", ", about->author, text), about->author,
                           sizeof about->author);
     }
@@ -108,13 +109,20 @@ static const char *base_name(const char *path)
     return slash == NULL ? path : slash + 1;
 }
 
+/* Returns the name of a file without its extension. */
+static struct slice stem_of(const char *path)
+{
+    const char *name = base_name(path);
+    const char *dot = strrchr(name, '.');
+    return slice_of(name, dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name));
+}
+
 /* Sets the id to the name of the file, without its extension and with "-" for spaces. */
 static void set_id_by_name(struct proposal_about *about, const char *path,
                            struct problems *problems)
 {
     const char *name = base_name(path);
-    const char *dot = strrchr(name, '.');
-    size_t size = dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name);
+    size_t size = stem_of(path).size;
     size = size < sizeof about->id ? size : 0; /* too long for an id */
     for (size_t i = 0; i < size; i++) {
         about->id[i] = name[i] == ' ' ? '-' : name[i];
@@ -164,8 +172,8 @@ static bool row_is_about(const struct list *list, const struct list_row *row, co
 }
 
 /* Copies the file's entry in the metadata to `about`. The metadata takes precedence over the
- * file. */
-static void apply_metadata(struct drafts *drafts, const char *path, struct proposal_about *about)
+ * file. Returns whether there is an entry. */
+static bool apply_metadata(struct drafts *drafts, const char *path, struct proposal_about *about)
 {
     const struct list *list = &drafts->metadata;
     for (size_t i = 0; i < list_row_count(list); i++) {
@@ -173,12 +181,19 @@ static void apply_metadata(struct drafts *drafts, const char *path, struct propo
         if (row_is_about(list, row, path, about->id)) {
             const char *file = drafts->problems.file;
             drafts->problems.file = drafts->metadata_file;
+            if (list_find(list, row, PROPOSAL_REPLACES) != nullptr) {
+                about->replaces = (struct proposal_replaces){};
+            }
             copy_row(list, row, about, &drafts->problems);
             drafts->problems.file = file;
-            drafts->metadata_matches++;
-            return;
+            drafts->metadata_used[i] = true;
+            if (list_find(list, row, PROPOSAL_TITLE) != nullptr) {
+                about->heading = PROPOSAL_HEADING_UNUSED;
+            }
+            return true;
         }
     }
+    return false;
 }
 
 static int read_metadata(struct drafts *drafts, const char *path)
@@ -191,9 +206,27 @@ static int read_metadata(struct drafts *drafts, const char *path)
         drafts->problems.file = path;
         list_read(&drafts->metadata, proposal_list_fields,
                   proposal_field_count(drafts->is_imported), &contents, &drafts->problems);
+        drafts->metadata_used = scope_allocate(&drafts->cli->scope,
+                                               list_row_count(&drafts->metadata) + 1, sizeof(bool));
+        status = drafts->metadata_used == nullptr ? cli_no_memory(drafts->cli) : 0;
     }
     buffer_close(&contents);
     return status;
+}
+
+/* Reports the entries without a file, because a mistyped id would lose a title or a category. */
+static void check_metadata(struct drafts *drafts, const char *folder)
+{
+    drafts->problems.file = drafts->metadata_file;
+    for (size_t i = 0; i < list_row_count(&drafts->metadata); i++) {
+        const struct list_row *row = list_row(&drafts->metadata, i);
+        if (!drafts->metadata_used[i] && row->cell_count > 0) {
+            problems_add(&drafts->problems, row->line,
+                         "no Markdown file in %s has the id or the name in this entry: correct the "
+                         "entry, or remove it",
+                         folder);
+        }
+    }
 }
 
 /* --- Texts --- */
@@ -244,10 +277,13 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
         return;
     }
     if (drafts->is_imported && about->replaces.count > 0) {
-        warnings_add(
-            &drafts->warnings,
-            "%s: %s replaces nothing, because no imported proposal is in force before its minutes",
-            path, about->id);
+        if (!args_given(&drafts->cli->args, "yes")) {
+            problems_add(&drafts->problems, line,
+                         "an imported proposal cannot replace %s, so both may come into force: "
+                         "accept that with --yes",
+                         about->replaces.ids[0]);
+        }
+        warnings_add(&drafts->warnings, "%s: %s replaces nothing", path, about->id);
         draft.about.replaces = (struct proposal_replaces){0};
     }
     if (drafts->is_imported && about->title[0] == '\0') {
@@ -275,17 +311,30 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
     }
 }
 
-/* Reads a text file as UTF-8. Reports a problem if the encoding is invalid. Returns 0, or the exit
- * status if the file cannot be read. */
+/* Returns 0, or the exit status. */
 static int read_text(struct drafts *drafts, const char *path, struct buffer *contents)
 {
-    struct saved_text_problem problem;
     TRY(input_file_read(drafts->cli, path, FILE_BYTES_MAX, contents));
-    if (!saved_text_decode(contents, NULL, &problem)) {
-        problems_add(&drafts->problems, (unsigned)problem.line, "%s", problem.text);
-        buffer_clear(contents);
+    return input_file_decode(drafts->cli, path, contents);
+}
+
+/* Reports what the file leaves unclear, and gives the file's name to a text without a title. */
+static void complete_about(struct drafts *drafts, const char *path, bool has_entry,
+                           struct proposal_about *about)
+{
+    if (about->has_toml && !has_entry) {
+        problems_add(&drafts->problems, 0,
+                     "front matter between \"+++\" lines is not read: write it as YAML between "
+                     "\"---\" lines, or give --metadata FILE with the columns id, file and title");
+    } else if (about->heading == PROPOSAL_HEADING_UNCLEAR) {
+        problems_add(&drafts->problems, 0,
+                     "the first heading may be the title or a section: write \"title: ...\" in the "
+                     "front matter, or give --metadata FILE with the columns id, file and title");
+    } else if (about->heading == PROPOSAL_HEADING_SECTION) {
+        warnings_add(&drafts->warnings, "%s: it has no title, so the file's name is used", path);
+        minutes_copy_line(scope_copy(&drafts->cli->scope, stem_of(path)), about->title,
+                          sizeof about->title);
     }
-    return 0;
 }
 
 static int read_markdown(struct drafts *drafts, const char *path)
@@ -297,14 +346,14 @@ static int read_markdown(struct drafts *drafts, const char *path)
     buffer_init(&contents, FILE_BYTES_MAX + 1);
     size_t before = problems_count(&drafts->problems);
     int status = read_text(drafts, path, &contents);
-    if (status == 0 && problems_count(&drafts->problems) == before &&
-        check_size(drafts, contents.size, 0)) {
+    if (status == 0 && check_size(drafts, contents.size, 0)) {
         proposal_markdown_about(buffer_slice(&contents), &about, &drafts->problems);
-        apply_metadata(drafts, path, &about);
+        bool has_entry = apply_metadata(drafts, path, &about);
         if (about.id[0] == '\0') {
             set_default_id(&about, path, &drafts->problems);
-            apply_metadata(drafts, path, &about);
+            has_entry = has_entry || apply_metadata(drafts, path, &about);
         }
+        complete_about(drafts, path, has_entry, &about);
         if (problems_count(&drafts->problems) == before) {
             add_draft(drafts, &about, path, 0, buffer_slice(&contents));
         }
@@ -354,14 +403,17 @@ static int read_row(struct drafts *drafts, const struct list *list, const struct
     if (list_find(list, row, PROPOSAL_ID) == NULL) {
         problems_add(&drafts->problems, row->line, "the entry has no id: write one");
     }
-    if (body == NULL && file != NULL) {
+    if (body != NULL && file != NULL) {
+        problems_add(&drafts->problems, row->line, "the entry has a body and a file: remove one");
+    } else if (file != NULL) {
         const char *name = list_text(list, file);
         const char *place = path_beside(&drafts->cli->scope, path, name);
         if (access(place, R_OK) == 0) {
             status = read_text(drafts, place, &text);
-        } else if (description == NULL) {
-            problems_add(&drafts->problems, file->line, "file \"%s\": there is no such file %s",
-                         name, "beside the list");
+        } else {
+            problems_add(&drafts->problems, file->line,
+                         "file \"%s\": there is no such file beside the list%s", name,
+                         description == NULL ? "" : ". Remove its name to submit the description");
         }
     }
     if (text.size == 0) {
@@ -428,15 +480,10 @@ static bool is_proposal(const char *name)
 
 static const char *const metadata_names[] = {"proposals.json", "proposals.yaml", "proposals.csv",
                                              "metadata.json"};
-#define METADATA_NAMES (sizeof metadata_names / sizeof metadata_names[0])
 
 static bool is_other(const char *name)
 {
-    bool other = name[0] != '.' && !is_markdown(name);
-    for (size_t i = 0; i < METADATA_NAMES; i++) {
-        other = other && strcmp(name, metadata_names[i]) != 0;
-    }
-    return other;
+    return !is_proposal(name) && strcmp(name, ".") != 0 && strcmp(name, "..") != 0;
 }
 
 /* Returns whether a file is named like the pages about a repository: TEMPLATE.md, STATUS_V2.md. */
@@ -449,29 +496,26 @@ static bool is_about_folder(const char *name)
 
 static int read_folder(struct drafts *drafts, const char *path);
 
-/* Warns of other files in the folder, because a proposal may be a PDF. An import also reads the
+/* Names the other files in the folder, because a proposal may be a PDF. An import also reads the
  * folders in it, because hives sort their proposals into approved/, rejected/ and the like. */
 static int read_others(struct drafts *drafts, const char *path)
 {
     struct directory others;
-    const char *first = NULL;
-    size_t count = 0;
     if (!directory_read(&drafts->cli->scope, path, is_other, &others)) {
         return cli_error(drafts->cli, CONCLAVE_IO, "", "%s cannot be read", path);
     }
     for (size_t i = 0; i < others.count; i++) {
         const char *other = scope_format(&drafts->cli->scope, "%s/%s", path, others.names[i]);
         struct stat about;
-        if (drafts->is_imported && lstat(other, &about) == 0 && S_ISDIR(about.st_mode)) {
+        bool is_folder = lstat(other, &about) == 0 && S_ISDIR(about.st_mode);
+        if (is_folder && drafts->is_imported && others.names[i][0] != '.') {
             TRY(read_folder(drafts, other));
-        } else if (count++ == 0) {
-            first = others.names[i];
+        } else if (drafts->metadata_file == nullptr || strcmp(other, drafts->metadata_file) != 0) {
+            warnings_add(&drafts->warnings, "%s: left out%s", other,
+                         is_folder || is_markdown(other)
+                             ? ": if it has proposals, give it to --from"
+                             : ", because only Markdown files (*.md) are read");
         }
-    }
-    if (count > 0) {
-        warnings_add(&drafts->warnings,
-                     "%s: ignored, because only Markdown files (*.md) are read: %s%s", path, first,
-                     count > 1 ? " and others" : "");
     }
     return 0;
 }
@@ -482,7 +526,6 @@ static int read_folder(struct drafts *drafts, const char *path)
     if (!directory_read(&drafts->cli->scope, path, is_proposal, &files)) {
         return cli_error(drafts->cli, CONCLAVE_IO, "", "%s cannot be read", path);
     }
-    drafts->file_count += files.count;
     for (size_t i = 0; i < files.count; i++) {
         files.names[i] = scope_format(&drafts->cli->scope, "%s/%s", path, files.names[i]);
         drafts->file_bytes += size_of(files.names[i]);
@@ -503,7 +546,7 @@ static int read_folder(struct drafts *drafts, const char *path)
 
 static int find_metadata(struct drafts *drafts, const char *folder)
 {
-    for (size_t i = 0; i < METADATA_NAMES; i++) {
+    for (size_t i = 0; i < COUNT_OF(metadata_names); i++) {
         const char *path = scope_format(&drafts->cli->scope, "%s/%s", folder, metadata_names[i]);
         if (access(path, F_OK) == 0) {
             return read_metadata(drafts, path);
@@ -547,6 +590,30 @@ static void separate_numbers(struct drafts *drafts)
     }
 }
 
+/* Reports headings that several files share, because such a heading is rather a section's. */
+static void check_headings(struct drafts *drafts)
+{
+    struct answer files = answer_own(&drafts->cli->scope, json_object()); /* by their headings */
+    for (size_t i = 0; i < drafts_count(drafts); i++) {
+        const struct draft *draft = drafts_at(drafts, i);
+        if (draft->about.heading != PROPOSAL_HEADING_TITLE) {
+            continue;
+        }
+        struct answer other = answer_field(files, draft->about.title);
+        if (other.json == nullptr) {
+            (void)json_object_set_new(files.json, draft->about.title,
+                                      json_string_nocheck(draft->file));
+            continue;
+        }
+        drafts->problems.file = draft->file;
+        problems_add(
+            &drafts->problems, 0,
+            "\"%s\" is also the heading of %s, so it may be no title: write \"title: ...\" "
+            "in the front matter, or give --metadata FILE with the columns id, file and title",
+            draft->about.title, json_string_value(other.json));
+    }
+}
+
 static void check_duplicates(struct drafts *drafts)
 {
     size_t count = drafts_count(drafts);
@@ -585,19 +652,19 @@ int proposal_drafts_read(struct drafts *drafts, const char *path, const char *me
                  : is_markdown(path) ? read_markdown(drafts, path)
                                      : read_list(drafts, path);
     }
-    if (status == 0 && is_folder && drafts->file_count == 0) {
+    if (status == 0 && drafts_count(drafts) == 0 && problems_count(&drafts->problems) == 0) {
         drafts->problems.file = path;
-        problems_add(&drafts->problems, 0, "there are no Markdown files (*.md) in it");
+        problems_add(&drafts->problems, 0, "%s",
+                     is_folder ? "there are no Markdown files (*.md) with proposals in it"
+                               : "there is no proposal in it");
     }
     if (status == 0) {
         separate_numbers(drafts);
         check_duplicates(drafts);
+        check_headings(drafts);
     }
-    if (list_row_count(&drafts->metadata) > drafts->metadata_matches) {
-        warnings_add(&drafts->warnings, "%s: %zu of %zu entries have no Markdown file in %s",
-                     drafts->metadata_file,
-                     list_row_count(&drafts->metadata) - drafts->metadata_matches,
-                     list_row_count(&drafts->metadata), path);
+    if (status == 0 && is_folder) {
+        check_metadata(drafts, path);
     }
     drafts->problems.file = path;
     return status;

@@ -47,7 +47,7 @@ static int compare_with_id(const void *id, const void *draft)
     return strcmp(id, (*(struct draft *const *)draft)->about.id);
 }
 
-/* Marks the draft of an existing proposal as submitted. Warns if its text or title differs, because
+/* Marks the draft of an existing proposal as submitted. Reports a problem if it differs, because
  * the command does not change proposals. */
 static void compare_proposal(struct submission *submission, struct answer proposal)
 {
@@ -61,17 +61,22 @@ static void compare_proposal(struct submission *submission, struct answer propos
     uint8_t submitted[SHA256_BYTES];
     draft->is_submitted = true;
     sha256(body_of(submission, draft), own);
-    if (convert_hex_parse(answer_text(proposal, "sha256"), submitted, sizeof submitted) &&
-        memcmp(own, submitted, sizeof own) != 0) {
-        warnings_add(&submission->drafts.warnings,
-                     "%s: proposal %s already exists with another text: change it with `conclave "
-                     "proposal revise %s --file ...`",
-                     draft->file, draft->about.id, draft->about.id);
-    } else if (!answer_is(proposal, "title", draft->about.title)) {
-        warnings_add(&submission->drafts.warnings,
-                     "%s: proposal %s already exists with another title: change it with `conclave "
-                     "proposal revise %s --title ...`",
-                     draft->file, draft->about.id, draft->about.id);
+    const char *option =
+        convert_hex_parse(answer_text(proposal, "sha256"), submitted, sizeof submitted) &&
+                memcmp(own, submitted, sizeof own) != 0
+            ? "file"
+        : !answer_is(proposal, "title", draft->about.title) ? "title"
+        : draft->about.category[0] != '\0' &&
+                !answer_is(proposal, "category", draft->about.category)
+            ? "category"
+            : nullptr;
+    if (option != nullptr) {
+        submission->drafts.problems.file = draft->file;
+        problems_add(&submission->drafts.problems, draft->line,
+                     "proposal %s already exists with another %s: change it with `conclave "
+                     "proposal revise %s --%s ...`, give this one another id, or remove it here",
+                     draft->about.id, strcmp(option, "file") == 0 ? "text" : option,
+                     draft->about.id, option);
     }
 }
 
@@ -285,6 +290,7 @@ static int submit(struct submission *submission)
                       accepted, commands.count);
     }
     TRY(status);
+    TRY(problems_report(cli, &submission->drafts.problems, "the others were submitted"));
     find_missing(submission); /* leaves out drafts that others have submitted meanwhile */
     return report(submission, false);
 }

@@ -35,6 +35,14 @@ static inline size_t proposal_field_count(bool is_imported)
     return is_imported ? PROPOSAL_FIELDS : PROPOSAL_AUTHOR;
 }
 
+/* The role of a text's first heading. */
+enum proposal_heading {
+    PROPOSAL_HEADING_UNUSED, /* there is none, or the title has another source */
+    PROPOSAL_HEADING_TITLE,
+    PROPOSAL_HEADING_SECTION,
+    PROPOSAL_HEADING_UNCLEAR
+};
+
 /* A proposal's fields besides its text; "": not known. */
 struct proposal_about {
     char id[LIMIT_ID_BYTES + 1];
@@ -46,6 +54,8 @@ struct proposal_about {
     const char *file_name;           /* of a Markdown file, or NULL; set by the caller */
     char number[LIMIT_ID_BYTES + 1]; /* see origin_number */
     bool has_placeholder;            /* the text has one in the place of an id */
+    bool has_toml;                   /* the front matter is between "+++" lines, and is not read */
+    enum proposal_heading heading;
 };
 
 struct draft {
@@ -61,12 +71,12 @@ struct drafts {
     struct cli *cli;
     bool is_imported; /* they were written before the cluster existed; set by the caller */
     struct buffer all, text;
-    uint64_t file_count, file_bytes; /* of the Markdown files in all folders so far */
+    uint64_t file_bytes; /* of the Markdown files in all folders so far */
     struct problems problems;
     json_t *warnings;
     struct list metadata; /* from --metadata or the folder; read from metadata_file */
     const char *metadata_file;
-    size_t metadata_matches; /* number of files with an entry in the metadata */
+    bool *metadata_used; /* for each entry: a file has matched it */
 };
 
 /* Reads all drafts in `path`, a folder or a file, and in `metadata`, which may be NULL. Adds errors
@@ -91,7 +101,7 @@ bool proposal_about_set(struct proposal_about *about, enum proposal_field field,
                         unsigned line, struct problems *problems);
 
 /* Fills the empty fields of `about` from a Markdown text: from the front matter, then from lines
- * such as "**Title**: ..." at the start, then from the first heading. */
+ * such as "**Title**: ..." at the start, then from the first heading, if it is the title. */
 void proposal_markdown_about(struct slice text, struct proposal_about *about,
                              struct problems *problems);
 

@@ -6,6 +6,9 @@
 #include "commands/proposals/proposal_list.h"
 #include "import/origin.h"
 
+/* Limit of expanded aliases. It is low because a folder may have many files. */
+static constexpr size_t ALIAS_BYTES = 1024 * 1024;
+
 /* --- Front matter --- */
 
 /* Returns the size of the line at offset `at`, including its end: LF, CR LF or CR. */
@@ -43,15 +46,15 @@ static size_t first_line(struct slice text)
 
 /* Returns the offset of the line that ends the front matter, or 0 if there is no front matter. Sets
  * `*behind` to the offset of the Markdown text. */
-static size_t front_matter_size(struct slice text, size_t *behind)
+static size_t front_matter_size(struct slice text, const char *mark, size_t *behind)
 {
     size_t first = first_line(text);
     *behind = 0;
-    if (first == text.size || !line_is(text, first, "---")) {
+    if (first == text.size || !line_is(text, first, mark)) {
         return 0;
     }
     for (size_t at = first + line_size(text, first); at < text.size; at += line_size(text, at)) {
-        if (line_is(text, at, "---") || line_is(text, at, "...")) {
+        if (line_is(text, at, mark) || line_is(text, at, "...")) {
             *behind = at + line_size(text, at);
             return at;
         }
@@ -62,7 +65,7 @@ static size_t front_matter_size(struct slice text, size_t *behind)
 size_t proposal_markdown_start(struct slice text)
 {
     size_t start;
-    (void)front_matter_size(text, &start);
+    (void)front_matter_size(text, "---", &start);
     return start;
 }
 
@@ -119,30 +122,70 @@ static void set_if_empty(struct proposal_about *about, unsigned field, const cha
     scope_clear(&scope);
 }
 
-/* Reads the front matter. Returns false if it has no names and values: its first and last line are
- * then horizontal rules. */
-static bool read_front_matter(struct slice yaml, struct proposal_about *about,
-                              struct problems *problems)
+/* Reads the value of a field in the front matter. Authors may be maps with a name. */
+static void read_value(const struct tree *tree, const struct tree_node *value, unsigned field,
+                       struct proposal_about *about, struct problems *problems)
 {
-    struct buffer contents;
-    struct list list;
-    buffer_init(&contents, yaml.size);
-    buffer_append(&contents, yaml.data, yaml.size);
-    size_t before = problems_count(problems);
-    list_read_record(&list, proposal_list_fields, proposal_field_count(about->is_imported),
-                     &contents, problems);
-    bool has_values = list_row_count(&list) == 1;
-    if (has_values) {
-        const struct list_row *row = list_row(&list, 0);
-        const struct list_cell *cells = list_cells(&list, row);
-        for (size_t i = 0; i < row->cell_count; i++) {
-            set_if_empty(about, cells[i].field, list_text(&list, &cells[i]), cells[i].line,
-                         problems);
+    bool has_items = value->kind == TREE_LIST &&
+                     (field == PROPOSAL_REPLACES || field == PROPOSAL_AUTHOR ||
+                      value->first == TREE_NONE ||
+                      tree_node(tree, value->first)->next == TREE_NONE);
+    if (has_items || (value->kind == TREE_MAP && field == PROPOSAL_AUTHOR)) {
+        for (uint32_t i = value->first; i != TREE_NONE; i = tree_node(tree, i)->next) {
+            if (has_items || slice_is_text(tree_key(tree, tree_node(tree, i)), "name")) {
+                read_value(tree, tree_node(tree, i), field, about, problems);
+            }
+        }
+    } else if (value->kind == TREE_LIST || value->kind == TREE_MAP) {
+        const char *names = proposal_list_fields[field].names;
+        problems_add(problems, value->line, "%.*s: write one text", (int)strcspn(names, " "),
+                     names);
+    } else if (value->kind == TREE_TEXT && tree_check_tag(tree, value, problems)) {
+        struct scope scope = {};
+        struct slice text = list_trim(tree_text(tree, value));
+        if (text.size > 0 && memchr(text.data, '\0', text.size) != nullptr) {
+            problems_add(problems, value->line, "a value has a NUL byte");
+        } else if (text.size > 0) {
+            set_if_empty(about, field, scope_copy(&scope, text), value->line, problems);
+        }
+        scope_clear(&scope);
+    }
+}
+
+/* Reads the fields that have their main name, or those that have another. All other keys belong to
+ * the authors' own tools, and stay in the proposal's text. */
+static void read_fields(const struct tree *tree, const struct list *names, bool are_main,
+                        struct proposal_about *about, struct problems *problems)
+{
+    for (uint32_t i = tree_node(tree, 0)->first; i != TREE_NONE; i = tree_node(tree, i)->next) {
+        struct slice key = tree_key(tree, tree_node(tree, i));
+        unsigned field = list_field_named(names, key);
+        bool is_text = field >= PROPOSAL_FILE && field <= PROPOSAL_RATIONALE;
+        if (field != LIST_NO_FIELD && !is_text && !has_value(about, field) &&
+            list_is_main_name(names, field, key) == are_main) {
+            read_value(tree, tree_node(tree, i), field, about, problems);
         }
     }
-    list_close(&list);
-    buffer_close(&contents);
-    return has_values || problems_count(problems) > before;
+}
+
+/* Reads the front matter. Returns false if it has no names and values: its first and last line are
+ * then horizontal rules. */
+static bool read_front_matter(struct slice yaml, const struct list *names,
+                              struct proposal_about *about, struct problems *problems)
+{
+    const struct tree_limits limits = {.bounds = list_limits, .alias_bytes = ALIAS_BYTES};
+    struct tree tree;
+    tree_init(&tree);
+    bool is_valid = tree_read_yaml(&tree, yaml, &limits, problems);
+    bool is_map = is_valid && tree.nodes.size > 0 && tree_node(&tree, 0)->kind == TREE_MAP;
+    if (tree_is_out_of_memory(&tree)) {
+        problems_add(problems, 0, "out of memory");
+    } else if (is_map) {
+        read_fields(&tree, names, true, about, problems);
+        read_fields(&tree, names, false, about, problems);
+    }
+    tree_close(&tree);
+    return is_map || !is_valid;
 }
 
 /* --- Markdown --- */
@@ -204,21 +247,47 @@ static void read_named_lines(cmark_node *paragraph, const struct list *names,
     }
 }
 
-/* Reads the named lines in the first block below the headings. The first heading is the title if no
- * line names one. */
+/* Returns the first heading from `block` on, or NULL. */
+static cmark_node *find_heading(cmark_node *block)
+{
+    while (block != nullptr && cmark_node_get_type(block) != CMARK_NODE_HEADING) {
+        block = cmark_node_next(block);
+    }
+    return block;
+}
+
+/* A title stands above the other headings, or has no text of its own before the next one. Below
+ * other text, it must have the highest level. */
+static enum proposal_heading role_of(cmark_node *heading, const char *text)
+{
+    if (list_is_word(text, "summary abstract introduction overview motivation background context "
+                           "preamble status contents tableofcontents")) {
+        return PROPOSAL_HEADING_SECTION;
+    }
+    int level = cmark_node_get_heading_level(heading);
+    cmark_node *peer = find_heading(cmark_node_next(heading));
+    while (peer != nullptr && cmark_node_get_heading_level(peer) > level) {
+        peer = find_heading(cmark_node_next(peer));
+    }
+    bool stands_out = peer == nullptr || peer == cmark_node_next(heading);
+    return stands_out && (level == 1 || cmark_node_previous(heading) == nullptr)
+               ? PROPOSAL_HEADING_TITLE
+               : PROPOSAL_HEADING_UNCLEAR;
+}
+
+/* Reads the named lines in the first block below the headings, and then the first heading. */
 static void read_document(cmark_node *document, const struct list *names,
                           struct proposal_about *about, struct problems *problems)
 {
     struct scope scope = {0};
     struct builder heading = builder_begin(&scope);
-    unsigned heading_line = 0;
     cmark_node *block = cmark_node_first_child(document);
-    for (; block != NULL && cmark_node_get_type(block) == CMARK_NODE_HEADING;
-         block = cmark_node_next(block)) {
-        if (heading.size == 0) {
-            plain_text(block, &heading);
-            heading_line = (unsigned)cmark_node_get_start_line(block);
-        }
+    cmark_node *first = find_heading(block);
+    if (first != nullptr) {
+        plain_text(first, &heading);
+    }
+    while (block != NULL && cmark_node_get_type(block) == CMARK_NODE_HEADING) {
+        block = cmark_node_next(block);
     }
     if (about->file_name != NULL) {
         (void)snprintf(about->number, sizeof about->number, "%s",
@@ -235,14 +304,12 @@ static void read_document(cmark_node *document, const struct list *names,
             }
         }
     }
-    for (; block != NULL && heading.size == 0; block = cmark_node_next(block)) {
-        if (cmark_node_get_type(block) == CMARK_NODE_HEADING) {
-            plain_text(block, &heading);
-            heading_line = (unsigned)cmark_node_get_start_line(block);
-        }
+    if (heading.size > 0 && about->title[0] == '\0') {
+        about->heading = role_of(first, heading.text);
     }
-    if (heading.size > 0) {
-        set_if_empty(about, PROPOSAL_TITLE, heading.text, heading_line, problems);
+    if (about->heading == PROPOSAL_HEADING_TITLE) {
+        set_if_empty(about, PROPOSAL_TITLE, heading.text,
+                     (unsigned)cmark_node_get_start_line(first), problems);
     }
     scope_clear(&scope);
 }
@@ -254,11 +321,12 @@ void proposal_markdown_about(struct slice text, struct proposal_about *about,
     const struct list names = {.fields = proposal_list_fields,
                                .field_count = proposal_field_count(about->is_imported)};
     size_t behind;
-    size_t front = front_matter_size(text, &behind);
+    size_t front = front_matter_size(text, "---", &behind);
     if (front == 0) {
         check_front_matter_end(text, &names, problems);
+        about->has_toml = front_matter_size(text, "+++", &behind) > 0;
     }
-    if (front > 0 && !read_front_matter(slice_of(text.data, front), about, problems)) {
+    if (front > 0 && !read_front_matter(slice_of(text.data, front), &names, about, problems)) {
         behind = 0;
     }
     cmark_node *document = cmark_parse_document((const char *)text.data + behind,

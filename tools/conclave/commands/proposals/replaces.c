@@ -70,9 +70,15 @@ static void read_front_matter(struct slice text, struct proposal_replaces *repla
     *replaces = about.replaces;
     if (replaces->wrong) {
         *problems = others;
-    } else {
-        problems_close(&others); /* ignore problems in the other fields */
+        return;
     }
+    if ((about.has_toml || problems_count(&others) > 0) && !replaces->given &&
+        memmem(text.data, text.size, "replaces", strlen("replaces")) != nullptr) {
+        problems_add(problems, 0,
+                     "the front matter is not valid YAML, and may replace a proposal: give "
+                     "--replaces ID or --replaces none");
+    }
+    problems_close(&others); /* ignore problems in the other fields */
 }
 
 int proposal_replaces_read(struct cli *cli, const char *file, struct slice text,

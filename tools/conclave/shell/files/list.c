@@ -167,12 +167,3 @@ void list_read(struct list *list, const struct list_field *fields, size_t field_
     list_open(list, fields, field_count);
     read_contents(list, contents, problems);
 }
-
-void list_read_record(struct list *list, const struct list_field *fields, size_t field_count,
-                      struct buffer *contents, struct problems *problems)
-{
-    ASSERT(list != NULL && fields != NULL && contents != NULL && problems != NULL);
-    list_open(list, fields, field_count);
-    list->is_record = true;
-    read_contents(list, contents, problems);
-}

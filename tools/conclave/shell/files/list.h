@@ -29,11 +29,6 @@ int list_load(struct cli *cli, const char *path, struct buffer *contents, const 
 void list_read(struct list *list, const struct list_field *fields, size_t field_count,
                struct buffer *contents, struct problems *problems);
 
-/* Reads a file with a single entry. The list has one row, or none if the file has no names and
- * values. Otherwise like list_read. */
-void list_read_record(struct list *list, const struct list_field *fields, size_t field_count,
-                      struct buffer *contents, struct problems *problems);
-
 /* Returns how a spreadsheet has damaged `text` and how to repair it, or NULL if the text is intact.
  * Damage is a long number that became 1.2E+5, an error such as #NAME?, or #### from a narrow
  * column. */

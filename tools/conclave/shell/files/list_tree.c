@@ -9,10 +9,7 @@
 #include "common/json/saved_json.h"
 #include "shell/files/tree.h"
 
-/* Limit of expanded aliases in a file with a single entry. It is low because a folder may have many
- * such files. */
-#define RECORD_ALIAS_BYTES ((size_t)1024 * 1024)
-#define UNKNOWN_NAMES_MAX  1000u /* most unknown names remembered, to report each only once */
+#define UNKNOWN_NAMES_MAX 1000u /* most unknown names remembered, to report each only once */
 
 struct rows {
     const struct tree *tree;
@@ -233,18 +230,10 @@ static void note_others(struct rows *rows, const struct tree_node *map,
 static void read_root(struct rows *rows)
 {
     if (rows->tree->nodes.size == 0) {
-        if (!rows->list->is_record) {
-            problems_add(rows->problems, 0, "the file has no entries");
-        }
+        problems_add(rows->problems, 0, "the file has no entries");
         return;
     }
     const struct tree_node *root = tree_node(rows->tree, 0);
-    if (rows->list->is_record) {
-        if (root->kind == TREE_MAP) {
-            read_record(rows, root, slice_of("", 0));
-        }
-        return;
-    }
     if (root->kind == TREE_MAP && !has_id(rows, root)) {
         const struct tree_node *collection = only_collection(rows, root);
         if (collection != NULL) {
@@ -267,8 +256,8 @@ static void read_root(struct rows *rows)
 /* --- Formats --- */
 
 /* Builds the tree. Returns false after a problem. */
-static bool read_tree(struct tree *tree, enum list_format format, bool is_record,
-                      struct buffer *contents, struct problems *problems)
+static bool read_tree(struct tree *tree, enum list_format format, struct buffer *contents,
+                      struct problems *problems)
 {
     if (format != LIST_YAML) {
         struct saved_text_problem problem;
@@ -283,9 +272,7 @@ static bool read_tree(struct tree *tree, enum list_format format, bool is_record
             return false;
         }
     }
-    struct tree_limits limits = list_yaml_limits;
-    limits.alias_bytes = is_record ? RECORD_ALIAS_BYTES : limits.alias_bytes;
-    return tree_read_yaml(tree, buffer_slice(contents), &limits, problems);
+    return tree_read_yaml(tree, buffer_slice(contents), &list_yaml_limits, problems);
 }
 
 void list_read_tree(struct list *list, enum list_format format, struct buffer *contents,
@@ -297,7 +284,7 @@ void list_read_tree(struct list *list, enum list_format format, struct buffer *c
         .tree = &tree, .list = list, .problems = problems, .unknown = json_object()};
     tree_init(&tree);
     list->is_tree = true;
-    bool good = read_tree(&tree, format, list->is_record, contents, problems);
+    bool good = read_tree(&tree, format, contents, problems);
     if (good && tree_is_out_of_memory(&tree)) {
         problems_add(problems, 0, "out of memory");
     } else if (good) {

@@ -17,7 +17,7 @@ static const struct {
 } files[] = {
     {"# Use BLAKE3\n\nBecause it is fast.\n", "", "Use BLAKE3", ""},
     {"Use BLAKE3\n==========\n", "", "Use BLAKE3", ""},
-    {"Some words.\n\n## Late *heading* with `code` ##\n", "", "Late heading with code", ""},
+    {"Some words.\n\n# Late *heading* with `code` ##\n", "", "Late heading with code", ""},
     {"```\n# a comment\n```\n\n# Title\n", "", "Title", ""},
     {"---\nid: P-1\ntitle: \"Use: BLAKE3\"\ncategory: Core\nauthor: ada\n---\n# Other\n", "P-1",
      "Use: BLAKE3", "Core"},
@@ -33,6 +33,12 @@ static const struct {
      "003", "Talk more", "Core | Process"},
     {"# Talk\n\n- **ID:** P-3\n- **Category:** Ops\n- other\n", "P-3", "Talk", "Ops"},
     {"# Talk\n\n**Title** is a word here: no name.\n", "", "Talk", ""},
+    {"---\nname: bees\ntitle: Bees\ntitles: 2\nsummary: {a: b}\n---\n", "", "Bees", ""},
+    {"# Summary\n\nBees.\n", "", "", ""},
+    {"# Anlass\n\nBienen.\n\n# Kosten\n\nWenig.\n", "", "", ""},
+    {"# Bees\n\n# Summary\n\nTwo hives.\n\n# Costs\n", "", "Bees", ""},
+    {"+++\n# a comment\n+++\n# Bees\n", "", "Bees", ""},
+    {"Some words.\n\n## Costs\n", "", "", ""},
     {"no heading\n", "", "", ""},
 };
 
@@ -77,7 +83,7 @@ static void mistakes_have_their_line(void **state)
         {"---\nid: a b\n---\n# T\n", 2, "id \"a b\": use 1 to 64 letters"},
         {"---\nid: 1.2E+5\n---\n# T\n", 2, "a spreadsheet changed this to a number"},
         {"---\nid: P-1\ntitle: A\n\n# T\n", 0, "the front matter has no end"},
-        {"---\ncategry: Core\n---\n# T\n", 2, "did you mean category?"},
+        {"---\ncategory: [a, b]\n---\n# T\n", 2, "category: write one text"},
     };
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct proposal_about about = {.id = ""};
