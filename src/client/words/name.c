@@ -147,13 +147,13 @@ bool words_has_random_id(const char *text)
     return false;
 }
 
-const char *words_with_names(struct scope *scope, const char *text)
+static const char *replace_ids(struct scope *scope, const char *text, bool only_mentions)
 {
     struct builder named = builder_begin(scope);
     const char *rest = text;
     for (const char *at = text; *at != '\0'; at++) {
-        bool is_address = at > text && (at[-1] == '/' || at[-1] == '=');
-        size_t size = *at == 'm' && !is_address ? random_id_size(text, at) : 0;
+        bool is_wanted = !only_mentions || (at > text && at[-1] == '@');
+        size_t size = *at == 'm' && is_wanted ? random_id_size(text, at) : 0;
         if (size > 0) {
             builder_add_slice(&named, slice_of(rest, (size_t)(at - rest)));
             builder_add(&named,
@@ -163,6 +163,16 @@ const char *words_with_names(struct scope *scope, const char *text)
     }
     builder_add(&named, rest);
     return named.text;
+}
+
+const char *words_with_names(struct scope *scope, const char *text)
+{
+    return replace_ids(scope, text, false);
+}
+
+const char *words_with_mentions(struct scope *scope, const char *text)
+{
+    return replace_ids(scope, text, true);
 }
 
 static const char *with_distinction(struct answer member, const char *name)

@@ -30,8 +30,11 @@ void words_begin_document(struct scope *scope, struct source *source);
 /* Returns whether a text has an id that Conclave has drawn at random, such as "v-7k2m9xq4". */
 bool words_has_random_id(const char *text);
 
-/* Returns a text with the name of each member in place of their random id, except in addresses. */
+/* Returns a sentence of the program with names in place of the random ids of members. */
 const char *words_with_names(struct scope *scope, const char *text);
+
+/* Like words_with_names, for a member's text: only mentions change, which were typed as names. */
+const char *words_with_mentions(struct scope *scope, const char *text);
 
 /* Returns the name, or else the id, of an item of member.list. In a document, adds what tells the
  * member from others of that name. */

@@ -86,6 +86,10 @@ static void write_group(struct layout *layout, struct answer group)
     builder_format(&title, " wrote %s as %s", is_same ? "the same" : "nearly the same",
                    words_name(layout->scope, WORDS_MEMBER, answer_text(group, "of")));
     const char *alike = is_same ? "" : count == 1 ? "{percent} % alike" : "from {percent} % alike";
+    const char *poll = answer_text(group, "poll");
+    if (!layout_shows_id(layout, poll)) {
+        builder_format(&title, " on %s", words_name(layout->scope, WORDS_POLL, poll));
+    }
     const struct layout_item item = {.title = title.text,
                                      .id = answer_format(group, "{poll}/{question}"),
                                      .status = answer_format(group, alike)};

@@ -301,7 +301,7 @@ static void add_notes(struct minute_taker *taker, struct answer sections)
         (void)minute_taker_entry(taker, entries, answer_u64(note, "time"),
                                  words_name(scope, WORDS_MEMBER, answer_text(note, "author")),
                                  answer_has(note, "body")
-                                     ? words_with_names(scope, answer_text(note, "body"))
+                                     ? words_with_mentions(scope, answer_text(note, "body"))
                                      : words_say(scope, "minutes.hidden_note"));
     }
     end_list(taker, &notes);

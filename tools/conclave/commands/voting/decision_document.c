@@ -8,6 +8,7 @@
 #include "client/words/attached.h"
 #include "client/words/count.h"
 #include "client/words/effect.h"
+#include "client/words/figures.h"
 #include "client/words/formula.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
@@ -228,7 +229,9 @@ static void add_outcome(cmark_node *document, const struct account *account)
         block_text(line, "No option was chosen, because ");
     }
     const char *reason = answer_text(decision, "reason");
-    block_line(line, "%s.", reason[0] == '\0' ? answer_text(decision, "text") : reason);
+    const char *count = answer_text(decision, "text");
+    count = words_has_random_id(count) ? words_figures(account->question) : count;
+    block_line(line, "%s.", reason[0] == '\0' ? count : reason);
     block_line(block_add(document, CMARK_NODE_PARAGRAPH), "Rule: %s version %s: %s.",
                answer_text(tally, "policy"), answer_text(tally, "policy_version"),
                words_formula(answer_at(tally, "rule")));

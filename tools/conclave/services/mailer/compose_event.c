@@ -181,7 +181,7 @@ static const char *say_comments(struct draft *draft, struct answer item)
         words_add(names, answer_contains(names, "", name) ? "" : name);
         if (++count <= COMMENTS_QUOTED && draft_may_quote(draft)) {
             builder_format(&quotes, "\n  %s", words_say(scope, "mail.comment", "name", name));
-            draft_quote(draft, &quotes, words_with_names(scope, answer_text(comment, "body")));
+            draft_quote(draft, &quotes, words_with_mentions(scope, answer_text(comment, "body")));
         }
     }
     if (count == 0 || answer_is(draft->member, "status", "suspended")) {
