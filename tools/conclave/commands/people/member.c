@@ -4,6 +4,7 @@
 #include "client/constitution/effect_preview.h"
 #include "client/constitution/removal.h"
 #include "client/words/group.h"
+#include "client/words/name.h"
 #include "common/base/commas.h"
 #include "common/base/state_version.h"
 #include "common/json/convert.h"
@@ -351,6 +352,12 @@ static int run_leave(struct cli *cli)
     return cli_done(cli, reply, "you have left the group");
 }
 
+static const char *name_text(struct answer member, void *context)
+{
+    (void)context;
+    return answer_is(member, "name", "") ? "" : words_member(member);
+}
+
 static const char *status_text(struct answer member, void *context)
 {
     (void)context;
@@ -369,7 +376,7 @@ static enum output_style status_style(struct answer member)
 
 static const struct listing_column columns[] = {
     {"ID", OUTPUT_LEFT, "{id}"},
-    {"NAME", OUTPUT_SHRINK, "{name}"},
+    {"NAME", OUTPUT_SHRINK, .text = name_text},
     {"KIND", OUTPUT_LEFT, "{kind}"},
     {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
     {"STATUS", OUTPUT_LEFT, .text = status_text, .style = status_style},
@@ -389,6 +396,7 @@ static int run_list(struct cli *cli)
     if (!cli->output.json && file.json == NULL && source->code != CONCLAVE_OK) {
         return cli->status;
     }
+    words_begin_document(&cli->scope, source); /* so that namesakes read as on the pages */
     const struct listing listing = {.method = "member.list",
                                     .cursor = "id",
                                     .schema = "members",

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "client/words/count.h"
 #include "common/base/decimal.h"
 #include "commands/voting/option_words.h"
 
@@ -16,19 +15,16 @@ static void print_options(const struct output *output, struct answer question)
         const char *id = answer_text(option, "id");
         const char *title = answer_text(option, "title");
         bool same = strcasecmp(id, title) == 0 || (numbered && strcmp(id, "none") == 0);
-        bool has_namesake = strcmp(result_name(question, id), title) != 0;
-        const char *named = answer_format(
-            option, has_namesake ? "{title} ({id}[, the member {member}])" : "{title} ({id})");
         if (numbered) {
             output_print(output, OUTPUT_ACCENT, "  %3zu  ", option_index + 1);
         } else {
             output_print(output, OUTPUT_PLAIN, "    - ");
         }
-        output_words(output, numbered ? 7 : 6,
-                     scope_join(option.scope, ": ", same ? title : named,
-                                answer_has(option, "withdrawn")
-                                    ? "withdrawn, cannot win"
-                                    : answer_text(option, "description")));
+        output_words(
+            output, numbered ? 7 : 6,
+            scope_join(option.scope, ": ", same ? title : answer_format(option, "{title} ({id})"),
+                       answer_has(option, "withdrawn") ? "withdrawn, cannot win"
+                                                       : answer_text(option, "description")));
     }
 }
 
