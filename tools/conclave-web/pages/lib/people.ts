@@ -60,6 +60,9 @@ export const statusWords = (status: Status) =>
     trustee: t('Trustee'),
   })[status];
 
+/** Returns whether an invitation can work. It does not for somebody who is suspended or has left. */
+export const canJoin = (status?: string | null) => status === 'active' || status === 'applicant';
+
 type Standing = Pick<Api.Member, 'status' | 'roles' | 'kind'>;
 
 /** Returns whether the member has the power `nodes` while there is no constitution. */

@@ -10,7 +10,7 @@ import { askToJoin, joinWith, submitBy, whose } from '../lib/enrol.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { loadAllSentences, locale, t, tx } from '../lib/language.tsx';
 import { hasWebAuthn } from '../lib/passkey.ts';
-import { callingName, NAME_MAX } from '../lib/people.ts';
+import { callingName, canJoin, NAME_MAX } from '../lib/people.ts';
 import { navigate, useFragment } from '../lib/router.ts';
 import { leavePasskeys } from '../lib/site.ts';
 import { dateTime, deadlineOf, longDate } from '../lib/time.tsx';
@@ -243,7 +243,7 @@ function Spent(props: Props) {
   const { state, since, until, inviter, name, status } = props.found;
   const rule = useHello()?.way_back;
   const values = { name, inviter: inviter?.name || inviter?.id, time: dateTime(Number(since)) };
-  const isGone = state === 'expired' && status !== 'active' && status !== 'applicant';
+  const isGone = (state === 'expired' || state === 'valid') && !canJoin(status);
   if (!inviter || state === 'ended' || isGone)
     return (
       <>
@@ -319,7 +319,7 @@ function Known({ link, found, reload }: Omit<Props, 'other'>) {
   const props = { link, found, reload, other: here, borrow: () => setBorrows(true) };
   const View = isOpen
     ? OpenLink
-    : found.state !== 'valid' && !found.joins_late
+    : (found.state !== 'valid' && !found.joins_late) || (found.inviter && !canJoin(found.status))
       ? Spent
       : found.inviter
         ? Invitation

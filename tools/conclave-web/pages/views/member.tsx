@@ -11,6 +11,7 @@ import { t, tx } from '../lib/language.tsx';
 import { membersSpelled } from '../lib/member_id.ts';
 import {
   aboutMember,
+  canJoin,
   keysInForce,
   kindWords,
   sparesInForce,
@@ -118,8 +119,7 @@ function Head({ member }: { member: Api.MemberGetAnswer }) {
 function Invited({ member, reader }: { member: Api.MemberGetAnswer; reader: Reader }) {
   const { id, name, invitation } = member;
   const cluster = useConstitution().value;
-  const hasLeft = member.status === 'retired' || member.status === 'revoked';
-  if (member.joined !== false || !invitation || hasLeft) return null;
+  if (member.joined !== false || !invitation || !canJoin(member.status)) return null;
   const { by, until, waiting } = invitation;
   const invites = mayInvite(reader, member);
   const isLate = joinsLate(cluster, member);

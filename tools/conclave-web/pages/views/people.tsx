@@ -16,7 +16,14 @@ import {
 } from '../lib/members.ts';
 import { bearersOf, distinctionOf } from '../lib/names.ts';
 import { usePages } from '../lib/pages.ts';
-import { foldedName, kindWords, NAME_MAX, standingWords, statusWords } from '../lib/people.ts';
+import {
+  canJoin,
+  foldedName,
+  kindWords,
+  NAME_MAX,
+  standingWords,
+  statusWords,
+} from '../lib/people.ts';
 import { useConstitution, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { useSettled } from '../lib/settled.ts';
@@ -37,7 +44,7 @@ const PAGE = 100;
 
 const labels = (member: Api.Member) => [...member.roles, ...member.classes];
 const isInvited = ({ joined, status }: Pick<Api.Member, 'joined' | 'status'>) =>
-  joined === false && (status === 'active' || status === 'applicant');
+  joined === false && canJoin(status);
 
 /** What each parameter of the address is compared with. */
 const FILTERS: Record<string, (member: Api.Member) => string[]> = {
