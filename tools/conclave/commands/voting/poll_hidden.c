@@ -20,11 +20,8 @@
 /* Returns whether the option --MODE, or `MODE: true` in the file, asks for this mode. */
 static bool read_mode(struct cli *cli, json_t *poll, const char *mode)
 {
-    map_file_flag(poll, mode);
     bool is_given = args_given(&cli->args, mode) || json_is_true(json_object_get(poll, mode));
-    if (json_is_boolean(json_object_get(poll, mode))) { /* the cluster refuses any other value */
-        (void)json_object_del(poll, mode);
-    }
+    (void)json_object_del(poll, mode);
     return is_given;
 }
 

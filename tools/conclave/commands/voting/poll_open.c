@@ -151,6 +151,19 @@ static int read_delegation(struct cli *cli, json_t *poll)
 /* Converts the short forms and the numbers in the poll of a file. Returns 0 or the exit status. */
 static int expand_file(struct cli *cli, json_t *poll)
 {
+    for (const char *const *key = (const char *const[]){"sealed", "secret", NULL}; *key != NULL;
+         key++) {
+        map_file_flag(poll, *key);
+        const json_t *flag = json_object_get(poll, *key);
+        if (flag != NULL && !json_is_boolean(flag)) {
+            map_file_point(cli, poll, *key);
+            return cli_usage(cli, "%s must be true or false", *key);
+        }
+    }
+    if (json_object_get(poll, "questions") != NULL && poll_questions_given(&cli->args)) {
+        map_file_point(cli, poll, "questions");
+        return cli_usage(cli, "the file and the command line both have questions: leave one out");
+    }
     convert_restore_integers(poll, text_keys);
     map_file_flag(json_object_get(poll, "delegation"), "quorum");
     map_file_flag(poll, "time_back");

@@ -1,8 +1,10 @@
 /* See map_file.h. */
 #include "shell/files/map_file.h"
 
+#include <ctype.h>
 #include <string.h>
 
+#include "client/answer/answer.h"
 #include "common/json/saved_json.h"
 #include "shell/files/input_file.h"
 
@@ -96,6 +98,44 @@ static bool has_map(const struct tree *tree, struct problems *problems)
     return root != NULL && root->kind == TREE_MAP;
 }
 
+/* Returns the part of a line before a comment that begins like "#12", or nothing. */
+static struct slice before_number_sign(struct slice line)
+{
+    for (size_t i = 1; i + 1 < line.size; i++) {
+        if (line.data[i] == '#' && line.data[i - 1] == ' ') {
+            return slice_of(line.data, isdigit(line.data[i + 1]) ? i - 1 : 0);
+        }
+    }
+    return slice_of("", 0);
+}
+
+/* YAML reads `title: Motion #12` as "Motion" and a comment, and the rest would be lost for good. */
+static bool check_number_signs(const struct tree *tree, struct slice text,
+                               struct problems *problems)
+{
+    size_t problems_before = problems_count(problems);
+    struct slice before = {};
+    uint32_t line = 0;
+    for (uint32_t i = 0; i < tree->nodes.size / sizeof(struct tree_node); i++) {
+        const struct tree_node *node = tree_node(tree, i);
+        for (; line < node->line && text.size > 0; line++) {
+            const uint8_t *end = memchr(text.data, '\n', text.size);
+            size_t size = end == NULL ? text.size : (size_t)(end - text.data) + 1;
+            before = before_number_sign(slice_of(text.data, size));
+            text = slice_of(text.data + size, text.size - size);
+        }
+        struct slice value = node->kind == TREE_TEXT ? tree_text(tree, node) : slice_of("", 0);
+        if (node->line == line && value.size > 0 && value.size <= before.size &&
+            memcmp(before.data + before.size - value.size, value.data, value.size) == 0) {
+            problems_add(problems, line,
+                         "# would cut this value off: put the whole text in quotes, or a blank "
+                         "after # for a comment");
+            before.size = 0;
+        }
+    }
+    return problems_count(problems) == problems_before;
+}
+
 bool map_file_read_tree(struct tree *tree, struct buffer *text, bool *is_json,
                         struct problems *problems)
 {
@@ -111,7 +151,8 @@ bool map_file_read_tree(struct tree *tree, struct buffer *text, bool *is_json,
     } else if (syntax == TREE_JSON) {
         problems_add(problems, (unsigned)problem.line, "%s", problem.text);
         return false;
-    } else if (!tree_read_yaml(tree, buffer_slice(text), &limits, problems)) {
+    } else if (!tree_read_yaml(tree, buffer_slice(text), &limits, problems) ||
+               !check_number_signs(tree, buffer_slice(text), problems)) {
         return false;
     }
     if (tree_is_out_of_memory(tree)) {
@@ -127,7 +168,8 @@ static int read_yaml(struct cli *cli, struct map_file *file, struct slice text,
 {
     struct problems problems = {.file = file->path};
     const struct converting converting = {&file->tree, text_keys, &problems};
-    if (tree_read_yaml(&file->tree, text, &limits, &problems) && has_map(&file->tree, &problems)) {
+    if (tree_read_yaml(&file->tree, text, &limits, &problems) && has_map(&file->tree, &problems) &&
+        check_number_signs(&file->tree, text, &problems)) {
         file->value = json_of(&converting, tree_node(&file->tree, 0), false);
     }
     int status = problems_report(cli, &problems, "nothing was changed");
@@ -154,13 +196,32 @@ static int read_contents(struct cli *cli, struct map_file *file, struct buffer *
                : cli_error(cli, CONCLAVE_USAGE, "", "%s: not a JSON object", file->path);
 }
 
+/* Returns a better message if the cluster refuses the type of a field that has no value. */
+static const char *explain_empty(const struct tree *tree, struct scope *scope, unsigned line,
+                                 const char *message, const json_t *reply)
+{
+    struct answer refusal = answer_borrow(scope, reply);
+    if (strncmp(answer_text(refusal, "reason"), "field_not_", strlen("field_not_")) != 0) {
+        return message;
+    }
+    const char *field = answer_text(refusal, "details.field");
+    for (uint32_t i = 0; i < tree->nodes.size / sizeof(struct tree_node); i++) {
+        const struct tree_node *node = tree_node(tree, i);
+        if (node->kind == TREE_EMPTY && node->key_line == line &&
+            slice_is_text(tree_key(tree, node), field)) {
+            return scope_format(scope, "%s has no value: write one, or remove the field", field);
+        }
+    }
+    return message;
+}
+
 static const char *locate(const struct map_file *file, struct scope *scope, enum conclave_code code,
                           const char *message, const json_t *reply)
 {
     unsigned line = map_file_line(file, code, message, reply);
-    return line == 0
-               ? message
-               : scope_format(scope, "%s:%u: %s", scope_safe(scope, file->path), line, message);
+    return line == 0 ? message
+                     : scope_format(scope, "%s:%u: %s", scope_safe(scope, file->path), line,
+                                    explain_empty(&file->tree, scope, line, message, reply));
 }
 
 int map_file_open(struct cli *cli, struct map_file *file, const char *path,

@@ -29,8 +29,8 @@ static const char *explain_line(struct slice text, size_t line)
                : "";
 }
 
-/* Returns a hint if the reported line, or the line before it, begins like a comment of another
- * language or like a list item of a word processor. Otherwise returns "". */
+/* Returns a hint if the reported line, the line before it or the file begins like a comment of
+ * another language or like a list item of a word processor. Otherwise returns "". */
 static const char *explain_start(struct slice text, size_t line)
 {
     static const char list[] = "; begin each item of a list with a hyphen (-) and a space";
@@ -42,7 +42,8 @@ static const char *explain_start(struct slice text, size_t line)
         {"— ", list}};
     bool is_indent = true;
     for (size_t i = 0, current = 0; i < text.size && current <= line; i++) {
-        for (size_t k = 0; is_indent && current + 1 >= line && k < sizeof starts / sizeof starts[0];
+        for (size_t k = 0;
+             is_indent && (i == 0 || current + 1 >= line) && k < sizeof starts / sizeof starts[0];
              k++) {
             size_t size = strlen(starts[k][0]);
             if (text.size - i >= size && memcmp(text.data + i, starts[k][0], size) == 0) {
