@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
-import { Cluster, binaryDirectory, until } from './support/cluster.mjs';
+import { Cluster, binaryDirectory, run, until } from './support/cluster.mjs';
 
 // Starts a server with an INI file. Returns a function that changes the file, reloads the server,
 // and resolves to the log's new lines once they match `last`.
@@ -39,6 +39,7 @@ test('settings and arguments', { timeout: 120_000 }, async (t) => {
   await t.test('`-` is never the name of a file', async () => {
     for (const line of [
       'backup save -',
+      'backup verify -',
       'backup save --incremental -',
       'backup save good --metrics -',
       'key new ada --key -',
@@ -61,6 +62,34 @@ test('settings and arguments', { timeout: 120_000 }, async (t) => {
     const endpoints = `${cluster.endpoint(1)} , ${cluster.endpoint(1)}, `;
     await cluster.json(['member', 'update', 'chair', '--class', 'east, west'], { endpoints });
     assert.deepEqual((await cluster.json(['member', 'show', 'chair'])).classes, ['east', 'west']);
+  });
+
+  await t.test("a poll's file is taken whole, or refused with the cause", async () => {
+    const questions = 'for: 1h\nquestions: [{id: q, title: Q, policy: simple-majority}]\n';
+    const open = (start, ...options) =>
+      cluster.conclave(['poll', 'open', 'p', '--file', '-', ...options], {
+        input: start + questions,
+      });
+    assert.match((await open('title:\n')).error, /:1: title has no value/);
+    assert.match((await open('title: Motion #12\n')).error, /:1: # would cut this value off/);
+    assert.match((await open('title: T\nsecret: yes\n')).error, /:2: secret must be true or false/);
+    assert.match(
+      (await open('title: T\n', '--question', 'r,title=R')).error,
+      /both have questions/,
+    );
+    assert.equal((await open('title: "Motion #12" #1 on the agenda\n')).status, 0);
+    assert.equal((await cluster.json(['poll', 'show', 'p'])).title, 'Motion #12');
+  });
+
+  await t.test('an empty value of a required setting is refused', async () => {
+    const file = path.join(cluster.directory, 'empty.ini');
+    fs.writeFileSync(file, '[cluster]\nendpoints =\n');
+    const { status, error } = await run(path.join(binaryDirectory, 'conclave-web'), [
+      '--config',
+      file,
+    ]);
+    assert.equal(status, 2);
+    assert.match(error, /empty\.ini:2: endpoints is empty/);
   });
 
   await t.test('a reload of a node names the changed settings', async (t) => {

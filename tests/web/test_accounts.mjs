@@ -324,7 +324,10 @@ test('what people read is what was decided', { timeout: 900_000 }, async (t) => 
   await t.test('printed minutes have a preamble once, and the accounts as a table', async () => {
     const html = await world.run('meeting', 'minutes', 'assembly', '--format', 'html');
     assert.equal(html.split(PREAMBLE).length, 2);
-    assert.match(html, /<td>Hall<\/td>\s*<td align="right"><\/td>\s*<td align="right" nowrap>2,750<\/td>/);
+    assert.match(
+      html,
+      /<td>Hall<\/td>\s*<td align="right"><\/td>\s*<td align="right" nowrap>2,750<\/td>/,
+    );
   });
 
   await t.test('a member of a new group gets the motions in one summary', async () => {

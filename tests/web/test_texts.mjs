@@ -7,6 +7,7 @@ import { pageModule } from './support/page_module.mjs';
 
 const { changesOf, shortened } = await pageModule('lib/changes.ts');
 const { answersOf, buttonWords, entriesOf, problemsOf } = await pageModule('lib/entries.ts');
+const { hasWords } = await pageModule('lib/folded.ts');
 const { apportion, hemicycle } = await pageModule('lib/hemicycle.ts');
 const { splitMentions, startedMention, withIds, withNames } = await pageModule('lib/mention.ts');
 const { nextId } = await pageModule('lib/next_id.ts');
@@ -213,4 +214,12 @@ test('a receipt shows every kind of answer', () => {
 test('a track is found for a category in any case', () => {
   const track = { track: { categories: ['routine', 'Money'] } };
   assert.deepEqual(['Routine', 'money ', 'other', ''].map((typed) => listedCategory(track, typed)), ['routine', 'Money', undefined, undefined]);
+});
+
+test('filters find letters and apostrophes as people type them', () => {
+  const title = 'Łeba or Tromsø: we don’t pay for the CHŒUR, the café or the Straße';
+  for (const word of ['leba', 'TROMSO', "don't", 'choeur', 'cafe', 'strasse'])
+    assert.ok(hasWords(title, [word]), word);
+  assert.ok(hasWords("Lodz can't", ['Łódź', 'can’t']));
+  assert.ok(!hasWords(title, ['leba', 'oslo']));
 });

@@ -7,9 +7,10 @@
 #include "common/base/bounded_file.h"
 #include "common/codec/saved_text.h"
 
-#define BLANKS        " \t"
-#define COMMENT_MARKS ";#"
-#define QUOTES        "\"'"
+#define BLANKS         " \t"
+#define COMMENT_MARKS  ";#"
+#define NO_BREAK_SPACE "\u00a0"
+#define QUOTES         "\"'"
 
 static bool is_one_of(char character, const char *characters)
 {
@@ -167,6 +168,11 @@ const char *ini_file_value(struct ini_file *file, enum ini_value_kind kind)
         *end = '\0';
         return value + 1;
     }
+    if (strstr(value, NO_BREAK_SPACE) != nullptr) {
+        ini_file_refuse(file, "%s: the value has a no-break space: replace it, or use quotes",
+                        file->key);
+        return nullptr;
+    }
     if (may_have_comment(value) || (kind == INI_PATH && comment != nullptr && value[0] != '\0')) {
         ini_file_refuse(file,
                         "%s: the ; or # could begin a comment or belong to the value: put the "
@@ -185,5 +191,6 @@ enum conclave_code ini_file_close(struct ini_file *file)
 
 const char *ini_file_quote(const char *value)
 {
-    return !may_have_comment(value) ? "" : strchr(value, '"') == nullptr ? "\"" : "'";
+    bool is_plain = !may_have_comment(value) && strstr(value, NO_BREAK_SPACE) == nullptr;
+    return is_plain ? "" : strchr(value, '"') == nullptr ? "\"" : "'";
 }

@@ -107,7 +107,7 @@ static enum conclave_code check_value(const struct setting_info *info, const cha
     case SETTING_CHOICE:
         return check_choice(info, text, where, error);
     case SETTING_TEXT:
-        if (text[0] == '\0' && info->default_value[0] != '\0') {
+        if (text[0] == '\0' && (info->required || info->default_value[0] != '\0')) {
             settings_error_set(error, "%s: %s is empty", where, info->key);
             return CONCLAVE_CONFIG;
         }

@@ -14,8 +14,8 @@ static const char *const input_options[] = {"anchor",      "effects",    "export
                                             "relay-login", "token-file", NULL};
 
 /* Groups and commands whose arguments can be standard input or output. */
-static const char *const stream_commands[] = {"backup verify", "constitution", "import election",
-                                              "policy",        "track",        NULL};
+static const char *const stream_commands[] = {"constitution", "import election", "policy", "track",
+                                              NULL};
 
 /* Groups and commands that write to standard output without --out. */
 static const char *const printing_commands[] = {"calendar", "export", "meeting", "report", NULL};

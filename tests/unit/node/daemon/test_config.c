@@ -172,6 +172,8 @@ static void test_wrong_lines_of_the_file(void **state)
         {"[node]\ndata_dir = /x/a ;b\n", ":2: data_dir: " TWO_READINGS},
         {"[node]\ndata_dir = /x; the fast disk\n", ":2: data_dir: " TWO_READINGS},
         {"[node]\ndata_dir = /o'neill # it's fast\n", ":2: data_dir: " TWO_READINGS},
+        {"[node]\nid =\u00a01\n",
+         ":2: id: the value has a no-break space: replace it, or use quotes"},
         {"[log]\nfile = -\n", ":2: file needs a path, not \"-\": leave it out to have none"},
         {"id = 1\n", ":1: the key \"id\" stands before any [section]"},
         {"[node]\nid\n", ":2: this is neither [section] nor key = value"},
