@@ -173,7 +173,7 @@ const refused = [
   ['names that differ after 256 bytes', plain.replaceAll(/Oriel|Pell/g, `${'x'.repeat(256)}$&`), [], /differ only after 256 bytes/],
   ['too many names, before the broken end of the file', lines('Choice 1', Array.from({ length: 2000 }, (_, i) => `n${i}`), '"'), [], /more than 1000 different names/],
   ['two vice presidents as two ranks', table('Timestamp,1st Vice President,2nd Vice President', (order, i) => [time(i), order.slice(0, 2)]), [], /several contests/],
-  ['a column for each voter', ',Ida,Tom,Kim\nOriel,1,2,2\nPell,2,1,1\n', [], /seem to be voters/],
+  ['a column for each voter', ',Ida,Tom,Kim\nOriel,1,2,2\nPell,2,1,1\n', [], /may be other questions, weights or voters/],
   ['a column for each ballot', 'Ballot 1,Ballot 2\nOriel,Pell\nPell,Oriel\n', [], /seem to be voters/],
   ['scores of which only one has a rank', google([3, 2, 1]), ['--map', '3=1'], /"1" is no rank.*--map "1=MEANING"/],
   ['a ranking with an unknown separator', table('Voter,Ranking', (order, i) => [i, order.join(' / ')]), ['--ranking', '2'], /no cell .* has several candidates/],
@@ -224,9 +224,9 @@ test('options take the whole name of a column of a grid', async () => {
   assert.deepEqual(none.options.filter(({ id }) => id !== 'none').map(({ title }) => title), ['Pell', 'Quince']);
 });
 
-for (const [header, ...options] of [[['Ann Ward', 'Pell', 'Jo Page'], '--candidates', '1-3'], [names.map((name) => `Do you approve of ${name}?`)]]) {
+for (const header of [['Ann Ward', 'Pell', 'Jo Page'], names.map((name) => `Do you approve of ${name}?`)]) {
   test(`counts the approvals of ${header}`, async () => {
-    const { questions: [{ result }] } = await count(table(`${header}`, (order) => ranks(order, ['Yes', 'Yes', 'No'])), [...APPROVAL, ...options]);
+    const { questions: [{ result }] } = await count(table(`${header}`, (order) => ranks(order, ['Yes', 'Yes', 'No'])), [...APPROVAL, '--candidates', '1-3']);
     assert.deepEqual(Object.values(result.approvals), ['4', '9', '5']);
   });
 }

@@ -495,12 +495,8 @@ static void files_beside_ballots(void **state)
         const char *file, *text;
         const char *problems;
     } cases[] = {
-        {"votes/ada.json~", "{}", ""},
-        {"votes/ada.json.bak", "{}", ""},
-        {"votes/ada.png", "", ""},
-        {"votes/ada.md", "I like it", ""},
-        {"votes/SHA256SUMS", "", ""},
-        {"votes/index.json", "{'files': ['ada.json'], 'total': 1}", ""},
+        {"votes/README.md", "How to vote", ""},
+        {"votes/ada.md", "I have changed my mind", "votes/ada.md "},
         {"votes/dan.json~", "{}", "votes/dan.json~ "},
         {"votes/dan.png", "", "votes/dan.png "},
         {"votes/dan.md", "No", "votes/dan.md "},

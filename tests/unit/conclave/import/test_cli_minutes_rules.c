@@ -54,7 +54,8 @@ static void the_most_special_threshold_counts(void **state)
          "0/0 0/0 2/3 ", "rules/approval_threshold minimum_votes "},
         {"{'special_thresholds': {'security & safety': 75}}", "{}", "0/0 0/0 2/3 ",
          "special_thresholds/security & safety "},
-        {"{'special_thresholds': {'budget': 75}}", "{}", "0/0 0/0 2/3 ", ""},
+        {"{'special_thresholds': {'budget': 75}}", "{}", "0/0 0/0 2/3 ",
+         "special_thresholds/budget "},
     };
     expect_rules(cases, sizeof cases / sizeof *cases);
 }
@@ -152,7 +153,6 @@ static void other_files_may_have_ballots_or_rules(void **state)
     } cases[] = {
         {"README.md", "# Minutes\n\nWe met on 3 May.\n", ""},
         {"rules.json", "{'voter': 'YOUR NAME', 'votes': [{'id': 'P-021', 'vote': 'yes'}]}", ""},
-        {"rules.json", "{'P-021': {'yes': 2, 'no': 1, 'majority': '67%'}}", ""},
         {"rules.json", "{'budget': {'majority': '67%'}}", "rules.json "},
         {"rules.json", "{'voting': {'threshold': 75}}", "rules.json "},
         {"rules.json", "{'authors': ['ada']}", ""},

@@ -11,11 +11,7 @@
 #include <stdio.h>
 
 #include "import/election/csv_table.h"
-#include "import/minutes_value.h"
 
-/* With more contests than this, join_later_ranks does not try to merge them, because it compares
- * every pair of contests. */
-#define JOINED_MAX 64u
 #define MARK_PARTS 6u /* parts of a name "Choice_1_1:Mayor:1:Vote For 1:Ann:Party" */
 
 struct csv_contest *csv_contest_add(struct csv_table *table, enum csv_role role, struct slice name)
@@ -51,16 +47,13 @@ bool csv_contest_is_ranking(const struct csv_contest *contest)
            (contest->list.is_complete && bag_count(&contest->first->values) > 1);
 }
 
-/* Moves the columns of a contest to another one, or to none. */
-static void give_up(struct csv_table *table, struct csv_contest *contest, struct csv_contest *to)
+/* Discards a contest, and frees its columns. */
+static void give_up(struct csv_table *table, struct csv_contest *contest)
 {
     for (size_t i = 0; i < table->count; i++) {
         struct csv_column *column = &table->columns[i];
         if (column->contest == contest) {
             column->contest = NULL;
-            if (to != NULL) {
-                csv_contest_join(to, column);
-            }
         }
     }
     contest->count = 0;
@@ -178,68 +171,6 @@ static void add_rank(struct csv_table *table, struct csv_column *column)
     csv_contest_join(contest, column);
 }
 
-static bool share_a_value(const struct csv_column *a, const struct csv_column *b)
-{
-    for (size_t i = 0; i < bag_count(&a->values); i++) {
-        for (size_t j = 0; j < bag_count(&b->values); j++) {
-            if (slice_equal(csv_column_value(a, i), csv_column_value(b, j))) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* Returns whether the columns of `part` can be later ranks of `whole`, although their names are
- * worded differently. They can if `whole` lacks these ranks, and has the same candidates in its
- * first rank or in the preceding rank. */
-static bool continues(const struct csv_table *table, const struct csv_contest *whole,
-                      const struct csv_contest *part)
-{
-    bool shares = sums_of(table, part).filled == 0;
-    for (size_t i = 0; i < table->count; i++) {
-        const struct csv_column *column = &table->columns[i];
-        if (column->contest == part && has_rank(whole, column->rank)) {
-            return false;
-        }
-        if (column->contest == whole && !shares &&
-            (column->rank == 1 || column->rank + 1 == part->first->rank)) {
-            shares = share_a_value(column, part->first);
-        }
-    }
-    return shares;
-}
-
-/* Joins each contest without a first rank to the only contest that it can continue. */
-static void join_later_ranks(struct csv_table *table)
-{
-    bool begins[JOINED_MAX];
-    if (table->contest_count > JOINED_MAX) {
-        return;
-    }
-    for (size_t i = 0; i < table->contest_count; i++) {
-        const struct csv_contest *contest = &table->contests[i];
-        begins[i] = contest->role == CSV_RANK && contest->is_sure && has_rank(contest, 1);
-    }
-    for (size_t i = 0; i < table->contest_count; i++) {
-        struct csv_contest *part = &table->contests[i];
-        struct csv_contest *whole = NULL;
-        size_t count = 0;
-        if (part->role != CSV_RANK || !part->is_sure || begins[i]) {
-            continue;
-        }
-        for (size_t j = 0; j < table->contest_count && count < 2; j++) {
-            if (begins[j] && continues(table, &table->contests[j], part)) {
-                whole = &table->contests[j];
-                count++;
-            }
-        }
-        if (count == 1) {
-            give_up(table, part, whole);
-        }
-    }
-}
-
 /* Returns whether the cells fit columns of ranks: they are names, or numbers of candidates. */
 static bool are_ranks(const struct csv_table *table, struct csv_contest *contest)
 {
@@ -273,11 +204,10 @@ static void find_ranks(struct csv_table *table)
             add_rank(table, column);
         }
     }
-    join_later_ranks(table);
     for (size_t i = 0; i < table->contest_count; i++) {
         struct csv_contest *contest = &table->contests[i];
         if (contest->role == CSV_RANK && contest->count > 0 && !are_ranks(table, contest)) {
-            give_up(table, contest, NULL);
+            give_up(table, contest);
         }
     }
 }
@@ -369,7 +299,7 @@ static void find_grids(struct csv_table *table)
         struct csv_contest *contest = &table->contests[i];
         if (contest->count == 1) { /* a single column such as "Ann [Labour]" is not a grid */
             contest->first->label = slice_of_text(contest->first->name);
-            give_up(table, contest, NULL);
+            give_up(table, contest);
         }
     }
 }
@@ -473,42 +403,8 @@ static void find_candidates(struct csv_table *table)
         sums = sums_of(table, both[i]);
         if (sums.highest == 0 ||
             ((sums.columns < 2 || sums.highest > count) && has_other_contest(table, both[i]))) {
-            give_up(table, both[i], NULL);
+            give_up(table, both[i]);
         }
-    }
-}
-
-/* Returns the opening words of a yes/no question, or an empty slice: "Do you approve" of "Do you
- * approve of Ann?", or "Should we" of "Should we buy a boat?". */
-static struct slice opening_of(const struct csv_column *column)
-{
-    struct slice rest = slice_of_text(column->name);
-    (void)csv_split(&rest, " ");
-    if (slice_is_text(csv_split(&rest, " "), "you")) {
-        char verb[CSV_SAMPLE_BYTES];
-        election_copy_text(verb, sizeof verb, csv_split(&rest, " "));
-        rest.size = minutes_key_is(verb, "approve|support|vote|accept|endorse") ? rest.size : 0;
-    }
-    return slice_of(column->name, rest.size == 0 ? 0 : strlen(column->name) - rest.size);
-}
-
-/* If the table has no other contest, makes one from the yes/no questions that begin with the same
- * words. */
-static void find_questions(struct csv_table *table)
-{
-    struct csv_contest *contest = csv_contest_add(table, CSV_CANDIDATE, slice_of(NULL, 0));
-    contest->is_sure = true;
-    bool is_alike = table->election->method == TALLY_APPROVAL && !has_other_contest(table, contest);
-    for (size_t i = 0; i < table->count && is_alike; i++) {
-        struct csv_column *column = &table->columns[i];
-        if (is_free(column) && column->cells[CSV_YES] + column->cells[CSV_NO] > 0 &&
-            opening_of(column).size > 0) {
-            csv_contest_join(contest, column);
-            is_alike = slice_equal(opening_of(column), opening_of(contest->first));
-        }
-    }
-    if (!is_alike || contest->count < 2) {
-        give_up(table, contest, NULL);
     }
 }
 
@@ -520,12 +416,11 @@ void csv_contests_find(struct csv_table *table)
     find_grids(table);
     find_lists(table);
     find_candidates(table);
-    find_questions(table);
     for (size_t i = 0; i < table->contest_count; i++) {
         struct csv_contest *contest = &table->contests[i];
         if (contest->count > 0 && contest->role != CSV_MARK &&
             sums_of(table, contest).filled == 0) {
-            give_up(table, contest, NULL);
+            give_up(table, contest);
         }
     }
 }

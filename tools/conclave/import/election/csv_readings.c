@@ -166,28 +166,23 @@ static bool check_cells(struct csv_table *table)
                             first->shown);
 }
 
-/* Returns whether the columns seem to be voters and the rows candidates. Either the column names
- * say so, or each column ranks the rows and the rows are too few to rank the columns. */
+/* Returns whether the names of the columns say that they are voters, and the rows candidates. */
 static bool is_transposed(const struct csv_table *table)
 {
     const struct csv_contest *contest = table->chosen;
     bool are_named = contest->count > 1;
-    bool are_rankings = contest->role == CSV_CANDIDATE && !contest->is_sure && table->rows > 1 &&
-                        contest->count > table->rows && contest->count < table->count;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
         if (column->contest == contest) {
             are_named = are_named && !column->rank_name.is_sure &&
                         minutes_key_is(column->rank_name.stem, "voter|ballot|member|judge|juror");
-            are_rankings = are_rankings && column->highest == column->filled &&
-                           bag_count(&column->values) == column->filled;
         }
     }
     const struct csv_column *first = &table->columns[0];
     bool has_candidate_rows =
         contest->role == CSV_CANDIDATE && first->contest == nullptr && !first->is_without &&
         minutes_key_is(first->name, "candidate|candidates|nominee|nominees|option|options");
-    return has_candidate_rows || are_named || (are_rankings && contest->has_ranks);
+    return has_candidate_rows || are_named;
 }
 
 static bool check_contest(struct csv_table *table)

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "common/codec/utf8.h"
 #include "common/json/convert.h"
 #include "import/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
@@ -52,13 +53,8 @@ const char *minutes_map(struct minutes *minutes, const char *name)
  * within a character. */
 static size_t fitting_size(struct slice text, size_t most_bytes)
 {
-    if (text.size <= most_bytes) {
-        return text.size;
-    }
-    while (most_bytes > 0 && (text.data[most_bytes] & 0xc0u) == 0x80u) {
-        most_bytes--;
-    }
-    return most_bytes;
+    return text.size <= most_bytes ? text.size
+                                   : codec_utf8_whole(slice_of(text.data, most_bytes)).size;
 }
 
 __attribute__((format(printf, 2, 0))) static const char *message_of(struct scope *scope,

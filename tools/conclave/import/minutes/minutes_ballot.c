@@ -5,7 +5,6 @@
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "shell/files/directory.h"
 #include "import/minutes_id.h"
@@ -211,18 +210,6 @@ static bool counts_once(struct minutes *minutes, const struct minutes_ballot *ba
 
 /* --- The files --- */
 
-/* Returns whether a JSON file lists or sums up the ballots: "index.json", without a voter and
- * answers. */
-static bool is_summary(const struct minutes *minutes, const char *name, const json_t *root)
-{
-    static const char *const starts[] = {"index.", "summary.", "manifest."};
-    bool found = false;
-    for (size_t i = 0; i < sizeof starts / sizeof *starts && !found; i++) {
-        found = strncasecmp(name, starts[i], strlen(starts[i])) == 0;
-    }
-    return found && minutes_field(root, keys_voter) == NULL && !minutes_has_answers(minutes, root);
-}
-
 static enum conclave_code read_ballot(struct minutes *minutes, const char *name,
                                       struct buffer *manifest)
 {
@@ -238,8 +225,6 @@ static enum conclave_code read_ballot(struct minutes *minutes, const char *name,
     bool is_valid = false;
     if (ballot.root != NULL && minutes_skips(minutes, ballot.file)) {
         minutes_add_problem(minutes, ballot.file, NULL, NULL, "--skip names it");
-    } else if (ballot.root != NULL && is_summary(minutes, name, ballot.root)) {
-        minutes_note(minutes, ballot.file, "passed over: it has no voter and no answers");
     } else if (ballot.root != NULL) {
         is_valid = read_voter(minutes, &ballot) && counts_once(minutes, &ballot) &&
                    is_same_round(minutes, &ballot) && is_same_minute(minutes, &ballot) &&
@@ -268,50 +253,13 @@ static bool is_visible(const char *name)
            strcasecmp(name, "desktop.ini") != 0;
 }
 
-/* Returns whether the name of a file beside the ballots shows that it is not a ballot, but a text
- * about them or a signature. */
-static bool is_no_ballot(const char *name)
-{
-    static const char *const starts[] = {"readme",     "license",    "notes",    "index.",
-                                         "screenshot", "sha256sums", "checksums"};
-    static const char *const ends[] = {".sig", ".asc", ".minisig", ".sha256"};
-    bool found = is_template(name);
-    for (size_t i = 0; i < sizeof starts / sizeof *starts && !found; i++) {
-        found = strncasecmp(name, starts[i], strlen(starts[i])) == 0;
-    }
-    const char *end = strrchr(name, '.');
-    for (size_t i = 0; i < sizeof ends / sizeof *ends && !found; i++) {
-        found = end != NULL && strcasecmp(end, ends[i]) == 0;
-    }
-    return found;
-}
-
-/* Returns whether a file is a backup, a picture or an explanation of a ballot that is there:
- * "ada.json~" or "ada.png" beside "ada.json". */
-static bool is_copy(const struct minutes *minutes, struct scope *scope, const char *name)
-{
-    static const char *const ends[] = {".bak", ".orig", ".png", ".jpg", ".jpeg", ".pdf", ".md"};
-    const char *end = strrchr(name, '.');
-    size_t size = strlen(name);
-    bool found = size > 0 && name[size - 1] == '~';
-    size -= found ? 1 : 0;
-    for (size_t i = 0; i < sizeof ends / sizeof *ends && !found; i++) {
-        found = end != NULL && strcasecmp(end, ends[i]) == 0;
-        size = found ? (size_t)(end - name) : size;
-    }
-    bool json = size > 5 && strncasecmp(name + size - 5, ".json", 5) == 0;
-    const char *path = scope_format(scope, "%s/votes/%.*s%s", minutes->directory, (int)size, name,
-                                    json ? "" : ".json");
-    return found && access(path, F_OK) == 0;
-}
-
-/* Reports a file or folder whose name does not end in .json. It is a problem if it may be a ballot
- * ("ada.json.txt", "ada.csv") or have ballots in it ("round2"), else a note. */
+/* Reports a file or folder whose name does not end in .json. Unless it is a README or a template,
+ * it may be a ballot ("ada.json.txt", "ada.csv") or have ballots in it ("round2"). */
 static void pass_over(struct minutes *minutes, const char *name)
 {
     struct scope scope = {.parent = &minutes->scope};
     const char *file = scope_format(&scope, "votes/%s", name);
-    if (!is_no_ballot(name) && !is_copy(minutes, &scope, name)) {
+    if (!is_template(name) && strncasecmp(name, "readme", 6) != 0) {
         minutes_add_problem(minutes, file, NULL, NULL,
                             "not read, because ballots are files in votes/ that end in .json: save "
                             "it so, or leave it out with --skip %s",

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/bounded_file.h"
 #include "import/minutes/minutes_internal.h"
 
 /* Returns the path of the only file whose name differs from that in `path` in letter case. Returns
@@ -28,24 +29,6 @@ static const char *find_other_case(struct scope *scope, const char *path)
     }
     closedir(directory);
     return count == 1 ? found : NULL;
-}
-
-static bool read_all(int descriptor, struct buffer *contents)
-{
-    for (;;) {
-        uint8_t *at = buffer_reserve(contents, 16384);
-        if (at == NULL) {
-            return false;
-        }
-        ssize_t got = read(descriptor, at, 16384);
-        if (got < 0 && errno == EINTR) {
-            continue;
-        }
-        if (got <= 0) {
-            return got == 0;
-        }
-        contents->size += (size_t)got;
-    }
 }
 
 /* Returns a file descriptor, or -1 with errno set. */
@@ -76,19 +59,19 @@ bool minutes_read_file(const struct minutes *minutes, const char *file, struct b
         return false;
     }
     struct stat about;
-    if (fstat(descriptor, &about) != 0 || !S_ISREG(about.st_mode)) {
+    FILE *stream = fstat(descriptor, &about) == 0 && S_ISREG(about.st_mode)
+                       ? fdopen(descriptor, "rb")
+                       : nullptr;
+    if (stream == nullptr) {
         close(descriptor);
         errno = EINVAL;
         return false;
     }
-    bool good = read_all(descriptor, contents);
-    if (!good && contents->status == CONCLAVE_TOO_LARGE) {
-        errno = EFBIG;
-    }
-    int saved = errno;
-    close(descriptor);
-    errno = saved;
-    return good;
+    enum conclave_code code = bounded_file_read(stream, MINUTES_FILE_BYTES, contents);
+    int error = code == CONCLAVE_TOO_LARGE ? EFBIG : errno;
+    (void)fclose(stream);
+    errno = error;
+    return code == CONCLAVE_OK;
 }
 
 /* Adds a file to the manifest, as a line of sha256sum: "HASH  FILE". */

@@ -38,14 +38,6 @@ static bool is_repeated(const struct minutes *minutes, struct minutes_share shar
     return found;
 }
 
-/* Returns whether the key "majority" reports a result instead of a threshold, because it stands
- * beside a count: {"yes": 2, "no": 1, "majority": "67%"}. */
-static bool is_result(const json_t *object, const char *key)
-{
-    return minutes_key_is(key, "majority") &&
-           minutes_field(object, "yes|votes|votes_for|passed|outcome") != NULL;
-}
-
 /* Returns a rule in a JSON value that was not read, as "KEY": VALUE, or NULL. */
 static const char *find_rule(struct minutes *minutes, const json_t *value)
 {
@@ -62,7 +54,7 @@ static const char *find_rule(struct minutes *minutes, const json_t *value)
         struct minutes_share share;
         const char *text = json_string_value(item);
         bool amount = text != NULL ? strpbrk(text, "0123456789") != NULL : json_is_number(item);
-        if (found == NULL && amount && minutes_is_rule(key, item) && !is_result(value, key) &&
+        if (found == NULL && amount && minutes_is_rule(key, item) &&
             (minutes_share(item, &share) != NULL || !is_repeated(minutes, share))) {
             found = minutes_rule_text(&minutes->scope, key, item);
         }

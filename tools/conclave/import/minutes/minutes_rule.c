@@ -66,27 +66,6 @@ static void plain_category(const char *text, char plain[CATEGORY_BYTES])
     }
 }
 
-/* Returns whether two names of categories have a word in common, also as its plural, so that they
- * may mean the same. */
-static bool share_word(const char *left, const char *right)
-{
-    while (*left != '\0') {
-        size_t size = strcspn(left, " ");
-        for (const char *at = right; *at != '\0';) {
-            size_t other = strcspn(at, " ");
-            size_t both = size < other ? size : other;
-            bool plural = (size + 1 == other && at[size] == 's') ||
-                          (other + 1 == size && left[other] == 's');
-            if (both > 0 && (size == other || plural) && memcmp(left, at, both) == 0) {
-                return true;
-            }
-            at += other + (at[other] == ' ');
-        }
-        left += size + (left[size] == ' ');
-    }
-    return false;
-}
-
 /* --- Reading thresholds --- */
 
 /* Returns the name of a key for --skip and --map. A long name is cut, so that it can be typed. */
@@ -175,58 +154,6 @@ static const char *question_of(const struct minutes *minutes, const char *key)
     return place < 0 ? NULL : minutes->questions[place].id;
 }
 
-/* Returns the short text in a proposal that has a word in common with the key of a threshold, or
- * NULL: its category under another name ("type": "Security", "tags": ["security"]), its title, its
- * id. */
-static const char *text_like(const json_t *value, const char *key)
-{
-    size_t i;
-    const char *name;
-    const char *found = NULL;
-    json_t *item;
-    json_array_foreach(value, i, item)
-    {
-        found = found == NULL ? text_like(item, key) : found;
-    }
-    json_object_foreach((json_t *)value, name, item)
-    {
-        found = found == NULL ? text_like(item, key) : found;
-    }
-    char plain[CATEGORY_BYTES];
-    const char *text = json_string_value(value);
-    if (text != NULL && strlen(text) < sizeof plain) {
-        plain_category(text, plain);
-        found = share_word(plain, key) ? text : NULL;
-    }
-    return found;
-}
-
-/* Reports a threshold for an unknown question or category. It is a problem if it may apply to all
- * questions, or if the name resembles a category of these minutes. Otherwise it is a note. */
-static void pass_over(struct rules *rules, const struct rule *rule, const json_t *value)
-{
-    struct minutes *minutes = rules->minutes;
-    if (!json_is_null(value) &&
-        share_word("default all general standard normal other others any", rule->key)) {
-        minutes_add_problem(minutes, rule->file, rule->name, NULL,
-                            "%s names no category: if it is for all other proposals, write it as "
-                            "approval_threshold",
-                            rule->name);
-        return;
-    }
-    for (uint32_t i = 0; i < minutes->question_count; i++) {
-        const char *category = text_like(minutes->questions[i].proposal, rule->key);
-        if (category != NULL && !json_is_null(value)) {
-            minutes_add_problem(minutes, rule->file, rule->name, NULL,
-                                "%s names no category: if it is for \"%s\", write this as the "
-                                "proposals' \"category\" and as the key",
-                                rule->name, category);
-            return;
-        }
-    }
-    minutes_note(minutes, rule->file, "%s is for no question of these minutes", rule->name);
-}
-
 static void read_special(struct rules *rules, const char *file, const json_t *special)
 {
     const char *key;
@@ -261,12 +188,13 @@ static void read_special(struct rules *rules, const char *file, const json_t *sp
         }
         if (known) {
             add_rule(rules, &rule, value);
-        } else if (minutes_skips(rules->minutes, rule.name)) {
-            note_unused(rules, file, rule.name, value);
-            minutes_add_problem(rules->minutes, file, rule.name, NULL, "%s is named by --skip",
+        } else if (!json_is_null(value)) {
+            minutes_add_problem(rules->minutes, file, rule.name, nullptr,
+                                "%s names no question or category of these minutes: correct it, or "
+                                "leave it out. --map QUESTION/threshold=FRACTION gives a question "
+                                "its threshold",
                                 rule.name);
-        } else {
-            pass_over(rules, &rule, value);
+            note_unused(rules, file, rule.name, value);
         }
     }
 }
