@@ -12,5 +12,12 @@ export async function pasteTable({ target: field, data }: InputEvent) {
   const isUnchanged = field.matches(':focus') && field.value.startsWith(pasted, start);
   if (!table || !isUnchanged) return false;
   field.setSelectionRange(start, start + pasted.length);
-  return document.execCommand('insertText', false, table); // setRangeText cannot be undone
+  // Unlike setRangeText, this can be undone. Chromium sends an event for each line, and the page
+  // would be drawn anew for each.
+  const hold = (event: Event) => event.stopPropagation();
+  document.addEventListener('input', hold, true);
+  const isDone = document.execCommand('insertText', false, table);
+  document.removeEventListener('input', hold, true);
+  field.dispatchEvent(new Event('input', { bubbles: true }));
+  return isDone;
 }
