@@ -49,7 +49,7 @@ export function tableOf(rows: ComponentChildren[][], align: (string | null)[], h
         isHead && texts[at][i] !== '' ? 'th' : 'td', // an empty corner is no heading
         {
           class: `align-${align[i] ?? 'left'}${isUnbroken(texts[at][i]) ? ' amount' : ''}`,
-          style: { minWidth: `${widthsEm[i]}em` },
+          style: isHead ? undefined : { minWidth: `${widthsEm[i]}em` },
           'data-label': hasHead && !isHead ? texts[0][i].slice(0, LABEL_MAX) : undefined,
         },
         cell,
