@@ -90,11 +90,11 @@ test('texts that would stop the browser are shown as they are', () => {
   const hostile = ['- '.repeat(1000), '>'.repeat(16_000), '*a_ '.repeat(16_000), `${'!['.repeat(500)}a${'](b)'.repeat(500)}`, '[a](b)'.repeat(9000), '~a* '.repeat(16_000), '[^a]: '.repeat(9000),
     Array.from({ length: 300 }, (_, i) => `${' '.repeat(2 * i)}- x`).join('\n')];
   for (const text of hostile) assert.equal(markdown(text), `<p>${text}</p>`);
-  const slow = [`${'*'.repeat(8000)}a${'*'.repeat(8000)}`, `www.a${'.'.repeat(16_000)}a`, `a ${'<?'.repeat(16_000)}`, `[${'a '.repeat(32_000)}`,
-    '> a\n\n'.repeat(4000), 'a\n=\n'.repeat(4000), `> ${'a\n'.repeat(8000)}`, '>  '.repeat(4000), `${'*a_ '.repeat(499)}\n\n`.repeat(32)];
+  const slow = [`${'*'.repeat(8000)}a${'*'.repeat(8000)}`, `www.a${'.'.repeat(16_000)}a`, `a ${'<?'.repeat(16_000)}`, `[${'h '.repeat(4000)}`, '@a '.repeat(4000), 'a\tb\n\n'.repeat(4000),
+    '> a\n\n'.repeat(4000), 'a\n=\n'.repeat(4000), `> ${'a\n'.repeat(2000)}`, '>  '.repeat(4000), `${'*a_ '.repeat(499)}\n\n`.repeat(32)];
   for (const text of slow) assert.equal(isTooComplex(text), true, text.slice(0, 20));
   const section = `## A title\n\n${'Some **words**, and [a link](https://example.org/)... '.repeat(4)}\n\n${'- [x] an item of a list\n'.repeat(5)}\n`;
-  const harmless = [section.repeat(180), '-'.repeat(200), '**a** '.repeat(400), `|a|\n|-|\n${'|x|\n'.repeat(500)}`, '- a\n  - b\n    - c\n      > d'];
+  const harmless = [section.repeat(140), '-'.repeat(200), '**a** '.repeat(400), `|a|\n|-|\n${'|x|\n'.repeat(500)}`, '- a\n  - b\n    - c\n      > d'];
   for (const text of harmless) assert.equal(isTooComplex(text), false, text.slice(0, 20));
 });
 

@@ -3,7 +3,7 @@
 
 /** Matches what can begin an element or a cell, whose costs add up over the whole text. */
 const ELEMENT = /[*_~`]+|[\t[\]()<|\\@]|www\.|:\/\//gi;
-const ELEMENTS_MAX = 16_000;
+const ELEMENTS_MAX = 14_000;
 /**
  * Matches what can begin code, a mention or a link without brackets. These count twice, and their
  * layout takes time that grows with the square of their number in a block.
@@ -32,6 +32,8 @@ const PICTURES_MAX = 30;
  * marks in a text.
  */
 const STARTS_MAX = 4000;
+/** Lines within one block cost more, because each may continue a list item or a quotation. */
+const LINES_MAX = 1500;
 /** The marks of lists, quotations and footnotes at the start of a line. */
 const PREFIX = /^(?:[ \t]*(?:>|\[\^[^\]\s]+]:|(?:[-*+]|\d{1,9}[.)])(?=\s)))+/gm;
 const DEPTH_MAX = 15;
@@ -43,18 +45,20 @@ const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + numbe
 
 /**
  * Estimates how many characters the parser searches in a block. If the block has a "[", the parser
- * also searches backwards from each word. That search is faster, so it is weighted less.
+ * also searches backwards from each word that could begin an address. Each step costs more.
  */
 const searchedIn = (block: string) =>
   block.length * countOf(COSTLY, block) +
-  (block.includes('[') ? countOf(/\w+|[^\w\s]/g, block) ** 2 / 12 : 0);
+  (block.includes('[')
+    ? 4 * countOf(/(?<![a-z])[hw]/gi, block) * countOf(/[hw\n]|[^\w\s]/gi, block)
+    : 0);
 
 /** Returns true if the parser would take too long for this text. */
 export function isTooComplex(text: string) {
   const depths = (text.match(PREFIX) ?? []).map((prefix) => countOf(/>|[^>\s]+/g, prefix));
   const blocks = text.split(/\n[ \t]*\n/);
   const shareOfLimit =
-    (countOf(ELEMENT, text) + countOf(SPAN, text)) / ELEMENTS_MAX +
+    (countOf(ELEMENT, text) + countOf(SPAN, text) + 2 * sumOf(depths)) / ELEMENTS_MAX +
     ((countOf(/\n/g, text) + sumOf(depths)) / STARTS_MAX) ** 2 +
     sumOf(blocks.map(searchedIn)) / SEARCHED_MAX;
   return (
@@ -64,6 +68,7 @@ export function isTooComplex(text: string) {
     blocks.some(
       (block) =>
         countOf(COSTLY, block) > MARKS_MAX ||
+        countOf(/\n/g, block) > LINES_MAX ||
         countOf(SPAN, block) > SPANS_MAX ||
         countOf(/!\[/g, block) > PICTURES_MAX,
     )

@@ -340,12 +340,15 @@ function blockOf(block: Node, source: string, state: State) {
     : verbatim(source.replace(/^\s*\n/, '').trimEnd());
 }
 
+// Looking for a mail address at each word is slow. gfmFromMarkdown finds them afterwards.
+const DISABLED = ['characterReference', 'emailAutolink'];
+
 const parse = (source: string) =>
   fromMarkdown(source, {
     extensions: [
       gfm({ singleTilde: false }),
       cjkFriendlyExtension(),
-      { disable: { null: ['characterReference'] } },
+      { disable: { null: DISABLED } },
     ],
     mdastExtensions: [gfmFromMarkdown()],
   });
