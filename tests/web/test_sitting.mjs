@@ -154,7 +154,7 @@ async function readMinutes({ cluster, page, site }) {
   }, 0);
   const markdown = (await cluster.conclave(['meeting', 'minutes', 'spring'], { environment: { TZ: 'UTC' } })).out;
   hasParts(markdown);
-  assert.ok(markdown.includes('\n> <b>Noor</b> looks after them.\n> ```\n'), markdown);
+  assert.match(markdown, /> <b>Noor<\/b> looks after them\.\n +> ```\n/);
   assert.equal(await (await fetch(`${site}/api/v1/minutes?meeting=spring&format=markdown`)).text(), markdown);
   assert.match(await (await fetch(`${site}/api/v1/minutes?meeting=spring&format=markdown&language=de`)).text(), /^\*\*Vertagt\.\*\*$/m);
   const day = new Date((await cluster.json(['meeting', 'minutes', 'spring'])).at).toISOString().slice(0, 10);
