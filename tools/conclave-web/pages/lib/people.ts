@@ -60,7 +60,7 @@ export const statusWords = (status: Status) =>
     trustee: t('Trustee'),
   })[status];
 
-/** Returns whether an invitation can work. It does not for somebody who is suspended or has left. */
+/** Returns whether an invitation can work. It does not after a suspension or departure. */
 export const canJoin = (status?: string | null) => status === 'active' || status === 'applicant';
 
 type Standing = Pick<Api.Member, 'status' | 'roles' | 'kind'>;
