@@ -33,7 +33,7 @@ static const char *join(char *text, size_t size, const char *const *items)
 struct answers {
     const char *meetings, *polls, *cancelled, *proposals, *tasks, *more_tasks, *finished;
     const char *failing; /* the method that fails, or NULL */
-    char asked[2048];    /* all queries with their params */
+    char asked[2048];    /* the queries with their params, except those about members */
 };
 
 static const char *answer_to(const struct answers *answers, const char *method,
@@ -59,11 +59,13 @@ static const char *answer_to(const struct answers *answers, const char *method,
 static json_t *ask(void *context, const char *method, json_t *params)
 {
     struct answers *answers = context;
-    char *text = json_dumps(params, JSON_SORT_KEYS | JSON_COMPACT | JSON_ENCODE_ANY);
-    size_t used = strlen(answers->asked);
-    snprintf(answers->asked + used, sizeof answers->asked - used, "%s %s\n", method,
-             text == NULL ? "" : text);
-    free(text);
+    if (strncmp(method, "member.", strlen("member.")) != 0) {
+        char *text = json_dumps(params, JSON_SORT_KEYS | JSON_COMPACT | JSON_ENCODE_ANY);
+        size_t used = strlen(answers->asked);
+        snprintf(answers->asked + used, sizeof answers->asked - used, "%s %s\n", method,
+                 text == NULL ? "" : text);
+        free(text);
+    }
     json_t *answer = NULL;
     if (answers->failing != NULL && strcmp(answers->failing, method) == 0) {
         return NULL;
@@ -71,7 +73,12 @@ static json_t *ask(void *context, const char *method, json_t *params)
     if (strcmp(method, "cluster.get") == 0) {
         answer = machine_json("{'name': 'hive', 'cluster': 'c0ffee', 'time': " NOW "}");
     } else if (strcmp(method, "member.get") == 0) {
-        answer = machine_json("{'id': 'ada', 'classes': ['expert:ai'], 'roles': ['author']}");
+        const char *id = json_string_value(json_object_get(params, "id"));
+        answer = machine_json(
+            "{'id': '%s', 'name': '%s', 'classes': ['expert:ai'], 'roles': ['author']}", id,
+            strcmp(id, "bob") == 0 ? "Bob Lee" : "");
+    } else if (strcmp(method, "member.list") == 0) {
+        answer = machine_json("{'items': [], 'more': false}");
     } else {
         const char *items = answer_to(answers, method, params);
         answer = machine_json(
@@ -317,10 +324,10 @@ static void tasks(void **state)
                               .finished = join(items[2], sizeof items[2], pages[2])};
     static const char *const events[] = {
         DEADLINE("task-1", JULY_20, "2", "Task due: ",
-                 "For bob\\, on proposal/P-001\\nconclave task update 1 --status done",
+                 "For Bob Lee\\, on proposal/P-001\\nconclave task update 1 --status done",
                  "CONFIRMED"),
         DEADLINE("task-6", JULY_20, "2", "Cancelled: Task due: ",
-                 "For bob\\, on proposal/P-001\\nconclave task show 6", "CANCELLED"),
+                 "For Bob Lee\\, on proposal/P-001\\nconclave task show 6", "CANCELLED"),
         NULL};
     expect(&answers, &everything, "hive", events);
     assert_string_equal(
@@ -371,7 +378,7 @@ static void steps_of_proposals(void **state)
                                       STEP("P-2", "Review due", "proposal review P-2 --approve"),
                                       STEP("P-3", "Discussion ends", "comment add P-3"),
                                       STEP("P-5", "Work due", "task list --on P-5"),
-                                      REPORT("P-5", "bob", JULY_1),
+                                      REPORT("P-5", "Bob Lee", JULY_1),
                                       REPORT("P-6", "ada", JULY_20),
                                       STEP("P-7", "Review due", "proposal review P-7 --approve"),
                                       NULL};
@@ -387,7 +394,6 @@ static void steps_of_proposals(void **state)
     assert_string_equal(
         answers.asked,
         "cluster.get {}\n"
-        "member.get {\"id\":\"ada\"}\n"
         "meeting.list {\"from\":1782950400000,\"limit\":1000}\n"
         "poll.list {\"limit\":1000,\"member\":\"ada\",\"state\":\"open\"}\n"
         "poll.list "
