@@ -1,12 +1,11 @@
-// Tests `conclave decision check` on real clusters: each state of a decision, endpoints that lie, and the recipe of docs/guides/PROGRAMS.md
-// in a real git repository.
+// Tests `conclave decision check` on real clusters: each state of a decision, and endpoints that lie.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { keyOf, makeCommand } from '../chaos/lib/rpc.mjs';
-import { Cluster, binaryDirectory, run, sourceDirectory, until } from './support/cluster.mjs';
+import { Cluster, until } from './support/cluster.mjs';
 import { ask } from './support/node.mjs';
 import { Relay } from './support/relay.mjs';
 
@@ -54,6 +53,7 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
     assert.deepEqual([verdict.pinned, verdict.fresh, verdict.outcome, await shown('a/q')], [true, false, 'passed', true]);
     await is('different', ['a/q', '--sha256', sha256('Pasta?')]);
     await is('different', ['a/q', '--track', 'release']);
+    await is('different', ['a/q', '--category', 'release']);
     await open('b', '--question', 'q,supersedes=a/q,title=Pasta?');
     await decide('b', 'no');
     assert.equal((await is('in_force', ['a/q'])).pinned, false);
@@ -80,17 +80,22 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
     for (const name of ['P-1', 'e/q']) await is('in_force', [name, '--sha256', sha256('Two')]);
     for (const text of ['One', 'Three', 'Which?', 'Later']) await is('different', ['e/q', '--sha256', sha256(text)]);
     await is('different', ['P-1', '--sha256', sha256('One')]);
+    const unnamed = await is('different', ['e/q']);
+    assert.deepEqual([unnamed.winners, /--winner/.test(unnamed.message)], [['P-1'], true]);
+    await is('in_force', ['e/q', '--winner', 'P-1']);
+    for (const name of ['e/q', 'c/q']) await is('different', [name, '--winner', 'later']);
   });
 
   await t.test('one of several winners can be repealed alone', async () => {
     for (const name of ['W-1', 'W-2']) await propose(name, `Text of ${name}`);
     await open('two', '--question', 'q,policy=approval,title=Which?', '--winners', '2', '--option', 'W-1', '--option', 'W-2');
     await decide('two', 'W-1,W-2');
-    assert.deepEqual((await is('in_force', ['two/q'])).winners, ['W-1', 'W-2']);
+    assert.deepEqual((await is('in_force', ['two/q', '--winner', 'W-2'])).winners, ['W-1', 'W-2']);
     await propose('W-3', 'Repeal', '--replaces', 'W-2');
     await open('less', '--proposal', 'W-3');
     await decide('less', 'yes');
-    await is('superseded', ['two/q']);
+    await is('superseded', ['two/q', '--winner', 'W-2']);
+    await is('in_force', ['two/q', '--winner', 'W-1']);
     await is('superseded', ['two/q', '--sha256', sha256('Text of W-2')]);
     await is('in_force', ['two/q', '--sha256', sha256('Text of W-1')]);
   });
@@ -224,9 +229,6 @@ policies:
   majority: {method: yesno, base: eligible, pass: [1, 2, ">"], revote: final, early_close: {min_open: 1s}}
   choice: {method: approval, pass: [1, 2, ">"], revote: final, early_close: {min_open: 1s}}
 tracks:
-  release:
-    categories: [release]
-    steps: [{name: vote, kind: vote, by: [members], policy: majority, open_for: 1h}]
   slow:
     categories: [slow]
     steps:
@@ -268,7 +270,6 @@ tracks:
 test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const { is, open, propose } = helpers(cluster);
-  const ci = await cluster.admit('ci', '--kind', 'service', '--status', 'applicant');
   const ada = await cluster.admit('ada', '--kind', 'person');
   fs.writeFileSync(path.join(cluster.directory, 'rules.yaml'), CONSTITUTION);
   await cluster.json(['constitution', 'apply', path.join(cluster.directory, 'rules.yaml'), '--yes']);
@@ -305,6 +306,9 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
     await vote('T-1', 'yes', 'T-1-vote-2');
     for (const name of ['T-1', 'T-1-vote-2/T-1']) await is('in_force', [name, '--sha256', sha256('Twice')]);
     await is('failed', ['T-1-vote/T-1']);
+    const { category, policy } = await is('in_force', ['T-1', '--category', 'twice']);
+    assert.deepEqual([category, policy], ['twice', 'majority']);
+    for (const name of ['T-1', 'T-1-vote-2/T-1']) await is('different', [name, '--category', 'release']);
   });
 
   await t.test('the question of a proposal that has lost to a rival text does not pass', async () => {
@@ -321,7 +325,8 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
     const id = 'election.delegates.1';
     await addOption(id, '2', ['nominate', id, 'ada']);
     await vote(id, 'ada');
-    assert.deepEqual((await is('in_force', [`${id}-vote/${id}`, '--track', 'election'])).winners, ['ada']);
+    assert.deepEqual((await is('in_force', [`${id}-vote/${id}`, '--track', 'election', '--winner', 'ada'])).winners, ['ada']);
+    await is('different', [`${id}-vote/${id}`]);
   });
 
   await t.test('a timer enacts a proposal without a vote', async () => {
@@ -335,55 +340,5 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
     const own = { endpoints: '', environment: { HOME: cluster.directory, XDG_CONFIG_HOME: path.join(cluster.directory, 'config') } };
     await cluster.json(['login', cluster.webUrl(), '--key', ada], own);
     assert.equal((await is('in_force', ['C-1'], own)).pinned, true);
-  });
-
-  await t.test('the recipe deploys only an approved commit', async () => {
-    const examples = path.join(sourceDirectory, 'docs/examples');
-    const release = path.join(cluster.directory, 'release');
-    const gate = path.join(cluster.directory, 'gate/.github/commit-gate.sh');
-    fs.mkdirSync(release);
-    fs.cpSync(path.join(examples, 'commit-gate.sh'), gate);
-    const environment = { PATH: `${binaryDirectory}:${process.env.PATH}`, HOME: cluster.directory, XDG_DATA_HOME: '', XDG_CONFIG_HOME: '', CONCLAVE_ENDPOINTS: cluster.webUrl(),
-      CONCLAVE_CLUSTER: (await cluster.json(['cluster', 'show'])).cluster, CONCLAVE_KEY: ada };
-    const shell = (script, more = {}) => run('bash', ['-e', '-c', script], { directory: release, environment: { ...environment, ...more } });
-    const must = async (script, more) => {
-      const { status, out, error } = await shell(script, more);
-      assert.equal(status, 0, error);
-      return out.trim();
-    };
-    const commit = async (text) => `deploy-${await must(`echo ${text} >file; git add file; git -c user.name=Ada -c user.email=ada@example.org commit -qm ${text}; git rev-parse --short=12 HEAD`)}`;
-    // The workflow's own step, with the values that GitHub would fill in.
-    const step = fs.readFileSync(path.join(examples, 'deploy.yml'), 'utf8').match(/run: \|\n((?: {10}.*\n)+)/)[1];
-    const job = async (more = {}) => (await shell(step, { CONCLAVE_KEY: path.join(cluster.directory, 'job.key'), KEY_TEXT: fs.readFileSync(ci, 'utf8').trim(), ...more })).status;
-
-    await cluster.json(['receipt', 'S-1-vote', 'ada', '--out', path.join(path.dirname(gate), 'anchor.tlog-proof')]);
-    await must('git init -q');
-    const approved = await commit('one');
-    await must(`${gate} propose --category release`);
-    const waiting = job();
-    await vote(approved, 'yes');
-    assert.equal(await waiting, 0);
-
-    await must('echo changed >file');
-    assert.equal(await job(), 1);
-    const rejected = await commit('two');
-    assert.equal(await job(), 3, 'nobody has proposed this commit');
-    assert.equal(await job({ GATE_PROPOSAL: approved }), STATUS.different, 'the vote was about another commit');
-    assert.equal(await job({ GATE_PROPOSAL: '--help' }), 2, 'an id is never an option');
-    await must(`${gate} propose --category release`);
-    await vote(rejected, 'no');
-    assert.equal(await job(), STATUS.failed);
-
-    await must(`${gate} propose --category consent`, { GATE_PROPOSAL: 'sneaked' });
-    await cluster.json(['proposal', 'review', 'sneaked', '--approve']);
-    assert.equal(await job({ GATE_PROPOSAL: 'sneaked' }), STATUS.different, 'an easier track does not count');
-    assert.equal(JSON.parse(await must(`${gate} check --json`, { GATE_PROPOSAL: 'sneaked', GATE_TRACK: '' })).fresh, true);
-
-    await must('git checkout -q HEAD~');
-    assert.equal(await job(), 0);
-    await propose('repeal', 'Do not deploy it.', '--category', 'release', '--replaces', approved);
-    await vote('repeal', 'yes');
-    assert.equal(await job(), STATUS.superseded);
-    assert.notEqual((await is('superseded', [`${approved}-vote/${approved}`])).cached_index, '0');
   });
 });

@@ -9,9 +9,15 @@
 #include "client/history/history.h"
 #include "common/base/clock.h"
 #include "common/base/numbers.h"
+#include "common/base/sha256.h"
+#include "common/codec/envelope.h"
 #include "common/codec/writer.h"
+#include "common/json/convert.h"
+#include "commands/proof/verify_export.h"
 #include "proof/audit/value.h"
+#include "shared/proposals/change_form.h"
 #include "shared/receipts/receipts.h"
+#include "shared/session/restored.h"
 #include "shell/frame/warnings.h"
 
 #define LOOK_MS         100 /* between requests for a newer checkpoint */
@@ -94,12 +100,23 @@ void proven_state_rest(struct proven_state *state)
 }
 
 /* Sets the anchor to the signers of the newest known checkpoint, or else to the founders. */
-static int find_anchor(struct proven_state *state)
+static int find_anchor(struct proven_state *state, const struct proven_trust *trust)
 {
     struct cli *cli = state->cli;
     struct known *known = state->known;
     const struct known *newest = &known[0];
     TRY(anchor_file_named(cli, state->cluster_id, &known[0]));
+    if (known[0].size == 0 && trust->anchor.data != nullptr) {
+        struct known_cluster cluster = {.chair_key = cli->chair_key, .directory = ""};
+        memcpy(cluster.id, state->cluster_id, sizeof cluster.id);
+        known_verify(&known[0], &cluster, trust->anchor);
+        buffer_close(&known[0].receipt);
+        if (known[0].size == 0) {
+            return cli_error(cli, CONCLAVE_NOT_PROVEN,
+                             "a restored cluster needs a new anchor, which --anchor can name",
+                             "%s is no valid receipt of this cluster", trust->anchor_name);
+        }
+    }
     state->is_pinned = state->is_pinned || known[0].size > 0;
     known[1] = anchor_file_kept(cli, state->cluster_id, known_read_remembered, newest);
     newest = known[1].size > newest->size ? &known[1] : newest;
@@ -119,22 +136,127 @@ static int find_anchor(struct proven_state *state)
     return 0;
 }
 
-int proven_state_open(struct proven_state *state, struct cli *cli)
+/* Initialises the state, with the cluster's id if anything but a context names it. */
+static int begin(struct proven_state *state, struct cli *cli, const struct proven_trust *trust)
 {
     ASSERT(state != NULL && cli != NULL);
     *state = (struct proven_state){.cli = cli};
     tlog_checkpoint_init(&state->checkpoint);
     buffer_init(&state->challenge, LIMIT_COMMAND_BYTES);
     buffer_init(&state->answer, LIMIT_ANSWER_BYTES);
-    int status = tlog_named_cluster(cli, state->cluster_id, &state->is_pinned);
+    TRY(tlog_named_cluster(cli, state->cluster_id, &state->is_pinned));
+    if (trust->cluster != nullptr && !args_given(&cli->args, "cluster")) {
+        state->is_pinned =
+            convert_hex_parse(trust->cluster, state->cluster_id, sizeof state->cluster_id);
+        ASSERT(state->is_pinned);
+    }
+    return 0;
+}
+
+int proven_state_open(struct proven_state *state, struct cli *cli, const struct proven_trust *trust)
+{
+    uint8_t reported[AUTH_CLUSTER_ID_BYTES];
+    TRY(begin(state, cli, trust));
+    TRY(tlog_cluster(cli, reported));
+    if (state->is_pinned && memcmp(reported, state->cluster_id, sizeof reported) != 0) {
+        return restored_refuse(cli, state->cluster_id,
+                               "connect to the nodes of that cluster with --endpoint");
+    }
+    memcpy(state->cluster_id, reported, sizeof reported);
     state->is_pinned = state->is_pinned || cli->context != NULL;
-    TRY(status);
-    TRY(tlog_cluster(cli, state->cluster_id));
-    TRY(find_anchor(state));
+    TRY(find_anchor(state, trust));
     state->cache.subject = slice_of(state->cluster_id, sizeof state->cluster_id);
     state->cache.directory = cache_directory(state);
     state->heads.is_pinned = state->is_pinned;
     return endpoint_heads_ask(&state->heads, cli, &state->anchor);
+}
+
+struct export_use {
+    struct proven_state *state;
+    int (*use)(void *context);
+    void *context;
+};
+
+static const char *hash_text(struct scope *scope, struct slice text)
+{
+    uint8_t digest[SHA256_BYTES];
+    sha256(text, digest);
+    return scope_hex(scope, slice_of(digest, sizeof digest));
+}
+
+static void keep_change_texts(const struct audit_entry *entry, void *context)
+{
+    struct proven_state *state = ((const struct export_use *)context)->state;
+    for (uint32_t i = 0; i < entry->command_count; i++) {
+        struct slice command = entry->commands[i].bytes;
+        struct slice kind = envelope_kind(command);
+        struct envelope envelope;
+        struct codec_error error;
+        if (entry->commands[i].code != CONCLAVE_OK ||
+            (!slice_is_text(kind, "proposal.submit") && !slice_is_text(kind, "proposal.revise"))) {
+            continue;
+        }
+        if (envelope_decode(&envelope, command, &error) != CONCLAVE_OK) {
+            scope_fail(&state->cli->scope); /* the auditor has decoded it, so memory has run out */
+            return;
+        }
+        struct scope scope = {.parent = &state->cli->scope};
+        struct slice bytes = value_bytes(value_get(envelope.body, "body"));
+        const char *text = scope_copy(&scope, bytes);
+        if (change_form_is(text) &&
+            json_object_set_new(state->change_texts, hash_text(&scope, bytes), json_string(text)) !=
+                0) {
+            scope_fail(&scope);
+        }
+        scope_clear(&scope);
+        envelope_close(&envelope);
+    }
+}
+
+static int use_export(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,
+                      void *context)
+{
+    const struct export_use *export = context;
+    struct audit_summary summary;
+    audit_summary(audit, &summary);
+    if (dispute != nullptr || summary.false_results > 0 || summary.final_size != summary.leaves) {
+        return cli_error(cli, CONCLAVE_NOT_PROVEN, "`conclave verify --export FILE` says why",
+                         "not all of the export is proven");
+    }
+    /* The auditor also accepts the log of a cluster that was restored from the expected one. */
+    if (memcmp(summary.cluster_id, export->state->cluster_id, sizeof summary.cluster_id) != 0) {
+        return cli_error(cli, CONCLAVE_NOT_PROVEN, "", "the export is of another cluster");
+    }
+    export->state->exported = audit;
+    return cli->scope.failed ? cli_no_memory(cli) : export->use(export->context);
+}
+
+int proven_state_use_export(struct proven_state *state, struct cli *cli,
+                            const struct proven_trust *trust, int (*use)(void *context),
+                            void *context)
+{
+    TRY(begin(state, cli, trust));
+    if (!state->is_pinned) {
+        return cli_usage(cli, "name the cluster of the export with --cluster");
+    }
+    state->change_texts = scope_json(&cli->scope, json_object());
+    const char *anchor = args_text(&cli->args, "anchor");
+    struct verify_wish wish = {.path = args_text(&cli->args, "export"),
+                               .cluster_id = state->cluster_id,
+                               .first_receipt = cli->args.word_count,
+                               .anchor = trust->anchor,
+                               .anchor_name = trust->anchor_name,
+                               .proven = use_export,
+                               .read = keep_change_texts,
+                               .context = &(struct export_use){state, use, context}};
+    if (anchor != nullptr) {
+        struct buffer *text = scope_buffer(&cli->scope, RECEIPT_BYTES_MAX);
+        TRY(text == nullptr ? cli_no_memory(cli)
+                            : input_file_read(cli, anchor, RECEIPT_BYTES_MAX, text));
+        wish.anchor = slice_of_text(scope_copy(&cli->scope, buffer_slice(text)));
+        wish.anchor_name = anchor;
+    }
+    return verify_export(cli, &wish);
 }
 
 void proven_state_close(struct proven_state *state)
@@ -418,13 +540,19 @@ int proven_state_challenge(struct proven_state *state)
 
 /* --- Queries --- */
 
+const struct audit *proven_state_audit(const struct proven_state *state)
+{
+    return state->exported != nullptr ? state->exported : state->replay.audit;
+}
+
 static enum conclave_code send_query(void *context, const char *method, struct slice params,
                                      struct slice *answer)
 {
     struct proven_state *state = context;
-    ASSERT(state->replay.covered);
+    ASSERT(state->exported != nullptr || state->replay.covered);
     buffer_clear(&state->answer);
-    enum conclave_code code = audit_query(state->replay.audit, method, params, &state->answer);
+    enum conclave_code code =
+        audit_query(proven_state_audit(state), method, params, &state->answer);
     *answer = buffer_slice(&state->answer);
     return code;
 }
@@ -440,4 +568,27 @@ struct source proven_state_source(struct proven_state *state, struct scope *scop
 {
     return (struct source){
         .context = state, .send = send_query, .report = ignore_failure, .scope = scope};
+}
+
+int proven_state_change_text(struct source *source, struct answer proposal, const char **text)
+{
+    const struct proven_state *state = source->context;
+    const char *hash = answer_text(proposal, "sha256");
+    struct answer found = answer_field(answer_borrow(proposal.scope, state->change_texts), hash);
+    if (state->exported == nullptr) {
+        struct answer told =
+            cli_ask(state->cli, "proposal.get",
+                    PARAMS(param_text("id", answer_text(proposal, "id")),
+                           param_number("revision", answer_u64(proposal, "revision"))),
+                    .scope = proposal.scope);
+        if (told.json == nullptr) {
+            return state->cli->status;
+        }
+        found = answer_at(told, "body");
+    }
+    *text = answer_text(found, "");
+    if (strcmp(hash_text(proposal.scope, slice_of_text(*text)), hash) != 0) {
+        *text = nullptr;
+    }
+    return 0;
 }

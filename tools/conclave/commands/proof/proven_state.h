@@ -21,6 +21,13 @@
 
 #define PROVEN_STATE_KNOWN 3u
 
+/* What a command trusts besides its options, which take precedence. */
+struct proven_trust {
+    const char *cluster; /* its id, in hexadecimal; NULL: any */
+    struct slice anchor; /* a receipt; `data` is NULL if there is none */
+    const char *anchor_name;
+};
+
 struct proven_state {
     struct cli *cli;
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
@@ -36,13 +43,23 @@ struct proven_state {
     struct buffer challenge;   /* a signed command that the log must have; empty: none */
     bool has_challenge;        /* the replay has passed that command */
     struct buffer answer;
-    struct codec_error error; /* why the last advance failed; "": the client has the reason */
+    const struct audit *exported; /* the verified export that answers instead of the replay */
+    json_t *change_texts;         /* of that export, by their SHA-256 */
+    struct codec_error error;     /* why the last advance failed; "": the client has the reason */
     const char *hint;
 };
 
 /* Connects, finds the trust anchor, and asks all endpoints. Returns 0, or the exit status. Call
  * proven_state_close in any case. */
-int proven_state_open(struct proven_state *state, struct cli *cli) MUST_USE;
+int proven_state_open(struct proven_state *state, struct cli *cli, const struct proven_trust *trust)
+    MUST_USE;
+
+/* Instead verifies the export of --export, all of which the nodes must have signed. Then calls
+ * `use`, in which the state can be queried but not advanced. Returns the exit status. */
+int proven_state_use_export(struct proven_state *state, struct cli *cli,
+                            const struct proven_trust *trust, int (*use)(void *context),
+                            void *context) MUST_USE;
+
 void proven_state_close(struct proven_state *state);
 
 /* Advances the replay to a final checkpoint that covers all that the endpoint has. Prints nothing.
@@ -64,8 +81,17 @@ int proven_state_failure(struct proven_state *state, enum conclave_code code);
  * status. */
 int proven_state_challenge(struct proven_state *state) MUST_USE;
 
+const struct audit *proven_state_audit(const struct proven_state *state);
+
 /* Returns a source that answers from the replay, after a successful advance. It reports no
  * failures. */
 struct source proven_state_source(struct proven_state *state, struct scope *scope);
+
+/* Sets `text` to the text of a change in git, given an answer of proposal.get from such a source.
+ * The state has only its hash, so the text comes from the endpoint or the export. It is NULL unless
+ * it has that hash, which it lacks if it was taken down, or if the proposal has effects. Returns 0,
+ * or the exit status. */
+int proven_state_change_text(struct source *source, struct answer proposal, const char **text)
+    MUST_USE;
 
 #endif

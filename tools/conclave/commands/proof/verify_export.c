@@ -260,34 +260,35 @@ static enum conclave_code open_receipt(const struct cli *cli, struct audit_recei
 }
 
 /* Adds the receipt's leaf and signed root to what the auditor expects in the log. */
-static int expect_receipt(struct verify *verify, const char *path, const uint8_t *cluster_id)
+static int expect_receipt(struct verify *verify, const char *name, struct slice text)
+{
+    struct audit_receipt proven;
+    struct codec_error error = {.text = ""};
+    enum conclave_code code =
+        open_receipt(verify->cli, &proven, text, verify->wish->cluster_id, &error);
+    if (code != CONCLAVE_OK) {
+        return cli_error(verify->cli, code, "", "%s: %s", name, error.text);
+    }
+    struct audit_expected leaf = {.is_leaf = true, .at = proven.receipt.number};
+    struct audit_expected root = {.at = proven.verdict.checkpoint.size,
+                                  .hash = proven.verdict.checkpoint.root};
+    merkle_hash_leaf(proven.receipt.leaf, &leaf.hash);
+    snprintf(leaf.name, sizeof leaf.name, "%s", name);
+    snprintf(root.name, sizeof root.name, "%s", name);
+    audit_receipt_close(&proven);
+    TRY(verify_conclude(verify, audit_expect_proven(verify->audit, &leaf)));
+    return verify_conclude(verify, audit_expect_proven(verify->audit, &root));
+}
+
+static int expect_receipt_file(struct verify *verify, const char *path)
 {
     struct cli *cli = verify->cli;
     struct buffer text;
-    struct audit_receipt proven;
-    struct codec_error error = {.text = ""};
     buffer_init(&text, RECEIPT_BYTES_MAX);
     enum conclave_code code = kept_file_read(path, &text);
-    int status = 0;
-    if (code != CONCLAVE_OK) {
-        status = cli_error(cli, code, "", "%s cannot be read: %s", path,
-                           kept_file_why(&cli->scope, code, &text));
-    } else if ((code = open_receipt(cli, &proven, buffer_slice(&text), cluster_id, &error)) !=
-               CONCLAVE_OK) {
-        status = cli_error(cli, code, "", "%s: %s", path, error.text);
-    } else {
-        struct audit_expected leaf = {.is_leaf = true, .at = proven.receipt.number};
-        struct audit_expected root = {.at = proven.verdict.checkpoint.size,
-                                      .hash = proven.verdict.checkpoint.root};
-        merkle_hash_leaf(proven.receipt.leaf, &leaf.hash);
-        snprintf(leaf.name, sizeof leaf.name, "%s", path);
-        snprintf(root.name, sizeof root.name, "%s", path);
-        status = verify_conclude(verify, audit_expect_proven(verify->audit, &leaf));
-        if (status == 0) {
-            status = verify_conclude(verify, audit_expect_proven(verify->audit, &root));
-        }
-        audit_receipt_close(&proven);
-    }
+    int status = code == CONCLAVE_OK ? expect_receipt(verify, path, buffer_slice(&text))
+                                     : cli_error(cli, code, "", "%s cannot be read: %s", path,
+                                                 kept_file_why(&cli->scope, code, &text));
     buffer_close(&text);
     return status;
 }
@@ -316,7 +317,10 @@ static int run_audit(struct verify *verify)
         audit_resume(verify->audit, &verify->kept.progress);
     }
     for (size_t i = wish->first_receipt; i < cli->args.word_count; i++) {
-        TRY(expect_receipt(verify, args_word(&cli->args, i), wish->cluster_id));
+        TRY(expect_receipt_file(verify, args_word(&cli->args, i)));
+    }
+    if (wish->anchor.data != nullptr) {
+        TRY(expect_receipt(verify, wish->anchor_name, wish->anchor));
     }
     audit_set_checker(verify->audit, verify_signatures_checker(verify->signatures));
     int status = read_lines(verify);

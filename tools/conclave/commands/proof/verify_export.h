@@ -27,6 +27,9 @@ struct verify_wish {
     const char *path;          /* "-": standard input */
     const uint8_t *cluster_id; /* the id of the expected cluster, 16 bytes; NULL: any */
     size_t first_receipt;      /* index of the first command-line argument that is a receipt */
+    /* A further receipt, which is not in a file; `data` is NULL if there is none. */
+    struct slice anchor;
+    const char *anchor_name;
     /* Where to keep the replay of a directory of parts, whose checksums are valid; or NULL. */
     const char *cache;
     /* If the proof holds, gets who could restore the backup, which the result then names; or NULL.
@@ -39,6 +42,8 @@ struct verify_wish {
     /* Called after each entry that the auditor accepts, before its signatures are known to be
      * valid. Returns 0 or the exit status. May be NULL. */
     int (*replayed)(struct cli *cli, struct audit *audit, uint64_t index, void *context);
+    /* Likewise called with the entry itself. May be NULL. */
+    void (*read)(const struct audit_entry *entry, void *context);
     void *context;
     uint64_t *taken_ms; /* if the proof holds, gets the time at which a backup was saved; or NULL */
     struct audit_summary *summary; /* likewise, gets the result of the replay */

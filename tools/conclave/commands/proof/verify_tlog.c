@@ -114,6 +114,9 @@ static int replay_entry(struct verify *verify, const struct audit_entry *entry)
     }
     TRY(verify_conclude(verify, code));
     const struct verify_wish *wish = verify->wish;
+    if (wish->read != nullptr) {
+        wish->read(entry, wish->context);
+    }
     if (wish->replayed != NULL) {
         return wish->replayed(verify->cli, verify->audit, entry->index, wish->context);
     }

@@ -334,12 +334,14 @@ static const struct command decision_commands[] = {
      .run = run_show},
     {.verb = "check",
      .summary = "Prove that a decision is in force, and say so by the exit status",
-     .usage = "POLL/QUESTION|PROPOSAL [--wait DURATION] [--sha256 HASH] [--track ID]",
+     .usage = "POLL/QUESTION|PROPOSAL [--wait DURATION] [--sha256 HASH] [--track ID] "
+              "[--category NAME] [--winner OPTION]",
      .details = "Replays the log up to a checkpoint that a majority of the nodes has signed, so "
                 "no node or gateway can invent a decision or a text. Exit status: 0 if it is in "
                 "force; 10 if it has failed, or was cancelled or withdrawn; 11 if it is "
                 "superseded; 12 if it is open, or not enacted yet; 13 if it is in force with "
-                "another text or track. Any other status means that the check itself has failed. "
+                "another text, track, category or winner. Any other status means that the check "
+                "itself has failed. "
                 "Without --fresh, an endpoint can hide a repeal by showing an older checkpoint. "
                 "The next check continues this replay, unless CONCLAVE_CACHE is off.",
      .examples = "conclave decision check lunch/pizza && order-pizza\n"

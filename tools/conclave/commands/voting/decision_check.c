@@ -15,8 +15,6 @@
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
 #include "proof/audit/value.h"
-#include "commands/proof/proven_state.h"
-#include "commands/voting/force.h"
 
 #define RETRY_MS 500
 /* A node that is cut off from the others sends no events, and does not close the watch. */
@@ -34,12 +32,13 @@ static const struct {
 
 struct check {
     struct cli *cli;
-    struct force_wish wish;
+    const struct decision_question *question;
+    const char *id;
     uint64_t until_ms; /* the end of --wait, on the monotonic clock; 0: no wait */
     bool is_watching;
     struct proven_state state;
     struct force force;
-    struct scope round; /* owns `force` */
+    struct scope round; /* owns `id` and `force` */
 };
 
 static uint64_t time_left_ms(const struct check *check)
@@ -48,42 +47,27 @@ static uint64_t time_left_ms(const struct check *check)
     return check->until_ms > now_ms ? check->until_ms - now_ms : 0;
 }
 
-static bool is_name(const char *id)
+static bool wants_fresh(const struct check *check)
 {
-    size_t size = strcspn(id, "/");
-    return envelope_id_valid(slice_of(id, size)) &&
-           (id[size] == '\0' || envelope_id_valid(slice_of_text(id + size + 1)));
+    return check->question->is_strict || args_given(&check->cli->args, "fresh");
 }
 
 static int read_arguments(struct check *check)
 {
     struct cli *cli = check->cli;
-    const char *hash = args_text(&cli->args, "sha256");
     const char *wait = args_text(&cli->args, "wait");
-    uint8_t digest[SHA256_BYTES];
     uint64_t wait_ms = 0;
-    check->wish = (struct force_wish){.id = args_word(&cli->args, 0),
-                                      .track = args_text(&cli->args, "track")};
-    if (!is_name(check->wish.id)) {
-        return cli_usage(cli, "name a decision as POLL/QUESTION, or a proposal by its id");
-    }
-    if (hash != NULL && !convert_hex_parse(hash, digest, sizeof digest)) {
-        return cli_usage(
-            cli, "--sha256 %s: a hash is 64 hexadecimal digits, as sha256sum prints it", hash);
-    }
     if (wait != NULL && !until_parse_duration(wait, &wait_ms)) {
         return cli_usage(cli, "--wait %s: not a duration, such as 30m or 2d", wait);
     }
     if (cli->stale) {
         return cli_usage(cli, "--stale could hide a repeal: leave it out");
     }
-    check->wish.sha256 = hash == NULL ? NULL
-                                      : scope_hex(&cli->scope, slice_of(digest, sizeof digest));
-    check->until_ms = wait_ms == 0 ? 0 : monotonic_now_ms() + wait_ms;
-    if (cli->scope.failed) {
-        return cli_no_memory(cli);
+    if (args_given(&cli->args, "export")) {
+        return wait == nullptr ? 0 : cli_usage(cli, "an export does not change: leave out --wait");
     }
-    return args_given(&cli->args, "fresh") ? session_load_key(cli) : 0;
+    check->until_ms = wait_ms == 0 ? 0 : monotonic_now_ms() + wait_ms;
+    return wants_fresh(check) ? session_load_key(cli) : 0;
 }
 
 /* --- Judging and waiting --- */
@@ -112,23 +96,29 @@ static int advance(struct check *check)
 static int judge(struct check *check)
 {
     struct cli *cli = check->cli;
-    enum conclave_code code;
+    const struct decision_question *question = check->question;
+    bool is_live = check->state.exported == nullptr;
+    int status;
     do { /* if a query meets damage, the next advance rebuilds the cache */
-        TRY(advance(check));
+        TRY(is_live ? advance(check) : 0);
         scope_clear(&check->round);
         struct source source = proven_state_source(&check->state, &check->round);
-        code = force_find(&source, &check->wish, &check->force);
-    } while (replay_cache_failure(&check->state.replay) != CONCLAVE_OK);
+        status = question->judge(question->context, &source, &check->id, &check->force);
+    } while (status <= 0 && is_live && replay_cache_failure(&check->state.replay) != CONCLAVE_OK);
+    if (status > 0) {
+        return status;
+    }
+    enum conclave_code code = (enum conclave_code) - status;
     switch (code) {
     case CONCLAVE_OK:
         return 0;
     case CONCLAVE_UNKNOWN_PROPOSAL:
         return cli_error(cli, code, "name the decision of a poll as POLL/QUESTION",
-                         "there is no proposal %s", check->wish.id);
+                         "there is no proposal %s", check->id);
     case CONCLAVE_UNKNOWN_POLL:
     case CONCLAVE_NOT_FOUND:
         return cli_error(cli, code, "`conclave poll show POLL` shows the questions of a poll",
-                         "there is no poll with the question %s", check->wish.id);
+                         "there is no poll with the question %s", check->id);
     case CONCLAVE_NOT_SUPPORTED:
         return cli_error(cli, code, "`conclave status` shows what the raise waits for",
                          "the log does not record what is in force, because its state machine "
@@ -182,12 +172,23 @@ static const char *lone_signer_warning(const struct proven_state *state)
 
 /* Returns whether the decision's time has not come yet. A leader can stamp an entry ahead, and so
  * close a poll early. Two clocks must say so, because either may be slow: this machine's, and that
- * of a node which has cosigned the checkpoint. At least one cosigner is honest. */
+ * of a node which has cosigned the checkpoint. At least one cosigner is honest. With an
+ * export, the first decides. */
 static bool is_early(const struct check *check)
 {
     uint64_t since_ms = check->force.since_ms;
     return since_ms > clock_wall_ms(&clock_system) + CHECKPOINT_AHEAD_MS &&
-           checkpoint_find_earlier(&check->state.checkpoint.verdict, since_ms) != 0;
+           (check->state.exported != nullptr ||
+            checkpoint_find_earlier(&check->state.checkpoint.verdict, since_ms) != 0);
+}
+
+static int refuse_early(struct check *check)
+{
+    return cli_error(check->cli, CONCLAVE_NOT_PROVEN,
+                     "`conclave status` shows whether log time is ahead. If the vote was cut "
+                     "short, repeal the decision before that time",
+                     "%s came into force at %s by the log, which is still in the future", check->id,
+                     scope_time(&check->round, check->force.since_ms));
 }
 
 static int find_verdict(struct check *check)
@@ -198,16 +199,12 @@ static int find_verdict(struct check *check)
         await_change(check);
         TRY(judge(check));
     }
-    if (check->force.state == FORCE_IN_FORCE && args_given(&check->cli->args, "fresh")) {
+    if (check->force.state == FORCE_IN_FORCE && wants_fresh(check)) {
         TRY(proven_state_challenge(&check->state));
         TRY(judge(check));
     }
     if (is_early(check)) {
-        return cli_error(check->cli, CONCLAVE_NOT_PROVEN,
-                         "`conclave status` shows whether log time is ahead. If the vote was cut "
-                         "short, repeal the decision before that time",
-                         "%s came into force at %s by the log, which is still in the future",
-                         check->wish.id, scope_time(&check->round, check->force.since_ms));
+        return refuse_early(check);
     }
     const char *warning = lone_signer_warning(&check->state);
     if (warning != NULL &&
@@ -225,16 +222,17 @@ static json_t *describe(struct check *check)
     const struct proven_state *state = &check->state;
     struct scope *scope = &check->round;
     struct audit_summary summary;
-    audit_summary(state->replay.audit, &summary);
+    audit_summary(proven_state_audit(state), &summary);
     return json_pack(
-        "{s:s, s:b, s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:{s:s, s:s, s:s, s:s}, s:O,"
-        " s:s}",
-        "id", check->wish.id, "in_force", force->state == FORCE_IN_FORCE, "state",
+        "{s:s, s:b, s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:b,"
+        " s:{s:s, s:s, s:s, s:s}, s:O, s:s}",
+        "id", check->id, "in_force", force->state == FORCE_IN_FORCE, "state",
         states[force->state].name, "message",
-        scope_format(scope, "%s %s", check->wish.id, force->reason), "decision",
+        scope_format(scope, "%s %s", check->id, force->reason), "decision",
         convert_text_or_null(force->decision), "outcome", convert_text_or_null(force->outcome),
         "proposal", convert_text_or_null(force->proposal), "track",
-        convert_text_or_null(force->track), "winners",
+        convert_text_or_null(force->track), "category", convert_text_or_null(force->category),
+        "policy", convert_text_or_null(force->policy), "winners",
         force->winners.json == NULL ? json_array() : json_incref(force->winners.json), "cluster",
         scope_hex(scope, slice_of(state->cluster_id, sizeof state->cluster_id)), "pinned",
         state->is_pinned, "fresh", state->has_challenge, "checkpoint", "size",
@@ -262,11 +260,20 @@ static int print_verdict(struct check *check)
                     answer_text(verdict, "message"));
         output_print(output, OUTPUT_PLAIN, "\n");
         output_field(output, "winners", winners.text);
+        output_field(output, "category",
+                     answer_is(verdict, "category", "")
+                         ? ""
+                         : answer_format(verdict, "{category}[, by the policy {policy}]"));
+        const char *signers =
+            check->state.exported != nullptr
+                ? "by the export, which may be outdated"
+                : scope_format(verdict.scope, "signed by nodes %s",
+                               tlog_signers(verdict.scope, &check->state.checkpoint.verdict));
         output_field(output, "proven",
-                     scope_format(verdict.scope, "%s, signed by nodes %s",
+                     scope_format(verdict.scope, "%s, %s",
                                   answer_format(verdict, "up to log {checkpoint.index} of "
                                                          "{checkpoint.time:time}"),
-                                  tlog_signers(verdict.scope, &check->state.checkpoint.verdict)));
+                                  signers));
         if (check->state.replay.resumed_index > 0) {
             output_field(output, "cached",
                          answer_format(verdict, "up to log {cached_index}, by an earlier check"));
@@ -285,20 +292,75 @@ static int print_verdict(struct check *check)
     return states[check->force.state].status;
 }
 
-int decision_check_run(struct cli *cli)
+/* --- Asking --- */
+
+static int judge_export(void *context)
 {
-    struct check check = {.cli = cli, .round.parent = &cli->scope};
+    struct check *check = context;
+    check->state.heads.warnings = scope_json(&check->cli->scope, json_array());
+    TRY(judge(check));
+    return is_early(check) ? refuse_early(check) : print_verdict(check);
+}
+
+static int judge_cluster(struct check *check)
+{
+    TRY(proven_state_open(&check->state, check->cli, &check->question->trust));
+    if (check->question->is_strict && !check->state.is_pinned) {
+        return cli_usage(check->cli, "name the cluster with --cluster, because a gateway could "
+                                     "answer for a cluster of its own");
+    }
+    TRY(find_verdict(check));
+    return print_verdict(check);
+}
+
+int decision_check_ask(struct cli *cli, const struct decision_question *question)
+{
+    struct check check = {.cli = cli, .question = question, .round.parent = &cli->scope};
     TRY(read_arguments(&check));
-    int status = proven_state_open(&check.state, cli);
-    if (status == 0) {
-        status = find_verdict(&check);
-    }
-    if (status == 0) {
-        status = print_verdict(&check);
-    }
+    int status =
+        args_given(&cli->args, "export")
+            ? proven_state_use_export(&check.state, cli, &question->trust, judge_export, &check)
+            : judge_cluster(&check);
     proven_state_close(&check.state);
     scope_clear(&check.round);
     return status;
+}
+
+static bool is_name(const char *id)
+{
+    size_t size = strcspn(id, "/");
+    return envelope_id_valid(slice_of(id, size)) &&
+           (id[size] == '\0' || envelope_id_valid(slice_of_text(id + size + 1)));
+}
+
+static int judge_wish(void *context, struct source *source, const char **id, struct force *force)
+{
+    const struct force_wish *wish = context;
+    *id = wish->id;
+    return -(int)force_find(source, wish, force);
+}
+
+int decision_check_run(struct cli *cli)
+{
+    const char *hash = args_text(&cli->args, "sha256");
+    uint8_t digest[SHA256_BYTES];
+    struct force_wish wish = {.id = args_word(&cli->args, 0),
+                              .track = args_text(&cli->args, "track"),
+                              .category = args_text(&cli->args, "category"),
+                              .winner = args_text(&cli->args, "winner")};
+    if (!is_name(wish.id)) {
+        return cli_usage(cli, "name a decision as POLL/QUESTION, or a proposal by its id");
+    }
+    if (hash != NULL && !convert_hex_parse(hash, digest, sizeof digest)) {
+        return cli_usage(
+            cli, "--sha256 %s: a hash is 64 hexadecimal digits, as sha256sum prints it", hash);
+    }
+    wish.sha256 = hash == NULL ? NULL : scope_hex(&cli->scope, slice_of(digest, sizeof digest));
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
+    }
+    return decision_check_ask(cli,
+                              &(struct decision_question){.judge = judge_wish, .context = &wish});
 }
 
 const struct args_option decision_check_options[] = {
@@ -308,6 +370,12 @@ const struct args_option decision_check_options[] = {
      .help = "Require this text: the SHA-256 of the proposal, or else of the title of the question "
              "or of a winning option"},
     {.name = "track", .argument = "ID", .help = "Require that the proposal has taken this track"},
+    {.name = "category",
+     .argument = "NAME",
+     .help = "Require this category of the proposal, which chooses the voting rule"},
+    {.name = "winner",
+     .argument = "OPTION",
+     .help = "Require that this option has won. A question with options needs this or --sha256"},
     {.name = "cluster",
      .argument = "ID",
      .help = "The id of the expected cluster, 32 hex digits (CONCLAVE_CLUSTER; default: that of "

@@ -2,6 +2,7 @@
 #include "commands/voting/force.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "client/answer/pager.h"
 #include "client/words/election.h"
@@ -74,6 +75,8 @@ static void compare_revision(struct finder *finder, const char *id, uint64_t rev
                                  PARAMS(param_text("id", id), param_number("revision", revision)));
     finder->force->proposal = answer_text(proposal, "id");
     finder->force->track = answer_text(proposal, "track");
+    finder->force->category = answer_text(proposal, "category");
+    finder->force->revision = revision;
     if (wish->sha256 != NULL && !answer_is(proposal, "sha256", wish->sha256)) {
         conclude(finder, FORCE_DIFFERENT,
                  answer_format(proposal, "is in force with another text: revision {revision} of "
@@ -86,6 +89,9 @@ static void compare_revision(struct finder *finder, const char *id, uint64_t rev
                  answer_has(proposal, "track")
                      ? answer_format(proposal, "is in force, but by the track {track}")
                      : "is in force, but by no track");
+    } else if (wish->category != nullptr &&
+               strcasecmp(finder->force->category, wish->category) != 0) {
+        conclude(finder, FORCE_DIFFERENT, "is in force, but in another category");
     } else {
         conclude(finder, FORCE_IN_FORCE, "is in force");
     }
@@ -101,6 +107,8 @@ static void compare_subject(struct finder *finder, struct answer subject)
         conclude(finder, FORCE_DIFFERENT, "is in force with another text");
     } else if (finder->wish->track != NULL) {
         conclude(finder, FORCE_DIFFERENT, "is in force, but by no track");
+    } else if (finder->wish->category != nullptr) {
+        conclude(finder, FORCE_DIFFERENT, "is in force, but in no category");
     } else {
         conclude(finder, FORCE_IN_FORCE, "is in force");
     }
@@ -116,11 +124,31 @@ static bool has_won(struct answer tally, struct answer option)
     return false;
 }
 
-/* Concludes for a decision in force. With options, the winner with the wanted text decides. If no
- * text is wanted, all winners must be in force, because each can be replaced alone. */
+/* Returns whether the wish says which of the decision's options must have won. */
+static bool names_winner(const struct force_wish *wish, struct answer decision)
+{
+    if (wish->winner != nullptr || answer_has(decision, "tally.options.0.member")) {
+        return wish->winner != nullptr;
+    }
+    answer_foreach (option, decision, "tally.options") {
+        if (answer_is(option, "proposal", answer_text(decision, "question"))) {
+            return true;
+        }
+    }
+    return wish->sha256 != nullptr;
+}
+
+/* Concludes for a decision in force. With options, the wanted winner decides. If only the question
+ * names it, all winners must be in force, because each can be replaced alone. */
 static void compare_decision(struct finder *finder, struct answer decision)
 {
     struct answer tally = answer_at(decision, "tally");
+    const char *winner = finder->wish->winner;
+    if (answer_count(tally, "options") > 0 && !names_winner(finder->wish, decision)) {
+        conclude(finder, FORCE_DIFFERENT,
+                 "is decided, but has options: name the one that must have won with --winner");
+        return;
+    }
     /* In an election the election's own proposal is in force, and never a nomination. */
     if (answer_count(tally, "options") == 0 || answer_has(tally, "options.0.member")) {
         compare_subject(finder, tally);
@@ -129,13 +157,13 @@ static void compare_decision(struct finder *finder, struct answer decision)
     conclude(finder, FORCE_DIFFERENT, "is in force with another text");
     answer_foreach (option, tally, "options") {
         /* A track names the question after its main proposal, but any member can add a rival. */
-        if (finder->wish->sha256 == NULL && !has_won(tally, option) &&
+        if (finder->wish->sha256 == NULL && winner == nullptr && !has_won(tally, option) &&
             answer_is(option, "proposal", answer_text(decision, "question"))) {
             conclude(finder, FORCE_DIFFERENT,
                      answer_format(option, "is in force, but {proposal} has lost to a rival text"));
             return;
         }
-        if (!has_won(tally, option)) {
+        if (!has_won(tally, option) || (winner != nullptr && !answer_is(option, "id", winner))) {
             continue;
         }
         compare_subject(finder, option);
@@ -176,6 +204,7 @@ static void judge_decision(struct finder *finder, struct answer decision)
     bool in_force;
     force->outcome = answer_text(decision, "outcome");
     force->proposal = answer_text(decision, "tally.proposal");
+    force->policy = answer_text(decision, "tally.policy");
     force->winners = words_chosen(answer_at(decision, "tally"));
     finder->code = force_of_decision(finder->source, decision, &in_force);
     if (in_force) {
@@ -256,14 +285,18 @@ static void find_proposal(struct finder *finder)
     struct answer proposal = ask(finder, "proposal.get", PARAMS(param_text("id", id)));
     force->proposal = id;
     force->track = answer_text(proposal, "track");
+    force->category = answer_text(proposal, "category");
     force->decision = answer_text(proposal, "standing.decision");
     force->outcome = force->decision[0] == '\0' ? "" : "passed";
+    struct answer decision = force->decision[0] == '\0' ? answer_borrow(proposal.scope, nullptr)
+                                                        : ask_decision(finder, force->decision);
+    force->policy = answer_text(decision, "tally.policy");
+    force->winners = words_chosen(answer_at(decision, "tally"));
     if (answer_is(proposal, "standing.state", "in_force")) {
         /* A later revision may wait for another vote, while the accepted one stays in force. */
         compare_revision(finder, id,
-                         force->decision[0] == '\0'
-                             ? answer_u64(proposal, "revision")
-                             : find_revision(ask_decision(finder, force->decision), id));
+                         force->decision[0] == '\0' ? answer_u64(proposal, "revision")
+                                                    : find_revision(decision, id));
     } else if (answer_has(proposal, "standing")) {
         conclude(finder, FORCE_SUPERSEDED,
                  answer_format(proposal, "is superseded by {standing.superseded_by}"));
@@ -302,18 +335,25 @@ static uint64_t find_since(struct finder *finder)
     return enacted_ms > since_ms ? enacted_ms : since_ms;
 }
 
+struct force force_blank(struct scope *scope)
+{
+    return (struct force){.state = FORCE_FAILED,
+                          .reason = "",
+                          .decision = "",
+                          .outcome = "",
+                          .proposal = "",
+                          .track = "",
+                          .category = "",
+                          .policy = "",
+                          .winners = answer_borrow(scope, NULL)};
+}
+
 enum conclave_code force_find(struct source *source, const struct force_wish *wish,
                               struct force *force)
 {
     ASSERT(source != NULL && wish != NULL && force != NULL);
     struct finder finder = {.source = source, .wish = wish, .force = force};
-    *force = (struct force){.state = FORCE_FAILED,
-                            .reason = "",
-                            .decision = "",
-                            .outcome = "",
-                            .proposal = "",
-                            .track = "",
-                            .winners = answer_borrow(source->scope, NULL)};
+    *force = force_blank(source->scope);
     if (answer_u64(ask(&finder, "cluster.get", NULL), "rules") < STATE_VERSION_4) {
         return finder.code == CONCLAVE_OK ? CONCLAVE_NOT_SUPPORTED : finder.code;
     }
@@ -321,6 +361,12 @@ enum conclave_code force_find(struct source *source, const struct force_wish *wi
         find_decision(&finder);
     } else {
         find_proposal(&finder);
+    }
+    bool is_decided = force->state == FORCE_IN_FORCE || force->state == FORCE_DIFFERENT;
+    if (is_decided && wish->winner != nullptr &&
+        !answer_contains(force->winners, "", wish->winner)) {
+        conclude(&finder, FORCE_DIFFERENT,
+                 scope_format(source->scope, "is decided, but %s has not won", wish->winner));
     }
     if (force->state == FORCE_IN_FORCE) {
         force->since_ms = find_since(&finder);
