@@ -1,49 +1,34 @@
-# A GitHub Actions workflow that deploys a commit only if the members have approved it. docs/guides/PROGRAMS.md explains it.
-# Copy it to .github/workflows/, and commit-gate.sh to .github/. Save a trust anchor beside that, once all hosts run:
-#   conclave receipt --index 2 --out .github/anchor.tlog-proof
+# A GitHub Actions workflow that deploys the protected branch only if the members have approved all that was merged since the last deployment.
+# Copy it to .github/workflows/. docs/reference/CHANGES.md explains it.
 name: Deploy
 
 on:
-  workflow_dispatch:
-    inputs:
-      commit:
-        description: The full hash of the commit
-        required: true
-      proposal:
-        description: The proposal's id, if it is not the one that commit-gate.sh chooses
+  push:
+    branches: [main]
 
 permissions:
   contents: read
 
+concurrency: deploy
+
 jobs:
   deploy:
-    runs-on: self-hosted # a runner on which conclave is installed
-    # Allow only the protected default branch to use this environment. Otherwise any branch could remove the check.
-    environment: production
+    runs-on: self-hosted # a runner on which conclave is installed, and which never runs code of pull requests
+    environment: production # has the key. Allow only the protected branch to use this environment
     steps:
-      - name: Check out the gate, which must not come from the commit that it judges
-        uses: actions/checkout@v7
+      - uses: actions/checkout@v7
         with:
-          path: gate
-      - name: Check out the commit
-        uses: actions/checkout@v7
-        with:
-          ref: ${{ inputs.commit }}
-          path: release
-      - name: Require the members' approval
-        working-directory: release
+          fetch-depth: 0
+      - name: Deploy, if the members have approved each change
         env:
           CONCLAVE_ENDPOINTS: ${{ vars.CONCLAVE_URL }}
-          CONCLAVE_CLUSTER: ${{ vars.CONCLAVE_CLUSTER }}
           CONCLAVE_KEY: ${{ runner.temp }}/conclave.key
-          # A directory here makes later checks fast. Whoever can write it can forge an approval, so name one only on a runner that
-          # runs no other workflows. Never use actions/cache for it: other workflows can write that, and pull requests can read it.
-          CONCLAVE_CACHE: ${{ vars.CONCLAVE_CACHE || 'off' }}
-          GATE_PROPOSAL: ${{ inputs.proposal }}
+          CONCLAVE_CACHE: ${{ vars.CONCLAVE_CACHE || 'off' }} # see gate.yml
           KEY_TEXT: ${{ secrets.CONCLAVE_KEY }}
+          # A file on the runner with the id of the commit that was deployed last. Write the first one yourself.
+          DEPLOYED: /var/lib/deploy/commit
         run: |
           (umask 077 && printf '%s\n' "$KEY_TEXT" >"$CONCLAVE_KEY")
-          ../gate/.github/commit-gate.sh check --wait 1h
-      - name: Deploy
-        working-directory: release
-        run: ./deploy
+          conclave change check "$(cat "$DEPLOYED")..HEAD" --merged
+          ./deploy
+          git rev-parse HEAD >"$DEPLOYED"

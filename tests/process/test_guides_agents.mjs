@@ -18,7 +18,7 @@ function runGuide(t, page, leastTasks, prepare) {
 }
 
 test('a team is founded, and decides a proposal', (t) =>
-  runGuide(t, 'docs/guides/TEAM.md', 15, (cluster) => {
+  runGuide(t, 'docs/guides/TEAM.md', 16, (cluster) => {
     const [, list] = /```csv\n(.*?)```/s.exec(read('docs/guides/TEAM.md'));
     fs.writeFileSync(path.join(cluster.directory, 'team.csv'), list);
   }));

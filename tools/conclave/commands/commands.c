@@ -26,6 +26,7 @@ extern const struct command_group cli_group_text;
 extern const struct command_group cli_group_policy;
 extern const struct command_group cli_group_constitution;
 extern const struct command_group cli_group_proposal;
+extern const struct command_group cli_group_change;
 extern const struct command_group cli_group_comment;
 extern const struct command_group cli_group_calendar;
 extern const struct command_group cli_group_task;
@@ -71,7 +72,7 @@ static const struct {
      {&cli_group_todo, &cli_group_poll, &cli_group_vote, &cli_group_delegate, &cli_group_tally,
       &cli_group_decision, &cli_group_ballot}},
     {"proposals",
-     {&cli_group_proposal, &cli_group_track, &cli_group_task, &cli_group_policy,
+     {&cli_group_proposal, &cli_group_change, &cli_group_track, &cli_group_task, &cli_group_policy,
       &cli_group_constitution, &cli_group_import}},
     {"discussion", {&cli_group_comment, &cli_group_meeting, &cli_group_text}},
     {"overview",

@@ -12,6 +12,7 @@
 #include "client/words/review.h"
 #include "client/words/step.h"
 #include "common/json/convert.h"
+#include "shared/proposals/change_form.h"
 #include "shared/proposals/way.h"
 #include "common/codec/utf8.h"
 
@@ -228,6 +229,14 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     if (proposal.json == NULL) {
         return;
     }
+    const char *body = answer_text(proposal, "body");
+    const char *file = convert_text(call->arguments, "file");
+    struct slice text = file[0] == '\0' ? slice_of_text(body)
+                                        : change_form_diff(proposal.scope, body, file);
+    if (file[0] != '\0' && text.size == 0) {
+        agent_fail(result, "the proposal shows no diff of this file: leave out `file`");
+        return;
+    }
     json_t *shown = scope_json(proposal.scope, show_facts(agent, proposal));
     quote_texts(shown, proposal, "title", reading_writer(proposal, "title"));
     quote_texts(shown, proposal, "category", reading_writer(proposal, "category"));
@@ -238,9 +247,8 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     if (answer_count(way, "") > 0) { /* the lines contain only ids */
         (void)json_object_set(shown, "so_far", way.json);
     }
-    reading_add_piece(proposal.scope, shown, "text", slice_of_text(answer_text(proposal, "body")),
-                      reading_writer(proposal, "sha256"), "from",
-                      convert_u64(call->arguments, "from"));
+    reading_add_piece(proposal.scope, shown, "text", text, reading_writer(proposal, "sha256"),
+                      "from", convert_u64(call->arguments, "from"));
     agent_effects_add_seen(shown, answer_at(proposal, "effects"));
     bool is_whole = convert_bool(call->arguments, "plan") && words_is_undecided(proposal);
     if (is_whole) {
