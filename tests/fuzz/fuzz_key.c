@@ -3,6 +3,7 @@
  *
  * fuzz: -max_len=200
  */
+#include "common/codec/saved_text.h"
 #include "common/auth/key_file.h"
 
 #include <conclave/limits.h>
@@ -38,10 +39,15 @@ static void run_file(struct slice input)
                       sodium_base64_VARIANT_URLSAFE_NO_PADDING);
     int size = snprintf(again, sizeof again, "conclave-secret-key-v1 %s\n%s\n", id, seed);
     ASSERT(size > 0 && (size_t)size < sizeof again);
-    size_t at = input.data[0] == 0xef ? 3 : 0; /* a byte order mark */
+    struct saved_text_problem problem;
+    [[gnu::cleanup(buffer_close)]] struct buffer text;
+    buffer_init(&text, SIZE_MAX);
+    buffer_append(&text, input.data, input.size);
+    bool is_text = saved_text_decode(&text, nullptr, &problem);
+    ASSERT(is_text);
     const char *expected = again;
-    for (; at < input.size; at++) {
-        char byte = (char)input.data[at];
+    for (size_t at = 0; at < text.size; at++) {
+        char byte = (char)text.data[at];
         ASSERT(byte != '\0');
         if (byte == *expected) {
             expected++;

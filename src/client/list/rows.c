@@ -176,16 +176,13 @@ static bool is_white(uint8_t byte)
 }
 
 /* Returns the size of the white space character at the start of the text, or 0. A no-break space
- * counts, and so does a byte-order mark, which some programs write into the first cell. */
+ * counts. */
 static size_t space_size(struct slice text)
 {
     if (text.size >= 1 && is_white(text.data[0])) {
         return 1;
     }
-    if (text.size >= 2 && memcmp(text.data, "\xc2\xa0", 2) == 0) {
-        return 2;
-    }
-    return text.size >= 3 && memcmp(text.data, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    return text.size >= 2 && memcmp(text.data, "\xc2\xa0", 2) == 0 ? 2 : 0;
 }
 
 struct slice list_trim(struct slice text)

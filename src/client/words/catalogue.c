@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "common/base/bounded_file.h"
+#include "common/json/saved_json.h"
 
 #define ID_BYTES      64u /* holds the longest id with its suffix */
 #define PATTERN_BYTES 32u
@@ -261,7 +262,7 @@ static void unload(void *file)
     json_decref(file);
 }
 
-/* Parses the file, which may begin with a byte order mark. Returns NULL, or an error message. */
+/* Parses the file. Returns NULL, or an error message. */
 static const char *read_file(struct scope *scope, const char *path, json_t **json)
 {
     enum conclave_code code;
@@ -270,23 +271,15 @@ static const char *read_file(struct scope *scope, const char *path, json_t **jso
     if (file == NULL) {
         return scope_format(scope, "%s cannot be read: %s", path, why);
     }
-    unsigned char start[3];
-    size_t size = fread(start, 1, sizeof start, file);
-    bool is_utf16 = size >= 2 && (start[0] >= 0xfe || start[0] == 0 || start[1] == 0);
-    if (size < sizeof start || memcmp(start, "\xef\xbb\xbf", sizeof start) != 0) {
-        rewind(file);
-    }
-    json_error_t error;
-    *json = json_loadf(file, JSON_REJECT_DUPLICATES, &error);
+    struct saved_text_problem problem = {.text = "out of memory"};
+    [[gnu::cleanup(buffer_close)]] struct buffer text;
+    buffer_init(&text, BOUNDED_FILE_SETTINGS_BYTES);
+    code = bounded_file_read(file, BOUNDED_FILE_SETTINGS_BYTES, &text);
     (void)fclose(file);
-    if (*json != NULL) {
-        return NULL;
-    }
-    if (is_utf16 || json_error_code(&error) == json_error_invalid_utf8) {
-        return scope_format(scope, "%s is %s: save it as UTF-8", path,
-                            is_utf16 ? "in UTF-16" : "in another encoding");
-    }
-    return scope_format(scope, "%s, line %d: invalid JSON: %s", path, error.line, error.text);
+    *json = code == CONCLAVE_OK ? saved_text_json(&text, &problem) : NULL;
+    return *json != NULL       ? NULL
+           : problem.line == 0 ? scope_format(scope, "%s: %s", path, problem.text)
+                               : scope_format(scope, "%s:%d: %s", path, problem.line, problem.text);
 }
 
 const char *catalogue_load(struct scope *scope, const char *path)

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "common/base/whole_file.h"
+#include "common/codec/saved_text.h"
 #include "common/codec/envelope.h"
 #include "common/codec/utf8.h"
 
@@ -263,12 +264,9 @@ static bool is_space(uint8_t byte)
     return byte == ' ' || byte == '\t' || byte == '\r' || byte == '\n';
 }
 
-/* Removes what editors and CI systems put around a text: a byte order mark, and white space. */
+/* Removes the white space that editors and CI systems put around a text. */
 static struct slice trim(struct slice text)
 {
-    if (text.size >= 3 && memcmp(text.data, "\xef\xbb\xbf", 3) == 0) {
-        text = slice_of(text.data + 3, text.size - 3);
-    }
     while (text.size > 0 && is_space(text.data[0])) {
         text = slice_of(text.data + 1, text.size - 1);
     }
@@ -278,10 +276,8 @@ static struct slice trim(struct slice text)
     return text;
 }
 
-enum conclave_code key_file_parse(struct slice text, struct key_file *file)
+static enum conclave_code parse_text(struct slice text, struct key_file *file)
 {
-    ASSERT(file != NULL);
-    *file = (struct key_file){.locked = false};
     struct slice line;
     text = trim(text);
     if (text.size < HEADER_BYTES || !consume_line(&text, &line) || line.size <= HEADER_BYTES) {
@@ -299,6 +295,24 @@ enum conclave_code key_file_parse(struct slice text, struct key_file *file)
         return CONCLAVE_BAD_REQUEST;
     }
     return CONCLAVE_OK;
+}
+
+enum conclave_code key_file_parse(struct slice text, struct key_file *file)
+{
+    ASSERT(file != NULL);
+    *file = (struct key_file){.locked = false};
+    struct saved_text_problem problem;
+    [[gnu::cleanup(buffer_close)]] struct buffer copy;
+    buffer_init(&copy, SIZE_MAX);
+    buffer_append(&copy, text.data, text.size);
+    TRY(copy.status);
+    enum conclave_code code = saved_text_decode(&copy, nullptr, &problem)
+                                  ? parse_text(buffer_slice(&copy), file)
+                                  : CONCLAVE_BAD_REQUEST;
+    if (copy.capacity > 0) {
+        sodium_memzero(copy.data, copy.capacity);
+    }
+    return code;
 }
 
 /* --- File --- */

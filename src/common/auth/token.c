@@ -9,7 +9,6 @@
 #define FAMILY          "conclave"
 #define PREFIX          FAMILY "1_"
 #define PREFIX_CHARS    (sizeof PREFIX - 1)
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 #define CHECKSUM_BYTES  4u
 #define ADDRESSES_BYTES (LIMIT_NODES * (LIMIT_ADDRESS_BYTES + 1u) - 1u)
 #define MISTYPED        "the token has a wrong character: copy it again"
@@ -102,10 +101,8 @@ struct word {
 
 static void read_word(struct slice text, struct word *word)
 {
-    const size_t mark = sizeof BYTE_ORDER_MARK - 1;
-    size_t at = text.size >= mark && memcmp(text.data, BYTE_ORDER_MARK, mark) == 0 ? mark : 0;
     *word = (struct word){.size = 0};
-    for (; at < text.size; at++) {
+    for (size_t at = 0; at < text.size; at++) {
         uint8_t byte = text.data[at];
         if (byte == ' ' || (byte >= '\t' && byte <= '\r')) {
             continue;

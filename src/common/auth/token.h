@@ -37,7 +37,7 @@ struct token {
  * a comma, a space or a character that is not printable ASCII. */
 enum conclave_code token_write(const struct token *token, char text[TOKEN_TEXT_BYTES]) MUST_USE;
 
-/* Parses a token. Ignores a UTF-8 byte order mark, and white space anywhere, because mail programs
+/* Parses a token. Ignores white space anywhere, because mail programs
  * break long lines. Does not check that the addresses are HOST:PORT. Returns BAD_VALUE with a
  * sentence in `why` that names the cause and quotes nothing of the text. */
 enum conclave_code token_parse(struct slice text, struct token *token, char why[TOKEN_WHY_BYTES])

@@ -134,9 +134,9 @@ static void bad_translations_are_refused(void **state)
         {"{'language': 'p'}", "is not a language tag"},
         {"{'language': 'pl-'}", "is not a language tag"},
         {"{'time.in': 'zaraz'}", "lacks the value {duration}; the English text is: in {dur"},
-        {"\xff\xfe{", "words.json is in UTF-16: save it as UTF-8"},
-        {"{'time.now': 'f\xfcr'}", "words.json is in another encoding: save it as UTF-8"},
-        {"teraz", "words.json, line 1: invalid JSON: "},
+        {"\xff\xfe{", "words.json:1: the file is not valid UTF-16LE"},
+        {"{'time.now': 'f\xfcr'}", "words.json:1: byte 0xfc is not valid UTF-8"},
+        {"teraz", "words.json:1: not valid JSON: "},
     };
     struct scope scope = {0};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

@@ -75,8 +75,7 @@ static void test_white_space_is_ignored(void **state)
 {
     (void)state;
     char text[2 * TOKEN_TEXT_BYTES];
-    snprintf(text, sizeof text, "\xef\xbb\xbf \t%.72s\r\n  %s\r\n\r\n", example_text,
-             example_text + 72);
+    snprintf(text, sizeof text, " \t%.72s\r\n  %s\r\n\r\n", example_text, example_text + 72);
     assert_parses_as(text, &example);
 }
 

@@ -83,7 +83,7 @@ static int read_words(struct cli *cli, struct slice *words)
         if (read == NULL) {
             return cli_no_memory(cli);
         }
-        TRY(input_file_read(cli, "-", WORDS_BYTES, read));
+        TRY(input_file_read_text(cli, "-", WORDS_BYTES, read));
         *words = buffer_slice(read);
         while (words->size > 0 && strchr("\r\n", words->data[words->size - 1]) != NULL) {
             words->size--;

@@ -243,7 +243,7 @@ static int read_token(struct cli *cli, enum patience patience, struct token *tok
     }
     struct buffer text;
     buffer_init(&text, TOKEN_INPUT_BYTES + 1);
-    int status = input_file_read(cli, path == NULL ? "-" : path, TOKEN_INPUT_BYTES, &text);
+    int status = input_file_read_text(cli, path == NULL ? "-" : path, TOKEN_INPUT_BYTES, &text);
     status = status == 0 ? parse_token(cli, buffer_slice(&text), token, found) : status;
     if (text.size > 0) {
         sodium_memzero(text.data, text.size);

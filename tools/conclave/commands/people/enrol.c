@@ -9,28 +9,39 @@
 #include "common/auth/derived_key.h"
 #include "common/auth/statement.h"
 #include "commands/people/link.h"
+#include "shell/files/input_file.h"
 
 #define BLANK_LINES_MAX 100u
 #define WHOSE_MS        (5u * 60u * 1000u)
 
-static void wipe_line(void *line)
+static void wipe_line(void *owned)
 {
-    sodium_memzero(line, LINK_TEXT_BYTES);
+    struct buffer *line = owned;
+    if (line->capacity > 0) {
+        sodium_memzero(line->data, line->capacity);
+    }
+    buffer_close(line);
 }
 
 int enrol_read_secret(struct cli *cli, const char *what, const char **line)
 {
-    char *text = scope_allocate(&cli->scope, LINK_TEXT_BYTES, 1);
+    struct buffer *text = scope_allocate(&cli->scope, 1, sizeof *text);
     if (scope_own(&cli->scope, text, wipe_line) == NULL) {
+        return cli_no_memory(cli);
+    }
+    buffer_init(text, LINK_TEXT_BYTES);
+    if (buffer_reserve(text, LINK_TEXT_BYTES) == NULL) { /* growing would leave copies */
         return cli_no_memory(cli);
     }
     if (isatty(STDIN_FILENO) == 1) {
         (void)fprintf(cli->output.error, "Paste %s: ", what);
     }
-    for (size_t i = 0; i < BLANK_LINES_MAX && fgets(text, (int)LINK_TEXT_BYTES, stdin) != NULL;
+    for (size_t i = 0; i < BLANK_LINES_MAX && bounded_file_read_line(stdin, text) == CONCLAVE_OK;
          i++) {
-        *line = text + (strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0);
-        if ((*line)[strspn(*line, " \t\r\n")] != '\0') {
+        TRY(input_file_decode(cli, "standard input", text));
+        buffer_append(text, "", 1);
+        *line = (const char *)text->data;
+        if (text->status == CONCLAVE_OK && (*line)[strspn(*line, " \t\r\n")] != '\0') {
             return 0;
         }
     }

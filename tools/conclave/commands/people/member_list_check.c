@@ -9,6 +9,7 @@
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
+#include "common/codec/saved_text.h"
 #include "shell/frame/warnings.h"
 #include "common/json/convert.h"
 #include "commands/people/letters.h"
@@ -192,16 +193,23 @@ static void check_labels(struct checking *checking, bool role, const char *text,
 /* Reads a public key from a text file, as printed by `conclave key show --public`. */
 static bool read_public_text(const char *path, uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 {
-    char text[AUTH_PUBLIC_KEY_TEXT_BYTES + 8] = "";
     FILE *file = fopen(path, "rbe");
     if (file == NULL) {
         return false;
     }
-    size_t size = fread(text, 1, sizeof text - 1, file);
+    struct saved_text_problem problem;
+    [[gnu::cleanup(buffer_close)]] struct buffer text;
+    buffer_init(&text, KEY_FILE_TEXT_BYTES);
+    bool is_text = bounded_file_read(file, KEY_FILE_TEXT_BYTES, &text) == CONCLAVE_OK &&
+                   saved_text_decode(&text, NULL, &problem);
     (void)fclose(file);
-    text[size] = '\0';
-    text[strcspn(text, "\r\n")] = '\0';
-    return auth_public_key_parse(text, key) == CONCLAVE_OK;
+    buffer_append(&text, "", 1);
+    if (!is_text || text.status != CONCLAVE_OK) {
+        return false;
+    }
+    char *line = (char *)text.data;
+    line[strcspn(line, "\r\n")] = '\0';
+    return auth_public_key_parse(line, key) == CONCLAVE_OK;
 }
 
 static void read_key_file(struct checking *checking, const char *text)

@@ -95,7 +95,7 @@ static int print_file(struct cli *cli, const char *path, bool pinned)
     struct buffer text;
     struct codec_error error = {.text = "out of memory"};
     buffer_init(&text, RECEIPT_BYTES_MAX);
-    int status = input_file_read(cli, path, RECEIPT_BYTES_MAX, &text);
+    int status = input_file_read_text(cli, path, RECEIPT_BYTES_MAX, &text);
     if (status == 0) {
         enum conclave_code code =
             audit_receipt_open_with(&proven, buffer_slice(&text), NULL, cli->chair_key, &error);

@@ -108,7 +108,7 @@ static int verify_one(struct cli *cli, const char *path, const char *why_not,
     struct audit_receipt proven;
     struct codec_error error = {.text = "out of memory"};
     buffer_init(&text, RECEIPT_BYTES_MAX);
-    int status = input_file_read(cli, path, RECEIPT_BYTES_MAX, &text);
+    int status = input_file_read_text(cli, path, RECEIPT_BYTES_MAX, &text);
     if (status != 0) {
         buffer_close(&text);
         return status;

@@ -15,7 +15,7 @@ static int read_server(struct cli *cli, const char *path, struct answer *server)
 {
     struct buffer text;
     buffer_init(&text, DESCRIPTION_BYTES_MAX + 1);
-    int status = input_file_read(cli, path, DESCRIPTION_BYTES_MAX, &text);
+    int status = input_file_read_text(cli, path, DESCRIPTION_BYTES_MAX, &text);
     json_t *description = status == 0 ? json_loadb((const char *)text.data, text.size, 0, NULL)
                                       : NULL;
     buffer_close(&text);

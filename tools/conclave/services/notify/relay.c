@@ -32,7 +32,7 @@ static int read_text(struct cli *cli, const char *path, size_t limit, const char
     if (contents == NULL) {
         return cli_no_memory(cli);
     }
-    TRY(input_file_read(cli, path, limit, contents));
+    TRY(input_file_read_text(cli, path, limit, contents));
     *text = scope_copy(&cli->scope, buffer_slice(contents));
     return 0;
 }

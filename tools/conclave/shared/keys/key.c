@@ -27,11 +27,11 @@ int key_read(struct cli *cli, const char *path, struct key_file *file)
         return cli_error(cli, code, hint, "other users can read the key file %s", path);
     }
     case CONCLAVE_BAD_REQUEST:
-        return cli_error(cli, CONCLAVE_CONFIG,
-                         "if an editor changed it or saved it as UTF-16, use your copy; `conclave "
-                         "key new` makes a new key",
-                         "%s is not a key file, which is a text of less than %u bytes", path,
-                         KEY_FILE_TEXT_BYTES);
+        return cli_error(
+            cli, CONCLAVE_CONFIG,
+            "if an editor changed it, use your copy; `conclave key new` makes a new key",
+            "%s is not a key file, which is a text of less than %u bytes", path,
+            KEY_FILE_TEXT_BYTES);
     default:
         return cli_error(cli, code, NULL, "the key file %s: %s", path,
                          errno != 0 ? strerror(errno) : conclave_code_text(code));

@@ -14,7 +14,8 @@ int anchor_file_named(struct cli *cli, const uint8_t *cluster_id, struct known *
     if (path == NULL) {
         return 0;
     }
-    TRY(text == NULL ? cli_no_memory(cli) : input_file_read(cli, path, RECEIPT_BYTES_MAX, text));
+    TRY(text == NULL ? cli_no_memory(cli)
+                     : input_file_read_text(cli, path, RECEIPT_BYTES_MAX, text));
     enum conclave_code code =
         audit_receipt_open_with(&proven, buffer_slice(text), cluster_id, cli->chair_key, &error);
     if (code != CONCLAVE_OK) {

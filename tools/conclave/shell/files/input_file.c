@@ -82,3 +82,9 @@ int input_file_decode(struct cli *cli, const char *name, struct buffer *contents
                                   choices.size > 0 ? choices.text : "--encoding UTF-16LE"),
                      "%s:%d: %s", name, problem.line, problem.text);
 }
+
+int input_file_read_text(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
+{
+    TRY(input_file_read(cli, path, limit, contents));
+    return input_file_decode(cli, strcmp(path, "-") == 0 ? "standard input" : path, contents);
+}

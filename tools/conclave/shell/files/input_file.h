@@ -24,6 +24,10 @@ int input_file_decode(struct cli *cli, const char *name, struct buffer *contents
 int input_file_read(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
     MUST_USE;
 
+/* Calls input_file_read and input_file_decode. */
+[[nodiscard]] int input_file_read_text(struct cli *cli, const char *path, size_t limit,
+                                       struct buffer *contents);
+
 /* Like input_file_read, but first lets `check` read pieces of the file, with little memory. If
  * `check` returns false, stops and leaves `contents` incomplete. The caller then reports why. */
 typedef bool input_file_checker(struct bounded_file *input, void *context);
