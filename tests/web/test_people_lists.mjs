@@ -66,6 +66,7 @@ test('lists of people', async (t) => {
     await waitFor(page, 'no rows', () => !document.querySelector('.listed'));
     await (await page.$('input[type=file]')).uploadFile(write(contents));
   };
+  const tick = async (text) => (await page.waitForSelector(`label ::-p-text(${text})`)).click();
   const look = async (name) => {
     if (process.env.CONCLAVE_SCREENSHOTS)
       await page.screenshot({
@@ -75,9 +76,13 @@ test('lists of people', async (t) => {
     assert.deepEqual([...(await inspect(page)), ...page.faults], [], name);
   };
 
-  for (const { what, file, columns, encoding, people, doubts } of CASES) {
+  for (const { what, file, columns, encoding, hasNotes, people, doubts } of CASES) {
     await t.test(what, async () => {
-      const answer = columns ? ['--columns', columns] : encoding ? ['--encoding', encoding] : [];
+      const answer = [
+        ...(columns ? ['--columns', columns] : []),
+        ...(encoding ? ['--encoding', encoding] : []),
+        ...(hasNotes ? ['--accept', 'notes'] : []),
+      ];
       const asked = doubts.filter((doubt) => doubt !== 'twice');
       const settled = ['--check', ...answer, ...(asked.length > 0 ? ['--skip', asked.join()] : [])];
       for (const command of answer.length > 0 ? [invite, admit] : [])
@@ -101,7 +106,7 @@ test('lists of people', async (t) => {
         );
 
       await upload(file);
-      if (encoding) await press(page, nameOf(people[0]));
+      if (encoding) await (await page.waitForSelector(`button::-p-text(${encoding})`)).click();
       if (columns) {
         await sees(page, 'Use these columns');
         assert.equal(await page.$('.listed'), null);
@@ -177,14 +182,13 @@ test('lists of people', async (t) => {
       invite(STATUSES, ...answers, ...value('skip', 'Lapsed')),
     );
     assert.deepEqual(
-      items.map(({ name }) => name),
-      ['Abe Aho', 'Bea Bly', 'Cal Cox'],
+      items.map(({ name, weight = '1' }) => `${name} ${weight}`),
+      ['Abe Aho 1', 'Bea Bly 3', 'Cal Cox 1'],
     );
     for (const warning of [
-      /not used: Phone, Shares/,
+      /not used: Phone$/m,
       /Lapsed: no row has this status/,
       /left out: "Membership status" is empty for Eli Eng/,
-      /:3: everybody gets one vote.* --weight N/,
     ])
       assert.match(warnings.join('\n'), warning);
     const { members } = await cluster.json(
@@ -228,7 +232,7 @@ test('lists of people', async (t) => {
         });
       const answered = await typing(['y\n', 'n\n', 'n\n']);
       assert.deepEqual([answered.status, answered.typed], [0, 3], answered.shown);
-      assert.match(answered.shown, /Abe Aho\s+Bea Bly\s+Cal Cox\s+would invite 3/);
+      assert.match(answered.shown, /Abe Aho\s+Bea Bly\s+3 votes\s+Cal Cox\s+would invite 3/);
       const ended = await typing(['\x04']);
       assert.deepEqual([ended.status, ended.typed], [2, 1], ended.shown);
     },
@@ -293,8 +297,7 @@ test('lists of people', async (t) => {
         await page.keyboard.press('Space');
       };
       await upload(STATUSES);
-      await sees(page, 'We ignore these columns: Phone, Shares');
-      await sees(page, 'Everybody gets one vote');
+      await sees(page, 'We ignore these columns: Phone');
       assert.equal((await page.$$('.question')).length, 4);
       await press(page, 'Invite');
       await sees(page, 'Answer the question above first.');
@@ -311,9 +314,15 @@ test('lists of people', async (t) => {
       await answer('Expired', 'Leave out');
       await answer('Current', 'Leave out');
       await press(page, 'Invite 2 people as members');
+      await sees(page, 'Answer the question above first.');
+      await tick('I have checked the lines that will be skipped.');
+      await press(page, 'Invite 2 people as members');
       await sees(page, '2 people are invited.');
       const { items } = await cluster.json(['member', 'list', '--invited']);
-      assert.deepEqual(items.map(({ name }) => name).sort(), ['Bea Bly', 'Cal Cox']);
+      assert.deepEqual(items.map(({ name, weight }) => `${name} ${weight}`).sort(), [
+        'Bea Bly 3',
+        'Cal Cox 1',
+      ]);
     },
   );
 
@@ -336,7 +345,33 @@ test('lists of people', async (t) => {
     await waitFor(page, 'no links', () => !document.querySelector('.slips'));
   });
 
-  await t.test('without a mailer, a member is known by the name of her invitation', async () => {
+  await t.test('the page shows the notes of newcomers, and changes weights', async () => {
+    await cluster.json(invite('id,name,shares\nrex,Rex Holm,5'));
+    await page.goto(`${site}/people/invite`);
+    await upload(
+      'id,name,shares,notes\nrex,Rex Holm,7,old note\nbo,Bo Kim,2,treasurer\ncy,Cy Gone,2,left in 2025',
+    );
+    await sees(page, 'The weight changes from 5 to 7.');
+    assert.doesNotMatch(
+      (await page.$$eval('.listed', (all) => all.map((row) => row.innerText))).join(),
+      /old note/,
+    );
+    await press(page, 'Invite 2 people as members');
+    await sees(page, 'Answer the question above first.');
+    await (await page.$('.listed:last-child button')).click();
+    await tick('I have read the notes');
+    await look('notes');
+    await press(page, 'Invite 1 person as a member');
+    await sees(page, '1 person is invited.');
+    const { items } = await cluster.json(['member', 'list']);
+    const weights = ['rex', 'bo', 'cy'].map((id) => items.find((each) => each.id === id)?.weight);
+    assert.deepEqual(weights, ['7', '2', undefined]);
+    await press(page, 'All handed over: forget these links');
+    await press(page, 'Yes, forget them');
+    await sees(page, 'Paste a list');
+  });
+
+  await t.test('without a mailer, the name of her invitation may be that of a member', async () => {
     const list = 'name\nZoë Berg\nJo Ek\nJo Ek\n';
     assert.match(await refusal(invite(list)), /:4: .*--new 4/);
     const [zoe] = (await cluster.json(invite(list, '--new', '4'))).items;
@@ -344,9 +379,17 @@ test('lists of people', async (t) => {
       key: where('zoe.key'),
       input: zoe.link,
     });
-    assert.deepEqual(await invited(`${list}Nils Ny`, '--new', '4'), ['Nils Ny']);
-    assert.deepEqual(await invited('name\n"BERG, Zoe"'), []);
-    assert.equal((await cluster.json(admit(list))).admitted, '0');
+    const same = ['--accept', 'namesakes'];
+    for (const command of [invite, admit])
+      assert.match(
+        await refusal(command(list)),
+        /:2: "Zoë Berg" has only the name of the member Sunny Dahl/,
+      );
+    assert.deepEqual(await invited(`${list}Nils Ny`, '--new', '4', ...same), ['Nils Ny']);
+    assert.deepEqual(await invited('name\n"BERG, Zoe"', ...same), []);
+    for (const expected of [['Nils Ny'], []])
+      assert.deepEqual(await invited('name\nNils Ny', '--new', 'namesake-2', ...same), expected);
+    assert.equal((await cluster.json(admit(list, ...same))).admitted, '0');
     assert.match(await refusal(admit('id,name\nzoe,Zoë Berg')), /may be the member Sunny Dahl/);
     assert.match(await refusal(invite('name\nSun M. Dahl')), /may be the member Sunny Dahl/);
     assert.match(await refusal(invite(list, '--again')), /several members are called "Jo Ek"/);
@@ -355,14 +398,14 @@ test('lists of people', async (t) => {
       /has the id of the member Ada Lind/,
     );
     for (const expected of [['Per Alm'], []])
-      assert.deepEqual(await invited('id,name\nADA,Per Alm', '--new', '2'), expected);
+      assert.deepEqual(await invited('id,name\nADA,Per Alm', '--new', '2', ...same), expected);
     await cluster.json(['member', 'update', zoe.id, '--status', 'retired']);
     assert.match(
-      (await cluster.json(invite(list))).warnings.join(),
+      (await cluster.json(invite(list, ...same))).warnings.join(),
       /Zoë Berg is retired, .* --new 2/,
     );
     for (const expected of [['Zoë Berg'], []])
-      assert.deepEqual(await invited(list, '--new', '2'), expected);
+      assert.deepEqual(await invited(list, '--new', '2', ...same), expected);
   });
 
   await page.goto('about:blank');
@@ -389,7 +432,10 @@ test('lists of people', async (t) => {
       await refusal(invite('Mum <HOLM@xn--bcher-kva.example>')),
       /has the address of the member/,
     );
-    assert.deepEqual(await invited('Ida Holm <other@example.org>', '--again'), []);
+    assert.deepEqual(
+      await invited('Ida Holm <other@example.org>', '--again', '--accept', 'namesakes'),
+      [],
+    );
     assert.deepEqual(await invited('Ida Holm <other@example.org>', '--again', '--accept', '1'), [
       'Ida Holm',
     ]);
@@ -408,11 +454,6 @@ test('lists of people', async (t) => {
   await t.test('a single line of names is a series', async () => {
     const names = ['Bob Ray', 'Cy van Dam', 'Di Fox'];
     assert.deepEqual(await invited(names.join(', '), '--check', '--columns', '1=name'), names);
-  });
-
-  await t.test('an empty weight is the default, with a warning', async () => {
-    const { warnings } = await cluster.json(admit('id,weight\nlea,2\nmax,', '--check'));
-    assert.match(warnings.join(), /empty weight, as in line 3, means 1/);
   });
 
   await t.test('bare addresses get suggested names, once', async () => {
@@ -525,6 +566,7 @@ test('lists of people', async (t) => {
       [['Wes Ode', 'applicant']],
     );
     assert.deepEqual(await invited(list), []);
+    assert.match(await refusal(invite('name,shares\nYa Li,2')), /cannot give the weight 2/);
     assert.match(
       await refusal(invite('Mrs Fox <una@example.org>')),
       /has the address of the member Una Fox/,

@@ -21,14 +21,11 @@ enum people_field {
     PEOPLE_STATUS,
     PEOPLE_LEFT,
     PEOPLE_WEIGHT,
+    PEOPLE_NOTES,
     PEOPLE_FIELDS /* a command's own fields follow */
 };
 
 extern const struct list_field people_fields[PEOPLE_FIELDS];
-
-#define PEOPLE_WEIGHT_NAMES                                                              \
-    "weight votes voteweight votingweight votingpower voterweight shares share stimmen " \
-    "stimmrechte gewicht voix poids votos peso voti"
 
 enum people_verdict {
     PEOPLE_NEW,
@@ -70,7 +67,7 @@ enum people_answer {
 
 /* A value that says whether somebody has a vote. The rows with this value in this column share the
  * mark, so that the officer is asked once. Each value of a column about status is a mark, also the
- * empty one. In other columns, only doubts are: a date of leaving, a weight of 0, or a remark. */
+ * empty one. In other columns, only doubts are: a date of leaving, or a weight of 0 or none. */
 struct people_mark {
     const char *title, *value; /* a column without a title has its number */
     size_t rows;
@@ -86,11 +83,14 @@ struct listed {
     struct people_mark **marks; /* the caller settles these, besides the verdict */
     size_t mark_count;
     bool applies;
-    bool has_weight;      /* a number other than 0 and 1 */
-    uint32_t line, place; /* a line of recipients has several people, in places from 1 */
+    bool is_by_name;   /* only the name says that the row is `member`: the officer must agree */
+    const char *notes; /* nobody interprets them: the officer must read those of newcomers */
+    uint32_t weight;   /* 0: the row states none */
+    const char *bad_weight; /* a weight that cannot be given */
+    uint32_t line, place;   /* a line of recipients has several people, in places from 1 */
     enum people_verdict verdict;
-    const json_t *owners; /* the ids of the members who have the address; NULL: not known */
-    const json_t *member; /* {id, name, status, invited} of whom the verdict speaks, or NULL */
+    const json_t *owners;       /* the ids of the members who have the address; NULL: not known */
+    const json_t *member;       /* {id, name, status, invited, weight} of the verdict, or NULL */
     const struct listed *other; /* or the row of which it speaks */
 };
 
@@ -99,8 +99,8 @@ struct listed {
  * or if the officer must choose or confirm the columns. */
 bool people_read_text(struct list_table *table, const char *chosen) MUST_USE;
 
-/* Returns PEOPLE_STATUS or PEOPLE_LEFT if an unknown title, or else its value, is about status.
- * Otherwise returns LIST_NO_FIELD. For list->guess_field. */
+/* Returns the field for a value whose name in YAML or JSON is not known, or LIST_NO_FIELD. For
+ * list->guess_field. */
 unsigned people_guess_field(struct slice title, struct slice value);
 
 /* Returns a person for each row, or NULL if memory runs out. */
@@ -128,11 +128,6 @@ const char *people_fold(struct scope *scope, const char *prefix, const char *tex
 
 #define PEOPLE_YES "yes y true 1 on active ja wahr vrai oui verdadero sim verdadeiro نعم ✓ ✔"
 
-/* A remark that begins with one of these words means that somebody has left. */
-#define PEOPLE_GONE                                                                      \
-    "resigned deceased died expelled lapsed inactive ausgetreten verstorben gekündigt " \
-    "falecido falecida inativo مستقيل متوفى"
-
 /* Longer values are invalid anyway. They are cut, because normalising can take quadratic time. */
 #define PEOPLE_VALUE_BYTES 512u
 
@@ -141,13 +136,18 @@ struct slice people_find_address(const char *text);
 bool people_has_letter(struct slice text);
 /* Returns a text in Unicode's composed form, with single spaces and no marks of direction. */
 const char *people_tidy(struct scope *scope, const char *text);
-/* The two halves of people_guess_field. */
+/* Returns the field if the words of a title are about status or notes, or else LIST_NO_FIELD. */
 unsigned people_field_of_title(struct slice title);
-bool people_denies_vote(struct slice remark);
+/* Returns whether the numbers under an unknown title could be the weights of votes. */
+bool people_may_title_weights(struct slice title);
+/* Returns whether a value is an amount such as 12, 2.5 or 40%, and not a code such as 007. */
+bool people_is_amount(struct slice value);
 /* Returns whether a row's name is a heading such as "Former members". */
 bool people_heads_no_voters(const char *name);
 /* Returns whether a title is about something else than membership, as "Email status" is. */
 bool people_is_other_subject(struct slice title);
+/* Returns whether a value says "no" or "nothing", as 0.00 does. */
+bool people_means_none(const char *text);
 /* Returns whether a value is a word for a member with a vote, such as "active". */
 bool people_is_active(const char *text);
 /* Sets the marks of all rows but headings and sums. */

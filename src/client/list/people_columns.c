@@ -10,13 +10,6 @@
     for (struct list_column *column_ = (table_)->columns; \
          column_ < (table_)->columns + (table_)->column_count; column_++)
 
-/* "On" is missing, because it also means Ontario. */
-#define OTHER_STATUSES                                                                             \
-    " active current enabled member full applicant pending invited paid unpaid suspended retired " \
-    "left former expired cancelled canceled disabled deactivated blocked banned deleted removed "  \
-    "archived aktiv ativo yes no y n true false 1 0 off"
-#define STATUSES PEOPLE_GONE OTHER_STATUSES
-
 const struct list_field people_fields[PEOPLE_FIELDS] = {
     [PEOPLE_ID] = {"id member memberid handle login username"},
     [PEOPLE_FIRST_NAME] = {"firstname first givenname forename vorname primeironome nomepróprio "
@@ -47,7 +40,11 @@ const struct list_field people_fields[PEOPLE_FIELDS] = {
                      "deceased suspended issuspended disabled blocked inactive deactivated "
                      "austritt austrittsdatum ausgetreten saída datadesaída datemembershipended",
                      .several = true, .is_titled = true},
-    [PEOPLE_WEIGHT] = {PEOPLE_WEIGHT_NAMES, .several = true, .is_number = true, .is_titled = true},
+    [PEOPLE_WEIGHT] = {"weight votes voteweight votingweight votingpower voterweight shares share "
+                       "stimmen stimmrechte gewicht voix poids votos peso voti",
+                       .is_number = true, .is_titled = true},
+    [PEOPLE_NOTES] = {"notes info information details other misc obs", .several = true,
+                      .is_titled = true},
 };
 
 static bool has_any(struct slice text, const char *bytes)
@@ -58,17 +55,19 @@ static bool has_any(struct slice text, const char *bytes)
     return text.size > 0;
 }
 
-static void count_status(struct list_column *column, struct slice value)
+static void count_value(struct list_column *column, struct slice value)
 {
     char text[LIST_NAME_BYTES];
     (void)snprintf(text, sizeof text, "%.*s", (int)value.size, (const char *)value.data);
-    if (people_is_active(text)) {
-        column->actives++;
-    }
-    text[strcspn(text, " ")] = '\0';
-    if (list_is_word(text, STATUSES " ja nein x sim não")) {
-        column->statuses++;
-    }
+    bool is_amount = people_is_amount(value);
+    column->addresses += has_any(value, "@");
+    column->spaced += has_any(value, " ");
+    column->lettered += !has_any(value, "@") && people_has_letter(value);
+    column->words += !has_any(value, "@0123456789") && people_has_letter(value);
+    column->amounts += is_amount;
+    column->amounts_beyond_flags += is_amount && people_truth(text) < 0;
+    column->truths += people_truth(text) >= 0;
+    column->actives += people_is_active(text);
 }
 
 static void survey(struct list_table *table, const struct csv_row *row)
@@ -87,12 +86,7 @@ static void survey(struct list_table *table, const struct csv_row *row)
         if (column->filled++ == 0) {
             column->sample = scope_copy(table->scope, value);
         }
-        column->addresses += memchr(value.data, '@', value.size) != NULL;
-        column->spaced += memchr(value.data, ' ', value.size) != NULL;
-        column->words += !has_any(value, "@0123456789") && people_has_letter(value);
-        if (column->field != PEOPLE_ADDRESS) {
-            count_status(column, value);
-        }
+        count_value(column, value);
     }
 }
 
@@ -135,22 +129,23 @@ static unsigned field_in_context(struct list_table *table, const struct list_col
 {
     /* Microsoft Forms numbers the answers, and may call everybody "anonymous". */
     bool is_form = has_title(table, "completiontime fertigstellungszeit horadeconclusão");
-    bool is_postal = has_title(table, "city zip zipcode postcode");
     if (column->filled == 0 || (column->has_remark && is_outranked(table, column)) ||
         (is_form && (column->field == PEOPLE_ID ||
                      list_is_word(column->sample, "anonymous anonym anônimo"))) ||
-        (list_is_word(column->title, "state") &&
-         column->statuses <= (is_postal ? column->filled / 2 : 0)) ||
-        (list_is_word(column->title, "type membertype") &&
-         column_for(table, PEOPLE_ADDRESS) != NULL &&
-         !list_is_word(column->sample, "person model service"))) {
+        (list_is_word(column->title, "state") && column->actives == 0 &&
+         column->truths < column->filled)) {
         return LIST_NO_FIELD;
+    }
+    if (list_is_word(column->title, "type membertype") &&
+        column_for(table, PEOPLE_ADDRESS) != NULL &&
+        !list_is_word(column->sample, "person model service")) {
+        return PEOPLE_STATUS;
     }
     if (column->field == PEOPLE_ID && column->addresses == column->filled) {
         return PEOPLE_ADDRESS; /* "Username" in Google Forms */
     }
     if (list_is_word(column->title, "member mitglied") && column->words > 0 &&
-        column->statuses == column->filled && table->column_count > 1) {
+        column->truths + column->actives == column->filled && table->column_count > 1) {
         return PEOPLE_STATUS; /* "yes" and "no" */
     }
     return list_is_word(column->title, "member") && column->spaced * 2 > column->filled
@@ -203,6 +198,30 @@ static bool suggest(struct list_table *table)
     return table->header_line != 0 ? suggested == 0 : worded == 1 && halves > 0;
 }
 
+/* Returns a field that the column may or may not have, and that would change who has how many
+ * votes. Numbers in the first column count the rows. */
+static unsigned doubt_of(struct list_table *table, const struct list_column *column)
+{
+    if (column->field == PEOPLE_WEIGHT) { /* "Weight (kg)", "Share %" */
+        bool has_unit = strpbrk(column->title, "([%") != NULL || has_title(table, "height");
+        return has_unit ? PEOPLE_WEIGHT : LIST_NO_FIELD;
+    }
+    if (column->field != LIST_NO_FIELD || column->filled == 0) {
+        return LIST_NO_FIELD;
+    }
+    if (list_is_word(column->title, "state")) {
+        bool is_postal = has_title(table, "city town zip zipcode postcode postalcode country") ||
+                         strlen(column->sample) == 2;
+        return is_postal ? LIST_NO_FIELD : PEOPLE_STATUS;
+    }
+    bool has_amounts = column->amounts * 2 > column->filled && column->amounts_beyond_flags > 0;
+    return has_amounts && column_for(table, PEOPLE_WEIGHT) == NULL &&
+                   (column != table->columns || column->title[0] != '\0') &&
+                   people_may_title_weights(slice_of_text(column->title))
+               ? PEOPLE_WEIGHT
+               : LIST_NO_FIELD;
+}
+
 static bool choose(struct list_table *table, const char *chosen)
 {
     while (chosen[0] != '\0') {
@@ -217,15 +236,50 @@ static bool choose(struct list_table *table, const char *chosen)
             return false;
         }
         table->columns[number - 1].field = field;
+        table->columns[number - 1].is_chosen = true;
         chosen = rest + 1 + name.size + (rest[1 + name.size] == ',');
     }
     return true;
 }
 
+struct splitting {
+    size_t rows, cells; /* counts only rows with several cells */
+};
+
+static bool count_cells(const struct csv_row *row, void *context)
+{
+    struct splitting *splitting = context;
+    splitting->rows += row->count > 1;
+    splitting->cells += row->count > 1 ? row->count : 0;
+    return true;
+}
+
+/* Returns the separator that splits the most rows, and then into the most cells. A tab wins a tie
+ * of rows, because values have none. */
+static char separator_of(struct list_table *table)
+{
+    char best = ',';
+    struct splitting most = {};
+    for (const char *separator = "\t;,"; *separator != '\0'; separator++) {
+        struct splitting found = {};
+        uint32_t line;
+        if (csv_read_rows(table->text, *separator, count_cells, &found, &line) ==
+            CONCLAVE_NO_MEMORY) {
+            scope_fail(table->scope);
+        }
+        if (found.rows > most.rows ||
+            (found.rows == most.rows && found.cells > most.cells && best != '\t')) {
+            best = *separator;
+            most = found;
+        }
+    }
+    return best;
+}
+
 /* Returns whether a text without titles has more columns than one name and one address. */
 static bool survey_untitled(struct list_table *table)
 {
-    table->separator = has_any(table->text, "\t") ? '\t' : has_any(table->text, ";") ? ';' : ',';
+    table->separator = separator_of(table);
     list_table_visit(table, survey);
     size_t with_addresses = 0;
     size_t others = 0;
@@ -238,19 +292,6 @@ static bool survey_untitled(struct list_table *table)
     }
     return table->fault != LIST_QUOTE && with_addresses <= 1 && others > 1 &&
            (table->row_count > 1 || with_addresses == 1 || table->separator == '\t');
-}
-
-/* Adds a row. A remark such as "resigned in May" counts in any column that is not used. */
-static void add_row(struct list_table *table, const struct csv_row *row)
-{
-    list_table_add(table, row);
-    for (size_t i = 0; i < row->count && i < table->column_count; i++) {
-        struct slice value = list_trim(csv_field(row, i));
-        if (table->columns[i].field == LIST_NO_FIELD && value.size > 0 &&
-            people_denies_vote(value)) {
-            list_table_add_cell(table, row, i, PEOPLE_LEFT);
-        }
-    }
 }
 
 /* Reads a single line like "Ann Lee, Bo Ray, Cy Old". Two parts may be one person's names. */
@@ -297,10 +338,17 @@ bool people_read_text(struct list_table *table, const char *chosen)
     /* A list with ids needs no names, unless the ids are member numbers. */
     const struct list_column *ids = column_for(table, PEOPLE_ID);
     bool has_ids = ids != NULL && (ids->words > 0 || column_for(table, PEOPLE_ADDRESS) == NULL);
-    bool is_sure = chosen[0] != '\0' ? choose(table, chosen) : has_ids || suggest(table);
+    table->has_names = chosen[0] != '\0' ? choose(table, chosen) : has_ids || suggest(table);
+    bool is_sure = table->has_names;
     columns_foreach (column, table) {
-        is_sure = is_sure && list_table_rival(table, column) == NULL;
+        if (!column->is_chosen && column->field == LIST_NO_FIELD && column->title[0] == '\0' &&
+            column->lettered > 0) {
+            column->field = PEOPLE_NOTES; /* no title says that this text is harmless */
+        }
+        column->doubt = column->is_chosen ? LIST_NO_FIELD : doubt_of(table, column);
+        is_sure = is_sure && column->doubt == LIST_NO_FIELD &&
+                  list_table_rival(table, column) == NULL;
     }
-    list_table_visit(table, add_row);
+    list_table_visit(table, list_table_add);
     return is_sure;
 }

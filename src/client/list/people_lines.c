@@ -172,16 +172,18 @@ static const char *add_value(struct list_table *table, const struct builder *lin
     struct builder value = builder_begin(line->scope);
     bool is_encoded = has_parameter(line, "quoted-printable");
     for (; strchr(ends, text[0]) == NULL; text++) {
-        text += text[0] == '\\' && text[1] != '\0';
-        uint8_t byte = (uint8_t)text[0];
+        bool is_escaped = text[0] == '\\' && text[1] != '\0';
+        text += is_escaped;
+        uint8_t byte = is_escaped && text[0] == 'n' ? '\n' : (uint8_t)text[0];
         if (is_encoded && byte == '=' && text[1] != '\0' && text[2] != '\0') {
             byte = (uint8_t)strtoul((const char[]){text[1], text[2], '\0'}, NULL, 16);
             text += 2;
         }
         builder_add_slice(&value, slice_of(&byte, 1));
     }
-    list_add_cell(table->list, field, table->fault_line, slice_of_text(value.text),
-                  has_parameter(line, "pref"));
+    list_add_titled_cell(table->list, field, table->fault_line, slice_of_text(value.text),
+                         has_parameter(line, "pref"),
+                         slice_of(line->text, strcspn(line->text, ";:")));
     return text + (text[0] != '\0');
 }
 
@@ -201,6 +203,8 @@ static void read_property(struct list_table *table, struct builder *line)
     } else if (list_is_word(name, "xabshowas kind") && list_is_word(value, "company org group")) {
         list_add_titled_cell(table->list, PEOPLE_LEFT, table->fault_line, slice_of_text(value + 1),
                              false, slice_of_text("kind"));
+    } else if (list_is_word(name, "note")) {
+        (void)add_value(table, line, PEOPLE_NOTES, value + 1, "");
     } else if (list_is_word(name, "n")) {
         value = add_value(table, line, PEOPLE_LAST_NAME, value + 1, ";");
         (void)add_value(table, line, PEOPLE_FIRST_NAME, value, ";");

@@ -2,9 +2,11 @@
  *
  * Every program and every secretary has other titles and values. So a title is recognised by its
  * words, and only a few values count as a vote without a question. A needless question costs one
- * answer, but a missing one gives away a vote. */
+ * answer, but a missing one gives away a vote. Free text is never searched: see `notes` in
+ * people.h. */
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "client/answer/fields.h"
 #include "client/list/people.h"
@@ -19,15 +21,14 @@
     "نشط " VOTING
 #define MEMBER "member mitglied"
 
-/* --- Titles and remarks --- */
+/* --- Titles --- */
 
 /* These are parts of a phrase (see phrase_of), so a space stands for the boundary of a word.
  * German "Stimme" is missing, because in a choir it means soprano or bass. */
-#define VOTE_PARTS                                                                               \
-    " vote | voting | voter |nonvot|eligib|stimmrecht|stimmberecht|wahlrecht|wahlberecht| voto " \
-    "| votar | votante|تصويت"
-#define STATUS_PARTS \
-    VOTE_PARTS "|status| standing | active | aktiv | ativo | statut | situaç| situaci|حالة"
+#define STATUS_PARTS                                                                                     \
+    " vote | voting | voter |nonvot|eligib|stimmrecht|stimmberecht|wahlrecht|wahlberecht| voto "         \
+    "| votar | votante|تصويت|status| standing | active | aktiv | ativo | statut | situaç| situaci" \
+    "|حالة"
 #define LEFT_PARTS                                                                                \
     " left | leaving |archived|archiviert|arquivado|deceased| died |death| dead |resign|retired"  \
     "|expelled|suspended|suspension|terminat|cancel|lapsed|expired|delet|removed|inactiv|inaktiv" \
@@ -44,6 +45,15 @@
 /* A title with one of these is about something else, as "Marital status" and "Email disabled". */
 #define OTHER_SUBJECT_PARTS \
     "mail|newsletter| sms | phone |marital| civil |employ| tax | gift | rsvp | hand| days "
+#define NOTE_PARTS                                                                              \
+    " note|comment|remark|bemerk|anmerk|notiz|kommentar|hinweis|vermerk|observa| nota | notas " \
+    "|coment| memo |remarque|opmerking|uwagi|ملاحظ"
+/* Numbers under these titles are no amounts that somebody could own. */
+#define NO_WEIGHT_PARTS                                                                         \
+    " id | no | nr | num|nummer| row | index | age | alter | idade |year|jahr| ano |birth"      \
+    "| born |joined|phone|mobil| tel| fax |zip|post| plz | cep | code | room | floor | unit | " \
+    "flat "                                                                                     \
+    "| district | dues | fee|beitrag| paid | height | size |time"
 #define NAME_PARTS " name | id | number | nr "
 #define TIME_PARTS " date |datum| since | seit | last |changed|updated| from "
 
@@ -106,11 +116,14 @@ bool people_is_other_subject(struct slice title)
 
 static unsigned field_of_phrase(struct slice title)
 {
+    char phrase[PHRASE_BYTES];
+    phrase_of(title, phrase);
+    if (has_part(phrase, NOTE_PARTS)) {
+        return PEOPLE_NOTES;
+    }
     if (people_is_other_subject(title)) {
         return LIST_NO_FIELD;
     }
-    char phrase[PHRASE_BYTES];
-    phrase_of(title, phrase);
     bool is_about_members = has_part(phrase, MEMBER_PARTS);
     if (has_part(phrase, LEFT_PARTS) || (is_about_members && has_part(phrase, MEMBER_LEFT_PARTS))) {
         return is_negated(phrase) ? PEOPLE_STATUS : PEOPLE_LEFT;
@@ -121,7 +134,8 @@ static unsigned field_of_phrase(struct slice title)
     if (is_negated(phrase) && (is_about_members || has_part(phrase, STATUS_PARTS))) {
         return PEOPLE_LEFT;
     }
-    if (has_part(phrase, STATUS_PARTS) || list_is_word(phrase, "membership mitgliedschaft") ||
+    if (has_part(phrase, STATUS_PARTS) ||
+        list_is_word(phrase, "membership mitgliedschaft category kategorie categoria") ||
         (is_about_members && has_part(phrase, MEMBER_STATUS_PARTS))) {
         return PEOPLE_STATUS;
     }
@@ -137,18 +151,23 @@ unsigned people_field_of_title(struct slice title)
     return field;
 }
 
-bool people_denies_vote(struct slice remark)
+bool people_may_title_weights(struct slice title)
 {
     char phrase[PHRASE_BYTES];
-    phrase_of(remark, phrase);
-    if (list_is_word(phrase, "former formermember exmember nonmember notamember prospective "
-                             "suspended passive passivemember ehemalig nichtmitglied passiv "
-                             "passivmitglied passivesmitglied fördermitglied") ||
-        (has_part(phrase, VOTE_PARTS) && is_negated(phrase))) {
-        return true;
-    }
-    phrase[1 + strcspn(phrase + 1, " ")] = '\0';
-    return list_is_word(phrase, PEOPLE_GONE);
+    phrase_of(title, phrase);
+    bool counts = has_part(phrase, " of | de ") && !has_part(phrase, "year|birth| date ");
+    return !slice_is_text(title, "#") &&
+           (counts || !has_part(phrase, TIME_PARTS "|" NO_WEIGHT_PARTS)); /* "Number of units" */
+}
+
+bool people_is_amount(struct slice value)
+{
+    char text[LIST_NAME_BYTES];
+    (void)snprintf(text, sizeof text, "%.*s", (int)value.size, (const char *)value.data);
+    size_t digits = strspn(text, "0123456789");
+    return digits > 0 && (text[0] != '0' || digits == 1) && digits < 10 &&
+           text[strspn(text, "0123456789.,/% ")] == '\0' &&
+           strchr(text, '/') == strrchr(text, '/'); /* 45/1000, but no date */
 }
 
 bool people_heads_no_voters(const char *name)
@@ -161,7 +180,9 @@ bool people_heads_no_voters(const char *name)
 unsigned people_guess_field(struct slice title, struct slice value)
 {
     unsigned field = people_field_of_title(title);
-    return field == LIST_NO_FIELD && people_denies_vote(value) ? PEOPLE_LEFT : field;
+    bool may_be_weight = people_is_amount(value) && !slice_is_text(value, "0") &&
+                         !slice_is_text(value, "1") && people_may_title_weights(title);
+    return field == LIST_NO_FIELD && may_be_weight ? PEOPLE_NOTES : field;
 }
 
 bool people_is_active(const char *text)
@@ -239,18 +260,9 @@ static bool is_date(const char *text)
     return digits >= 4 && strspn(text, "0123456789") > 0;
 }
 
-static bool means_none(const char *text)
+bool people_means_none(const char *text)
 {
     return people_truth(text) == 0 || text[strspn(text, "0.,")] == '\0';
-}
-
-/* Returns whether a weight is 0, or a remark such as "keine" or "deceased". */
-static bool is_doubtful_weight(const char *text)
-{
-    char phrase[PHRASE_BYTES];
-    phrase_of(slice_of_text(text), phrase);
-    return means_none(text) || has_part(phrase, NEGATION_PARTS) ||
-           people_denies_vote(slice_of_text(text));
 }
 
 static void mark_cell(struct marking *marking, const struct list_cell *cell)
@@ -262,23 +274,14 @@ static void mark_cell(struct marking *marking, const struct list_cell *cell)
                         list_is_word(text, "applicant") ||
                         (list_is_word(text, MEMBER) && strchr(text, '(') == NULL);
         add_mark(marking, title, text, !is_clear);
-    } else if (cell->field == PEOPLE_LEFT && !means_none(text)) {
+    } else if (cell->field == PEOPLE_LEFT && !people_means_none(text)) {
         add_mark(marking, title, is_date(text) ? PEOPLE_ANY_DATE : text, true);
-    } else if (cell->field == PEOPLE_WEIGHT && is_doubtful_weight(text)) {
+    } else if (cell->field == PEOPLE_WEIGHT && people_means_none(text)) {
         add_mark(marking, title, text, true);
-    } else if (cell->field == PEOPLE_KIND && people_denies_vote(slice_of_text(text))) {
-        add_mark(marking, "kind", text, true);
-    } else if (cell->field >= PEOPLE_FIRST_NAME && cell->field <= PEOPLE_LAST_NAME) {
-        const char *remark = strpbrk(text, "([");
-        if (remark != NULL && people_denies_vote(slice_of_text(remark))) {
-            add_mark(marking, "name", remark, true);
-        } else if (people_denies_vote(slice_of_text(text))) {
-            add_mark(marking, "name", text, true);
-        }
     }
 }
 
-/* Notes the columns of status in which a row has a value. */
+/* Notes the columns of status or weight in which a row has a value. */
 static void note_statuses(struct marking *marking, size_t i)
 {
     const struct list *list = marking->list;
@@ -286,8 +289,10 @@ static void note_statuses(struct marking *marking, size_t i)
     const struct list_cell *cells = list_cells(list, row);
     for (size_t j = 0; j < row->cell_count; j++) {
         const char *title = list_title(list, &cells[j]);
-        /* In YAML and JSON, an entry leaves out our own field `status` to get the default. */
-        if (cells[j].field != PEOPLE_STATUS || (list->is_tree && strcmp(title, "status") == 0)) {
+        /* Our own fields have defaults: `weight`, and in YAML and JSON also `status`. */
+        bool has_default = strcasecmp(title, "weight") == 0 ||
+                           (list->is_tree && strcmp(title, "status") == 0);
+        if (has_default || (cells[j].field != PEOPLE_STATUS && cells[j].field != PEOPLE_WEIGHT)) {
             continue;
         }
         json_t *last = json_object_get(marking->statuses.json, title);

@@ -99,10 +99,11 @@ static enum conclave_code read_members(struct matching *matching)
     pager_foreach (member, &members) {
         bool was_invited = answer_u64(member, "joined_at") != answer_u64(member, "time");
         json_t *brief = json_pack(
-            "{s:s, s:s, s:s, s:b, s:b, s:s*}", "id", answer_text(member, "id"), "name",
+            "{s:s, s:s, s:s, s:b, s:b, s:s*, s:I}", "id", answer_text(member, "id"), "name",
             answer_text(member, "name"), "status", answer_text(member, "status"), "invited",
             answer_has(member, "invitation"), "person", answer_is(member, "kind", "person"),
-            "invited_in", was_invited ? answer_text(member, "index") : NULL);
+            "invited_in", was_invited ? answer_text(member, "index") : NULL, "weight",
+            (json_int_t)answer_u64(member, "weight"));
         if (json_object_set_new(matching->members.json, answer_text(member, "id"), brief) != 0) {
             scope_fail(&matching->scope);
             break;
@@ -206,6 +207,7 @@ static void pair(struct matching *matching, struct listed *person, enum evidence
             scope_fail(&matching->scope);
         }
         person->member = found.json;
+        person->is_by_name = evidence >= BY_NAME;
         bool is_elsewhere =
             (evidence == BY_ID ? json_array_size(person->owners) > 0 : person->owners != NULL) &&
             !convert_has_text(person->owners, answer_text(found, "id"));
@@ -287,7 +289,9 @@ static void find_conflicts(struct matching *matching, struct listed *person, con
     /* An id of its own tells a row apart from others with only its name. */
     bool is_apart = person->id[0] != '\0';
     conflict(person, PEOPLE_SAME_ID, same_id == NULL ? has_id : NULL, same_id);
-    conflict(person, is_apart ? PEOPLE_SAME_ADDRESS : PEOPLE_TWICE, NULL, same_both);
+    /* An owner of two flats may have a row for each, and their weights must not get lost. */
+    conflict(person, is_apart || person->weight > 0 ? PEOPLE_SAME_ADDRESS : PEOPLE_TWICE, NULL,
+             same_both);
     if (!list_is_word(person->kind, PEOPLE_PROGRAMS)) {
         conflict(person, PEOPLE_SAME_ADDRESS, owner, same_address);
     }

@@ -5,6 +5,7 @@
 
 #include "client/fetch/mime_address.h"
 #include "client/list/people.h"
+#include "common/base/decimal.h"
 #include "common/codec/envelope.h"
 #include "common/codec/utf8.h"
 
@@ -131,12 +132,33 @@ static void doubt(struct listed *person, bool holds, enum people_verdict verdict
     }
 }
 
-/* Returns whether a text is a number other than 0 and 1, which may be written as 1.00. */
-static bool is_weight(const char *text)
+/* Reads "2", or "2,00" or "2.000000" as other programs write it. Refuses "1.000", which may mean
+ * one or a thousand. A weight of 0 is a mark. */
+static void read_weight(struct scope *scope, const char *text, struct listed *person)
 {
-    const char *rest = text[0] == '1' && strspn(text + 1, ".,") > 0 ? text + 1 : text;
-    return strspn(text, "0123456789") > 0 && strcmp(text, "1") != 0 &&
-           rest[strspn(rest, "0.,")] != '\0';
+    size_t digits = strspn(text, "0123456789");
+    const char *rest = text + digits;
+    size_t decimals = rest[0] == '.' || rest[0] == ',' ? strspn(rest + 1, "0") : 0;
+    bool is_whole = rest[0] == '\0' ||
+                    (decimals > 0 && decimals != 3 && rest[1 + decimals] == '\0');
+    uint64_t weight = 0;
+    if (is_whole && decimal_parse_u64(scope_copy(scope, slice_of(text, digits)), &weight) &&
+        weight <= LIMIT_WEIGHT && person->weight == 0) {
+        person->weight = (uint32_t)weight;
+    } else if (!people_means_none(text)) {
+        person->bad_weight = text;
+    }
+}
+
+static void add_note(struct scope *scope, struct listed *person, const char *title,
+                     const char *text)
+{
+    if (strlen(person->notes) < PEOPLE_VALUE_BYTES && !people_is_nothing(text)) {
+        person->notes = scope_format(scope->parent, "%s%s%s: %s%s", person->notes,
+                                     person->notes[0] == '\0' ? "" : "; ",
+                                     people_tidy(scope, title), people_tidy(scope, text),
+                                     strlen(text) > PEOPLE_VALUE_BYTES ? "..." : "");
+    }
 }
 
 /* Sets `values` to the preferred or first value of each field, and reads the person's standing. */
@@ -157,7 +179,9 @@ static void read_cells(struct scope *scope, const struct list *list, const struc
         } else if (cell->field == PEOPLE_STATUS) {
             person->applies = person->applies || list_is_word(text, "applicant");
         } else if (cell->field == PEOPLE_WEIGHT) {
-            person->has_weight = person->has_weight || is_weight(text);
+            read_weight(scope, text, person);
+        } else if (cell->field == PEOPLE_NOTES) {
+            add_note(scope, person, list_title(list, cell), text);
         } else if (cell->field <= PEOPLE_ADDRESS && !people_is_nothing(text) &&
                    (cell->item || !is_preferred[cell->field])) {
             is_preferred[cell->field] = cell->item;
@@ -200,6 +224,12 @@ static void read_person(struct scope *scope, const struct list *list, const stru
     person->name = name;
     person->address = address;
     bool has_free_name = id[0] != '\0' || list_is_word(person->kind, PEOPLE_PROGRAMS);
+    /* A name can hide a note: "Cy Old (left)". */
+    if (!list_is_word(person->kind, PEOPLE_PROGRAMS) && row->line > 0 &&
+        (strpbrk(name, "([*") != NULL || strstr(name, " - ") != NULL ||
+         strstr(name, " – ") != NULL || strstr(name, "†") != NULL)) {
+        add_note(scope, person, "name", name);
+    }
     const char *shown = name[0] != '\0' ? name : id;
     doubt(person,
           row->flaw == LIST_TITLES || list_is_word(id, TOTALS) ||
@@ -231,8 +261,13 @@ struct listed *people_collect(struct scope *scope, const struct list *list)
         struct scope round = {.parent = scope};
         const struct list_row *row = list_row(list, i);
         uint32_t place = i > 0 && people[i - 1].line == row->line ? people[i - 1].place + 1 : 1;
-        people[i] =
-            (struct listed){.id = "", .kind = "", .cause = "", .line = row->line, .place = place};
+        people[i] = (struct listed){.id = "",
+                                    .kind = "",
+                                    .cause = "",
+                                    .notes = "",
+                                    .bad_weight = "",
+                                    .line = row->line,
+                                    .place = place};
         read_person(&round, list, row, has_addresses, &people[i]);
         scope_clear(&round);
     }

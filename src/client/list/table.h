@@ -19,11 +19,15 @@ struct list_column {
     const char *title;
     unsigned field;
     bool has_remark; /* the title names the field only without its remark */
-    /* Only for lists of people: the first value, the number of values, and how many of these have
-     * an @, have letters but no digits, have a space, tell a membership status, and say "active".
-     */
-    const char *sample;
-    size_t filled, addresses, words, spaced, statuses, actives;
+    /* The rest is only for lists of people. */
+    bool is_chosen;     /* by the officer */
+    unsigned doubt;     /* a field that the officer must choose or reject, or LIST_NO_FIELD */
+    const char *sample; /* the first value */
+    size_t filled, addresses, spaced, lettered;
+    size_t words;                /* values with letters, but no digits */
+    size_t amounts;              /* numbers, and among them: */
+    size_t amounts_beyond_flags; /* those other than 0 and 1 */
+    size_t truths, actives;      /* "yes" or "no"; "active" */
 };
 
 struct list_table {
@@ -36,6 +40,7 @@ struct list_table {
      * is also read above it, where sorting puts it. */
     bool has_people;
 
+    bool has_names; /* of a list of people: the columns that name them are certain */
     char separator;
     uint32_t header_line;   /* 0: none */
     uint32_t skipped_lines; /* a title with stray quotes */

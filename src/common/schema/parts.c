@@ -199,7 +199,7 @@ static const struct schema_part parts[] = {
            MAY("model", TEXT, 1, LIMIT_MODEL_BYTES),
            MAY("specialization", TEXT, 0, LIMIT_NAME_BYTES),
            MAY("affiliation", TEXT, 0, LIMIT_AFFILIATION_BYTES),
-           MAY("hours", NUMBER, 0, MEMBER_HOURS_MAX),
+           MAY("hours", NUMBER, 0, MEMBER_HOURS_MAX), MAY("weight", NUMBER, 1, LIMIT_WEIGHT),
            MUST("link", BYTES, 32, 32)),
 
     /* meeting.call and meeting.update */

@@ -24,7 +24,7 @@ static_assert(LIMIT_INVITED_AT_ONCE <= LIMIT_REGISTERED_A_DAY, "daily_take needs
 
 struct invitee {
     struct slice id, name, kind, status, link, model, affiliation, specialization;
-    uint64_t hours;
+    uint64_t hours, weight;
     uint32_t number; /* of a member who is invited again; otherwise 0 */
     bool applies;    /* the invitee is or becomes an applicant */
 };
@@ -52,9 +52,13 @@ static enum conclave_code read_invitee(struct machine_context *context, const ms
         {"affiliation", CODEC_STRING, false, offsetof(struct invitee, affiliation), 0, 0},
         {"specialization", CODEC_STRING, false, offsetof(struct invitee, specialization), 0, 0},
         {"hours", CODEC_U64, false, offsetof(struct invitee, hours), 0, MEMBER_HOURS_MAX},
+        {"weight", CODEC_U64, false, offsetof(struct invitee, weight), 1, LIMIT_WEIGHT},
     };
-    size_t unknown = context->head.state_version < STATE_VERSION_6 ? 4 : 0;
-    *invitee = (struct invitee){.kind = slice_of_text("person"), .status = slice_of_text("active")};
+    size_t unknown = context->head.state_version < STATE_VERSION_6   ? 5
+                     : context->head.state_version < STATE_VERSION_8 ? 1
+                                                                     : 0;
+    *invitee = (struct invitee){
+        .kind = slice_of_text("person"), .status = slice_of_text("active"), .weight = 1};
     TRY(codec_decode_map(item, fields, sizeof fields / sizeof fields[0] - unknown, true, invitee,
                          &context->error));
     TRY(check_id(context, "id", invitee->id));
@@ -126,7 +130,8 @@ static enum conclave_code require_power(struct machine_context *context, struct 
 {
     bool registers = true;
     for (uint32_t i = 0; i < invite->count; i++) {
-        registers = registers && invite->people[i].applies;
+        /* The vote on an application shows no weight, so `register` cannot give one. */
+        registers = registers && invite->people[i].applies && invite->people[i].weight == 1;
     }
     enum conclave_code code = invitation_require_power(context, invite->command, &registers);
     invite->terms.by_register = registers ? 1 : 0;
@@ -154,7 +159,7 @@ static enum conclave_code admit(struct machine_context *context, const struct in
                             .name = invitee->name,
                             .kind = (enum member_kind)member_kind_from_name(invitee->kind),
                             .status = invitee->applies ? MEMBER_APPLICANT : MEMBER_ACTIVE,
-                            .weight = 1,
+                            .weight = (uint32_t)invitee->weight,
                             .model = invitee->model,
                             .specialization = invitee->specialization,
                             .hours = (uint8_t)invitee->hours,

@@ -36,7 +36,7 @@ bool audit_joining_registers(const struct audit_people *people, const msgpack_ob
         const struct audit_person *person =
             audit_people_find(people, value_bytes(value_get(item, "id")));
         registers =
-            registers &&
+            registers && value_u64(value_get(item, "weight"), 1) == 1 &&
             (person != NULL ? person->applies : value_is(value_get(item, "status"), "applicant"));
     }
     return registers;

@@ -1,5 +1,6 @@
 // Lists of people in the shapes of common programs, with invented people. Each entry is [file, ...people]. A person is "name|address", and
 // a row that must be held back is "?" with the kind of doubt. `columns` or `encoding` is the answer to a question that must be asked first.
+// With `hasNotes`, the officer must read notes.
 const ANN = 'Ann Lee|ann@example.org';
 const BOB = 'Bob Ray|bob@example.org';
 const JOERG = 'Jörg Müller|j@example.org';
@@ -20,21 +21,27 @@ export const LISTS = {
     'Bob J. Ray|bob@example.org',
   ],
   'Outlook in German': [
-    bytes(
-      quoted(
-        'Anrede,Vorname,Weitere Vornamen,Nachname,Straße geschäftlich,E-Mail-Adresse,E-Mail-Typ,E-Mail: Angezeigter Name,Kinder,Priorität',
-        'Herr,Jörg,,Müller,,j@example.org,SMTP,Jörg (j@example.org),,Normal',
+    {
+      file: bytes(
+        quoted(
+          'Anrede,Vorname,Weitere Vornamen,Nachname,Straße geschäftlich,E-Mail-Adresse,E-Mail-Typ,E-Mail: Angezeigter Name,Kinder,Priorität',
+          'Herr,Jörg,,Müller,,j@example.org,SMTP,Jörg (j@example.org),,Normal',
+        ),
       ),
-    ),
+      encoding: 'windows-1252',
+    },
     JOERG,
   ],
   'Outlook in Portuguese': [
-    bytes(
-      quoted(
-        'Tratamento,Primeiro nome,Segundo nome,Sobrenome,Endereço de email,Tipo de email',
-        ',João,,Conceição,j@example.org,SMTP',
+    {
+      file: bytes(
+        quoted(
+          'Tratamento,Primeiro nome,Segundo nome,Sobrenome,Endereço de email,Tipo de email',
+          ',João,,Conceição,j@example.org,SMTP',
+        ),
       ),
-    ),
+      encoding: 'windows-1252',
+    },
     JOAO,
   ],
   ...Object.fromEntries(
@@ -89,7 +96,10 @@ export const LISTS = {
     '?unclear',
   ],
   'Google Contacts': [
-    'First Name,Middle Name,Last Name,Nickname,Notes,Labels,E-mail 1 - Label,E-mail 1 - Value\nAnn,,Lee,Annie,"ask\nx@example.org",* myContacts,* Home,ann@example.org ::: old@example.org\nBob,,Ray,,,,,',
+    {
+      file: 'First Name,Middle Name,Last Name,Nickname,Notes,Labels,E-mail 1 - Label,E-mail 1 - Value\nAnn,,Lee,Annie,"ask\nx@example.org",* myContacts,* Home,ann@example.org ::: old@example.org\nBob,,Ray,,,,,',
+      hasNotes: true,
+    },
     ANN,
     'Bob Ray|',
   ],
@@ -152,7 +162,7 @@ export const LISTS = {
   ],
   'names that begin like a sum': ['Name\nSoma Das\nSum Yi', 'Soma Das|', 'Sum Yi|'],
   'former and future members': [
-    'Name,Category,Date membership ended\nAnn Lee,Former treasurer,\nBob Ray,Former,\nCy Old,Adult,2020-01-01\nDi Fox,Prospective,',
+    'Name,Category,Date membership ended\nAnn Lee,Full,\nBob Ray,Former,\nCy Old,Full,2020-01-01\nDi Fox,Prospective,',
     'Ann Lee|',
     '?inactive',
     '?inactive',
@@ -204,6 +214,27 @@ export const LISTS = {
   'Excel on a Mac': [
     { file: bytes('Name,Email\rJ\x9arg M\x9fller,j@example.org\r'), encoding: 'macintosh' },
     JOERG,
+  ],
+  'an old program': [
+    { file: bytes('name,email\r\nHans Wei\xe1,hans@example.org\r\n'), encoding: 'cp850' },
+    'Hans Weiß|hans@example.org',
+  ],
+  'one semicolon, and no titles': [
+    {
+      file: 'Ann Lee,alee,2026-11-02,\nBob Ray,bray,2019-07-08,Keeps the keys; does the accounts',
+      columns: '1=name,2=id,3=none,4=none',
+    },
+    'Ann Lee|',
+    'Bob Ray|',
+  ],
+  'numbers that may be weights': [
+    { file: 'Name,Email,Units\nAnn Lee,ann@example.org,3', columns: '3=weight' },
+    ANN,
+  ],
+  'an owner with a row for each flat': [
+    'Name,Email,Shares\nAnn Lee,ann@example.org,30\nAnn Lee,ann@example.org,30',
+    ANN,
+    '?same-address',
   ],
   'Czech Windows': [
     { file: bytes('Name;Email\r\nJan Dvo\xf8\xe1k;j@example.org'), encoding: 'windows-1250' },
@@ -308,10 +339,13 @@ export const LISTS = {
     ANN,
     '?inactive',
   ],
-  'a status under another title': [
-    'Name,Email,Remarks\nAnn Lee,ann@example.org,pays cash\nCy Old,cy@example.org,Resigned in May',
+  notes: [
+    {
+      file: 'Name,Email,Remarks\nAnn Lee,ann@example.org,pays cash\nCy Old,cy@example.org,Resigned in May',
+      hasNotes: true,
+    },
     ANN,
-    '?inactive',
+    'Cy Old|cy@example.org',
   ],
   'a date of leaving': [
     'Name;E-Mail;Eintritt;Austritt\nAnn Lee;ann@example.org;1.1.2020;\nCy Old;cy@example.org;1.1.2020;31.12.2025',
@@ -344,17 +378,17 @@ export const LISTS = {
   'a first person whose values look like titles': [
     {
       file: 'Ann,Last,ann@example.org,Member\nBob,Ray,bob@example.org,Member',
-      columns: '1=firstname,2=lastname,3=email',
+      columns: '1=firstname,2=lastname,3=email,4=none',
     },
     'Ann Last|ann@example.org',
     BOB,
   ],
-  'a postal state, and a type of dues': [
-    'Name,Email,City,State,Type\nAnn Lee,ann@example.org,Troy,NY,Family',
-    ANN,
-  ],
+  'a postal state': ['Name,Email,City,State\nAnn Lee,ann@example.org,Troy,New York', ANN],
   'states in full, without a town': [
-    'Name,Email,State\nAnn Lee,ann@example.org,Texas\nBob Ray,bob@example.org,New York',
+    {
+      file: 'Name,Email,State\nAnn Lee,ann@example.org,Texas\nBob Ray,bob@example.org,New York',
+      columns: '3=none',
+    },
     ANN,
     BOB,
   ],
@@ -424,7 +458,7 @@ export const LISTS = {
   'cells with a town': [
     {
       file: 'Lee\tAnn\tLeeds\tann@example.org\nRay\tBob\tYork\tbob@example.org',
-      columns: '1=lastname,2=firstname,4=email',
+      columns: '1=lastname,2=firstname,3=none,4=email',
     },
     ANN,
     BOB,

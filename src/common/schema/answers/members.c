@@ -103,6 +103,7 @@ const struct shape shapes_of_members[] = {
         MAY("affiliation", TEXT, ""),
         MAY("specialization", TEXT, ""),
         MAY("hours", NUMBER, "Hours a week"),
+        MAY("weight", NUMBER, "From version 8 on. Default 1. Any other needs `membership`"),
         F("link", BYTES(32), "The link's public key")),
     RESULT("member.join", F("waits", FLAG, "The key signs nothing before `member.confirm`")),
     ANSWER("key.whose", STATE_INDEX,

@@ -12,7 +12,8 @@
 #include "common/base/numbers.h"
 
 /* Returns the rows as "Ann Lee; Cy Old [Status=]": each with its marks that are doubts. A row with
- * a doubt of its own is that doubt, such as "unclear". */
+ * a doubt of its own is that doubt, such as "unclear". A weight follows as " x3", notes in braces.
+ */
 static const char *read_rows(struct scope *scope, const char *text)
 {
     struct list list;
@@ -27,6 +28,13 @@ static const char *read_rows(struct scope *scope, const char *text)
         builder_add_item(&rows, "; ",
                          person->verdict == PEOPLE_NEW ? person->name
                                                        : people_verdict_names[person->verdict]);
+        if (person->weight > 1 || person->bad_weight[0] != '\0') {
+            builder_format(&rows, " x%s",
+                           person->weight > 1 ? scope_number(scope, person->weight) : "?");
+        }
+        if (person->notes[0] != '\0') {
+            builder_format(&rows, " {%s}", person->notes);
+        }
         for (size_t i = 0; i < person->mark_count; i++) {
             if (person->marks[i]->is_doubt) {
                 builder_format(&rows, " [%s=%s]", person->marks[i]->title, person->marks[i]->value);
@@ -86,15 +94,12 @@ static void a_row_without_a_vote_is_marked(void **state)
         {"Former member", "", "x"},
         {"Reason for leaving", "", "moved away"},
         {"Verstorben", "", "ja"},
-        {"Shares", "3.000000", "0.000000"},
-        {"Notes", "pays cash", "has no vote"},
-        {"Bemerkung", "", "nicht stimmberechtigt"},
-        {"Type", "Family", "Non-voting"},
+        {"Shares", "1.000000", "0.000000"},
+        {"Shares", "1", ""},
+        {"Type", "Full", "Non-voting"},
+        {"State", "active", "dormant"},
         {"Voting", "✓", "X"},
         {"Voting rights revoked", "no", "yes"},
-        {"kind", "person", "Non-voting"},
-        {"Votes", "1", "keine"},
-        {"Votes", "2 shares", "deceased"},
     };
     for (size_t i = 0; i < COUNT_OF(columns); i++) {
         struct scope scope = {0};
@@ -118,14 +123,79 @@ static void other_columns_mark_nobody(void **state)
         {"Member since", "2020", ""},
         {"Left-handed", "no", "yes"},
         {"Group Membership", "Friends", ""},
-        {"Notes", "", "does not drive"},
-        {"Shares", "2", ""},
+        {"Notes", "", "-"},
+        {"weight", "1", ""},
+        {"Age", "34", "61"},
+        {"Phone", "5551234", "5554321"},
+        {"Unit", "12", "14"},
+        {"State", "ON", "BC"},
         {"Voting member", "", ""},
     };
     for (size_t i = 0; i < COUNT_OF(columns); i++) {
         struct scope scope = {0};
         assert_string_equal(read_column(&scope, columns[i][0], columns[i][1], columns[i][2]),
                             "Ann Lee; Cy Old");
+        scope_clear(&scope);
+    }
+}
+
+static void every_note_is_kept_and_none_is_interpreted(void **state)
+{
+    (void)state;
+    static const char *const titles[] = {"Notes", "Comments", "Bemerkung", "Observações",
+                                         "Admin note"};
+    struct scope scope = {};
+    for (size_t i = 0; i < COUNT_OF(titles); i++) {
+        assert_string_equal(read_column(&scope, titles[i], "treasurer", "left in 2025"),
+                            scope_format(&scope,
+                                         "Ann Lee {%s: treasurer}; Cy Old {%s: left in 2025}",
+                                         titles[i], titles[i]));
+    }
+    assert_string_equal(read_column(&scope, "", "", "quit"), "Ann Lee; Cy Old {3: quit}");
+    assert_string_equal(read_rows(&scope, "BEGIN:VCARD\nFN:Cy Old\nNOTE:no longer\\na member\n"),
+                        "Cy Old {NOTE: no longer a member}");
+    scope_clear(&scope);
+}
+
+static void a_weight_is_read_or_asked_about(void **state)
+{
+    (void)state;
+    static const char *const columns[][4] = {
+        {"Shares", "60", "10,00", "Ann Lee x60; Cy Old x10"},
+        {"Shares", "1.000", "2.5", "Ann Lee x?; Cy Old x?"},
+        {"Votes", "2 shares", "keine", "Ann Lee x?; Cy Old x?"},
+        {"Votes", "1000000000", "1000000001", "Ann Lee x1000000000; Cy Old x?"},
+        {"Units", "3", "1", "the columns are asked about"},
+        {"Number of shares", "3", "1", "the columns are asked about"},
+        {"Anteil", "45/1000", "30/1000", "the columns are asked about"},
+        {"Weight (kg)", "60", "85", "the columns are asked about"},
+        {"State", "expired", "dormant", "the columns are asked about"},
+    };
+    for (size_t i = 0; i < COUNT_OF(columns); i++) {
+        struct scope scope = {};
+        const char *const *column = columns[i];
+        assert_string_equal(read_column(&scope, column[0],
+                                        scope_format(&scope, "\"%s\"", column[1]),
+                                        scope_format(&scope, "\"%s\"", column[2])),
+                            column[3]);
+        scope_clear(&scope);
+    }
+}
+
+static void the_whole_file_chooses_the_separator(void **state)
+{
+    (void)state;
+    static const char *const lists[][2] = {
+        {"Ann Lee,a@example.org,2026-11-02,\nCy Old,c@example.org,2019-07-08,1; 2\n",
+         "Ann Lee; Cy Old"},
+        {"Ann Lee,a@example.org,2026-11-02,\nCy Old,c@example.org,2019-07-08,1\t2\n",
+         "Ann Lee; Cy Old"},
+        {"Lee, Ann;a@example.org;2026-11-02\nOld, Cy;c@example.org;2019-07-08\n",
+         "Lee, Ann; Old, Cy"},
+    };
+    for (size_t i = 0; i < COUNT_OF(lists); i++) {
+        struct scope scope = {};
+        assert_string_equal(read_rows(&scope, lists[i][0]), lists[i][1]);
         scope_clear(&scope);
     }
 }
@@ -141,7 +211,8 @@ static void rows_share_a_mark(void **state)
     assert_string_equal(
         read_rows(&scope,
                   "Name,Status\nAnn Lee (Annie),active\nCy Old (non-voting),active\nTotal,\n"),
-        "Ann Lee (Annie); Cy Old (non-voting) [name=(non-voting)]; no-person");
+        "Ann Lee (Annie) {name: Ann Lee (Annie)}; Cy Old (non-voting) {name: Cy Old (non-voting)}; "
+        "no-person");
     scope_clear(&scope);
 }
 
@@ -155,7 +226,7 @@ static void a_heading_marks_the_rows_below_it(void **state)
                                           "Ed Roe - no vote,e@example.org\n"),
                         "Ann Lee; no-person; Bo Ray [heading=Non-voting members]; "
                         "Cy Old [heading=Non-voting members]; no-person; Di Fox; "
-                        "Ed Roe - no vote [name=Ed Roe - no vote]");
+                        "Ed Roe - no vote {name: Ed Roe - no vote}");
     scope_clear(&scope);
 }
 
@@ -219,6 +290,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_row_without_a_vote_is_marked),
         cmocka_unit_test(other_columns_mark_nobody),
+        cmocka_unit_test(every_note_is_kept_and_none_is_interpreted),
+        cmocka_unit_test(a_weight_is_read_or_asked_about),
+        cmocka_unit_test(the_whole_file_chooses_the_separator),
         cmocka_unit_test(rows_share_a_mark),
         cmocka_unit_test(a_heading_marks_the_rows_below_it),
         cmocka_unit_test(no_doubt_is_lost_among_too_many),

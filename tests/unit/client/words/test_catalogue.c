@@ -115,7 +115,7 @@ static void bad_translations_are_refused(void **state)
 {
     (void)state;
     static const char *const cases[][2] = {
-        {"{\n'time.now' 'teraz'}", "words.json, line 2: "},
+        {"{\n'time.now' 'teraz'}", "words.json:2: "},
         {"{'time.now': 'a', 'time.now': 'b'}", "duplicate object key"},
         {"['teraz']", "is not a JSON object of messages"},
         {"{'time.now': 1}", "\"time.now\" is not a string"},

@@ -4322,6 +4322,8 @@ export type InviteeInput = {
   specialization?: string;
   /** Hours a week */
   hours?: number;
+  /** From version 8 on. Default 1. Any other needs `membership` */
+  weight?: number;
   /** The link's public key */
   link: Bytes;
 };
@@ -8003,6 +8005,8 @@ export type Invitee = {
   specialization?: string;
   /** Hours a week */
   hours?: Integer;
+  /** From version 8 on. Default 1. Any other needs `membership` */
+  weight?: Integer;
   /** The link's public key */
   link: Hex;
 };
@@ -10105,8 +10109,12 @@ export type PeopleRow = {
     | 'bad-address';
   /** Positions in the reading's `marks` */
   marks: Array<number>;
-  /** It has a weight other than 1, which an invitation cannot give */
-  weighted: boolean;
+  /** 0 if the row states none */
+  weight: number;
+  /** A weight that cannot be given */
+  bad_weight: string;
+  /** The officer must read those of a newcomer */
+  notes: string;
 };
 
 export type PeopleReading = {
@@ -10124,6 +10132,8 @@ export type PeopleReading = {
     title: string;
     sample: string;
     field: string;
+    /** It may have weights or a status */
+    doubtful: boolean;
   }>;
   /** Otherwise the columns must be confirmed */
   sure?: boolean;
@@ -10152,7 +10162,10 @@ export type PeopleMatch = {
       name: string;
       status: string;
       invited: boolean;
+      weight: number;
     };
+    /** Only the name says that the row is this member */
+    by_name: boolean;
     /** The name in the row that it resembles */
     other?: string;
   }>;

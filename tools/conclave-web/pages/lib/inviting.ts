@@ -25,13 +25,14 @@ export type Guest = {
   name: string;
   address?: string;
   /** What a list says of a newcomer. */
-  listed?: Terms & { id?: string };
+  listed?: Terms & { id?: string; weight?: number };
 };
 export type Terms = { status?: 'active' | 'applicant'; kind?: Api.Member['kind']; days?: number };
 export type Invitation = Guest &
   Terms & {
     id: string;
     secret: string;
+    weight?: number;
     /** `new`: not in the log yet. `invited`: the mailer is next. `by hand`: the officer is. */
     step: 'new' | 'invited' | 'by hand';
     notMailed?: NotMailed;
@@ -78,8 +79,8 @@ async function invite(batch: Invitation[]) {
   if (await isDone()) return;
   const people = await Promise.all(
     batch.map(async (each) => {
-      const { id, name, kind, status } = each;
-      return { id, name, kind, status, link: (await keyOf(each)).publicKey };
+      const { id, name, kind, status, weight } = each;
+      return { id, name, kind, status, weight, link: (await keyOf(each)).publicKey };
     }),
   );
   const { days = LINK_DAYS } = batch[0];

@@ -16,6 +16,8 @@ const BODY_BYTES = 128 * 1024;
 const OWNERS_AT_ONCE = 400;
 const ADDRESS_MAX = 254; // RFC 5321, section 4.5.3.1.3
 
+export const KINDS: Api.Member['kind'][] = ['person', 'model', 'service'];
+
 const DOUBTS = [
   'no-person',
   'inactive',
@@ -27,8 +29,8 @@ const DOUBTS = [
 ];
 
 type Match = Api.PeopleMatch['items'][number];
-export type Listed = Omit<Api.PeopleRow & Omit<Match, 'verdict'>, 'verdict'> & {
-  verdict: Api.PeopleRow['verdict'] | NonNullable<Match['verdict']>;
+export type Listed = Omit<Api.PeopleRow & Partial<Omit<Match, 'verdict'>>, 'verdict'> & {
+  verdict: Api.PeopleRow['verdict'] | NonNullable<Match['verdict']> | 'bad-weight';
   owners?: string[];
   heldBy?: Mark;
 };
@@ -51,6 +53,16 @@ export function answerAbout(mark: Mark, answers: Answers) {
 }
 
 export const isDoubtful = ({ verdict }: Listed) => DOUBTS.includes(verdict);
+
+/** Returns whether the row is left out for a reason that needs no consent of the officer. */
+export const isRecognised = ({ verdict, by_name }: Listed) =>
+  ['twice', 'former', 'other-address', 'several', 'member'].includes(verdict) && !by_name;
+
+/** Returns the member whose weight the row changes, if any. */
+export const reweighted = ({ verdict, member, weight }: Listed) =>
+  ['member', 'other-address'].includes(verdict) && weight > 0 && weight !== member?.weight
+    ? member
+    : undefined;
 
 export const faultOf = ({ fault = 'unreadable', line = 0 }: Reading) =>
   new Error(
@@ -114,14 +126,29 @@ async function judge(
   const reading = await post<Reading>('people/read', text, { columns });
   if (reading.fault) throw faultOf(reading);
   const marks = reading.marks ?? [];
-  const listed = (reading.items ?? []).map((person, i): Listed =>
-    corrections[i]
+  const listed = (reading.items ?? []).map((person, i): Listed => {
+    const row: Listed = corrections[i]
       ? { ...person, ...corrections[i], verdict: 'new' }
-      : applyAnswers(person, marks, answers),
-  );
+      : applyAnswers(person, marks, answers);
+    const isKind = ['', ...KINDS].includes(row.kind.toLowerCase());
+    const isUsed = row.verdict === 'new' || row.verdict === 'no-name';
+    return {
+      ...row,
+      notes: isKind ? row.notes : [row.kind, row.notes].filter(Boolean).join('; '),
+      verdict: isUsed && row.bad_weight ? 'bad-weight' : row.verdict,
+    };
+  });
   const isCompared = await findOwners(known, listed);
   const rows = listed.map((person) => ({ ...person, owners: known.get(person.address) }));
-  const body = JSON.stringify(rows, ['id', 'name', 'address', 'kind', 'verdict', 'owners']);
+  const body = JSON.stringify(rows, [
+    'id',
+    'name',
+    'address',
+    'kind',
+    'weight',
+    'verdict',
+    'owners',
+  ]);
   const { items, unlisted } = await post<Api.PeopleMatch>('people/match', body);
   return {
     columns: reading.columns ?? [],

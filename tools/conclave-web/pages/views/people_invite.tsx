@@ -1,5 +1,4 @@
 // Invites the people of a pasted list or a file, after a preview.
-import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { addToRound, LINK_DAYS, storedRound, type Guest, type Terms } from '../lib/inviting.ts';
@@ -9,7 +8,10 @@ import { useCount } from '../lib/members.ts';
 import { kindWords } from '../lib/people.ts';
 import {
   answerAbout,
+  isRecognised,
+  KINDS,
   nameOfMark,
+  reweighted,
   useList,
   type Answers,
   type Corrections,
@@ -17,8 +19,10 @@ import {
   type Mark,
 } from '../lib/people_list.ts';
 import { may, useReader } from '../lib/reader.ts';
+import { submitOnce } from '../lib/submit_once.ts';
 import { OnlyApplicants } from '../parts/admit_together.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
+import { Tick } from '../parts/choices.tsx';
 import { Choice } from '../parts/input.tsx';
 import { Fact, Facts, Failure, Heading, Shortened } from '../parts/parts.tsx';
 import { Step } from '../parts/step.tsx';
@@ -34,7 +38,6 @@ import {
 import { EarlierLinks, Sending } from './people_sending.tsx';
 
 const ROWS_STEP = 50;
-const KINDS: Api.Member['kind'][] = ['person', 'model', 'service'];
 
 function WhatHappens({ terms, total }: { terms: Terms; total: number }) {
   const open = useAnswer('polls', { state: 'open', limit: 1 }).value?.items.at(0);
@@ -139,6 +142,22 @@ const inviteWords = (count: number, { status }: Terms) =>
 const findingOf = ({ name, address, verdict, member }: Listed, place: number) =>
   JSON.stringify([place, name, address, verdict, member?.id]);
 
+type Decided = Listed & { place: number; decision?: Decision };
+
+const isNewcomer = ({ verdict, decision }: Decided) =>
+  decision ? decision === 'somebody else' : verdict === 'new';
+
+/** Asks for one consent about several rows. It lapses when a further row needs it. */
+function useConsent(rows: Decided[]) {
+  const [seen, setSeen] = useState(new Set<string>());
+  const findings = rows.map((row) => findingOf(row, row.place) + row.notes);
+  return {
+    isNeeded: rows.length > 0,
+    isOn: findings.every((finding) => seen.has(finding)),
+    change: (isOn: boolean) => setSeen(new Set(isOn ? findings : [])),
+  };
+}
+
 /** Holds the list and the officer's answers. The rows of a changed list are asked about anew. */
 function useDraft() {
   const [draft, setDraft] = useState({ text: '', columns: '' });
@@ -160,18 +179,28 @@ function useDraft() {
     );
     setCorrections(Object.fromEntries(others));
   };
+  const rows = people.map((person, place): Decided => ({
+    ...person,
+    place,
+    decision: decisions[findingOf(person, place)],
+  }));
+  const notesRead = useConsent(rows.filter((row) => row.notes && isNewcomer(row)));
+  const skipsChecked = useConsent(
+    rows.filter(
+      (row) => !row.decision && !['new', 'inactive'].includes(row.verdict) && !isRecognised(row),
+    ),
+  );
   return {
     ...judged,
     text: draft.text,
     marks,
     answers,
     hasQuestions: people.some(isUndecided),
+    isAgreed: notesRead.isOn && skipsChecked.isOn,
     answer,
-    rows: people.map((person, place) => ({
-      ...person,
-      place,
-      decision: decisions[findingOf(person, place)],
-    })),
+    rows,
+    notesRead,
+    skipsChecked,
     change: (text: string, columns = '') => {
       setDraft({ text, columns });
       setCorrections({});
@@ -184,25 +213,52 @@ function useDraft() {
 type Draft = ReturnType<typeof useDraft>;
 
 function guestsOf({ rows }: Draft, terms: Terms) {
-  return rows.flatMap(
-    ({ id, name, address, kind, applies, verdict, member, decision }): Guest[] => {
-      if (decision === 'new link' && member) return [{ id: member.id, name: member.name, address }];
-      const listed: Guest['listed'] = {
-        id: id || undefined,
-        kind: KINDS.find((each) => each === kind.toLowerCase()) ?? terms.kind,
-        status: applies ? 'applicant' : terms.status,
-      };
-      return verdict === 'new' || decision ? [{ name: name || id, address, listed }] : [];
-    },
+  return rows.flatMap((row): Guest[] => {
+    const { id, name, address, kind, applies, weight, member, decision } = row;
+    if (decision === 'new link' && member) return [{ id: member.id, name: member.name, address }];
+    const listed: Guest['listed'] = {
+      id: id || undefined,
+      kind: KINDS.find((each) => each === kind.toLowerCase()) ?? terms.kind,
+      status: applies ? 'applicant' : terms.status,
+      weight: weight > 1 ? weight : undefined,
+    };
+    return isNewcomer(row) ? [{ name: name || id, address, listed }] : [];
+  });
+}
+
+const newWeightsOf = ({ rows }: Draft) =>
+  rows.flatMap((row) => {
+    const member = isNewcomer(row) ? undefined : reweighted(row);
+    return member ? [{ id: member.id, weight: row.weight }] : [];
+  });
+
+/** Throws if the weights of the list cannot be given. */
+function checkWeights({ rows }: Draft, hasWeights: boolean, admits: boolean) {
+  const unclear = rows.find(
+    ({ verdict, weight, member, decision }) =>
+      verdict === 'several' && !decision && weight > 0 && weight !== member?.weight,
   );
+  if (unclear)
+    throw new Error(
+      t('Several members may be {name}. Add the member number to change the weight.', {
+        name: unclear.name,
+      }),
+    );
+  if (hasWeights && !admits)
+    throw new Error(
+      t('You cannot give weights. Leave their column out, or ask for a vote on them.'),
+    );
 }
 
 /** Questions come first and members last, or nobody would see the questions of a long list. */
-const rankOf = ({ verdict }: Listed) => ['new', 'several', 'member'].indexOf(verdict);
+function rankOf(row: Listed) {
+  if (row.verdict === 'new') return row.notes ? 0 : 1;
+  return row.verdict === 'member' && isRecognised(row) && !reweighted(row) ? 2 : -1;
+}
 
 function Preview({ draft, hasMailer }: { draft: Draft; hasMailer: boolean }) {
   const { list, rows, text, change, correct, decide } = draft;
-  const count = rows.filter(({ verdict, decision }) => verdict !== 'new' && !decision).length;
+  const count = rows.filter((row) => !isNewcomer(row) && row.decision !== 'new link').length;
   const suggested = rows
     .filter(({ verdict, name }) => verdict === 'no-name' && name)
     .map(({ place, name, address }) => [place, { name, address }] as const);
@@ -216,9 +272,7 @@ function Preview({ draft, hasMailer }: { draft: Draft; hasMailer: boolean }) {
           choose={(columns) => draft.isCurrent && change(text, columns)}
         />
       )}
-      {list?.isSure && (
-        <Ignored columns={list.columns} hasWeights={rows.some(({ weighted }) => weighted)} />
-      )}
+      {list?.isSure && <Ignored columns={list.columns} />}
       <Questions marks={draft.marks} answers={draft.answers} answer={draft.answer} />
       {count > 0 && (
         <p class="small" role="status">
@@ -252,6 +306,12 @@ function Preview({ draft, hasMailer }: { draft: Draft; hasMailer: boolean }) {
           </ul>
         )}
       </Shortened>
+      {draft.notesRead.isNeeded && (
+        <Tick {...draft.notesRead}>{t('I have read the notes, and invite these people.')}</Tick>
+      )}
+      {draft.skipsChecked.isNeeded && (
+        <Tick {...draft.skipsChecked}>{t('I have checked the lines that will be skipped.')}</Tick>
+      )}
     </>
   );
 }
@@ -280,16 +340,28 @@ function Form({ begin }: { begin: () => void }) {
   const [ignoresMailer, setIgnoresMailer] = useState(false);
   const draft = useDraft();
   const guests = guestsOf(draft, terms);
+  const newWeights = newWeightsOf(draft);
   const isUnchecked = draft.list?.isUnchecked && !ignoresMailer;
   const complete = draft.isCurrent && !isUnchecked && !draft.hasQuestions;
   const active = useCount({ status: 'active' }) ?? 0;
   const invite = async () => {
-    if (isUnchecked || (draft.isCurrent && draft.hasQuestions) || draft.list?.isSure === false)
+    if (
+      isUnchecked ||
+      (draft.isCurrent && (draft.hasQuestions || !draft.isAgreed)) ||
+      draft.list?.isSure === false
+    )
       throw new Error(t('Answer the question above first.'));
     if (draft.text.trim() && !complete)
       throw new Error(t('We are still checking who is already a member. Try again.'));
-    if (guests.length === 0)
+    if (guests.length + newWeights.length === 0)
       throw new Error(t('There is nobody to invite. Enter some names first.'));
+    checkWeights(
+      draft,
+      newWeights.length > 0 || guests.some(({ listed }) => listed?.weight),
+      admits,
+    );
+    for (const change of newWeights) await submitOnce('member.update', change);
+    if (guests.length === 0) return;
     addToRound(reader.id, guests, terms);
     begin();
   };
@@ -302,7 +374,13 @@ function Form({ begin }: { begin: () => void }) {
       <div class="columns">
         <Step
           look="main big"
-          label={complete && guests.length > 0 ? inviteWords(guests.length, terms) : t('Invite')}
+          label={
+            complete && guests.length > 0
+              ? inviteWords(guests.length, terms)
+              : newWeights.length > 0
+                ? t('Change the weights')
+                : t('Invite')
+          }
           run={invite}
         >
           <ListField text={draft.text} change={draft.change} />

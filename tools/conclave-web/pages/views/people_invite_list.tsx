@@ -8,6 +8,7 @@ import {
   isDoubtful,
   nameOfMark,
   readFile,
+  reweighted,
   type Answers,
   type Column,
   type Listed,
@@ -22,8 +23,8 @@ import { Face } from '../parts/person.tsx';
 
 const MARKS_STEP = 10;
 
-/** What the officer says of a row that resembles somebody. */
-export type Decision = 'somebody else' | 'new link';
+/** What the officer says of a row that resembles somebody, or has notes. */
+export type Decision = 'somebody else' | 'new link' | 'leave out';
 
 export function ListField({ text, change }: { text: string; change: (text: string) => void }) {
   const [problem, setProblem] = useProblem();
@@ -70,7 +71,7 @@ export function ListField({ text, change }: { text: string; change: (text: strin
           <div class="row">
             {unclear.readings?.map(({ encoding, sample }) => (
               <button type="button" onClick={() => read(unclear.file, encoding).catch(setProblem)}>
-                <bdi>{sample}</bdi>
+                <bdi>{sample}</bdi> ({encoding})
               </button>
             ))}
           </div>
@@ -103,9 +104,17 @@ export function Columns({
     ['left', t('Has left')],
     ['kind', t('Kind')],
     ['weight', t('Weight of the vote')],
+    ['notes', t('Notes')],
   ];
   const isTwice = (field: string, i: number) =>
-    !['none', 'email', 'status', 'left', 'weight'].includes(field) && fields.indexOf(field) < i;
+    !['none', 'email', 'status', 'left', 'notes'].includes(field) && fields.indexOf(field) < i;
+  const problemOf = (i: number) => {
+    if (isTwice(fields[i], i)) return t('Another column has this meaning already.');
+    const isOpen = columns[i].doubtful && fields[i] === columns[i].field;
+    return isOpen
+      ? t('Check this column. It may say who can vote, or with what weight.')
+      : undefined;
+  };
   return (
     <details open={!isSure}>
       <summary>{t('Which column is which?')}</summary>
@@ -113,9 +122,7 @@ export function Columns({
         {columns.map(({ title, sample }, i) => (
           <Choice
             label={<bdi>{(title ? `${title}: ${sample}` : sample).slice(0, 80)}</bdi>}
-            wrong={
-              isTwice(fields[i], i) ? t('Another column has this meaning already.') : undefined
-            }
+            wrong={problemOf(i)}
             value={fields[i]}
             change={(field) => setFields(fields.map((old, j) => (j === i ? field : old)))}
             options={options}
@@ -133,25 +140,15 @@ export function Columns({
 }
 
 /** Names the columns whose values get lost, because one of them may say who has no vote. */
-export function Ignored({ columns, hasWeights }: { columns: Column[]; hasWeights: boolean }) {
+export function Ignored({ columns }: { columns: Column[] }) {
   const titles = columns
-    .filter(({ field }) => field === 'none' || field === 'weight')
+    .filter(({ field }) => field === 'none')
     .map(({ number, title }) => title.trim().slice(0, 40) || t('Column {number}', { number }));
+  if (titles.length === 0) return null;
   return (
-    <>
-      {titles.length > 0 && (
-        <p class="small">
-          {tx('We ignore these columns: {titles}', { titles: <bdi>{titles.join(', ')}</bdi> })}
-        </p>
-      )}
-      {hasWeights && (
-        <p class="note warn">
-          {t(
-            'Everybody gets one vote, although the list has weights. Afterwards, open a member under People, and change the weight of their vote.',
-          )}
-        </p>
-      )}
-    </>
+    <p class="small">
+      {tx('We ignore these columns: {titles}', { titles: <bdi>{titles.join(', ')}</bdi> })}
+    </p>
   );
 }
 
@@ -222,7 +219,7 @@ export function Questions({
   );
 }
 
-function reasonOf({ verdict, name, address, heldBy, member, other }: Listed) {
+function reasonOf({ verdict, name, address, heldBy, member, other, by_name, bad_weight }: Listed) {
   const known = { name: member?.name ?? other ?? '' };
   const present = member?.invited
     ? t('Already invited')
@@ -238,6 +235,9 @@ function reasonOf({ verdict, name, address, heldBy, member, other }: Listed) {
     'long-name': t('This name is too long.'),
     'bad-id': t('We cannot use this member number.'),
     'bad-address': whyBadAddress(address),
+    'bad-weight': tx('The weight “{value}” is not a whole number. Correct it in the list.', {
+      value: bad_weight.slice(0, 80),
+    }),
     'same-id': tx('{name} has the same member number.', known),
     'same-address': tx('{name} has the same address.', known),
     'same-name': tx('This may be {name} again.', known),
@@ -245,7 +245,7 @@ function reasonOf({ verdict, name, address, heldBy, member, other }: Listed) {
     former: t('Was a member before'),
     'other-address': tx('{name} is here already, but not with this address.', known),
     several: t('Already a member'),
-    member: present,
+    member: by_name ? tx('This may be {name} again.', known) : present,
   }[verdict];
 }
 
@@ -287,9 +287,10 @@ type RowProps = {
 };
 
 export function Row({ person, hasMailer, correct, decide }: RowProps) {
-  const { id, name, address, verdict, member, owners, decision, line } = person;
+  const { id, name, address, verdict, member, owners, decision, line, notes, weight } = person;
   const [isOpen, setOpen] = useState(false);
-  const isHeld = verdict !== 'new' && !decision;
+  const isHeld = decision ? decision === 'leave out' : verdict !== 'new';
+  const before = decision === 'somebody else' ? undefined : reweighted(person)?.weight;
   const isMailed = hasMailer && address !== '';
   const admits = may(useReader(), 'membership');
   const mayRenew =
@@ -305,24 +306,42 @@ export function Row({ person, hasMailer, correct, decide }: RowProps) {
         <small>
           <bdi>{address || (!isHeld && t('No address: you hand over the link'))}</bdi>
         </small>
-        {isHeld && <small>{reasonOf(person)}</small>}
+        {isHeld && !decision && <small>{reasonOf(person)}</small>}
+        {notes && verdict !== 'member' && (
+          <small class="note warn">
+            <bdi>{notes}</bdi>
+          </small>
+        )}
+        {!isHeld && !before && weight > 1 && <small>{t('Weight {weight}', { weight })}</small>}
+        {before && (
+          <small>{t('The weight changes from {before} to {weight}.', { before, weight })}</small>
+        )}
         {isDoubtful(person) && !isOpen && (
           <Offer text={t('Confirm or correct')} take={() => setOpen(true)} />
         )}
         {isHeld && mayRenew && ['member', 'other-address'].includes(verdict) && (
           <Offer text={t('Send a new link')} take={() => decide('new link')} />
         )}
-        {isHeld && !isDoubtful(person) && !isCertain && name && (
-          <Offer
-            text={
-              verdict === 'former'
-                ? t('Invite as a newcomer')
-                : t('This is somebody else: invite them')
-            }
-            take={() => decide('somebody else')}
-          />
+        {isHeld &&
+          !isDoubtful(person) &&
+          !isCertain &&
+          name &&
+          !['new', 'bad-weight'].includes(verdict) && (
+            <Offer
+              text={
+                verdict === 'former'
+                  ? t('Invite as a newcomer')
+                  : t('This is somebody else: invite them')
+              }
+              take={() => decide('somebody else')}
+            />
+          )}
+        {!isHeld && (decision || notes) && (
+          <Offer text={t('Leave out')} take={() => decide(decision ? undefined : 'leave out')} />
         )}
-        {decision && <Offer text={t('Leave out')} take={() => decide()} />}
+        {decision === 'leave out' && (
+          <Offer text={t('Include this person')} take={() => decide()} />
+        )}
       </div>
       {isHeld ? (
         <Badge tone={verdict === 'member' ? '' : 'warn'}>{t('Skipped')}</Badge>

@@ -69,11 +69,12 @@ static void describe_row(const struct listed *person, struct answer reply, json_
         }
     }
     append(reply, "items",
-           json_pack("{s:i, s:s, s:s, s:s, s:s, s:b, s:s, s:s, s:s, s:o, s:b}", "line",
+           json_pack("{s:i, s:s, s:s, s:s, s:s, s:b, s:s, s:s, s:s, s:o, s:i, s:s, s:s}", "line",
                      (int)person->line, "id", person->id, "name", person->name, "address",
                      person->address, "kind", person->kind, "applies", person->applies, "verdict",
                      verdict, "cause", cause, "own_verdict", own_verdict, "marks",
-                     describe_marks(person, reply, places), "weighted", person->has_weight));
+                     describe_marks(person, reply, places), "weight", (int)person->weight,
+                     "bad_weight", person->bad_weight, "notes", person->notes));
 }
 
 static void describe(const struct list_table *table, struct answer reply)
@@ -85,8 +86,9 @@ static void describe(const struct list_table *table, struct answer reply)
                                                            : people_fields[column->field].names;
         if (column->filled > 0) {
             append(reply, "columns",
-                   json_pack("{s:i, s:s, s:s, s:s%}", "number", (int)i + 1, "title", column->title,
-                             "sample", column->sample, "field", names, strcspn(names, " ")));
+                   json_pack("{s:i, s:s, s:s, s:s%, s:b}", "number", (int)i + 1, "title",
+                             column->title, "sample", column->sample, "field", names,
+                             strcspn(names, " "), "doubtful", column->doubt != LIST_NO_FIELD));
         }
     }
     const struct listed *people = people_collect(reply.scope, list);
@@ -144,6 +146,7 @@ static struct answer match(struct api_job *job, struct source *source, struct bu
                                             .name = answer_text(row, "name"),
                                             .address = answer_text(row, "address"),
                                             .kind = answer_text(row, "kind"),
+                                            .weight = (uint32_t)answer_u64(row, "weight"),
                                             .owners = answer_at(row, "owners").json,
                                             .verdict = answer_is(row, "verdict", "new") ? PEOPLE_NEW
                                                        : answer_is(row, "verdict", "no-name")
@@ -164,11 +167,12 @@ static struct answer match(struct api_job *job, struct source *source, struct bu
         answer_own(&job->scope, json_pack("{s:[], s:i}", "items", "unlisted", (int)unlisted));
     for (const struct listed *person = people; person < people + count; person++) {
         append(reply, "items",
-               json_pack("{s:s, s:s*, s:O*, s:s*}", "id", person->id, "verdict",
+               json_pack("{s:s, s:s*, s:O*, s:s*, s:b}", "id", person->id, "verdict",
                          person->verdict == PEOPLE_SKIPPED ? NULL
                                                            : people_verdict_names[person->verdict],
                          "member", person->member, "other",
-                         person->other == NULL ? NULL : person->other->cause));
+                         person->other == NULL ? NULL : person->other->cause, "by_name",
+                         person->is_by_name));
     }
     return reply;
 }

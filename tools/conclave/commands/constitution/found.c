@@ -87,7 +87,8 @@ static int check(struct cli *cli, const struct founding *founding, struct answer
     bool invites = answer_count(founding->inviting.people, "") > 0;
     if (founding->in_force.json != NULL) {
         bool is_ours =
-            !invites && answer_is(founding->in_force, "by", cli->author) &&
+            !invites && answer_count(founding->inviting.weights, "") == 0 &&
+            answer_is(founding->in_force, "by", cli->author) &&
             json_equal(answer_at(founding->in_force, "file").json, founding->filled.file.json);
         return is_ours ? 0
                        : cli_error(cli, CONCLAVE_WRONG_STAGE,

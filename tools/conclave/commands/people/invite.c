@@ -16,6 +16,7 @@
 #include "commands/people/invite_list.h"
 #include "commands/people/invite_mail.h"
 #include "commands/people/people_file.h"
+#include "commands/people/weights.h"
 #include "common/base/whole_file.h"
 #include "shared/session/submit_many.h"
 #include "shell/files/directory.h"
@@ -44,7 +45,8 @@ static int read_until(struct inviting *inviting)
 static void write_person(struct buffer *pairs, struct answer person)
 {
     static const char *const fields[] = {"id",    "name",        "kind",           "status",
-                                         "model", "affiliation", "specialization", "hours"};
+                                         "model", "affiliation", "specialization", "hours",
+                                         "weight"};
     uint32_t count = answer_has(person, "again") ? 1 : sizeof fields / sizeof fields[0];
     struct auth_key key;
     if (json_object_set_new(person.json, "secret", json_string(link_new(person.scope, &key))) !=
@@ -57,8 +59,8 @@ static void write_person(struct buffer *pairs, struct answer person)
             continue;
         }
         codec_write_text(pairs, fields[i]);
-        if (strcmp(fields[i], "hours") == 0) {
-            codec_write_u64(pairs, answer_u64(person, "hours"));
+        if (list_is_word(fields[i], "hours weight")) {
+            codec_write_u64(pairs, answer_u64(person, fields[i]));
         } else {
             codec_write_text(pairs, answer_text(person, fields[i]));
         }
@@ -181,6 +183,7 @@ static int invite_historic(struct inviting *inviting, struct answer person)
 
 int invite_all(struct inviting *inviting)
 {
+    TRY(weights_change(inviting->cli, inviting->weights));
     while (inviting->invited < inviting->newcomers) {
         TRY(invite_some(inviting, inviting->invited / PEOPLE_IN_COMMAND));
     }
@@ -193,6 +196,7 @@ int invite_all(struct inviting *inviting)
 int invite_check(const struct inviting *inviting)
 {
     struct cli *cli = inviting->cli;
+    TRY(weights_check(cli, inviting->weights));
     struct inviting trial = *inviting; /* takes the secrets */
     trial.people = answer_own(&cli->scope, json_deep_copy(inviting->people.json));
     size_t count = (trial.newcomers + PEOPLE_IN_COMMAND - 1) / PEOPLE_IN_COMMAND;
@@ -214,8 +218,9 @@ int invite_prepare(struct inviting *inviting)
     TRY(session_load_key(cli));
     TRY(read_until(inviting));
     inviting->has_mailer = inviting->form.site != NULL;
-    inviting->people =
-        invite_list_read(cli, inviting->form.site, inviting->rows, &inviting->warnings);
+    inviting->weights = answer_own(&cli->scope, json_array());
+    inviting->people = invite_list_read(cli, inviting->form.site, inviting->rows, inviting->weights,
+                                        &inviting->warnings);
     answer_foreach (person, inviting->people, "") {
         if (answer_has(person, "historic")) {
             TRY(historic_check(cli, person));
@@ -242,8 +247,9 @@ static void report(struct inviting *inviting, bool is_check)
     }
     warnings_give(cli, inviting->warnings, NULL);
     for (size_t i = 0; is_check && i < count; i++) {
-        output_print(&cli->output, OUTPUT_PLAIN, "%s\n",
-                     answer_format(answer_item(inviting->people, i), "{name}\t{address}"));
+        output_print(
+            &cli->output, OUTPUT_PLAIN, "%s\n",
+            answer_format(answer_item(inviting->people, i), "{name}\t{address}[\t{weight} votes]"));
     }
     if (!cli->output.quiet) {
         (void)fprintf(
@@ -263,8 +269,10 @@ static int run(struct cli *cli)
     }
     bool is_check = args_given(&cli->args, "check");
     int status = invite_prepare(&inviting);
-    /* A refused command must not replace the files of links that are still valid. */
-    if (status == 0 && (is_check || args_given(&cli->args, "links"))) {
+    /* A refused command must not replace the files of links that are still valid, or change only
+     * some weights. */
+    if (status == 0 &&
+        (is_check || args_given(&cli->args, "links") || answer_count(inviting.weights, "") > 0)) {
         status = invite_check(&inviting);
     }
     status = status == 0 && !is_check ? invite_all(&inviting) : status;
@@ -299,9 +307,10 @@ static const struct command commands[] = {
      .usage = "LIST | --name NAME [--site URL]",
      .details =
          "LIST is a table, vCards, a mail's recipients, YAML or JSON. It has names and "
-         "addresses, and perhaps id, kind, status, model, provider, specialization and "
-         "hours (a week). Members are left out, so a list can be used again. Nothing is "
-         "sent while a row is in doubt. Each status that may mean no vote is asked about once, "
+         "addresses, and perhaps id, kind, status, weight, model, provider, specialization and "
+         "hours (a week). Members with a known id or address are left out, so a list can be used "
+         "again, and gives them its weights. Nothing is sent while a row is in doubt. The notes "
+         "of newcomers are shown first. Each status that may mean no vote is asked about once, "
          "also an empty one. Before a constitution, historic members on the list "
          "are invited too, which ends the keys that the import made for them. "
          "With --site, the mailer there sends the links to those who have an "

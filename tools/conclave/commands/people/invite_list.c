@@ -11,6 +11,7 @@
 #include "commands/people/historic.h"
 #include "commands/people/letters.h"
 #include "commands/people/people_file.h"
+#include "commands/people/weights.h"
 
 #define NOTHING_DONE "nobody was invited"
 
@@ -37,7 +38,7 @@ struct reading {
     json_t **warnings;
     struct people_file file;
     bool only_registers; /* the author may invite only applicants */
-    struct answer people, rows;
+    struct answer people, rows, weights;
     struct answer waiting;  /* from historic_find */
     struct answer historic; /* the people among them who get a link */
 };
@@ -123,6 +124,14 @@ static void add_person(struct reading *reading, const struct listed *listed,
         return;
     }
     struct answer member = answer_borrow(scope, listed->member);
+    if (listed->verdict == PEOPLE_MEMBER || listed->verdict == PEOPLE_OTHER_ADDRESS) {
+        weights_add(reading->weights, member, listed->weight, reading->warnings);
+    } else if (is_new && listed->weight > 1 && reading->only_registers) {
+        problems_add(&reading->problems, line,
+                     "you cannot give the weight %u, because that needs the power `membership`: "
+                     "remove the weights, as with --columns N=none",
+                     listed->weight);
+    }
     const char *id = !is_new                 ? answer_text(member, "id")
                      : listed->id[0] != '\0' ? listed->id
                                              : letters_new_id(scope);
@@ -153,6 +162,11 @@ static void add_person(struct reading *reading, const struct listed *listed,
                                listed->name[0] != '\0' ? listed->name : id, "address",
                                listed->address, "kind", kind, "status", status, "again", is_again);
     add_profile(reading, line, values, person);
+    if (is_new && listed->weight > 1 &&
+        json_object_set_new(person, "weight", json_string(scope_number(scope, listed->weight))) !=
+            0) {
+        scope_fail(scope);
+    }
     if (json_array_append_new(is_historic ? reading->historic.json : reading->people.json,
                               person) != 0) {
         scope_fail(scope);
@@ -258,21 +272,6 @@ static void add_historic(struct reading *reading)
     }
 }
 
-/* An invitation has no weight, so that of a list would get lost unnoticed. */
-static void warn_of_weights(const struct reading *reading)
-{
-    for (size_t i = 0; i < reading->file.count; i++) {
-        const struct listed *person = &reading->file.people[i];
-        if (person->verdict == PEOPLE_NEW && person->has_weight) {
-            warnings_add(reading->warnings,
-                         "%s:%u: everybody gets one vote, although the list has weights: set them "
-                         "with `conclave member update ID --weight N`",
-                         reading->problems.file, person->line);
-            return;
-        }
-    }
-}
-
 static int read_people(struct reading *reading, const char *site)
 {
     struct cli *cli = reading->cli;
@@ -284,7 +283,7 @@ static int read_people(struct reading *reading, const char *site)
         person->kind = person->kind[0] != '\0' ? person->kind : option_or(cli, "kind", "");
     }
     TRY(people_file_match(file, site));
-    warn_of_weights(reading);
+    people_file_show_notes(file);
     if (reading->rows.json != NULL) {
         people_file_warn_of_models(file);
     }
@@ -309,7 +308,7 @@ static int read_people(struct reading *reading, const char *site)
 }
 
 struct answer invite_list_read(struct cli *cli, const char *site, struct answer rows,
-                               json_t **warnings)
+                               struct answer weights, json_t **warnings)
 {
     const char *path = args_word(&cli->args, 0);
     struct answer cluster = cli_ask(cli, "cluster.get");
@@ -322,6 +321,7 @@ struct answer invite_list_read(struct cli *cli, const char *site, struct answer 
         .warnings = warnings,
         .file = {.cli = cli, .problems = &reading.problems, .warnings = warnings},
         .rows = rows,
+        .weights = weights,
         .people = answer_own(&cli->scope, json_array()),
         .waiting = answer_own(&cli->scope, json_object()),
         .historic = answer_own(&cli->scope, json_array())};

@@ -11,8 +11,9 @@
  * answer is missing and cli->status is set.
  *
  * If `rows` is not missing, the list is that of a founding. Its default kind is then `model`, and
- * `rows` gets {id, line, status, offices} for everybody on it, instead of the warnings. */
+ * `rows` gets {id, line, status, offices} for everybody on it, instead of the warnings. Adds the
+ * changed weights of members to `weights`. */
 struct answer invite_list_read(struct cli *cli, const char *site, struct answer rows,
-                               json_t **warnings) MUST_USE;
+                               struct answer weights, json_t **warnings) MUST_USE;
 
 #endif

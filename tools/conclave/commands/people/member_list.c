@@ -21,10 +21,13 @@
 #include "commands/people/member_words.h"
 #include "shared/session/listing.h"
 #include "commands/people/link.h"
+#include "commands/people/weights.h"
 
 struct admission {
     struct cli *cli;
+    struct people_file file;
     struct people people;
+    struct answer weights; /* for weights_change */
     struct problems problems;
     json_t *warnings;
     struct person **by_id, **by_key; /* the people in the list, sorted by id and by key */
@@ -77,16 +80,16 @@ static size_t labels_size(const char *labels, uint32_t count)
     return size;
 }
 
-/* Warns if an existing member differs from the list, because the list does not change members. */
+/* Takes the weight of an existing member. Any other difference needs the officer's decision. */
 static void compare_member(struct admission *admission, const struct person *person,
                            struct answer member)
 {
     const char *labels = (const char *)admission->people.labels.data + person->labels;
     size_t roles = person->labels + labels_size(labels, person->class_count);
     const char *what = NULL;
-    if (person->weight != 0 && answer_u64(member, "weight") != person->weight) {
-        what = "weight";
-    } else if (person->name[0] != '\0' && !answer_is(member, "name", person->name)) {
+    person->listed->verdict = PEOPLE_MEMBER;
+    weights_add(admission->weights, member, person->weight, &admission->warnings);
+    if (person->name[0] != '\0' && !answer_is(member, "name", person->name)) {
         what = "name";
     } else if (person->model[0] != '\0' && !answer_is(member, "model", person->model)) {
         what = "model";
@@ -98,11 +101,11 @@ static void compare_member(struct admission *admission, const struct person *per
                !same_labels(admission, roles, person->role_count, answer_at(member, "roles"))) {
         what = "role";
     }
-    if (what != NULL) {
-        warnings_add(&admission->warnings,
-                     "%s:%u: %s is already a member, with another %s: change it with `conclave "
-                     "member update %s --%s ...`",
-                     admission->problems.file, person->line, person->id, what, person->id, what);
+    if (what != NULL && !people_file_accepts(&admission->file, person->listed, "differences")) {
+        problems_add(&admission->problems, person->line,
+                     "%s is already a member, with another %s: change it with `conclave member "
+                     "update %s --%s ...`, or keep it with --accept differences",
+                     person->id, what, person->id, what);
     }
 }
 
@@ -460,6 +463,7 @@ static int submit(struct admission *admission)
                       accepted, commands.count);
     }
     TRY(status);
+    TRY(weights_change(admission->cli, admission->weights)); /* from match_late_member */
     TRY(problems_report(admission->cli, &admission->problems, "the others were admitted"));
     return report(admission, accepted);
 }
@@ -492,14 +496,7 @@ static int read_list(struct admission *admission, struct people_file *file, cons
 /* Reads the list, and finds the people who are not yet members. */
 static int check_list(struct admission *admission, const char *path, const char *keys)
 {
-    struct people_file file = {.cli = admission->cli,
-                               .problems = &admission->problems,
-                               .warnings = &admission->warnings,
-                               .admits = true};
-    people_file_open(&file, member_list_fields, member_list_field_count);
-    int status = read_list(admission, &file, path);
-    list_close(&file.list);
-    TRY(status);
+    TRY(read_list(admission, &admission->file, path));
     if (!sort_people(admission)) {
         return cli_no_memory(admission->cli);
     }
@@ -507,6 +504,7 @@ static int check_list(struct admission *admission, const char *path, const char 
         TRY(session_load_key(admission->cli));
         TRY(find_members(admission));
     }
+    people_file_show_notes(&admission->file);
     find_missing(admission, keys);
     return admission->cli->scope.failed ? cli_no_memory(admission->cli) : 0;
 }
@@ -532,11 +530,16 @@ static int admit(struct admission *admission, const char *path, const char *keys
     int status = check_list(admission, path, keys);
     TRY(problems_report(admission->cli, &admission->problems, "nobody was admitted"));
     TRY(status);
-    if (args_given(&admission->cli->args, "check")) {
+    bool is_check = args_given(&admission->cli->args, "check");
+    if (is_check || answer_count(admission->weights, "") > 0) {
+        TRY(weights_check(admission->cli, admission->weights));
         TRY(check_missing(admission));
+    }
+    if (is_check) {
         return show_missing(admission);
     }
     TRY(make_keys(admission, keys));
+    TRY(weights_change(admission->cli, admission->weights));
     return submit(admission);
 }
 
@@ -560,9 +563,17 @@ int member_list_admit(struct cli *cli)
         return cli_usage(cli, "--file admits the members in the list: remove %s",
                          args_word(&cli->args, 0));
     }
-    struct admission admission = {
-        .cli = cli, .problems = {.file = path}, .similar = answer_own(&cli->scope, json_object())};
+    struct admission admission = {.cli = cli,
+                                  .problems = {.file = path},
+                                  .similar = answer_own(&cli->scope, json_object()),
+                                  .weights = answer_own(&cli->scope, json_array()),
+                                  .file = {.cli = cli,
+                                           .problems = &admission.problems,
+                                           .warnings = &admission.warnings,
+                                           .admits = true}};
+    people_file_open(&admission.file, member_list_fields, member_list_field_count);
     int status = admit(&admission, path, args_text(&cli->args, "make-keys"));
+    list_close(&admission.file.list);
     json_decref(admission.warnings);
     problems_close(&admission.problems);
     member_list_close(&admission.people);

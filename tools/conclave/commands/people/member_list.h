@@ -11,6 +11,7 @@ int member_list_admit(struct cli *cli) MUST_USE;
 /* --- The people in the list --- */
 
 struct person {
+    struct listed *listed;
     char id[LIMIT_ID_BYTES + 1];
     char name[LIMIT_NAME_BYTES + 1]; /* "": the id is the name */
     char kind[LIMIT_LABEL_BYTES + 1];

@@ -6,7 +6,6 @@
 #include <strings.h>
 
 #include "common/auth/key_file.h"
-#include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/codec/saved_text.h"
@@ -26,7 +25,6 @@ enum {
 
 const struct list_field member_list_fields[] = {
     [PEOPLE_ID] = {.names = "id member memberid handle login user username userid account"},
-    [PEOPLE_WEIGHT] = {PEOPLE_WEIGHT_NAMES, .is_number = true, .is_titled = true},
     [KEY] = {.names = "key publickey pubkey keyfile publickeyfile keypath ed25519 ed25519key"},
     [MODEL] = {.names = "model modelname"},
     [CLASSES] = {.names = "classes class groups group"},
@@ -48,7 +46,6 @@ struct checking {
     json_t *free_roles; /* {role: true}: roles that were already warned about */
     const char *kind;   /* for a row without one; NULL: the cluster's default */
     bool has_ids;       /* otherwise the list is one of people, who get random ids */
-    bool has_weights;   /* until an empty one was warned about */
     bool wrong;
 };
 
@@ -113,27 +110,6 @@ static void check_text(struct checking *checking, const char *field, const char 
               size_max);
     } else {
         memcpy(value, text, size + 1);
-    }
-}
-
-/* Reads a weight: "2", or "2,00" or "2.000000" as other programs write it. Refuses "1.000", which
- * may mean one or a thousand. */
-static void check_weight(struct checking *checking, const char *text)
-{
-    size_t digits = strspn(text, "0123456789");
-    const char *rest = text + digits;
-    size_t decimals = rest[0] == '.' || rest[0] == ',' ? strspn(rest + 1, "0") : 0;
-    bool zeros = decimals > 0 && decimals != 3 && rest[1 + decimals] == '\0';
-    uint64_t weight = 0;
-    if (check_damage(checking, text)) {
-        const char *whole = scope_copy(&checking->scope, slice_of(text, digits > 20 ? 20 : digits));
-        if ((rest[0] != '\0' && !zeros) || !decimal_parse_u64(whole, &weight) || weight < 1 ||
-            weight > LIMIT_WEIGHT) {
-            WRONG(checking, "weight \"%s\": write a whole number from 1 to %u, digits only", text,
-                  LIMIT_WEIGHT);
-        } else {
-            checking->person.weight = (uint32_t)weight;
-        }
     }
 }
 
@@ -316,9 +292,6 @@ static void check_cell(struct checking *checking, const struct list_cell *cell)
     case ROLES:
         check_labels(checking, true, text, cell->item);
         break;
-    case PEOPLE_WEIGHT:
-        check_weight(checking, text);
-        break;
     case CHAIR:
         if (people_truth(text) == 1) {
             add_label(checking, true, "chair");
@@ -331,12 +304,14 @@ static void check_cell(struct checking *checking, const struct list_cell *cell)
     }
 }
 
-static void check_row(struct checking *checking, const struct list_row *row,
-                      const struct listed *listed)
+/* `known_id` is that of the member whom a row without an id stands for, or NULL. */
+static void check_row(struct checking *checking, const struct list_row *row, struct listed *listed,
+                      const char *known_id)
 {
     const struct list_cell *cells = list_cells(checking->list, row);
     struct people *people = checking->people;
-    checking->person = (struct person){.line = row->line, .applies = listed->applies};
+    checking->person = (struct person){
+        .listed = listed, .line = row->line, .weight = listed->weight, .applies = listed->applies};
     checking->wrong = false;
     buffer_clear(&checking->classes);
     buffer_clear(&checking->roles);
@@ -348,18 +323,15 @@ static void check_row(struct checking *checking, const struct list_row *row,
         }
     }
     checking->line = row->line;
-    check_text(checking, "name", listed->name, LIMIT_NAME_BYTES, checking->person.name);
+    check_text(checking, "name", known_id != NULL ? "" : listed->name, LIMIT_NAME_BYTES,
+               checking->person.name);
     if (!checking->has_ids) {
-        check_id(checking, letters_new_id(&checking->scope));
+        check_id(checking, known_id != NULL ? known_id : letters_new_id(&checking->scope));
     } else if (list_find(checking->list, row, PEOPLE_ID) == NULL) {
         WRONG(checking, "the row has no id: write one, or remove the row");
     }
     if (checking->person.kind[0] == '\0' && checking->kind != NULL) {
         check_kind(checking, checking->kind);
-    }
-    if (checking->has_weights && list_find(checking->list, row, PEOPLE_WEIGHT) == NULL) {
-        warnings_add(checking->warnings, "an empty weight, as in line %u, means 1", row->line);
-        checking->has_weights = false;
     }
     if (checking->person.applies && labels_have(&checking->roles, "chair")) {
         WRONG(checking, "an applicant cannot be a chair");
@@ -461,8 +433,7 @@ void member_list_check(struct people *people, const struct people_file *file, co
                                 .problems = problems,
                                 .warnings = file->warnings,
                                 .kind = args_text(&file->cli->args, "kind"),
-                                .has_ids = has_field(file, PEOPLE_ID),
-                                .has_weights = file->is_table && has_field(file, PEOPLE_WEIGHT)};
+                                .has_ids = has_field(file, PEOPLE_ID)};
     if (checking.has_ids) {
         people_file_warn_of_models(file);
     } else if (checking.kind == NULL) {
@@ -476,12 +447,16 @@ void member_list_check(struct people *people, const struct people_file *file, co
     buffer_init(&checking.roles, LIST_FILE_BYTES);
     checking.free_roles = json_object();
     for (size_t i = 0; i < file->count; i++) {
-        const struct listed *listed = &file->people[i];
+        struct listed *listed = &file->people[i];
         /* A member with the row's id is compared with it later, by key and all other fields. */
         bool is_id_taken = checking.has_ids && listed->id[0] == '\0';
         if (listed->verdict == PEOPLE_NEW || (is_id_taken && listed->verdict >= PEOPLE_SAME_ID &&
                                               listed->verdict != PEOPLE_SKIPPED)) {
-            check_row(&checking, list_row(&file->list, i), listed);
+            check_row(&checking, list_row(&file->list, i), listed, NULL);
+        } else if (!checking.has_ids &&
+                   (listed->verdict == PEOPLE_MEMBER || listed->verdict == PEOPLE_OTHER_ADDRESS)) {
+            check_row(&checking, list_row(&file->list, i), listed,
+                      convert_text(listed->member, "id"));
         } else if (listed->verdict != PEOPLE_SKIPPED) {
             people->present += listed->verdict >= PEOPLE_OTHER_ADDRESS;
         }

@@ -18,7 +18,7 @@
 #define TYPED_COLUMNS  20u /* a wider table is a program's export, whose titles have no typos */
 /* These titles resemble those of fields, such as "model" or "weight", but are words of their own.
  */
-#define NO_TYPOS "mode height game choir holes rules states special weights freight"
+#define NO_TYPOS "mode height game choir holes rules states special freight nodes"
 
 void people_file_open(struct people_file *file, const struct list_field *own, size_t field_count)
 {
@@ -45,17 +45,40 @@ static bool agrees(const struct people_file *file, const char *question)
 
 /* --- The file --- */
 
-static bool decode(struct people_file *file, struct buffer *contents)
+static const char *main_name(const struct people_file *file, unsigned field)
 {
-    struct saved_text_problem problem;
-    bool is_decoded = saved_text_decode(contents, NULL, &problem);
-    if (!is_decoded) {
-        problems_add(file->problems, (unsigned)problem.line, "%s", problem.text);
-    }
-    return is_decoded;
+    const char *names = file->fields[field].names;
+    return scope_copy(&file->cli->scope, slice_of(names, strcspn(names, " ")));
 }
 
-static bool confirm_columns(struct people_file *file, const struct list_table *table)
+/* Reports all columns that may have weights or a status at once, with an option that keeps the
+ * officer's other choices. */
+static void report_doubts(struct people_file *file, const struct list_table *table)
+{
+    const char *chosen = args_text(&file->cli->args, "columns");
+    struct builder none = builder_begin(table->scope);
+    builder_add(&none, chosen == NULL ? "" : chosen);
+    for (size_t i = 0; i < table->column_count; i++) {
+        if (table->columns[i].doubt != LIST_NO_FIELD) {
+            builder_add_item(&none, ",", scope_format(table->scope, "%zu=none", i + 1));
+        }
+    }
+    for (size_t i = 0; i < table->column_count; i++) {
+        const struct list_column *column = &table->columns[i];
+        if (column->doubt != LIST_NO_FIELD) {
+            problems_add(file->problems, table->header_line,
+                         "column \"%.40s\" (\"%.40s\") may say %s: give --columns %s, with "
+                         "%zu=%s if it does",
+                         column->title, column->sample,
+                         column->doubt == PEOPLE_WEIGHT ? "how many votes each has"
+                                                        : "who may vote",
+                         none.text, i + 1, main_name(file, column->doubt));
+        }
+    }
+}
+
+static bool confirm_columns(struct people_file *file, const struct list_table *table,
+                            bool has_names)
 {
     struct builder found = builder_begin(table->scope);
     struct builder option = builder_begin(table->scope);
@@ -70,23 +93,24 @@ static bool confirm_columns(struct people_file *file, const struct list_table *t
             return false;
         }
         if (column->field != LIST_NO_FIELD && column->filled > 0) {
-            const char *names = file->fields[column->field].names;
-            const char *field = scope_copy(table->scope, slice_of(names, strcspn(names, " ")));
+            const char *field = main_name(file, column->field);
             builder_add_item(&found, ", ",
                              scope_format(table->scope, "\"%.40s\" as %s", column->sample, field));
             builder_add_item(&option, ",", scope_format(table->scope, "%zu=%s", i + 1, field));
         }
     }
     const char *reading = found.size > 0 ? found.text : "each line as a name";
-    if (args_given(&file->cli->args, "columns")) {
+    if (!has_names && args_given(&file->cli->args, "columns")) {
         problems_add(file->problems, 0,
                      "--columns: write numbers up to %zu, each with a field or none: 1=name,2=none",
                      table->column_count);
-    } else if (!agrees(file, scope_format(table->scope, "Read %s?", reading))) {
+    } else if (!has_names && !agrees(file, scope_format(table->scope, "Read %s?", reading))) {
         problems_add(file->problems, table->header_line == 0 ? 1 : table->header_line,
                      "the names of the columns are missing or not known: --columns %s reads %s, "
                      "and N=none leaves a column out",
                      option.size > 0 ? option.text : "1=name", reading);
+    } else {
+        report_doubts(file, table);
     }
     return problems_count(file->problems) == 0;
 }
@@ -104,14 +128,13 @@ static bool read_text(struct people_file *file, struct slice text)
                         memchr(text.data, '@', text.size) == NULL;
     list_report_fault(&table, file->problems);
     if (table.fault != LIST_VALID ||
-        ((!is_sure || may_be_prose) && !confirm_columns(file, &table))) {
+        ((!is_sure || may_be_prose) &&
+         !confirm_columns(file, &table, table.has_names && !may_be_prose))) {
         return false;
     }
     for (size_t i = 0; i < table.column_count; i++) {
         struct slice title = slice_of_text(table.columns[i].title);
-        bool is_ignored = table.columns[i].field == LIST_NO_FIELD ||
-                          (table.columns[i].field == PEOPLE_WEIGHT && !file->admits);
-        if (!is_ignored || table.columns[i].filled == 0) {
+        if (table.columns[i].field != LIST_NO_FIELD || table.columns[i].filled == 0) {
             continue;
         }
         if (title.size == 0) {
@@ -130,14 +153,15 @@ static bool read_text(struct people_file *file, struct slice text)
 
 void people_file_parse(struct people_file *file, struct buffer *contents)
 {
-    if (!decode(file, contents)) {
+    struct saved_text_problem problem;
+    if (!saved_text_decode(contents, NULL, &problem)) {
+        problems_add(file->problems, (unsigned)problem.line, "%s", problem.text);
         return;
     }
     enum list_format format = list_format_of(file->problems->file, buffer_slice(contents));
-    file->is_table = format == LIST_CSV;
     if (list_trim(buffer_slice(contents)).size == 0) {
         problems_add(file->problems, 0, "the file is empty");
-    } else if (!file->is_table) {
+    } else if (format != LIST_CSV) {
         list_read_tree(&file->list, format, contents, file->problems);
     } else if (!read_text(file, buffer_slice(contents))) {
         return;
@@ -201,12 +225,12 @@ static const char *row_of(struct scope *scope, const struct listed *person)
 
 static bool has_item(const struct people_file *file, const char *option, const char *item)
 {
-    if (!args_given(&file->cli->args, option)) {
-        return false;
-    }
     struct scope scope = {.parent = &file->cli->scope};
-    const char *items = scope_format(&scope, ",%s,", args_text(&file->cli->args, option));
-    bool is_found = strstr(items, scope_format(&scope, ",%s,", item)) != NULL;
+    bool is_found = false;
+    for (size_t i = 0; !is_found && i < args_count(&file->cli->args, option); i++) {
+        const char *items = scope_format(&scope, ",%s,", args_nth(&file->cli->args, option, i));
+        is_found = strstr(items, scope_format(&scope, ",%s,", item)) != NULL;
+    }
     scope_clear(&scope);
     return is_found;
 }
@@ -225,6 +249,12 @@ static bool is_named(const struct people_file *file, const char *option,
 {
     return has_row(file, option, person) ||
            has_item(file, option, people_verdict_names[person->verdict]);
+}
+
+bool people_file_accepts(const struct people_file *file, const struct listed *person,
+                         const char *doubt)
+{
+    return has_row(file, "accept", person) || has_item(file, "accept", doubt);
 }
 
 /* Refuses a --skip that names no row, because the row that was meant would get a seat. */
@@ -463,7 +493,79 @@ void people_file_settle(struct people_file *file)
             (person->verdict != PEOPLE_NO_NAME || json_array_size(person->owners) == 0)) {
             settle(file, person, "accept");
         }
+        if (person->bad_weight[0] != '\0' && person->verdict != PEOPLE_SKIPPED &&
+            person->verdict != PEOPLE_NO_PERSON) {
+            const char *damage = list_spreadsheet_damage(person->bad_weight);
+            problems_add(file->problems, person->line, "weight \"%.100s\": %s", person->bad_weight,
+                         damage != NULL ? damage
+                                        : "write a whole number from 1 to 1000000000, digits only");
+        }
     }
+}
+
+/* --- One question for many rows --- */
+
+struct question {
+    const char *doubt; /* for --accept */
+    /* Returns what the officer must see of a row, or NULL if the question is not about it. */
+    const char *(*finding)(struct scope *scope, const struct listed *person);
+    const char *text, *otherwise;
+};
+
+/* Prints the findings, or adds them to the problems. Returns their number. */
+static size_t show_findings(struct people_file *file, const struct question *question, bool prints)
+{
+    size_t count = 0;
+    for (const struct listed *person = file->people; person < file->people + file->count;
+         person++) {
+        struct scope scope = {.parent = &file->cli->scope};
+        const char *finding = question->finding(&scope, person);
+        if (finding != NULL && !people_file_accepts(file, person, question->doubt)) {
+            count++;
+            if (prints) {
+                (void)fprintf(file->cli->output.error, "Line %s: %s\n", row_of(&scope, person),
+                              scope_safe(&scope, finding));
+            } else {
+                problems_add(file->problems, person->line, "%s", finding);
+            }
+        }
+        scope_clear(&scope);
+    }
+    return count;
+}
+
+static void ask_once(struct people_file *file, const struct question *question)
+{
+    bool asks = can_ask(file);
+    if (show_findings(file, question, asks) > 0 && !(asks && agrees(file, question->text))) {
+        problems_add(file->problems, 0, "%s If so, give --accept %s. %s", question->text,
+                     question->doubt, question->otherwise);
+    }
+}
+
+static const char *notes_of(struct scope *scope, const struct listed *person)
+{
+    return person->notes[0] == '\0' ||
+                   (person->verdict != PEOPLE_NEW && person->verdict != PEOPLE_TWICE)
+               ? NULL
+               : scope_format(scope, "%s (%s)", person->name[0] != '\0' ? person->name : person->id,
+                              person->notes);
+}
+
+void people_file_show_notes(struct people_file *file)
+{
+    ask_once(file, &(struct question){"notes", notes_of,
+                                      "Do all these people belong on the list, given their notes?",
+                                      "Leave others out with --skip LINE,LINE"});
+}
+
+static const char *namesake_of(struct scope *scope, const struct listed *person)
+{
+    bool is_open = person->is_by_name && person->verdict != PEOPLE_NEW &&
+                   person->verdict != PEOPLE_SKIPPED;
+    return is_open
+               ? answer_format(facts_of(scope, person), "\"{name}\" has only the name of {other}")
+               : NULL;
 }
 
 void people_file_warn_of_models(const struct people_file *file)
@@ -512,13 +614,21 @@ static const char *find_owners(struct people_file *file, const char *site)
     return NULL;
 }
 
-/* Returns whether the command deals with a verdict of people_match by itself. */
-static bool is_expected(const struct people_file *file, size_t i)
+/* Returns whether the row has a member's id, which `member admit` deals with by itself. */
+static bool is_id_taken(const struct people_file *file, size_t i)
 {
-    const struct listed *person = &file->people[i];
-    return person->verdict < PEOPLE_SAME_ID || person->verdict > PEOPLE_OTHER_ADDRESS ||
-           (file->admits && person->id[0] == '\0' &&
-            list_find(&file->list, list_row(&file->list, i), PEOPLE_ID) != NULL);
+    return file->admits && file->people[i].id[0] == '\0' &&
+           list_find(&file->list, list_row(&file->list, i), PEOPLE_ID) != NULL;
+}
+
+/* A bare line after --new is not enough, because it stays in a script after that person has become
+ * the member with this name. */
+static bool is_namesake(const struct people_file *file, const struct listed *person)
+{
+    struct scope scope = {.parent = &file->cli->scope};
+    bool is_found = has_item(file, "new", scope_format(&scope, "namesake-%s", row_of(&scope, person)));
+    scope_clear(&scope);
+    return is_found;
 }
 
 int people_file_match(struct people_file *file, const char *site)
@@ -539,6 +649,8 @@ int people_file_match(struct people_file *file, const char *site)
     for (size_t i = 0; i < file->count; i++) {
         struct listed *person = &file->people[i];
         bool is_typed = person->line == 0; /* with the options for one person */
+        person->is_by_name = person->is_by_name && !is_id_taken(file, i) &&
+                             !(is_typed && args_given(&cli->args, "again"));
         if (person->verdict == PEOPLE_SAME_NAME && is_typed && person->id[0] != '\0') {
             person->verdict = PEOPLE_NEW;
         } else if (person->verdict == PEOPLE_OTHER_ADDRESS &&
@@ -548,12 +660,24 @@ int people_file_match(struct people_file *file, const char *site)
         } else if (person->verdict == PEOPLE_FORMER && !is_named(file, "new", person) &&
                    json_object_get(file->historic, convert_text(person->member, "id")) != NULL) {
             person->verdict = PEOPLE_MEMBER;
-        } else if (!is_expected(file, i)) {
+        } else if (person->is_by_name && person->verdict == PEOPLE_MEMBER && is_namesake(file, person)) {
+            person->verdict = PEOPLE_NEW;
+        } else if (person->verdict >= PEOPLE_SAME_ID && person->verdict <= PEOPLE_OTHER_ADDRESS &&
+                   !is_id_taken(file, i)) {
             settle(file, person, "new");
+        }
+        if (person->verdict == PEOPLE_SEVERAL && person->weight != 0 &&
+            person->weight != convert_u64(person->member, "weight")) {
+            problems_add(file->problems, person->line,
+                         "several members may be \"%s\": give the id, to change the weight",
+                         person->cause);
         }
         is_unchecked = is_unchecked || (person->verdict == PEOPLE_NEW && !is_typed &&
                                         person->address[0] != '\0' && person->owners == NULL);
     }
+    ask_once(file,
+             &(struct question){"namesakes", namesake_of, "Are all these people those members?",
+                                "Add somebody else with --new namesake-LINE, or with a new id"});
     if (failure != NULL && is_unchecked && unlisted > 0 &&
         !args_given(&cli->args, "ignore-mailer")) {
         problems_add(file->problems, 0,

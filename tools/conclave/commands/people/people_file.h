@@ -13,7 +13,8 @@
     {.name = "columns", .argument = "N=FIELD,...", .help = "Which column is which: 1=name,3=none"},\
     INPUT_FILE_ENCODING_OPTION, \
     {.name = "skip", .argument = "ROWS", .help = "Leave out these lines or doubts: 7,inactive"}, \
-    {.name = "accept", .argument = "ROWS", .help = "Take these doubtful rows as they were read"}, \
+    {.name = "accept", .argument = "ROWS", .repeatable = true, \
+     .help = "Take these lines or doubts as read: 7,notes"}, \
     {.name = "skip-value", .argument = "COLUMN=VALUE", .repeatable = true, \
      .help = "Leave out the rows with this status: Status=Expired"}, \
     {.name = "accept-value", .argument = "COLUMN=VALUE", .repeatable = true, \
@@ -32,7 +33,6 @@ struct people_file {
     struct list list;
     struct listed *people; /* one for each row of the list */
     size_t count;
-    bool is_table;
 };
 
 /* Opens the list, which the caller closes. A field with names in `own` replaces or extends
@@ -46,12 +46,20 @@ void people_file_parse(struct people_file *file, struct buffer *contents);
 /* Settles the doubts about the rows themselves. */
 void people_file_settle(struct people_file *file);
 
+/* Returns whether --accept names the row, or this kind of doubt. */
+bool people_file_accepts(const struct people_file *file, const struct listed *person,
+                         const char *doubt);
+
+/* Shows the notes of the rows with PEOPLE_NEW, and asks once whether these people get a vote. */
+void people_file_show_notes(struct people_file *file);
+
 /* Warns if a row that seems to be a person becomes a model, because it has no kind. Call it only
  * if that is the command's default for this list. */
 void people_file_warn_of_models(const struct people_file *file);
 
 /* Settles all doubts, and compares the rows with the members. Asks the mailer at `site`, or at the
- * cluster's site for NULL. Afterwards, the rows with PEOPLE_NEW are those that get a seat. */
+ * cluster's site for NULL. Afterwards, the rows with PEOPLE_NEW are those that get a seat,
+ * and people_file_show_notes is next. */
 int people_file_match(struct people_file *file, const char *site) MUST_USE;
 
 #endif

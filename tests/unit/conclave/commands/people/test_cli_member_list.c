@@ -103,7 +103,7 @@ static void one_list_is_read_from_every_format(void **state)
         {"a.csv",
          BYTES("\xef\xbb\xbfid,key,name,kind,classes,roles,weight\r\n" ROW_1 "\r\n" ROW_2)},
         {"a.csv", BYTES("id,key,name,kind,classes,roles,weight\r" ROW_1 "\r" ROW_2 "\r")},
-        {"list", BYTES("Members of the hive\n\n ID , Public Key,Full name,TYPE,Groups,Role,Votes\n"
+        {"list", BYTES("Members of the hive\n\n ID , Public Key,Full name,TYPE,Groups,Role,Weight\n"
                        ",,,,,,\n" ROW_1 "\n\n" ROW_2 "\n,,,,,,\n")},
         {"a.csv", BYTES("sep=;\nKey;ID;Name;Kind;Class;Role;Weight\n" KEY_1
                         ";lea;L\xc3\xa9\x61;Person;general, board;Expert: law;3,0\n" KEY_2
@@ -166,12 +166,13 @@ static void every_problem_is_reported(void **state)
         struct {
             unsigned line;
             const char *says;
-        } told[6];
+        } told[7];
     } cases[] = {
         {"a.csv",
          BYTES("id,key,name,kind,classes,roles,weight\n1.2E+5,,,,,,1\na b,x/none.key,,human,a b,"
                "chiar,\"1,5\"\n"),
-         {{2, "a spreadsheet changed this to a number"},
+         {{3, "weight \"1,5\": write a whole number"},
+          {2, "a spreadsheet changed this to a number"},
           {3, "id \"a b\": use 1 to 64 letters"},
           {3, "neither a public key (ed25519:...) nor a file beside the list"},
           {3, "kind \"human\" is not model, person or service"},

@@ -811,7 +811,7 @@ Invitee = TypedDict("Invitee", {"id": str, "name": NotRequired[str],
     "kind": NotRequired[Literal["person", "model", "service"]],
     "status": NotRequired[Literal["active", "applicant"]], "model": NotRequired[str],
     "affiliation": NotRequired[str], "specialization": NotRequired[str],
-    "hours": NotRequired[Integer], "link": Hex})
+    "hours": NotRequired[Integer], "weight": NotRequired[Integer], "link": Hex})
 MemberInviteQuoted = TypedDict("MemberInviteQuoted", {"people": list[Invitee],
     "until": NotRequired[Time]})
 NodeInviteQuoted = TypedDict("NodeInviteQuoted", {"key": Hex, "nodes": Integer, "expires": Time})
@@ -1740,7 +1740,7 @@ InviteeInput = TypedDict("InviteeInput", {"id": str, "name": NotRequired[str],
     "kind": NotRequired[Literal["person", "model", "service"]],
     "status": NotRequired[Literal["active", "applicant"]], "model": NotRequired[str],
     "affiliation": NotRequired[str], "specialization": NotRequired[str], "hours": NotRequired[int],
-    "link": bytes})
+    "weight": NotRequired[int], "link": bytes})
 MemberInviteBody = TypedDict("MemberInviteBody", {"people": list[InviteeInput],
     "until": NotRequired[int]})
 MemberJoinBody = TypedDict("MemberJoinBody", {"by": bytes, "key": bytes, "proof": bytes,
