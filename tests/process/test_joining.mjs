@@ -53,7 +53,7 @@ test('joining a cluster with TLS that only members may read', async (t) => {
     const list = (count) => file('people.csv', Buffer.from(`\ufeffFirst name;Last name\r\n${rows.slice(0, count).join('\r\n')}\r\n`, 'utf16le'));
     assert.equal((await cluster.json(['invite', list(300), '--check'])).items.length, 300);
     const first = await cluster.json(['invite', list(120)]);
-    const rest = await cluster.json(['invite', list(300)]);
+    const rest = await cluster.json(['invite', list(300), '--accept', 'namesakes']);
     assert.deepEqual([first.items.length, rest.items.length, (await members()).length], [120, 180, 302]);
     const [renewed] = (await cluster.json(['invite', '--name', 'SØREN EKSEMPEL 0', '--again'])).items;
     assert.equal(renewed.id, first.items[0].id);

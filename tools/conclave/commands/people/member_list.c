@@ -143,11 +143,11 @@ static int match_member(struct admission *admission, struct answer member)
     struct person wanted;
     int status = 0;
     (void)snprintf(wanted.id, sizeof wanted.id, "%s", answer_text(member, "id"));
-    if (!convert_hex_parse(answer_text(member, "key"), wanted.key, sizeof wanted.key)) {
-        return 0;
-    }
+    /* An invitee has no key yet. */
+    bool has_key = convert_hex_parse(answer_text(member, "key"), wanted.key, sizeof wanted.key);
     struct person *same_id = find(admission->by_id, admission->count, &wanted, compare_ids);
-    struct person *same_key = find(admission->by_key, admission->key_count, &wanted, compare_keys);
+    struct person *same_key =
+        has_key ? find(admission->by_key, admission->key_count, &wanted, compare_keys) : NULL;
     if (same_key != NULL && same_key != same_id) {
         problems_add(&admission->problems, same_key->line,
                      "\"%s\" has the key of the member \"%s\": each member has a key of its own",
