@@ -25,10 +25,10 @@
 
 /* These are parts of a phrase (see phrase_of), so a space stands for the boundary of a word.
  * German "Stimme" is missing, because in a choir it means soprano or bass. */
-#define STATUS_PARTS                                                                                     \
-    " vote | voting | voter |nonvot|eligib|stimmrecht|stimmberecht|wahlrecht|wahlberecht| voto "         \
-    "| votar | votante|تصويت|status| standing | active | aktiv | ativo | statut | situaç| situaci" \
-    "|حالة"
+#define STATUS_PARTS                                                                      \
+    " vote | voting | voter |nonvot|eligib|stimmrecht|stimmberecht|wahlrecht|wahlberecht" \
+    "| voto | votar | votante|تصويت|status| standing | active | aktiv | ativo "      \
+    "| statut | situaç| situaci|حالة"
 #define LEFT_PARTS                                                                                \
     " left | leaving |archived|archiviert|arquivado|deceased| died |death| dead |resign|retired"  \
     "|expelled|suspended|suspension|terminat|cancel|lapsed|expired|delet|removed|inactiv|inaktiv" \
@@ -45,14 +45,15 @@
 /* A title with one of these is about something else, as "Marital status" and "Email disabled". */
 #define OTHER_SUBJECT_PARTS \
     "mail|newsletter| sms | phone |marital| civil |employ| tax | gift | rsvp | hand| days "
-#define NOTE_PARTS                                                                              \
-    " note|comment|remark|bemerk|anmerk|notiz|kommentar|hinweis|vermerk|observa| nota | notas " \
-    "|coment| memo |remarque|opmerking|uwagi|ملاحظ"
+#define NOTE_PARTS                                                                      \
+    " note|comment|remark|bemerk|anmerk|notiz|kommentar|hinweis|vermerk|observa| nota " \
+    "| notas |coment| memo |remarque|opmerking|uwagi|ملاحظ"
 /* Numbers under these titles are no amounts that somebody could own. */
-#define NO_WEIGHT_PARTS                                                                         \
-    " id | no | nr | num|nummer| row | index | age | alter | idade |year|jahr| ano |birth"      \
-    "| born |joined|phone|mobil| tel| fax |zip|post| plz | cep | code | room | floor | unit | " \
-    "flat "                                                                                     \
+#define NO_WEIGHT_PARTS                                                                           \
+    " id | no | nr | num|nummer| row | index | age | alter | idade |year|jahr| ano |birth"        \
+    "| born |joined|eintritt|phone|mobil| tel| fax |zip|post| plz | cep | code | room | floor | " \
+    "unit | "                                                                                     \
+    "flat "                                                                                       \
     "| district | dues | fee|beitrag| paid | height | size |time"
 #define NAME_PARTS " name | id | number | nr "
 #define TIME_PARTS " date |datum| since | seit | last |changed|updated| from "
@@ -167,6 +168,7 @@ bool people_is_amount(struct slice value)
     size_t digits = strspn(text, "0123456789");
     return digits > 0 && (text[0] != '0' || digits == 1) && digits < 10 &&
            text[strspn(text, "0123456789.,/% ")] == '\0' &&
+           strchr(text, '.') == strrchr(text, '.') &&
            strchr(text, '/') == strrchr(text, '/'); /* 45/1000, but no date */
 }
 

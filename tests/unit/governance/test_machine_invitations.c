@@ -473,7 +473,8 @@ static void register_reaches_no_seat_of_a_voter(void **state)
     (void)state;
     audited_adopt(OFFICES ",'rules':['clerk','board'],'membership':['board']}");
     assert_string_equal(invite_as("cy", "mira", "first", ""), "power_missing");
-    assert_string_equal(invite_as("cy", "mira", "first", ",'status':'applicant','weight':2"), "power_missing");
+    assert_string_equal(invite_as("cy", "mira", "first", ",'status':'applicant','weight':2"),
+                        "power_missing");
     assert_string_equal(invite_as("cy", "mira", "first", ",'status':'applicant'"), "ok");
     assert_string_equal(invite_as("cy", "mira", "second", ""), "ok");
     EXPECT("ok", "bob", "member.update", "{'id':'mira','status':'active'}");

@@ -125,6 +125,7 @@ static void other_columns_mark_nobody(void **state)
         {"Group Membership", "Friends", ""},
         {"Notes", "", "-"},
         {"weight", "1", ""},
+        {"Entry", "1.1.2020", "3.5.2021"},
         {"Age", "34", "61"},
         {"Phone", "5551234", "5554321"},
         {"Unit", "12", "14"},

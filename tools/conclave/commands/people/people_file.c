@@ -626,7 +626,8 @@ static bool is_id_taken(const struct people_file *file, size_t i)
 static bool is_namesake(const struct people_file *file, const struct listed *person)
 {
     struct scope scope = {.parent = &file->cli->scope};
-    bool is_found = has_item(file, "new", scope_format(&scope, "namesake-%s", row_of(&scope, person)));
+    bool is_found =
+        has_item(file, "new", scope_format(&scope, "namesake-%s", row_of(&scope, person)));
     scope_clear(&scope);
     return is_found;
 }
@@ -660,7 +661,8 @@ int people_file_match(struct people_file *file, const char *site)
         } else if (person->verdict == PEOPLE_FORMER && !is_named(file, "new", person) &&
                    json_object_get(file->historic, convert_text(person->member, "id")) != NULL) {
             person->verdict = PEOPLE_MEMBER;
-        } else if (person->is_by_name && person->verdict == PEOPLE_MEMBER && is_namesake(file, person)) {
+        } else if (person->is_by_name && person->verdict == PEOPLE_MEMBER &&
+                   is_namesake(file, person)) {
             person->verdict = PEOPLE_NEW;
         } else if (person->verdict >= PEOPLE_SAME_ID && person->verdict <= PEOPLE_OTHER_ADDRESS &&
                    !is_id_taken(file, i)) {

@@ -45,7 +45,7 @@ int weights_check(struct cli *cli, struct answer changes)
                                             : answer_contains(author, "roles", "chair");
     return may ? 0
                : cli_error(cli, CONCLAVE_UNAUTHORISED,
-                           "ask an officer or propose it, or ignore the weights with --columns N=none",
+                           "propose that, or ignore the weights with --columns N=none",
                            "the list changes the weight of %s, which you may not do",
                            name_change(changes.json, 0));
 }
