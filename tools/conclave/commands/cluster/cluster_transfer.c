@@ -25,11 +25,11 @@ static int look(struct cli *cli, const char *node, struct leadership *seen)
     struct cluster_view view;
     int status;
     *seen = (struct leadership){};
-    if (cluster_open_view(cli, &view, &status) && view.leader != SIZE_MAX) {
-        const struct cluster_node *leader = &view.nodes[view.leader];
-        seen->term = answer_u64(leader->status, "term");
-        seen->leads = strcmp(leader->node, node) == 0;
-        answer_foreach (peer, leader->status, "peers") {
+    if (cluster_open_view(cli, &view, &status) && cluster_view_informant(&view) != SIZE_MAX) {
+        const struct cluster_node *informant = &view.nodes[cluster_view_informant(&view)];
+        seen->term = answer_u64(informant->status, "term");
+        seen->leads = answer_is(informant->status, "leader", node);
+        answer_foreach (peer, informant->status, "peers") {
             seen->is_down |= answer_is(peer, "node", node) && !answer_has(peer, "connected");
         }
     } else {
