@@ -14,6 +14,9 @@
 /* A document remembers this many names, to find namesakes in bounded memory. */
 static constexpr size_t BEARERS_MAX = 10'000;
 
+/* After asking for this many single members, a document reads a whole page of them. */
+static constexpr unsigned MISSES_FOR_A_PAGE = 10;
+
 struct names {
     struct source *source;
     json_t *known; /* by kind of object and id, so that a list asks once for each object */
@@ -21,7 +24,10 @@ struct names {
     unsigned searches;
     bool is_plain;    /* words_use_names is in force */
     bool is_document; /* words_begin_document is in force */
-    bool has_read_members;
+    struct scope *scope;
+    const char *last_member; /* of the pages that were read; nullptr before the first */
+    bool has_all_members;
+    unsigned misses; /* single members that were asked for since the last page */
     json_t *bearers; /* by folded name: the id of the member who has it, or "" if several do */
 };
 
@@ -60,6 +66,7 @@ static void begin(struct scope *scope, struct source *source, bool is_plain)
                                 .known = known,
                                 .outer = current,
                                 .is_plain = is_plain,
+                                .scope = scope,
                                 .bearers = bearers};
         current = names;
         (void)scope_own(scope, names, release);
@@ -201,19 +208,40 @@ static bool add_bearer(struct answer member)
     return is_shared;
 }
 
-/* Reads the first page of members, which is all of most groups. In a larger group, the first
- * member of a name may go unmarked, but no two in one document look alike. */
+static const char *with_any_distinction(struct answer member)
+{
+    return add_bearer(member) ? with_distinction(member, name_or_id(member)) : name_or_id(member);
+}
+
+/* Learns the names on the next page of members. The first page is all of most groups. In a larger
+ * group, the first member of a name may go unmarked. */
 static void read_members(struct scope *scope)
 {
     struct scope round = {.parent = scope};
     enum conclave_code before = current->source->code;
     struct answer page = source_ask(current->source, "member.list",
-                                    PARAMS(param_number("limit", LIMIT_PAGE_ITEMS)),
+                                    PARAMS(param_number("limit", LIMIT_PAGE_ITEMS),
+                                           param_if(current->last_member != nullptr,
+                                                    param_text("after", current->last_member))),
                                     .scope = &round, .is_quiet = true);
+    const char *last = "";
     answer_foreach (member, page, "items") {
         (void)add_bearer(member);
+        last = answer_text(member, "id");
     }
-    current->has_read_members = true;
+    answer_foreach (member, page, "items") {
+        const char *key = key_of(&round, WORDS_MEMBER, answer_text(member, "id"));
+        /* Callers still point to the names that are known. */
+        if (json_object_get(current->known, key) == nullptr &&
+            json_object_set_new(current->known, key,
+                                json_string(scope_safe(&round, with_any_distinction(member)))) !=
+                0) {
+            scope_fail(scope);
+        }
+    }
+    current->last_member = scope_copy(current->scope, slice_of_text(last));
+    current->has_all_members = !answer_has(page, "more");
+    current->misses = 0;
     current->source->code = before;
     scope_clear(&round);
 }
@@ -223,10 +251,11 @@ const char *words_member(struct answer member)
     if (current == nullptr || !current->is_document || member.json == nullptr) {
         return name_or_id(member);
     }
-    if (!current->has_read_members) {
+    if (current->last_member == nullptr ||
+        (current->misses >= MISSES_FOR_A_PAGE && !current->has_all_members)) {
         read_members(member.scope);
     }
-    return add_bearer(member) ? with_distinction(member, name_or_id(member)) : name_or_id(member);
+    return with_any_distinction(member);
 }
 
 /* Returns true if a search has shown that only one member has this name. */
@@ -296,6 +325,7 @@ const char *words_name(struct scope *scope, enum words_object object, const char
     const char *key = key_of(scope, object, id);
     const char *name = json_string_value(json_object_get(current->known, key));
     if (name == NULL) {
+        current->misses += object == WORDS_MEMBER;
         name = ask(scope, lookup, id);
         if (json_object_set_new(current->known, key, json_string(name)) != 0) {
             scope_fail(scope);
