@@ -217,6 +217,12 @@ test('changes in git', { timeout: 900_000 }, async (t) => {
           '',
         ].join('\n'),
       );
+      const coloured = await cluster.conclave(['proposal', 'show', 'first'], {
+        environment: { CLICOLOR_FORCE: '1', NO_COLOR: '', TERM: 'xterm' },
+      });
+      assert.ok(
+        coloured.out.includes('\x1b[31m  -line 10\x1b[0m\n\x1b[32m  +ten\x1b[0m\n   line 11\n'),
+      );
       await gate(OPEN, /first is open/, range);
       const waiting = gate(0, /first is in force/, range, '--wait', '5m');
       await vote('first');
@@ -300,7 +306,7 @@ test('changes in git', { timeout: 900_000 }, async (t) => {
       assert.match(title, /^Change large \(not shown: a\) /);
       assert.ok(
         body.includes(
-          `a becomes ${lines(4000).length} bytes with the SHA-256 ${createHash('sha256').update(lines(4000)).digest('hex')}\n`,
+          `a gets the size ${lines(4000).length} and the SHA-256 ${createHash('sha256').update(lines(4000)).digest('hex')}\n`,
         ),
       );
       await approve('large');

@@ -113,7 +113,10 @@ async function expectPrinted(cluster) {
 // Checks that `decision check` proves each decision, except for those of one poll. None of them was superseded.
 async function expectInForce(cluster, { tallies }, without = null) {
   for (const [place, words] of Object.entries(tallies).filter(([place]) => place.split('/')[0] !== without)) {
-    const { status, error } = await cluster.conclave(['decision', 'check', place, '--timeout', '60s']);
+    const check = (...more) => cluster.conclave(['decision', 'check', place, '--json', '--timeout', '60s', ...more]);
+    const unnamed = await check();
+    const [winner] = unnamed.status === 13 ? JSON.parse(unnamed.out).winners : [];
+    const { status, error } = winner ? await check('--winner', winner) : unnamed;
     assert.equal(status, words.startsWith('passed') ? 0 : 10, `${place}: ${error}`);
   }
 }

@@ -42,6 +42,17 @@ test('Markdown becomes elements, and nothing else does', () => {
   assert.equal(markdown('|a|\n|-|\n|<b>|'), '<div><table><thead><tr><th>a</th></tr></thead><tbody><tr><td><span>&lt;b></span></td></tr></tbody></table></div>');
 });
 
+test('a diff has an element for each line, and its marks cost nothing', () => {
+  assert.equal(markdown('```diff\n a\n-*b*\n+c\n```'), '<pre><span>diff\n</span><code><span> a\n</span><span>-*b*\n</span><span>+c</span></code></pre>');
+  const marks = '+*a_b* = c[d] < `e`;\n'.repeat(2000);
+  const fenced = (before, inside = '') => `${before}\n\n\`\`\`diff\n${inside}${marks}\`\`\`\n`;
+  assert.equal(isTooComplex(fenced('A change')), false);
+  // In these texts the marks are outside of any fence.
+  for (const text of [fenced('```', '```\n'), fenced('~~~', '~~~\n'), fenced('<!--', '-->\n'), fenced('A', '```\n'), fenced('A', 'a\r  ````\r')]) {
+    assert.equal(isTooComplex(text), true, text.slice(0, 30));
+  }
+});
+
 test('what GitHub adds to Markdown is formatted', () => {
   assert.equal(markdown('~~a~~ ~5 to ~10'), '<p><del>a</del> ~5 to ~10</p>');
   assert.equal(markdown('- [ ] a\n- [X] b\n- [y] c'),

@@ -64,6 +64,7 @@ string(REGEX MATCH "^[0-9]+" ICAL_MAJOR "${ICAL_VERSION}")
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers, libcurl4t64 | libcurl4, libical${ICAL_MAJOR}t64 | libical${ICAL_MAJOR}, libidn2-0, tzdata, ca-certificates")
 # `conclave host --also` runs ssh, and the gateway runs certbot if it gets its certificate by ACME. rclone copies backups.
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "openssh-client, certbot, rclone")
+set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SUGGESTS "git") # for `conclave change`
 # Debian 12 lacks lib25519, so its package has a private copy, and apt ignores the recommendation.
 if(EXISTS "/usr/lib/${CMAKE_LIBRARY_ARCHITECTURE}/lib25519.so.1" AND NOT EXISTS "${PROJECT_SOURCE_DIR}/build/lib/conclave")
     string(APPEND CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS ", lib25519-1")

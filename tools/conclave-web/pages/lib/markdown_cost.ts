@@ -53,13 +53,25 @@ const searchedIn = (block: string) =>
     ? 4 * countOf(/(?<![a-z])[hw]/gi, block) * countOf(/[hw\n]|[^\w\s]/gi, block)
     : 0);
 
+/** Matches a fenced block after an empty line, as a change in git has them. */
+const FENCED = /(?<=\n\n)(`{3,})(?:diff)?(?=\n)[^]*?(?:[\r\n] {0,3}\1`*[ \t]*(?=[\r\n])|$)/g;
+/** Matches what could begin an earlier block, within which FENCED would be no fence. */
+const OTHER_LITERAL = /<|```|~~~/;
+
+/** Returns the text without its fenced blocks, in which the parser looks for no marks. */
+function withoutFenced(text: string) {
+  const rest = text.replace(FENCED, '');
+  return OTHER_LITERAL.test(rest) ? text : rest;
+}
+
 /** Returns true if the parser would take too long for this text. */
-export function isTooComplex(text: string) {
+export function isTooComplex(whole: string) {
+  const text = withoutFenced(whole);
   const depths = (text.match(PREFIX) ?? []).map((prefix) => countOf(/>|[^>\s]+/g, prefix));
   const blocks = text.split(/\n[ \t]*\n/);
   const shareOfLimit =
     (countOf(ELEMENT, text) + countOf(SPAN, text) + 2 * sumOf(depths)) / ELEMENTS_MAX +
-    ((countOf(/\n/g, text) + sumOf(depths)) / STARTS_MAX) ** 2 +
+    ((countOf(/\n/g, whole) + sumOf(depths)) / STARTS_MAX) ** 2 +
     sumOf(blocks.map(searchedIn)) / SEARCHED_MAX;
   return (
     shareOfLimit > 1 ||

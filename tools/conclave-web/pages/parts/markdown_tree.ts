@@ -115,12 +115,26 @@ function linkOf(node: Link | Image | LinkReference | ImageReference, state: Stat
   ];
 }
 
+const DIFF_CLASSES: Partial<Record<string, string>> = {
+  '+': 'added',
+  '-': 'removed',
+  '@': 'quiet',
+};
+
+/** Gives each line an element, so that the rest of a wrapped line cannot pose as another. */
+const diffOf = (diff: string) =>
+  diff
+    .split(/(?<=\n)/)
+    .map((line) => h('span', { class: DIFF_CLASSES[line[0]] }, untranslated(line)));
+
 const codeOf = ({ lang, meta, value }: Code) =>
   h(
     'pre',
     null,
     lang && h('span', { class: 'quiet' }, meta ? `${lang} ${meta}\n` : `${lang}\n`),
-    h('code', null, untranslated(value)),
+    lang === 'diff'
+      ? h('code', { class: 'lines' }, diffOf(value))
+      : h('code', null, untranslated(value)),
   );
 
 /** Returns HTML as text, unless it has only line breaks. */

@@ -70,7 +70,7 @@ static const char *describe_unshown(struct scope *scope, const struct git_file *
         return scope_format(scope, "%s becomes the commit %s\n", path, file->after.object);
     }
     sha256(file->after.contents, digest);
-    return scope_format(scope, "%s becomes %zu bytes with the SHA-256 %s\n", path,
+    return scope_format(scope, "%s gets the size %zu and the SHA-256 %s\n", path,
                         file->after.contents.size,
                         scope_hex(scope, slice_of(digest, sizeof digest)));
 }

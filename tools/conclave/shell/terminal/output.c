@@ -148,14 +148,40 @@ void output_styled_words(const struct output *output, enum output_style style, s
     memory_free(safe);
 }
 
+/* Returns the style of a line, which has a colour only in a fenced block of the language `diff`.
+ * `fence_size` is the length of the fence that has opened such a block, or 0. */
+static enum output_style style_diff_line(const char *line, size_t size, size_t *fence_size)
+{
+    size_t ticks = strspn(line, "`");
+    if (*fence_size == 0) {
+        *fence_size = ticks >= 3 && strncmp(line + ticks, "diff\n", 5) == 0 ? ticks : 0;
+        return OUTPUT_PLAIN;
+    }
+    if (ticks == size && ticks >= *fence_size) {
+        *fence_size = 0;
+    }
+    switch (line[0]) {
+    case '+':
+        return OUTPUT_GOOD;
+    case '-':
+        return OUTPUT_BAD;
+    case '@':
+        return OUTPUT_ACCENT;
+    default:
+        return OUTPUT_PLAIN;
+    }
+}
+
 void output_block(const struct output *output, size_t indent, const char *text)
 {
     ASSERT(output != NULL && text != NULL);
     char *safe = text_safe_copy(slice_of_text(text), TEXT_LINES);
+    size_t fence_size = 0;
     for (const char *line = safe; line != NULL && *line != '\0';) {
         size_t size = strcspn(line, "\n");
-        output_print(output, OUTPUT_PLAIN, "%*s%.*s\n", size == 0 ? 0 : (int)indent, "", (int)size,
-                     line);
+        output_print(output, style_diff_line(line, size, &fence_size), "%*s%.*s",
+                     size == 0 ? 0 : (int)indent, "", (int)size, line);
+        output_print(output, OUTPUT_PLAIN, "\n");
         line += size + (line[size] == '\n');
     }
     memory_free(safe);
