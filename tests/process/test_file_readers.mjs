@@ -86,7 +86,7 @@ members:
     await refused(admit, write('a.yaml', 'defaults: &d {weight: 2}\neve: {<<: *d}\n'), /a\.yaml:1: "defaults" may be an entry or only an anchor/);
     await refused(admit, write('a.yaml', '- id: eve\n- id: max\n  wieght: 3\n'), /a\.yaml:3: column "wieght": did you mean weight/);
     await refused(admit, write('a.yaml', '- id: eve\n  name: !env NAME\n'), /a\.yaml:2: the tag !env is not known/);
-    await refused(admit, write('a.csv', 'id\neve\0max\n'), /a\.csv:2: a value has a NUL byte/);
+    await refused(admit, write('a.csv', 'id\neve\0max\n'), /a\.csv:2: byte 0x00 is not text/);
   });
 
   await t.test('an error about a value has its line', async () => {
