@@ -83,6 +83,13 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
     assert.deepEqual((await member('bob')).roles, []);
   });
 
+  await t.test('a roll with ids of voters', async () => {
+    const file = write('roll.csv', 'voter_id,precinct\nv101,North\nv102,South\n');
+    const { status, out, error } = await admitFile(file, '--check', '--make-keys', cluster.directory);
+    assert.equal(status, 0, error);
+    assert.match(out, /^v101 +v101 .*\nv102 +v102 /m);
+  });
+
   await t.test('a folder of proposals', async () => {
     const first = '---\nid: P-1\ntitle: "Use: BLAKE3"\n---\nIt is fast.\n';
     write('proposals/a.md', first);

@@ -11,7 +11,7 @@
          column_ < (table_)->columns + (table_)->column_count; column_++)
 
 const struct list_field people_fields[PEOPLE_FIELDS] = {
-    [PEOPLE_ID] = {"id member memberid handle login username"},
+    [PEOPLE_ID] = {"id member memberid voterid handle login username"},
     [PEOPLE_FIRST_NAME] = {"firstname first givenname forename vorname primeironome nomepróprio "
                            "prénom الاسمالأول الاسمالاول",
                            .names_row = true},

@@ -87,7 +87,12 @@ static size_t score_of(const struct list_table *table, const struct csv_row *row
             continue;
         }
         known++;
-        has_id = has_id || list_is_main_name(table->list, 0, csv_field(row, i));
+        char name[LIST_NAME_BYTES];
+        list_simplify(csv_field(row, i), name);
+        /* A name such as "voter_id" is as sure as "id". */
+        has_id =
+            has_id || list_is_main_name(table->list, 0, csv_field(row, i)) ||
+            (column.field == 0 && strlen(name) > 2 && strcmp(name + strlen(name) - 2, "id") == 0);
         if (names_row(table->list, column.field)) {
             naming++;
             is_enough = is_enough ||

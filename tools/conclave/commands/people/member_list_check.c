@@ -24,7 +24,7 @@ enum {
 };
 
 const struct list_field member_list_fields[] = {
-    [PEOPLE_ID] = {.names = "id member memberid handle login user username userid account"},
+    [PEOPLE_ID] = {.names = "id member memberid voterid handle login user username userid account"},
     [KEY] = {.names = "key publickey pubkey keyfile publickeyfile keypath ed25519 ed25519key"},
     [MODEL] = {.names = "model modelname"},
     [CLASSES] = {.names = "classes class groups group"},
