@@ -101,6 +101,12 @@ static struct answer effects_of(struct minute_taker *taker, struct answer propos
     return lines;
 }
 
+static const char *title_line(struct scope *scope, const char *id, const char *title)
+{
+    const char *quoted = words_say(scope, "text.title", "title", title);
+    return words_sentence(scope, words_say(scope, id, "title", quoted));
+}
+
 static struct answer last_of(struct answer entries)
 {
     return answer_item(entries, answer_count(entries, "") - 1);
@@ -355,6 +361,10 @@ static struct answer add_attached(struct motion *motion, struct answer attached,
                     PARAMS(compose_value(
                         "quote", minute_taker_quote(scope, answer_text(attached, "body")))));
     }
+    struct answer amends = answer_field(answer_at(attached, "effects.0"), "proposal.amend");
+    if (answer_has(amends, "title")) {
+        words_add(lines, title_line(scope, "minutes.new_title", answer_text(amends, "title")));
+    }
     words_add(lines, words_sentence(scope, movers_of(motion->taker, attached, seconded_ms)));
     words_add_all(lines, effects_of(motion->taker, attached));
     return lines;
@@ -581,7 +591,12 @@ static struct answer motion_of(struct minute_taker *taker, const char *id, struc
     const char *result = words_sentence(scope, result_of(&motion, &tone));
     const char *movers = words_sentence(scope, movers_of(taker, motion.proposal, motion.first_ms));
     bool is_rival = !answer_is(motion.latest, "id", id);
-    const char *title = words_note(scope, answer_text(motion.proposal, "title"),
+    const char *announced = answer_text(motion.proposal, "title");
+    const char *name = answer_text(is_rival ? motion.proposal : motion.latest, "title");
+    if (strcmp(name, announced) != 0) {
+        movers = scope_join(scope, " ", title_line(scope, "minutes.announced", announced), movers);
+    }
+    const char *title = words_note(scope, name,
                                    is_rival ? words_say(scope, "minutes.rival_won", "title",
                                                         answer_text(motion.latest, "title"))
                                             : account_notes_of(motion.latest));
