@@ -123,7 +123,20 @@ static struct answer attached_effects(struct answer file, struct answer command,
     if (is_new && amends) {
         (void)json_object_set(body, "revision", answer_at(present, "revision").json);
     }
+    struct answer title = answer_at(command, "main_title");
+    if (title.json == nullptr && !is_new) {
+        title = answer_at(answer_field(answer_at(present, "effects.0"), "proposal.amend"), "title");
+    }
+    if (amends && answer_text(title, "")[0] != '\0' &&
+        json_object_set(body, "title", title.json) != 0) {
+        scope_fail(file.scope);
+    }
     bool is_written = answer_at(command, "effects").json != NULL;
+    struct answer next = answer_at(present, "attachment.next_effects");
+    if (!is_written && next.json != nullptr) {
+        words_add_all(effects, next);
+        return effects;
+    }
     /* Without `effects`, a revision keeps its own written effects, which follow the fixed effect.
      * A new amendment keeps the written effects of the main proposal. */
     bool keeps = !is_new ||

@@ -18,8 +18,7 @@
       "From a chair, before a constitution: the text was written elsewhere (version 7)")
 
 #define PROPOSAL_MAIN_TITLE(F) \
-    F(main_title, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, \
-      "For an amendment: the main proposal's new title; empty: it stays (version 8)")
+    F(main_title, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "An amendment's new title for `main`")
 
 #define PROPOSAL_REVISE(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
@@ -72,7 +71,8 @@
       .summary = "Revise a proposal", \
       .details = \
           "At least one field is needed. Possible only in the stages `submitted` and `revision`. " \
-          "From version 4 on, `replaces` is the new list; `[]` replaces nothing.", \
+          "From version 4 on, `replaces` is the new list; `[]` replaces nothing. " \
+          "An empty `main_title` lets the main proposal keep its title.", \
       .example = "{'id': 'P-001', 'body': 'More text'}") \
     C(proposal_share, PROPOSAL_SHARE, "proposal.share", STATE_VERSION_6, CONTRIBUTORS, \
       .summary = "Ask a member to own your proposal jointly", \
@@ -86,7 +86,8 @@
       .details = \
           "`replaces` ([up to 8](SEMANTICS.md#replacing-a-proposal)) and `track` need version 4. " \
           "On a track with `admits` only applicants submit, one open proposal each. " \
-          "`main` [attaches it](STEPS.md#attached-proposals) to another proposal.", \
+          "`main` [attaches it](STEPS.md#attached-proposals) to another proposal. " \
+          "`main_title` needs version 8.", \
       .example = "{'id': 'P-002', 'title': 'Meet weekly', 'body': 'On Mondays.'}") \
     C(proposal_transfer, PROPOSAL_TRANSFER, "proposal.transfer", STATE_VERSION_4, EDITORS, \
       .summary = "Give a proposal to another author", \

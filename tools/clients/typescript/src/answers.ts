@@ -4784,7 +4784,7 @@ export type ProposalReviseBody = {
   main_revision?: number;
   /** From a chair, before a constitution: the text was written elsewhere (version 7) */
   imported?: OriginInput;
-  /** For an amendment: the main proposal's new title; empty: it stays (version 8) */
+  /** An amendment's new title for `main` */
   main_title?: string;
 };
 
@@ -4820,7 +4820,7 @@ export type ProposalSubmitBody = {
   main_revision?: number;
   /** From a chair, before a constitution: the text was written elsewhere (version 7) */
   imported?: OriginInput;
-  /** For an amendment: the main proposal's new title; empty: it stays (version 8) */
+  /** An amendment's new title for `main` */
   main_title?: string;
 };
 

@@ -128,6 +128,11 @@ static const char *floor_text(struct answer sitting)
     if (answer_is(sitting, "floor.state", "motion")) {
         return "a motion about it must be decided first";
     }
+    if (answer_has(sitting, "floor.rewriting")) {
+        return answer_format(sitting,
+                             "the vote waits until {floor.vote_from:time}, so that the "
+                             "amendment {floor.rewriting.proposal} can be revised and seconded");
+    }
     return answer_is(sitting, "floor.state", "voting")
                ? "the vote is about to open"
                : answer_format(sitting,

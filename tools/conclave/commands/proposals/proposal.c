@@ -24,7 +24,8 @@
 /* Returns whether the command names nothing to change, so that the editor opens. */
 static bool wants_editor(const struct cli *cli)
 {
-    static const char *const names[] = {"title", "category", "body", "file", "replaces"};
+    static const char *const names[] = {"title", "category", "body",
+                                        "file",  "replaces", "main-title"};
     bool given = effect_options_given(cli) != NULL;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         given = given || args_given(&cli->args, names[i]);
@@ -259,6 +260,7 @@ static const struct args_option revise_options[] = {
     {.name = "main-revision",
      .argument = "N",
      .help = "For an amendment: the main proposal's revision that you have read"},
+    MAIN_TITLE_OPTION,
     CONSENT_OPTION,
     ARGS_END};
 

@@ -29,6 +29,7 @@
 
 const struct args_option proposal_text_options[] = {
     {.name = "body", .argument = "TEXT", .help = "The whole new text"},
+    MAIN_TITLE_OPTION,
     {.name = "revision",
      .argument = "N",
      .help = "The revision of MAIN that you have read; refused if there is a newer one"},
@@ -164,7 +165,8 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
     struct answer taken = answer_borrow(&cli->scope, NULL);
     uint64_t newest = answer_u64(proposal, "revision");
     TRY(proposal.json == NULL ? cli->status : find_taken(cli, proposal, kind, to, &taken));
-    TRY(cli_number(cli, "revision", 1, newest, newest, &submission.main_revision));
+    uint64_t read = submission.main_revision != 0 ? submission.main_revision : newest;
+    TRY(cli_number(cli, "revision", 1, newest, read, &submission.main_revision));
     submission.track = answer_text(taken, "track");
     submission.id = args_text(&cli->args, "id");
     if (submission.id == NULL) {
@@ -181,6 +183,16 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
 int proposal_amend_main(struct cli *cli)
 {
     bool has_text = args_given(&cli->args, "body") || args_given(&cli->args, "file");
+    if (!has_text && args_given(&cli->args, "main-title")) { /* the text stays */
+        struct answer proposal = cli_ask(cli, "proposal.get",
+                                         PARAMS(param_text("id", args_word(&cli->args, 0))),
+                                         .is_fresh = true);
+        return proposal.json == nullptr
+                   ? cli->status
+                   : attach(cli, "amendment", nullptr,
+                            (struct submission){.text = answer_text(proposal, "body"),
+                                                .main_revision = answer_u64(proposal, "revision")});
+    }
     if (!has_text && isatty(STDIN_FILENO) != 1) {
         return cli_usage(cli, "give the whole new text with --body or --file");
     }

@@ -24,7 +24,8 @@ void proposal_print_attached(struct cli *cli, struct answer proposal);
      .usage = "MAIN [--title TEXT] [--body TEXT | --file FILE] [EFFECTS]",                         \
      .details = "Give the whole new text. Without one, your editor opens with the present text. "  \
                 "The amendment is voted on first. If it passes, its text becomes the next "        \
-                "revision of MAIN. The effects of MAIN stay, unless you give others. "             \
+                "revision of MAIN. The title and the effects of MAIN stay, unless you give "       \
+                "others. "                                                                         \
                 "`proposal diff` shows what an amendment changes.",                                \
      .examples = "conclave proposal amend P-001 --title 'Dues of 30' --body 'The dues are 30.'\n", \
      .options = proposal_text_options, .words_min = 1, .words_max = 1,                             \

@@ -6,6 +6,7 @@
 #include "client/constitution/effect_preview.h"
 #include "client/constitution/planner.h"
 #include "client/constitution/removal.h"
+#include "client/report/minutes/passages.h"
 #include "common/codec/utf8.h"
 #include "shared/session/session.h"
 #include "shared/proposals/consent.h"
@@ -76,6 +77,53 @@ static int edit_body(struct cli *cli, const char *id, bool is_new, struct buffer
                : 0;
 }
 
+/* The main proposal of an amendment that is being revised. Both are missing unless it has changed
+ * since the amendment was written. */
+struct overtaken {
+    struct answer then, now;
+};
+
+static int find_overtaken(struct cli *cli, const char *id, struct overtaken *overtaken)
+{
+    /* Quiet, because the cluster gives the better refusal, and also serves those who cannot read.
+     */
+    struct answer own = cli_ask(cli, "proposal.get",
+                                PARAMS(param_text("id", id), param_flag("brief", true)),
+                                .is_fresh = true, .is_quiet = true);
+    if (!answer_is(own, "attachment.kind", "amendment")) {
+        return 0;
+    }
+    const struct param main_id = param_text("id", answer_text(own, "attachment.main"));
+    const uint64_t written_for = answer_u64(own, "attachment.revision");
+    struct answer now = cli_ask(cli, "proposal.get", PARAMS(main_id), .is_fresh = true);
+    if (now.json == nullptr || answer_u64(now, "revision") == written_for) {
+        return now.json == nullptr ? cli->status : 0;
+    }
+    overtaken->now = now;
+    overtaken->then =
+        cli_ask(cli, "proposal.get", PARAMS(main_id, param_number("revision", written_for)));
+    return overtaken->then.json == nullptr ? cli->status : 0;
+}
+
+/* Refuses a text that lacks what has changed in the main proposal, such as an edited old file. */
+static int check_caught_up(struct cli *cli, const struct overtaken *overtaken, const char *text)
+{
+    const struct passages change = passages_that_differ(
+        &cli->scope, answer_text(overtaken->then, "body"), answer_text(overtaken->now, "body"));
+    const bool only_removes = change.after[0] == '\0' && change.before[0] != '\0';
+    if (only_removes ? strstr(text, change.before) == nullptr
+                     : strstr(text, change.after) != nullptr) {
+        return 0;
+    }
+    return cli_error(
+        cli, CONCLAVE_WRONG_STAGE,
+        answer_format(overtaken->now,
+                      "start from the text in `conclave proposal show {id}`. If you "
+                      "mean to change that passage again, add --main-revision {revision}"),
+        "nothing was sent, because your text lacks the latest change of %s",
+        answer_text(overtaken->now, "id"));
+}
+
 /* Shows the effects that the command will give the proposal. Returns 0 if it may be signed. */
 static int confirm(struct cli *cli, const struct submission *submission, const struct body *body)
 {
@@ -129,6 +177,7 @@ static int write_fields(struct cli *cli, const struct submission *submission, co
     if (submission->main_revision > 0) {
         body_u64(body, "main_revision", submission->main_revision);
     }
+    body_text(body, "main_title", args_text(&cli->args, "main-title"));
     body_text(body, "member", submission->member);
     body_text(body, "body", text);
     proposal_replaces_write(replaces, body);
@@ -140,7 +189,8 @@ static int write_fields(struct cli *cli, const struct submission *submission, co
                      "nothing to revise: give --title, --category, --body, --file or --replaces");
 }
 
-int submission_send(struct cli *cli, const struct submission *submission)
+static int compose_and_send(struct cli *cli, const struct submission *submission,
+                            const struct overtaken *overtaken)
 {
     const char *id = submission->id;
     bool is_new = submission->is_new;
@@ -168,6 +218,9 @@ int submission_send(struct cli *cli, const struct submission *submission)
     if (cli->scope.failed) {
         return cli_no_memory(cli);
     }
+    if (has_text && !is_edited && overtaken->now.json != nullptr) {
+        TRY(check_caught_up(cli, overtaken, copy));
+    }
     status = write_fields(cli, submission, has_text ? copy : submission->text, &replaces, body);
     cli->status = status == 0 ? confirm(cli, submission, body) : status;
     struct answer reply = cli->status != 0
@@ -181,4 +234,20 @@ int submission_send(struct cli *cli, const struct submission *submission)
                     scope_format(&cli->scope, "%s %s, revision %s",
                                  is_new ? "submitted" : "revised", id,
                                  answer_text(reply, "result.revision")));
+}
+
+int submission_send(struct cli *cli, const struct submission *submission)
+{
+    struct submission completed = *submission;
+    struct overtaken overtaken = {};
+    if (!submission->is_new && (submission->main_revision == 0 || submission->edited != nullptr)) {
+        TRY(find_overtaken(cli, submission->id, &overtaken));
+    }
+    if (overtaken.now.json != nullptr && completed.main_revision == 0) {
+        completed.main_revision = answer_u64(overtaken.now, "revision");
+    }
+    if (overtaken.now.json != nullptr && completed.edited != nullptr) {
+        completed.edited = answer_text(overtaken.now, "id");
+    }
+    return compose_and_send(cli, &completed, &overtaken);
 }

@@ -5,6 +5,12 @@
 
 #include "shell/frame/cli.h"
 
+/* clang-format off */
+#define MAIN_TITLE_OPTION                                                        \
+    {.name = "main-title", .argument = "TEXT",                                   \
+     .help = "For an amendment: a new title for the main proposal ('' keeps its title)"}
+/* clang-format on */
+
 /* The values that a command supplies besides its options. Unused texts are NULL. */
 struct submission {
     const char *id;

@@ -431,7 +431,7 @@ const struct agent_tool agent_contributing[] = {
                     "reviews and a vote, and `direct` waits for a chair. To amend, move or "
                     "nominate, give `main` and a `track` from `takes` in proposal_get.",
      .source = "proposal.submit",
-     .fields = "id title category body track member main main_revision",
+     .fields = "id title category body track member main main_revision main_title",
      .add_arguments = add_contents,
      .signs = true,
      .run = run_submit},

@@ -160,6 +160,7 @@ void reading_meeting_get(struct agent *agent, const struct agent_tool *tool,
         json_t *item = json_object();
         quote_words(item, answer_at(sitting, "floor"), "proposal state");
         quote_times(item, answer_at(sitting, "floor"), "vote_from");
+        reading_add_words(item, "rewriting", answer_text(sitting, "floor.rewriting.proposal"));
         (void)json_object_set_new(shown, "floor", item);
     }
     quote_numbers(shown, sitting, "invited present");

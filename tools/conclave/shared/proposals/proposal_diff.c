@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "client/constitution/planner.h"
+#include "client/report/compose.h"
 #include "client/words/effect.h"
 #include "common/base/decimal.h"
 #include "common/base/numbers.h"
@@ -243,7 +244,13 @@ static int compare_with_main(struct cli *cli, struct answer proposal, struct pro
     }
     diff->from.number = answer_u64(proposal, "attachment.revision");
     TRY(compare(cli, other, proposal, diff));
-    diff->to.about = diff->from.about;                 /* the title and the category stay */
+    /* The category stays, and so does the title unless an amendment has a new one. */
+    struct answer amends = answer_field(answer_item(diff->to.effects, 0), "proposal.amend");
+    diff->to.about = compose_object(
+        &cli->scope,
+        PARAMS(compose_text_at("category", diff->from.about, "category"),
+               compose_text_at("title", answer_has(amends, "title") ? amends : diff->from.about,
+                               "title")));
     (void)json_array_remove(diff->to.effects.json, 0); /* this effect only attaches it */
     if (answer_has(proposal, "attachment.keeps_effects")) {
         diff->to.effects = diff->from.effects;
