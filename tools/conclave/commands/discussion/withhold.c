@@ -235,8 +235,8 @@ static const struct command text_commands[] = {
      .usage = "[WORDS] --ground WORD [--reason TEXT] [--entry INDEX] [--of ID] [--yes]",
      .details = "Shows the texts as `conclave text find` does, and asks. Each is withheld as a "
                 "whole, wherever it is shown. The log keeps it, for members only: exports and "
-                "backups then need a member's key. Under a constitution, the constitution and "
-                "what an open vote asks stay visible.",
+                "backups then need a member's key. Under a constitution, the constitution, "
+                "what an open vote asks, and any proposal about you stay visible.",
      .manual = "Needs a chair, or the power moderate.",
      .examples = "conclave text withhold - --ground secret --yes < password.txt\n"
                  "conclave text withhold 'Mira Primer' --of mira --ground personal\n",
