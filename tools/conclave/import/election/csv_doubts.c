@@ -148,20 +148,8 @@ static bool names_candidates(struct csv_table *table, const struct csv_column *c
     return count == bag_count(&column->values) && !column->is_serial && !is_detail;
 }
 
-/* Returns whether most cells of the column are numbers that could be ranks. */
-static bool has_low_numbers(struct csv_table *table, const struct csv_column *column)
-{
-    uint64_t count = 0;
-    for (size_t i = 0; i < bag_count(&column->values); i++) {
-        struct csv_cell cell = csv_table_cell(table, csv_column_value(column, i), false);
-        bool is_low = cell.kind == CSV_NUMBER && cell.number <= table->chosen->count + 1;
-        count += is_low ? bag_at(&column->values, i)->weight : 0;
-    }
-    return 2 * count > column->filled;
-}
-
 /* Returns whether a column could be one more candidate beside columns of candidates. */
-static bool could_be_candidate(struct csv_table *table, const struct csv_column *column)
+static bool could_be_candidate(const struct csv_table *table, const struct csv_column *column)
 {
     const struct csv_contest *contest = table->chosen;
     bool is_aside = csv_column_is_aside(column);
@@ -176,7 +164,8 @@ static bool could_be_candidate(struct csv_table *table, const struct csv_column 
         return (column->hints & CSV_HINT_OWN) == 0; /* any number could be a score */
     }
     if (is_aside && contest->has_ranks && !contest->is_sure) {
-        return contest->first->cells[CSV_NUMBER] > 0 && has_low_numbers(table, column);
+        return contest->first->cells[CSV_NUMBER] > 0 && column->cells[CSV_NUMBER] > 0 &&
+               column->lowest <= contest->count + 1;
     }
     if (contest->has_ranks || contest->is_sure) {
         return !is_aside &&

@@ -14,26 +14,15 @@
 
 /* --- Rules --- */
 
-static bool is_rule_missing(const struct minutes *minutes)
-{
-    for (uint32_t i = 0; i < minutes->question_count; i++) {
-        if (minutes->questions[i].pass.denominator == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Returns whether a threshold repeats what was read: the general one, that of a question, or one
- * half if a question has none, because a simple majority decides then. */
+/* Returns whether a threshold repeats what was read: the general one, or that of a question. One
+ * half repeats a simple majority. */
 static bool is_repeated(const struct minutes *minutes, struct minutes_share share)
 {
-    if (is_rule_missing(minutes)) {
-        return 2 * share.numerator == share.denominator;
-    }
-    bool found = minutes->general.denominator > 0 && minutes_share_equal(minutes->general, share);
+    bool found = minutes_share_equal(minutes->general, share);
     for (uint32_t i = 0; i < minutes->question_count && !found; i++) {
-        found = minutes_share_equal(minutes->questions[i].pass, share);
+        struct minutes_share pass = minutes->questions[i].pass;
+        found =
+            minutes_share_equal(pass.denominator > 0 ? pass : (struct minutes_share){1, 2}, share);
     }
     return found;
 }
