@@ -16,7 +16,7 @@ import {
 import { fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { LISTS } from './support/hard_lists.mjs';
 import { askMailer, startMail } from './support/mail.mjs';
-import { linkIn, textOf } from './support/people.mjs';
+import { linkIn, textOf, tick } from './support/people.mjs';
 import { checker, packages } from './support/schemas.mjs';
 import { bearer } from './support/token.mjs';
 import { Team } from './support/world.mjs';
@@ -66,7 +66,6 @@ test('lists of people', async (t) => {
     await waitFor(page, 'no rows', () => !document.querySelector('.listed'));
     await (await page.$('input[type=file]')).uploadFile(write(contents));
   };
-  const tick = async (text) => (await page.waitForSelector(`label ::-p-text(${text})`)).click();
   const look = async (name) => {
     if (process.env.CONCLAVE_SCREENSHOTS)
       await page.screenshot({
@@ -315,7 +314,7 @@ test('lists of people', async (t) => {
       await answer('Current', 'Leave out');
       await press(page, 'Invite 2 people as members');
       await sees(page, 'Answer the question above first.');
-      await tick('I have checked the lines that will be skipped.');
+      await tick(page, 'I have checked the lines that will be skipped.');
       await press(page, 'Invite 2 people as members');
       await sees(page, '2 people are invited.');
       const { items } = await cluster.json(['member', 'list', '--invited']);
@@ -359,7 +358,7 @@ test('lists of people', async (t) => {
     await press(page, 'Invite 2 people as members');
     await sees(page, 'Answer the question above first.');
     await (await page.$('.listed:last-child button')).click();
-    await tick('I have read the notes');
+    await tick(page, 'I have read the notes');
     await look('notes');
     await press(page, 'Invite 1 person as a member');
     await sees(page, '1 person is invited.');

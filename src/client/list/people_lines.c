@@ -29,7 +29,7 @@ static void read_unfolded(struct list_table *table,
                           void (*read)(struct list_table *table, struct builder *line))
 {
     const char *next = scope_copy(table->scope, table->text);
-    table->fault = strlen(next) < table->text.size ? LIST_NUL : LIST_VALID;
+    table->fault = LIST_VALID;
     for (uint32_t number = 1; next[0] != '\0' && table->fault == LIST_VALID;) {
         struct scope scope = {.parent = table->scope};
         struct builder line = builder_begin(&scope);

@@ -287,8 +287,7 @@ static bool is_null(struct slice value)
     return false;
 }
 
-void list_table_add_cell(struct list_table *table, const struct csv_row *row, size_t i,
-                         unsigned field)
+static void add_cell(struct list_table *table, const struct csv_row *row, size_t i, unsigned field)
 {
     struct slice value = csv_field(row, i);
     struct slice title = list_trim(slice_of_text(table->columns[i].title));
@@ -296,9 +295,6 @@ void list_table_add_cell(struct list_table *table, const struct csv_row *row, si
     if (title.size == 0) {
         (void)snprintf(number, sizeof number, "%zu", i + 1);
         title = slice_of_text(number);
-    }
-    if (memchr(value.data, '\0', value.size) != NULL) {
-        table->fault = LIST_NUL;
     }
     list_add_titled_cell(table->list, field, row->line, value, false, title);
 }
@@ -320,6 +316,6 @@ void list_table_add(struct list_table *table, const struct csv_row *row)
         if (field == LIST_NO_FIELD || value.size == 0 || (field != 0 && is_null(value))) {
             continue;
         }
-        list_table_add_cell(table, row, i, field);
+        add_cell(table, row, i, field);
     }
 }

@@ -10,7 +10,6 @@
 enum list_fault {
     LIST_VALID,
     LIST_QUOTE, /* a quote is not closed, or is inside a value */
-    LIST_NUL,
     LIST_TOO_LONG,
     LIST_TOO_WIDE /* a column that would be read comes after LIST_COLUMNS_MAX others */
 };
@@ -60,10 +59,6 @@ const struct list_column *list_table_rival(const struct list_table *table,
 /* Calls `visit` for each row of values, until there is a fault. */
 typedef void list_visitor(struct list_table *table, const struct csv_row *row);
 void list_table_visit(struct list_table *table, list_visitor *visit);
-
-/* Adds a value of the i-th column to the last row, for any field. */
-void list_table_add_cell(struct list_table *table, const struct csv_row *row, size_t i,
-                         unsigned field);
 
 /* A visitor that adds the row to the list. */
 void list_table_add(struct list_table *table, const struct csv_row *row);

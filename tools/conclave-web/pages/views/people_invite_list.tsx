@@ -219,7 +219,7 @@ export function Questions({
   );
 }
 
-function reasonOf({ verdict, name, address, heldBy, member, other, by_name, bad_weight }: Listed) {
+function reasonOf({ verdict, name, address, heldBy, member, other, bad_weight }: Listed) {
   const known = { name: member?.name ?? other ?? '' };
   const present = member?.invited
     ? t('Already invited')
@@ -245,7 +245,7 @@ function reasonOf({ verdict, name, address, heldBy, member, other, by_name, bad_
     former: t('Was a member before'),
     'other-address': tx('{name} is here already, but not with this address.', known),
     several: t('Already a member'),
-    member: by_name ? tx('This may be {name} again.', known) : present,
+    member: present,
   }[verdict];
 }
 
@@ -307,6 +307,7 @@ export function Row({ person, hasMailer, correct, decide }: RowProps) {
           <bdi>{address || (!isHeld && t('No address: you hand over the link'))}</bdi>
         </small>
         {isHeld && !decision && <small>{reasonOf(person)}</small>}
+        {isHeld && person.by_name && <small>{t('Only the name agrees.')}</small>}
         {notes && verdict !== 'member' && (
           <small class="note warn">
             <bdi>{notes}</bdi>

@@ -100,10 +100,8 @@ static void describe(const struct list_table *table, struct answer reply)
 
 static struct answer read_list(struct people_job *this, struct buffer *contents)
 {
-    static const char *const faults[] = {[LIST_QUOTE] = "quote",
-                                         [LIST_NUL] = "unreadable",
-                                         [LIST_TOO_LONG] = "too-long",
-                                         [LIST_TOO_WIDE] = "too-wide"};
+    static const char *const faults[] = {
+        [LIST_QUOTE] = "quote", [LIST_TOO_LONG] = "too-long", [LIST_TOO_WIDE] = "too-wide"};
     struct scope *scope = &this->job.scope;
     struct saved_text_problem problem;
     if (!saved_text_decode(contents, this->encoding, &problem)) {

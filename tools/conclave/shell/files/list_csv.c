@@ -9,8 +9,6 @@ void list_report_fault(const struct list_table *table, struct problems *problems
         problems_add(problems, table->fault_line,
                      "a quote is not closed, or is inside a value: put quotes around the whole "
                      "value, and double each quote inside (\"\")");
-    } else if (table->fault == LIST_NUL) {
-        problems_add(problems, table->fault_line, "a value has a NUL byte: remove it");
     } else if (table->fault == LIST_TOO_LONG) {
         problems_add(problems, table->fault_line,
                      "the list has more entries than the limit of %zu: divide it", table->rows_max);
