@@ -236,7 +236,7 @@ async function approveAccounts(_, club) {
   await club.see(dan, 'Call “Election: Board”');
   assert.doesNotMatch(await textOf(dan.page), /Call “(?!Election)|Call another|Close the meeting/);
   await club.tap(alice, 'Call another item', `Call “${ACCOUNTS}”`);
-  await club.see(dan, 'The member who presides will open the vote.');
+  await club.see(dan, 'The rules leave time to speak');
   await waitForDebate(club);
   await club.pass(70 * MINUTES); // the members go on talking, which no rule makes them do
   await club.go(alice, MEETING, 'Open the vote');

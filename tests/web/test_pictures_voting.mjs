@@ -288,7 +288,7 @@ async function holdMeeting(club) {
   await press(ben, 'I am here');
   await sees(ben, '4 of 5 present');
   await press(ben, `Call “${ROOF}”`);
-  await sees(ben, 'You can open the vote');
+  await sees(ben, 'so the vote can open');
   await club.passUntil(club.meetingMs + 12 * MINUTE_MS);
   await club.visit('ben', address);
   await part(ben, '.motion', 'Open the vote');

@@ -125,7 +125,8 @@ async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business>
   const current = active.filter(isCurrent);
   const withAttached = (proposal: Api.Proposal) => ({
     proposal,
-    attached: active
+    attached: underway.items
+      .filter(({ step }) => step?.state === 'active' || step?.state === 'returned')
       .filter(({ attachment }) => attachment?.main === proposal.id)
       .sort((a, b) => Number(a.number) - Number(b.number)),
   });

@@ -19,19 +19,22 @@ export const textsOfQuestion = ({ title, options = [] }: Api.Tally): Text[] => [
 /**
  * Stands beside `texts`. `of` is the member whose name, comment or reason they are, so that equal
  * texts of others stay. `more` loads texts that are not on the page, such as earlier versions.
- * With `hasMore`, the button is there even if the page shows none of them.
+ * With `hasMore`, the button is there even if the page shows none of them. With `isBarred` it
+ * is not, because the texts are about the reader.
  */
 export function Withhold({
   texts,
   of,
   more = async () => [],
   hasMore = false,
+  isBarred = false,
   label = t('Take down'),
 }: {
   texts: Text[];
   of?: string;
   more?: () => Promise<Text[]>;
   hasMore?: boolean;
+  isBarred?: boolean;
   label?: string;
 }) {
   const reader = useReader();
@@ -62,7 +65,7 @@ export function Withhold({
           {t('Why was this taken down?')}
         </a>
       )}
-      {may(reader, 'moderate') && (hasMore || shown(texts).length > 0) && (
+      {may(reader, 'moderate') && !isBarred && (hasMore || shown(texts).length > 0) && (
         <Action kind="link quiet" run={open}>
           {label}
         </Action>

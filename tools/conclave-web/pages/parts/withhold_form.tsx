@@ -88,7 +88,11 @@ export function WithholdForm({
         )}
       </p>
       {ground === 'secret' && <p>{t('Change the secret too. Somebody may have copied it.')}</p>}
-      {bound && <p>{t('The constitution, and what an open vote asks, stay visible.')}</p>}
+      {bound && (
+        <p>
+          {t('The constitution, what an open vote asks, and any proposal about you stay visible.')}
+        </p>
+      )}
       <div class="row">
         <Action kind="danger" run={send}>
           {t('Take it down for everybody')}

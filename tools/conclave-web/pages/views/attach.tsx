@@ -7,13 +7,14 @@ import { useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
 import { newId } from '../lib/new_id.ts';
 import { useReader } from '../lib/reader.ts';
+import { MainTitle } from '../parts/amended.tsx';
 import { Diff } from '../parts/diff.tsx';
 import { Input } from '../parts/input.tsx';
 import { ProposalLink } from '../parts/links.tsx';
 import { Failure, Heading, Loaded } from '../parts/parts.tsx';
 import { useTrack } from '../parts/way.tsx';
 import { Writing } from '../parts/writing.tsx';
-import { BODY_MAX, faultsOf, Preview, SignIn, useForm, type Draft } from './submit.tsx';
+import { BODY_MAX, faultsOf, newTitleIn, Preview, SignIn, useForm, type Draft } from './submit.tsx';
 import { Rows } from './submit_effects.tsx';
 
 function Form({ main, taken }: { main: Api.ProposalGetAnswer; taken: Api.TakenTrack }) {
@@ -30,7 +31,9 @@ function Form({ main, taken }: { main: Api.ProposalGetAnswer; taken: Api.TakenTr
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
   const may = useTrack(main)?.track.may ?? [];
   const { rows = [] } = draft;
-  const isSame = amends && draft.body.trim() === present.trim() && rows.length === 0;
+  const newTitle = newTitleIn(draft.mainTitle, main);
+  const hasSameText = draft.body.trim() === present.trim();
+  const isSame = amends && hasSameText && rows.length === 0 && newTitle === '';
   const { faults, problem, sending, effects, submit } = useForm(
     draft,
     () => ({ ...faultsOf(draft), ...(isSame && { body: t('You have not changed the text.') }) }),
@@ -42,6 +45,7 @@ function Form({ main, taken }: { main: Api.ProposalGetAnswer; taken: Api.TakenTr
         body: draft.body,
         main: main.id,
         main_revision: Number(main.revision),
+        main_title: newTitle || undefined,
         track: taken.track,
         effects: rows.length > 0 ? rows.map(effectOf) : undefined,
       },
@@ -65,7 +69,14 @@ function Form({ main, taken }: { main: Api.ProposalGetAnswer; taken: Api.TakenTr
         rows={12}
         wrong={faults.body}
       />
-      {amends && !isSame && <Diff before={present} after={draft.body} />}
+      {amends && !hasSameText && <Diff before={present} after={draft.body} />}
+      {amends && (
+        <MainTitle
+          value={draft.mainTitle ?? main.title}
+          change={(mainTitle) => set({ mainTitle })}
+          wrong={faults.mainTitle}
+        />
+      )}
       {amends && may.length > 0 && main.effects.length > 0 && (
         <p class="help">{t('Changes that you add here replace all the present ones.')}</p>
       )}

@@ -5,9 +5,9 @@ import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { isOpening } from '../lib/phase.ts';
-import { useReader } from '../lib/reader.ts';
+import { isOwner, useReader } from '../lib/reader.ts';
 import { useBusiness, useRoomPoll, type Motion } from '../lib/sitting.ts';
-import { nameWords, stepWords } from '../lib/steps.ts';
+import { nameWords, stageOf, stepWords } from '../lib/steps.ts';
 import { deadlineOf, exactLength, Time } from '../lib/time.tsx';
 import { Offers } from '../parts/attached.tsx';
 import { Glyph, Icon } from '../parts/icon.tsx';
@@ -62,7 +62,18 @@ function Voting({ id, presides }: { id: string; presides: boolean }) {
 
 /** Shows what a proposal waits for, or its open vote. */
 function Standing({ proposal, presides }: { proposal: Api.Proposal; presides: boolean }) {
+  const reader = useReader();
   const { id, step, words, debate, election } = proposal;
+  if (step?.state === 'returned')
+    return (
+      isOwner(reader, proposal) && (
+        <div>
+          <a class="button main" href={`${proposalPage(id)}/revise`}>
+            {t('Revise')}
+          </a>
+        </div>
+      )
+    );
   if (step?.kind === 'vote' && step.poll && !step.stuck)
     return <Voting id={step.poll} presides={presides} />;
   if (step?.floor && (election || step.kind === 'vote')) return null;
@@ -90,10 +101,10 @@ export function MotionTitle({
   return amended ? tx('{title} (as amended)', { title: <bdi>{title}</bdi> }) : <bdi>{title}</bdi>;
 }
 
-export const Mover = ({ proposal: { author, step } }: { proposal: Api.Proposal }) => (
+export const Mover = ({ proposal, proposal: { author, step } }: { proposal: Api.Proposal }) => (
   <p class="small">
     {author && <>{tx('Moved by {name}', { name: <Name id={author} /> })} · </>}
-    {step && stepWords(step)}
+    {step?.state === 'returned' ? stageOf(proposal).name : step && stepWords(step)}
   </p>
 );
 

@@ -48,12 +48,35 @@ export function CallItem({ sitting: { meeting: id, waiting, presiding = [] } }: 
 
 type OpenVoteProps = { meeting: string; floor: Api.Floor; item: Api.Proposal };
 
-export function OpenVote({ meeting: id, floor, item: { election, step } }: OpenVoteProps) {
-  if (floor.state === 'voting') return null;
-  if (floor.state === 'motion') return <p>{t('The motion about it is decided first.')}</p>;
-  if (!floor.may_open_vote) return <p>{t('The member who presides will open the vote.')}</p>;
-  if (Number(floor.vote_from) > Date.now())
-    return <p>{tx('You can open the vote {time}.', { time: <Time at={floor.vote_from} /> })}</p>;
+const isEarly = ({ state, vote_from: from }: Api.Floor) =>
+  state === 'debate' && Number(from) > Date.now();
+
+/** Tells everybody in the room why the vote on the item has not opened. */
+export function Delay({ floor, item }: Omit<OpenVoteProps, 'meeting'>) {
+  const { state, rewriting } = floor;
+  const time = <Time at={floor.vote_from} />;
+  const what = item.words?.waits_for;
+  if (state === 'voting')
+    return floor.poll || !what ? null : <p>{t('Waits for: {what}', { what })}</p>;
+  if (state === 'motion') return <p>{t('The motion about it is decided first.')}</p>;
+  if (isEarly(floor) && rewriting)
+    return (
+      <p>
+        {tx(
+          'The amendment “{title}” can still be revised and seconded. Without it, the vote can open {time}.',
+          { title: <bdi>{rewriting.title}</bdi>, time },
+        )}
+      </p>
+    );
+  if (isEarly(floor))
+    return <p>{tx('The rules leave time to speak, so the vote can open {time}.', { time })}</p>;
+  return <p>{t('The member who presides will open the vote.')}</p>;
+}
+
+export function OpenVote({ meeting: id, floor, item }: OpenVoteProps) {
+  const { election, step } = item;
+  if (!floor.may_open_vote || floor.state === 'motion' || isEarly(floor))
+    return <Delay floor={floor} item={item} />;
   const body = { id, proposal: floor.proposal };
   const label = step?.runoff ? t('Open the runoff') : t('Open the vote');
   // Only the end of a debate or of the nominations needs a second thought.

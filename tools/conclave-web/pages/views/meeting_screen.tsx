@@ -16,6 +16,7 @@ import {
 } from '../lib/sitting.ts';
 import { titleWords } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
+import { NewTitle } from '../parts/amended.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { TallyNotes } from '../parts/notes.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
@@ -24,7 +25,7 @@ import { Code } from '../parts/qr_code.tsx';
 import { Closes, RoomEnd } from '../parts/room_end.tsx';
 import { MotionTitle, Mover } from './meeting_business.tsx';
 import { Candidates, ElectionCount } from './meeting_election.tsx';
-import { Closed, Overtime } from './meeting_presiding.tsx';
+import { Closed, Delay, Overtime } from './meeting_presiding.tsx';
 import { Quorum } from './meeting_sitting.tsx';
 
 type Props = { sitting: Api.Sitting };
@@ -48,8 +49,8 @@ function Turnout({ id }: { id: string }) {
 }
 
 /** Shows the item, or else the motion about it that is being voted on. */
-function Question({ proposal, attached }: Motion) {
-  const shown = attached.find(({ step }) => step?.poll) ?? proposal;
+function Question({ proposal, attached, sitting: { floor } }: Props & Motion) {
+  const shown = attached.find(({ step }) => step?.state === 'active' && step.poll) ?? proposal;
   const { id, step } = shown;
   const body = useAnswer('proposals/{id}', { id }, (event) => event.proposal === id).value?.body;
   return (
@@ -59,6 +60,8 @@ function Question({ proposal, attached }: Motion) {
         <MotionTitle proposal={shown} />
       </h2>
       {step?.poll ? <Turnout id={step.poll} /> : <Mover proposal={shown} />}
+      {shown === proposal && floor?.proposal === id && <Delay floor={floor} item={proposal} />}
+      <NewTitle proposal={shown} />
       {shown.election && <Candidates proposal={shown} attached={attached} />}
       {body && !shown.election && <Markdown text={body} />}
     </section>
@@ -86,7 +89,7 @@ function Running({ sitting }: Props) {
     return (
       <>
         {current.map((motion) => (
-          <Question key={motion.proposal.id} {...motion} />
+          <Question key={motion.proposal.id} sitting={sitting} {...motion} />
         ))}
         {latest && (
           <p>

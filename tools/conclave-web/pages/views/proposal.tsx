@@ -213,7 +213,11 @@ function Actions({ proposal, reader }: Props & { reader: Reader }) {
           <p>{t('The proposal ends for good. Its text and discussion stay readable.')}</p>
         </Act>
       )}
-      <Withhold texts={[proposal.body, title]} more={earlierTexts} />
+      <Withhold
+        texts={[proposal.body, title]}
+        more={earlierTexts}
+        isBarred={proposal.about === reader.id && reader.bound}
+      />
     </div>
   );
 }

@@ -18,6 +18,7 @@ import { useReviewers } from '../lib/reviewers.ts';
 import { navigate } from '../lib/router.ts';
 import { listedCategory, nameWords, TITLE_MAX, titleWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
+import { AmendedBy, MainTitle, newTitleOf } from '../parts/amended.tsx';
 import { AttachedTo } from '../parts/attached.tsx';
 import { Tick, toggled } from '../parts/choices.tsx';
 import { Diff } from '../parts/diff.tsx';
@@ -33,17 +34,30 @@ const ADOPTED_SHOWN = 200;
 export const BODY_MAX = 65_536;
 const NO_EFFECTS: string[] = [];
 
-export type Draft = Placed & { id: string; title: string; replaces: string; body: string };
+export type Draft = Placed & {
+  id: string;
+  title: string;
+  replaces: string;
+  body: string;
+  /** In an amendment: the title of the amended proposal, once the author has edited it. */
+  mainTitle?: string;
+};
 /** Error messages by field. */
 type Faults = Partial<Record<keyof Draft, string>>;
 
-export function faultsOf({ id, title, body }: Draft): Faults {
+/** Returns the title that an amendment is to give `main`, or '' if the title stays. */
+export const newTitleIn = (typed: string | undefined, main: Api.Proposal) =>
+  typed === undefined || typed.trim() === main.title.trim() ? '' : typed.trim();
+
+export function faultsOf({ id, title, body, mainTitle = '' }: Draft): Faults {
   const faults: Faults = {};
   if (id && wrongId(id))
     faults.id = t('The short name may have only Latin letters, digits and hyphens.');
   if (title.trim() === '') faults.title = t('Give it a title.');
   else if (bytesOf(title) > TITLE_MAX)
     faults.title = t('The title is too long. Say it in one sentence.');
+  if (bytesOf(mainTitle) > TITLE_MAX)
+    faults.mainTitle = t('The title is too long. Say it in one sentence.');
   if (body.trim() === '') faults.body = t('Say what you propose, and why.');
   return faults;
 }
@@ -507,13 +521,27 @@ export function Submit({ search }: { search: URLSearchParams }) {
   );
 }
 
-function ReviseForm({
-  proposal,
-  tracks,
-}: {
+type ReviseProps = {
   proposal: Api.ProposalGetAnswer;
   tracks: Api.Track[];
-}) {
+  /** For an amendment: its main proposal as it is now. */
+  main?: Api.ProposalGetAnswer;
+};
+
+const Overtaken = ({ proposal }: { proposal: Api.ProposalGetAnswer }) => (
+  <div class="note stack tight">
+    <p>
+      {t(
+        'The proposal has changed since you wrote your amendment. The form has its present text, so make your change again. This was your amendment:',
+      )}
+    </p>
+    <AmendedBy proposal={proposal} />
+  </div>
+);
+
+function ReviseForm({ proposal, tracks, main }: ReviseProps) {
+  // The old text of an amendment would undo what has changed in its main proposal since.
+  const isOvertaken = main !== undefined && main.revision !== proposal.attachment?.revision;
   const { id, title, category, replaces } = proposal;
   const reader = useReader();
   const { bound } = reader;
@@ -524,9 +552,11 @@ function ReviseForm({
     track: proposal.track,
     member: proposal.member ?? '',
     replaces: replaces.join(', '),
-    body: proposal.body ?? '',
+    body: (isOvertaken ? main.body : proposal.body) ?? '',
+    mainTitle: main ? newTitleOf(proposal) || main.title : '',
   };
-  const [draft, setDraft] = useKept<Draft>(`revision ${proposal.id} ${proposal.revision}`, now);
+  const kept = `revision ${id} ${proposal.revision}${main ? ` of ${main.revision}` : ''}`;
+  const [draft, setDraft] = useKept<Draft>(kept, now);
   const [showChanges, setShowChanges] = useState(false);
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
   const changed = (name: keyof typeof now) => (draft[name] ?? '').trim() !== now[name].trim();
@@ -538,6 +568,8 @@ function ReviseForm({
     changed('replaces') ||
     changed('body') ||
     changed('member') ||
+    changed('mainTitle') ||
+    (isOvertaken && newTitleOf(proposal) !== '') ||
     Boolean(draft.rows?.length);
   const { faults, problem, sending, effects, submit } = useForm(
     draft,
@@ -547,7 +579,9 @@ function ReviseForm({
       body: {
         id,
         title: changed('title') ? draft.title.trim() : undefined,
-        body: changed('body') ? draft.body : undefined,
+        body: changed('body') || isOvertaken ? draft.body : undefined,
+        main_revision: main && Number(main.revision),
+        main_title: main && changed('mainTitle') ? newTitleIn(draft.mainTitle, main) : undefined,
         category: changed('category') ? draft.category.trim() : undefined,
         replaces: changed('replaces') ? labelsOf(draft.replaces) : undefined,
         ...effectFields(track, draft),
@@ -557,6 +591,7 @@ function ReviseForm({
   );
   return (
     <form class="stack narrow" onSubmit={submit} novalidate>
+      {isOvertaken && <Overtaken proposal={proposal} />}
       <Fields
         draft={draft}
         set={set}
@@ -578,6 +613,13 @@ function ReviseForm({
           )
         }
       />
+      {main && (
+        <MainTitle
+          value={draft.mainTitle ?? ''}
+          change={(mainTitle) => set({ mainTitle })}
+          wrong={faults.mainTitle}
+        />
+      )}
       <Preview effects={effects} />
       {problem && <Failure problem={problem} />}
       <div class="row">
@@ -609,6 +651,17 @@ function ReviseForm({
   );
 }
 
+function Revision({ proposal, tracks }: ReviseProps) {
+  const id = proposal.attachment?.kind === 'amendment' ? proposal.attachment.main : '';
+  const main = useAnswer(id ? 'proposals/{id}' : null, { id }, (event) => event.proposal === id);
+  if (!id) return <ReviseForm proposal={proposal} tracks={tracks} />;
+  return (
+    <Loaded from={main}>
+      {(found) => <ReviseForm proposal={proposal} tracks={tracks} main={found} />}
+    </Loaded>
+  );
+}
+
 export function Revise({ id }: { id: string }) {
   const reader = useReader();
   const proposal = useAnswer('proposals/{id}', { id }, (event) => event.proposal === id);
@@ -627,7 +680,7 @@ export function Revise({ id }: { id: string }) {
               <p class="note">{t('Only its author can revise it.')}</p>
             ) : (
               <Loaded from={tracks}>
-                {({ items }) => <ReviseForm key={found.revision} proposal={found} tracks={items} />}
+                {({ items }) => <Revision key={found.revision} proposal={found} tracks={items} />}
               </Loaded>
             )
           }
