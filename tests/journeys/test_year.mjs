@@ -46,6 +46,7 @@ async function gather(_, club) {
   await club.go(alice, link, 'Sign in as alice', 'Keep a way back in');
   await getCode(alice);
   await pasteList(club, people.slice(1));
+  await tick(alice.page, 'I have checked the lines that will be skipped.');
   await club.tap(alice, 'Invite 3 people as members');
   for (const person of people.slice(1)) await join(club, person);
 }
@@ -57,6 +58,7 @@ async function inviteAgain(_, club) {
   club.people.push(club.eve);
   await pasteList(club, [bob, cleo, { ...dan, name: 'Daniel' }, club.eve]);
   await club.see(alice, 'This is somebody else: invite them');
+  await tick(alice.page, 'I have checked the lines that will be skipped.');
   await club.tap(alice, 'Invite 1 person as a member');
   await join(club, club.eve);
   assert.equal(club.mail.all(dan.address, /invites you/).length, 1);

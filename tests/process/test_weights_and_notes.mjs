@@ -49,7 +49,9 @@ test('weights and notes in lists of people', async (t) => {
       'namesakes',
     ]);
     assert.deepEqual(await weights(), ['8', '1']);
-    await cluster.json(['audit']);
+    const exported = path.join(cluster.directory, 'export.jsonl');
+    await cluster.json(['export', '--out', exported]);
+    await cluster.json(['verify', '--export', exported]);
   });
 
   await t.test('the notes of newcomers are shown before anybody is invited', async () => {

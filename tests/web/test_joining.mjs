@@ -5,7 +5,8 @@ import path from 'node:path';
 import test from 'node:test';
 import { until } from '../process/support/cluster.mjs';
 import { choose, confirm, fieldOf, fillIn, inspect, press, sees, signIn, waitFor } from './support/browser.mjs';
-import { invite, lettersIn, linkIn, startGroup, textOf, tick } from './support/people.mjs';
+import { invite, lettersIn, linkIn, startGroup, textOf } from './support/people.mjs';
+import { tick } from './support/rules.mjs';
 
 const DAY_MS = 86_400_000;
 const LIST = ['Mira Primer, mira@example.org', '王示例', 'Søren Eksempel, soren@example.org', 'Mira Primer, mira@example.org', 'Ada Lind', 'nobody@example.org'];
@@ -16,7 +17,7 @@ async function inviteList({ chair, site, named, links }) {
   await fillIn(chair, 'Names and email addresses', LIST.join('\n'));
   for (const text of ['3 lines will be skipped.', 'Twice in this list', 'Already a member', 'No name.', 'Nobody is notified']) await sees(chair, text);
   assert.deepEqual(await inspect(chair), []);
-  await tick(chair, 'I have checked the lines');
+  await tick(chair, 'I have checked the lines that will be skipped.');
   await press(chair, 'Invite 3 people as members');
   await sees(chair, '3 people are invited.');
   await chair.reload(); // links that were not handed over are still there

@@ -9,7 +9,7 @@ import { choose, fillIn, inspect, launch, open, press, sees, signIn } from './su
 import { askMailer, startMail, subscribe } from './support/mail.mjs';
 import { declineWayBack } from './support/way_back.mjs';
 import { Team } from './support/world.mjs';
-import { tick } from './support/people.mjs';
+import { tick } from './support/rules.mjs';
 
 const DAY_MS = 86_400_000;
 
@@ -146,7 +146,7 @@ test('mail in the pages', async (t) => {
     await fillIn(page, 'Names and email addresses', list.join('\n'));
     for (const text of ['Twice in this list', 'jo@BÜCHER.example']) await sees(page, text);
     await sees(page, 'Only the part after the @ may have letters other than a to z.');
-    await tick(page, 'I have checked the lines');
+    await tick(page, 'I have checked the lines that will be skipped.');
     await press(page, 'Invite 2 people as members');
     assert.equal((await relay.next('asha@उदाहरण.भारत')).header('To'), 'asha@xn--p1b6ci4b4b3a.xn--h2brj9c');
     await relay.next('jo@bücher.example');

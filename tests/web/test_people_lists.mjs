@@ -16,7 +16,8 @@ import {
 import { fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { LISTS } from './support/hard_lists.mjs';
 import { askMailer, startMail } from './support/mail.mjs';
-import { linkIn, textOf, tick } from './support/people.mjs';
+import { linkIn, textOf } from './support/people.mjs';
+import { tick } from './support/rules.mjs';
 import { checker, packages } from './support/schemas.mjs';
 import { bearer } from './support/token.mjs';
 import { Team } from './support/world.mjs';
@@ -358,7 +359,7 @@ test('lists of people', async (t) => {
     await press(page, 'Invite 2 people as members');
     await sees(page, 'Answer the question above first.');
     await (await page.$('.listed:last-child button')).click();
-    await tick(page, 'I have read the notes');
+    await tick(page, 'I have read the notes, and invite these people.');
     await look('notes');
     await press(page, 'Invite 1 person as a member');
     await sees(page, '1 person is invited.');

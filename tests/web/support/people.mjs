@@ -40,8 +40,6 @@ export async function passDeadline(cluster, clock, offsetMs) {
   await until('an entry of the new time', async () => Number((await cluster.json(['log', '--limit', '1'])).items[0].time) >= reachedMs);
 }
 
-export const tick = async (page, text) => (await page.waitForSelector(`label ::-p-text(${text})`)).click();
-
 export const textOf = (page) => page.evaluate(() => document.body.innerText);
 
 // Returns the link that the page offers for copying under this name.

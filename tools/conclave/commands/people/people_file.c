@@ -10,6 +10,7 @@
 #include "common/codec/saved_text.h"
 #include "shared/session/session.h"
 #include "common/json/convert.h"
+#include "shell/arguments/nearest.h"
 #include "shell/frame/warnings.h"
 #include "shell/terminal/prompt.h"
 #include "shell/terminal/shell_word.h"
@@ -20,10 +21,23 @@
  */
 #define NO_TYPOS "mode height game choir holes rules states special freight nodes"
 
+static bool is_misspelled_weight(struct slice title)
+{
+    char simple[LIST_NAME_BYTES];
+    list_simplify(title, simple);
+    return nearest_distance(simple, "weight") == 1 && !list_is_word(simple, NO_TYPOS);
+}
+
+/* Leaves "wieght" unknown, so that it is reported as a typing error. */
+static unsigned guess_field(struct slice name, struct slice value)
+{
+    return is_misspelled_weight(name) ? LIST_NO_FIELD : people_guess_field(name, value);
+}
+
 void people_file_open(struct people_file *file, const struct list_field *own, size_t field_count)
 {
     list_open(&file->list, file->fields, field_count);
-    file->list.guess_field = people_guess_field;
+    file->list.guess_field = guess_field;
     for (size_t i = 0; i < field_count; i++) {
         file->fields[i] = i < PEOPLE_FIELDS && own[i].names == NULL ? people_fields[i] : own[i];
     }
@@ -65,14 +79,18 @@ static void report_doubts(struct people_file *file, const struct list_table *tab
     }
     for (size_t i = 0; i < table->column_count; i++) {
         const struct list_column *column = &table->columns[i];
-        if (column->doubt != LIST_NO_FIELD) {
-            problems_add(file->problems, table->header_line,
-                         "column \"%.40s\" (\"%.40s\") may say %s: give --columns %s, with "
-                         "%zu=%s if it does",
-                         column->title, column->sample,
-                         column->doubt == PEOPLE_WEIGHT ? "how many votes each has"
-                                                        : "who may vote",
-                         none.text, i + 1, main_name(file, column->doubt));
+        if (column->doubt != LIST_NO_FIELD && is_misspelled_weight(slice_of_text(column->title))) {
+            list_note_unused(&file->list, slice_of_text(column->title), table->header_line,
+                             file->problems);
+        } else if (column->doubt != LIST_NO_FIELD) {
+            problems_add(
+                file->problems, table->header_line,
+                "column \"%.40s\" (\"%.40s\") may say %s: give --columns %s, with "
+                "%zu=%s if it does",
+                column->title[0] != '\0' ? column->title : scope_number(table->scope, i + 1),
+                column->sample,
+                column->doubt == PEOPLE_WEIGHT ? "how many votes each has" : "who may vote",
+                none.text, i + 1, main_name(file, column->doubt));
         }
     }
 }
@@ -496,7 +514,9 @@ void people_file_settle(struct people_file *file)
         if (person->bad_weight[0] != '\0' && person->verdict != PEOPLE_SKIPPED &&
             person->verdict != PEOPLE_NO_PERSON) {
             const char *damage = list_spreadsheet_damage(person->bad_weight);
-            problems_add(file->problems, person->line, "weight \"%.100s\": %s", person->bad_weight,
+            problems_add(file->problems,
+                         list_find(&file->list, list_row(&file->list, i), PEOPLE_WEIGHT)->line,
+                         "weight \"%.100s\": %s", person->bad_weight,
                          damage != NULL ? damage
                                         : "write a whole number from 1 to 1000000000, digits only");
         }
