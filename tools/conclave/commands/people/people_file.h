@@ -43,6 +43,9 @@ void people_file_open(struct people_file *file, const struct list_field *own, si
 int people_file_read(struct people_file *file, const char *nothing_done) MUST_USE;
 void people_file_parse(struct people_file *file, struct buffer *contents);
 
+/* Asks at the terminal. Returns false if there is none, or the list has a problem already. */
+bool people_file_agrees(const struct people_file *file, const char *question);
+
 /* Settles the doubts about the rows themselves. */
 void people_file_settle(struct people_file *file);
 
