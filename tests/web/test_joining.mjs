@@ -121,6 +121,7 @@ async function importFile({ chair, site, cluster }) {
     };
   });
   await (await chair.waitForSelector('input[type=file]')).uploadFile(file);
+  await (await chair.waitForSelector('button::-p-text(windows-1252)')).click();
   await press(chair, 'Invite 300 people as members');
   await waitFor(chair, 'the interruption', () => globalThis.isInterrupted);
   await chair.reload();
