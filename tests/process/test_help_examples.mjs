@@ -18,7 +18,7 @@ const CANNOT_RUN = [
 const LACKS = [
   /\b(unknown_[a-z]+|not_found|duplicate_id|wrong_stage|poll_closed)\b/,
   /no such file|there is no (file|notice|withholding)|nor a readable key file/i,
-  /(no|a) constitution|on a terminal|add --yes/,
+  /(no|a) constitution|on a terminal|add --yes|not a git repository/,
   /has no ballot|is open already|has the kind|is not in the group|no (recovery|departure) of/,
 ];
 
