@@ -36,7 +36,7 @@ static void add_member_arguments(json_t *properties, json_t *required)
 static void add_proposal_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    arguments_add(properties, "reviews", "boolean", "Also show the reviews");
+    arguments_add(properties, "reviews", "boolean", "Also the reviews");
     arguments_add(properties, "plan", "boolean", "The whole plan");
     arguments_add(properties, "from", "integer", "From `next`");
     arguments_add(properties, "file", "string", "Only its diff");
@@ -189,7 +189,7 @@ const struct agent_tool agent_reading[] = {
      .run = reading_proposal_list},
     {.name = "proposal_get",
      .title = "Read a proposal",
-     .description = "Shows a proposal's text and steps. comment_list has the comments `on` it.",
+     .description = "Shows a proposal's text and steps. comment_list has its comments.",
      .source = "proposal.get",
      .fields = "id revision",
      .add_arguments = add_proposal_arguments,
