@@ -279,6 +279,8 @@ test('changes in git', { timeout: 900_000 }, async (t) => {
       ['security', { large: lines(9000) }],
       ['routine', { 'logo.png': '\0' }],
       ['security', { 'logo.png': program }],
+      ['security', { 'folder.png/code.py': '\0' }],
+      ['security', { 'folder.pem/key': 'key\n' }],
       ['security', { '.github/workflows/gate.yml': 'on: push\n' }],
       ['security', { [RULES]: 'categories: {routine: {}}\n' }],
     ]) {
@@ -287,6 +289,21 @@ test('changes in git', { timeout: 900_000 }, async (t) => {
         category,
         Object.keys(files).join(),
       );
+    }
+  });
+
+  await t.test('a folder cannot take a mild category by the ending of its name', async () => {
+    repository.branch('endings', {
+      [RULES]: "categories: {security: {}, routine: {paths: ['*.md', '*.d/', '*/docs']}}\n",
+    });
+    for (const [category, file] of [
+      ['routine', 'guides/a.md'],
+      ['routine', 'notes.d/a'],
+      ['routine', 'src/docs/a'],
+      ['security', 'src/b.md/code.c'],
+    ]) {
+      repository.commit('A change', { [file]: 'x\n' });
+      assert.equal((await plan('HEAD~..HEAD')).category, category, file);
     }
   });
 

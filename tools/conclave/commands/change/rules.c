@@ -229,14 +229,19 @@ int rules_read(const struct git *git, const char *commit, struct rules *rules)
 
 /* --- Choosing --- */
 
-/* Returns whether the pattern matches the path, or a folder above it. */
+/* Returns whether the pattern matches the path, or a folder above it. A pattern such as *.png takes
+ * folders only with FNM_LEADING_DIR, because an author could put any file into a folder a.png. */
 static bool matches(struct scope *scope, const char *pattern, const char *path, int flags)
 {
     size_t size = strlen(pattern);
+    const char *slash = strrchr(pattern, '/');
+    if (strpbrk(slash == nullptr ? pattern : slash, "*?[") == nullptr) {
+        flags |= FNM_LEADING_DIR;
+    }
     if (pattern[size - 1] == '/') {
         pattern = scope_copy(scope, slice_of(pattern, size - 1));
     }
-    return fnmatch(pattern, path, flags | FNM_LEADING_DIR) == 0;
+    return fnmatch(pattern, path, flags) == 0;
 }
 
 static bool matches_any(struct answer patterns, const char *path, int flags)
@@ -297,7 +302,8 @@ uint64_t rules_needs(const struct rules *rules, const struct git_file *file, boo
     /* Many file systems ignore the case, so that Auth/key.c would overwrite auth/key.c. */
     uint64_t folded = find_match(rules, file->path, FNM_CASEFOLD);
     *why = folded == exact ? "by its path" : "by its path in another case";
-    return exact | folded;
+    /* A folder such as keys.pem can add a category, but never replaces one. */
+    return exact | folded | find_match(rules, file->path, FNM_CASEFOLD | FNM_LEADING_DIR);
 }
 
 static uint64_t find_needs(const struct rules *rules, const struct git_change *change)
