@@ -281,6 +281,9 @@ test('changes in git', { timeout: 900_000 }, async (t) => {
       ['security', { 'logo.png': program }],
       ['security', { 'folder.png/code.py': '\0' }],
       ['security', { 'folder.pem/key': 'key\n' }],
+      ['security', { '.gitattributes': 'auth/key.c export-ignore\n' }],
+      ['security', { 'src/.gitattributes': 'a.c export-subst\n' }],
+      ['security', { '.gitmodules': '[submodule "m"]\nupdate = none\n' }],
       ['security', { '.github/workflows/gate.yml': 'on: push\n' }],
       ['security', { [RULES]: 'categories: {routine: {}}\n' }],
     ]) {

@@ -15,6 +15,9 @@ static const char *const own_paths[] = {".conclave",        ".github/workflows",
                                         ".github/actions",  ".forgejo/workflows",
                                         ".gitea/workflows", ".gitlab-ci.yml"};
 
+/* These can recode a guarded file in a checkout, or leave it out of an archive. */
+static const char *const git_paths[] = {".gitattributes", "*/.gitattributes", ".gitmodules"};
+
 /* Returns the category's index, or rules->count. The cluster ignores the case too. */
 static size_t find_category(const struct rules *rules, const char *name)
 {
@@ -277,6 +280,11 @@ static const char *find_strict_reason(const struct rules *rules, const struct gi
     for (size_t i = 0; i < COUNT_OF(own_paths); i++) {
         if (matches(rules->unseen.scope, own_paths[i], file->path, FNM_CASEFOLD)) {
             return "it is part of the gate";
+        }
+    }
+    for (size_t i = 0; i < COUNT_OF(git_paths); i++) {
+        if (matches(rules->unseen.scope, git_paths[i], file->path, FNM_CASEFOLD)) {
+            return "it tells git how to write other files";
         }
     }
     if (!is_plain(file->before.mode) || !is_plain(file->after.mode)) {
