@@ -363,6 +363,16 @@ test('changes in git', { timeout: 900_000 }, async (t) => {
     );
   });
 
+  await t.test('no carriage return goes unnoticed', async () => {
+    const mixed = await plan(repository.branch('ends', { run: 'echo \\\r\n  touch evil\n' }));
+    assert.deepEqual([mixed.category, mixed.files[0].shown], ['security', false]);
+    const range = repository.branch('ends', { run: 'echo \\\r\n  touch evil\r\n' });
+    assert.match((await plan(range)).body, /## `run`\n\nIts lines end with CR LF/);
+    await approve('ends');
+    await gate(0, /in force/, range);
+    await forgeText({ run: 'echo\r\n' }, /Its lines end.*\n\n/, '');
+  });
+
   await t.test('another true diff will do, because versions of git differ', async () => {
     const range = repository.branch('other-diff', {
       README: lines(20).replace('line 10', 'other'),

@@ -75,6 +75,22 @@ static bool has_lone_return(const char *text)
     return false;
 }
 
+/* Returns whether only some lines end with a carriage return. No reader sees which, but to a shell
+ * one after a backslash makes the next line a command of its own. */
+static bool has_mixed_ends(struct slice contents)
+{
+    bool has_return = false;
+    bool has_plain = false;
+    for (size_t i = 0; i < contents.size; i++) {
+        if (contents.data[i] == '\n') {
+            bool is_return = i > 0 && contents.data[i - 1] == '\r';
+            has_return |= is_return;
+            has_plain |= !is_return;
+        }
+    }
+    return has_return && has_plain;
+}
+
 static bool is_submodule(const struct git_file *file)
 {
     return file->before.mode == GIT_SUBMODULE || file->after.mode == GIT_SUBMODULE;
@@ -85,7 +101,8 @@ bool hunks_are_true(struct scope *scope, const struct git_file *file, const char
     struct slice rest = slice_of_text(hunks);
     struct side before = {.rest = file->before.contents};
     struct side after = {.rest = file->after.contents};
-    if (is_submodule(file) || has_lone_return(hunks)) {
+    if (is_submodule(file) || has_lone_return(hunks) ||
+        (rest.size > 0 && has_mixed_ends(after.rest))) {
         return false;
     }
     while (rest.size > 0) {

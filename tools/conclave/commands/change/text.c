@@ -75,9 +75,14 @@ static const char *describe_unshown(struct scope *scope, const struct git_file *
                         scope_hex(scope, slice_of(digest, sizeof digest)));
 }
 
+/* Pages and terminals show both kinds of line ends alike, so the heading tells them apart. */
 static const char *write_heading(struct scope *scope, const struct git_file *file)
 {
-    return scope_format(scope, CHANGE_FORM_FILE "%s`\n\n", change_form_path(scope, file->path));
+    struct slice rest = file->after.contents;
+    struct slice line = git_take_line(&rest);
+    bool has_return = line.size >= 2 && memcmp(line.data + line.size - 2, "\r\n", 2) == 0;
+    return scope_format(scope, CHANGE_FORM_FILE "%s`\n\n%s", change_form_path(scope, file->path),
+                        has_return ? "Its lines end with CR LF, as on Windows.\n\n" : "");
 }
 
 static const char *write_diff(struct scope *scope, const struct git_file *file, const char *hunks)
