@@ -635,6 +635,23 @@ test('changes in git', { timeout: 900_000 }, async (t) => {
       `${foreign}..${repository.git('commit-tree', '-m', 'Again', '-p', foreign, 'again^{tree}')}`,
     );
 
+    // It has merged the proposal's base, which changes no file.
+    const joined = repository.git(
+      'commit-tree',
+      '-m',
+      'Join',
+      '-p',
+      foreign,
+      '-p',
+      deployed,
+      'main^{tree}',
+    );
+    await gate(
+      DIFFERENT,
+      /lacks its base/,
+      `${joined}..${repository.git('commit-tree', '-m', 'Again', '-p', joined, 'again^{tree}')}`,
+    );
+
     repository.commit('A step', { step: 'x\n' });
     repository.commit('A step back', { step: null });
     await approve('again');

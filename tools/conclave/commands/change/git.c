@@ -205,13 +205,26 @@ int git_first_parents(const struct git *git, const struct git_change *change, st
                commits);
 }
 
+/* Finds the commit with which the line of first parents begins. It tells repositories apart, even
+ * if a merge has brought the history of one into the other. */
+static int find_root(const struct git *git, const char *commit, struct slice *root)
+{
+    return ask(git, WORDS("rev-list", "--first-parent", "--max-parents=0", commit, "--"), root);
+}
+
 int git_is_untouched(const struct git *git, const struct git_change *change, const char *since,
                      bool *is_untouched)
 {
     struct slice commits;
     struct slice touched;
+    struct slice roots[2];
     *is_untouched = strcmp(since, change->base) == 0;
     if (*is_untouched || !contains(git, change->base, since)) {
+        return 0;
+    }
+    TRY(find_root(git, since, &roots[0]));
+    TRY(find_root(git, change->base, &roots[1]));
+    if (!slice_equal(roots[0], roots[1])) {
         return 0;
     }
     TRY(ask(git, WORDS("rev-list", "--ancestry-path", range_of(git, since, change->base), "--"),
