@@ -13,7 +13,9 @@ permissions:
 
 jobs:
   approved:
-    runs-on: self-hosted # a runner on which conclave is installed, and which never runs code of pull requests
+    # Runners on which conclave is installed. Allow only gate.yml@refs/heads/main to use this group:
+    # a workflow on any branch can ask for a label such as `self-hosted`, and then replace the program.
+    runs-on: {group: gate}
     environment: gate # has the key. Allow only the protected branch to use this environment
     steps:
       - name: Check out the protected branch
