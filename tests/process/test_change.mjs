@@ -494,6 +494,12 @@ test('changes in git', { timeout: 900_000 }, async (t) => {
     },
   );
 
+  await t.test('a title is not empty, and leaves room for its tag', async () => {
+    const range = repository.branch('title', { title: 'x\n' });
+    for (const title of ['', 'x'.repeat(238)])
+      await expect(USAGE, /1 to 237 bytes/, ['propose', 't', range, '--check', '--title', title]);
+  });
+
   await t.test('wrong rules are refused before they are proposed', async () => {
     for (const [rules, pattern] of [
       ['categories: {a: {path: [x]}}', /:1: "path" is none of/],

@@ -110,6 +110,11 @@ static int make_draft(struct cli *cli, struct draft *draft)
     TRY(git_messages(git, change, &messages));
     TRY(write_text(draft, messages));
     draft->title = write_title(draft, messages);
+    const char *given = args_text(&cli->args, "title");
+    if (given != nullptr && (given[0] == '\0' || strlen(draft->title) > LIMIT_TITLE_BYTES)) {
+        return cli_usage(cli, "--title needs 1 to %zu bytes",
+                         LIMIT_TITLE_BYTES + strlen(given) - strlen(draft->title));
+    }
     draft->category = rules_choose(&draft->rules, change);
     return cli->scope.failed ? cli_no_memory(cli) : 0;
 }
