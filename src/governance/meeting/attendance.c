@@ -131,17 +131,18 @@ static enum conclave_code follow_change(struct machine_context *context,
 }
 
 enum conclave_code attendance_note_ballot(struct machine_context *context,
-                                          const struct command *command, const struct poll *poll)
+                                          const struct command *command, struct poll *poll)
 {
     struct key key;
     struct slice value;
-    if (!poll->has_rules_8 || poll->author.size > 0 || !has_constitution(context)) {
+    if (poll->is_postal || !poll->has_rules_8 || poll->author.size > 0) {
         return CONCLAVE_OK;
     }
     sitting_of_poll_key(&key, poll->number);
     enum conclave_code code = store_get(context->transaction, &key, &value);
+    poll->is_postal = code == CONCLAVE_NOT_FOUND;
     if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+        return poll->is_postal ? CONCLAVE_OK : code;
     }
     if (value.size <= 8 || value.size > 8 + LIMIT_ID_BYTES) {
         return CONCLAVE_CORRUPT;
@@ -153,8 +154,7 @@ enum conclave_code attendance_note_ballot(struct machine_context *context,
     if (code != CONCLAVE_NOT_FOUND) {
         return code; /* a member who has left is listed, and counts in no further quorum */
     }
-    /* A voter from outside the group that meets is only listed, and so cannot stand in to preside.
-     */
+    /* A voter from outside the group that meets is only listed, and so cannot preside. */
     struct meeting meeting;
     bool stays = false;
     uint32_t present = 0;

@@ -14,6 +14,6 @@ enum conclave_code attendance_count(struct machine_context *context, const struc
  * Does nothing for other polls. Afterwards another poll may be the current one. */
 [[nodiscard]] enum conclave_code attendance_note_ballot(struct machine_context *context,
                                                         const struct command *command,
-                                                        const struct poll *poll);
+                                                        struct poll *poll);
 
 #endif

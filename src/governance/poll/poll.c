@@ -291,6 +291,7 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     poll->ends_with_room = (closing & 32u) != 0;
     poll->presider_extends = (closing & 64u) != 0;
     poll->has_rules_8 = (closing & 128u) != 0;
+    poll->is_postal = false;
     poll->min_open_ms = decode_u64(&decoder);
     poll->roll_heads = decode_u64(&decoder);
     poll->roll_weight = decode_u64(&decoder);

@@ -196,6 +196,7 @@ struct poll {
     /* Only in memory, not stored. */
     bool metered;      /* a policy or an option has conditions */
     uint32_t isolated; /* while it closes: the options on which a further call could overrule */
+    bool is_postal;    /* a ballot has found that it belongs to no sitting */
     uint32_t meter_capacity;
     const struct meter *first_meter; /* replaces `meters` in a copy that shows a first round */
     uint32_t sums_capacity;

@@ -115,7 +115,7 @@ static enum conclave_code check_revote(struct machine_context *context, const st
 /* Writes the result, sends the event, and lists the voter as present at the poll's meeting.
  * `number` counts the member's ballots in the poll. */
 static enum conclave_code announce(struct machine_context *context, const struct command *command,
-                                   const struct poll *poll, uint32_t number, uint32_t answered)
+                                   struct poll *poll, uint32_t number, uint32_t answered)
 {
     context->head.ballots++;
     struct codec_map map = codec_map_begin(&context->result);
