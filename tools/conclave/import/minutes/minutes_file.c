@@ -59,12 +59,15 @@ bool minutes_read_file(const struct minutes *minutes, const char *file, struct b
         return false;
     }
     struct stat about;
-    FILE *stream = fstat(descriptor, &about) == 0 && S_ISREG(about.st_mode)
-                       ? fdopen(descriptor, "rb")
-                       : nullptr;
-    if (stream == nullptr) {
+    if (fstat(descriptor, &about) != 0 || !S_ISREG(about.st_mode)) {
         close(descriptor);
         errno = EINVAL;
+        return false;
+    }
+    FILE *stream = fdopen(descriptor, "rb");
+    if (stream == nullptr) {
+        /* cppcheck-suppress doubleFree ; a failed fdopen leaves the file open */
+        close(descriptor);
         return false;
     }
     enum conclave_code code = bounded_file_read(stream, MINUTES_FILE_BYTES, contents);
