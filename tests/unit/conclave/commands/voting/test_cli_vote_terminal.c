@@ -277,21 +277,16 @@ static void an_editor_may_save_windows_text(void **state)
         "Risk: none\nthat we know of");
 }
 
-static void a_zero_does_not_end_an_edited_text(void **state)
-{
-    (void)state;
-    edit_rationale("sed -i 's/^Risk:/Risk: none that\\x00we know of/'",
-                   "Risk: none that we know of");
-}
-
-/* Expects neither headings alone nor a failed editor to answer the question. */
+/* Expects neither headings alone, a failed editor nor a text with a zero to answer the question. */
 static void an_editor_that_saves_nothing_answers_nothing(void **state)
 {
     (void)state;
     static const struct {
         const char *editor;
         const char *said;
-    } cases[] = {{"true", "the text is empty"}, {"false", "failed (exit status 1)"}};
+    } cases[] = {{"true", "the text is empty"},
+                 {"false", "failed (exit status 1)"},
+                 {"sed -i 's/^Risk:/Risk: none that\\x00we know of/'", "byte 0x00"}};
     assert_int_equal(unsetenv("VISUAL"), 0);
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const struct step steps[] = {
@@ -552,7 +547,6 @@ int main(void)
         cmocka_unit_test(a_refused_text_is_saved),
         cmocka_unit_test(long_texts_are_written_in_the_editor),
         cmocka_unit_test(an_editor_may_save_windows_text),
-        cmocka_unit_test(a_zero_does_not_end_an_edited_text),
         cmocka_unit_test(an_editor_that_saves_nothing_answers_nothing),
         cmocka_unit_test(a_hint_leads_back_to_the_text),
         cmocka_unit_test(the_policy_is_checked_first),
