@@ -4,6 +4,7 @@
 #include <limits.h>
 #include <stdio.h>
 
+#include "client/list/people.h"
 #include "import/election/csv_table.h"
 
 /* --- The ballots --- */
@@ -181,19 +182,21 @@ static bool could_be_candidate(const struct csv_table *table, const struct csv_c
 static bool could_be_count(const struct csv_table *table, const struct csv_column *column)
 {
     size_t numbers = 0;
+    bool has_amounts = column->highest > 0;
     /* Numbers such as "1.5", "1,200" and "40%" count too. */
     for (size_t i = 0; i < bag_count(&column->values); i++) {
         char text[CSV_SAMPLE_BYTES];
         election_copy_text(text, sizeof text, csv_column_value(column, i));
         numbers += text[strspn(text, "0123456789.,%/Ee+ ")] == '\0' && strlen(text) < 12 &&
                    strpbrk(text, "0123456789") != NULL;
+        has_amounts = has_amounts ||
+                      (column->cells[CSV_TEXT] > 0 && people_is_amount(slice_of_text(text)));
     }
     if (2 * numbers <= bag_count(&column->values)) {
         return (column->hints & CSV_HINT_COUNT) != 0;
     }
     bool is_other =
-        table->is_form || column->is_serial || column->highest == 0 ||
-        csv_column_is_aside(column) ||
+        table->is_form || column->is_serial || !has_amounts || csv_column_is_aside(column) ||
         (table->options->named != CSV_LEFT_OUT && !csv_column_has_texts(table->chosen->first));
     return ((column->hints & CSV_HINT_WEIGHT) != 0 &&
             !(column->is_serial && column->lowest <= 1 && column->filled > 3)) ||
