@@ -270,12 +270,17 @@ static bool is_header_again(const struct csv_table *table, const struct csv_row 
     return has_name;
 }
 
-/* Returns whether the only text of the row is a label such as "Total", before its numbers. */
+/* Returns whether the only text of the row is a label such as "Total", before its numbers. Only
+ * the number of ballots may stand before the label. */
 static bool is_sum(struct csv_table *table, const struct csv_row *row)
 {
     bool is_labelled = false;
     for (size_t i = 0; i < row->count && i < table->count; i++) {
         struct slice text = csv_field(row, i);
+        if ((table->columns[i].hints & CSV_HINT_WEIGHT) != 0 &&
+            csv_cell_read(text).kind == CSV_NUMBER) {
+            continue;
+        }
         if (!is_labelled && text.size > 0 && text.data[text.size - 1] >= '0' &&
             text.data[text.size - 1] <= '9' && !csv_is_total(text)) {
             return false; /* probably an id or a time: stop before the slower classification */
