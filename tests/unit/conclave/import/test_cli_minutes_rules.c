@@ -94,6 +94,8 @@ static void rules_have_many_places(void **state)
          "{'quorum': {'required': 2, 'present': 3, 'met': true}}", "0/0 0/0 2/3 ", ""},
         {"{'scale': {'min': 1, 'max': 10}}", "{}", "0/0 0/0 2/3 ", ""},
         {"{'scale': {'min': 1, 'max': 5}}", "{}", "0/0 0/0 2/3 ", "scale "},
+        {"{}", "{'scale': '1-20'}", "0/0 0/0 2/3 ", "scale "},
+        {"{}", "{'scale': '1-10', 'max_score': 30}", "0/0 0/0 2/3 ", ""},
         {"{'scale': [1, 5]}", "{}", "0/0 0/0 2/3 ", "scale "},
         {"{'thresholds': 75}", "{}", "0/0 0/0 2/3 ", "thresholds "},
         {"{'thresholds': [{'category': 'Security', 'threshold': 75}]}", "{}", "0/0 0/0 2/3 ",

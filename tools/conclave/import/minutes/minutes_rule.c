@@ -10,6 +10,7 @@
 #include "import/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
+#define SCALES         "scale|score_scale|rating_scale"
 #define RULES_MAX      1000u
 #define CATEGORY_BYTES 128u /* size of a normalised category, with the NUL; a longer one is cut */
 
@@ -302,11 +303,13 @@ static bool is_voter(const struct minutes *minutes, struct scope *scope, const j
 static void read_scale(struct rules *rules, const char *file, const char *prefix,
                        const json_t *object)
 {
-    static const char names[] = "scale|score_scale|rating_scale|score_range|max_score|"
-                                "maximum_score|score_max|max_points";
+    /* In the results, a maximum or a range may be that of the sums. */
+    const char *names = strcmp(file, "results.json") == 0 ? SCALES
+                                                          : SCALES
+                            "|score_range|max_score|maximum_score|score_max|max_points";
     struct minutes_number weight;
     struct scope scope = {.parent = rules->scope};
-    if (rules->minutes->method == MINUTES_SCORE && strcmp(file, "results.json") != 0 &&
+    if (rules->minutes->method == MINUTES_SCORE &&
         !minutes_scale_fits(minutes_field(object, names))) {
         const char *name = name_of(&scope, prefix, "scale");
         minutes_add_problem(rules->minutes, file, name, NULL,
