@@ -16,6 +16,7 @@ const UNMARKED = [
   / (on|group|day)$|^delegation\.end /, // they refer to something that exists
   // These need a vote or a stuck proposal, and are shown like the marked reasons.
   /^(group\.add|group\.elect|member\.replace-keys|proposal\.repeat) reason$/,
+  / main_title$/, // needs a debate at a meeting, and is shown only with its amendment
 ];
 
 const none = (leaks) => assert.equal(leaks.length, 0, `leaks:\n${leaks.join('\n')}`);
