@@ -3,6 +3,8 @@
 
 #include <csv.h>
 
+#include "common/codec/saved_text.h"
+
 struct reader {
     struct csv_row row;
     bool row_ended, stopped;
@@ -52,26 +54,12 @@ static void end_row(int end, void *context)
     buffer_clear(&reader->row.text);
 }
 
-/* Returns the size of the first line, including its end: LF, CR LF or CR. */
-static size_t line_size(struct slice text)
-{
-    for (size_t i = 0; i < text.size; i++) {
-        if (text.data[i] == '\n') {
-            return i + 1;
-        }
-        if (text.data[i] == '\r') {
-            return i + 1 + (i + 1 < text.size && text.data[i + 1] == '\n');
-        }
-    }
-    return text.size;
-}
-
 /* Passes one line at a time to libcsv, so that each row has its line number. */
 static int read_lines(struct reader *reader, struct csv_parser *parser, struct slice text)
 {
     struct csv_row *row = &reader->row;
     for (uint32_t line = 1; text.size > 0 && !reader->stopped; line++) {
-        size_t size = line_size(text);
+        size_t size = saved_text_line_size(text, 0);
         struct slice one = slice_of(text.data, size);
         text = slice_of(text.data + size, text.size - size);
         if (line <= reader->skipped_lines || (reader->row_ended && is_blank(one))) {

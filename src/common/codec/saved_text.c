@@ -48,6 +48,19 @@ void saved_text_set_problem(struct saved_text_problem *problem, int line, int co
     va_end(arguments);
 }
 
+size_t saved_text_line_size(struct slice text, size_t at)
+{
+    for (size_t i = at; i < text.size; i++) {
+        if (text.data[i] == '\n') {
+            return i + 1 - at;
+        }
+        if (text.data[i] == '\r') {
+            return i + 1 - at + (i + 1 < text.size && text.data[i + 1] == '\n');
+        }
+    }
+    return text.size - at;
+}
+
 int saved_text_line(struct slice text, size_t position)
 {
     int line = 1;

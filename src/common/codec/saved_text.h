@@ -25,6 +25,9 @@ struct saved_text_problem {
 /* Replaces the line ends CR LF and CR with LF. */
 void saved_text_use_line_feeds(struct buffer *contents);
 
+/* Returns the size of the line at offset `at`, including its end: LF, CR LF or CR. */
+size_t saved_text_line_size(struct slice text, size_t at);
+
 /* Returns the line of the byte at `position`, counted from 1. */
 int saved_text_line(struct slice text, size_t position);
 

@@ -213,7 +213,7 @@ static bool read_comment(struct preflib *preflib)
     if (scan_consume(&rest, "TITLE:")) {
         election_copy_text(scan->election->title, sizeof scan->election->title, rest);
     } else if (scan_consume(&rest, "DATA TYPE:")) {
-        return read_data_type(preflib, scan_trimmed(rest));
+        return read_data_type(preflib, list_trim(rest));
     } else if (scan_consume(&rest, "NUMBER EDGES:")) {
         return check_kind(scan, slice_of_text("wmd"));
     } else if (scan_consume(&rest, "NUMBER ALTERNATIVES:")) {
@@ -228,7 +228,7 @@ static bool read_comment(struct preflib *preflib)
     } else if (scan_consume(&rest, "CATEGORY NAME") &&
                scan_number(&rest, CATEGORIES_MAX, &number) && number > 0 &&
                scan_consume(&rest, ":")) {
-        preflib->category_names[number - 1] = scan_trimmed(rest);
+        preflib->category_names[number - 1] = list_trim(rest);
     }
     return true;
 }
@@ -308,7 +308,7 @@ static bool read_old_header(struct preflib *preflib)
                                "write the number and the name of an alternative here, such as "
                                "1,Ann" ELECTION_OTHER_FORMAT);
         }
-        if (!add_name(preflib, number, scan_trimmed(rest))) {
+        if (!add_name(preflib, number, list_trim(rest))) {
             return false;
         }
     }

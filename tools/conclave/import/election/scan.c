@@ -3,6 +3,8 @@
 
 #include <stdarg.h>
 
+#include "common/codec/saved_text.h"
+
 #define QUOTED_BYTES 40u
 
 static struct slice after(struct slice text, size_t size)
@@ -37,15 +39,10 @@ bool scan_line(struct scan *scan)
 {
     while (scan->after.data != NULL) {
         const uint8_t *data = scan->after.data;
-        size_t size = 0;
-        while (size < scan->after.size && data[size] != '\n' && data[size] != '\r') {
-            size++;
-        }
-        scan->line = scan_trimmed(slice_of(data, size));
+        size_t size = saved_text_line_size(scan->after, 0);
+        scan->line = list_trim(slice_of(data, size));
         scan->number++;
-        bool is_last = size == scan->after.size;
-        size += size < scan->after.size && data[size] == '\r' ? 1 : 0;
-        size += size < scan->after.size && data[size] == '\n' ? 1 : 0;
+        bool is_last = size == 0 || !is_among(data[size - 1], "\r\n");
         scan->after = is_last ? slice_of(NULL, 0) : after(scan->after, size);
         if (scan->line.size > 0) {
             return true;
@@ -81,21 +78,6 @@ bool scan_refuse(const struct scan *scan, struct slice text, const char *format,
 }
 
 /* --- Within a line --- */
-
-struct slice scan_trimmed(struct slice text)
-{
-    (void)scan_peek(&text);
-    while (text.size > 0) {
-        if (space_at(text, text.size - 1) == 1) {
-            text.size--;
-        } else if (text.size > 1 && space_at(text, text.size - 2) == 2) {
-            text.size -= 2;
-        } else {
-            break;
-        }
-    }
-    return text;
-}
 
 uint8_t scan_peek(struct slice *rest)
 {
@@ -133,7 +115,7 @@ struct slice scan_until(struct slice *rest, const char *stops)
     }
     struct slice text = slice_of(rest->data, size);
     *rest = after(*rest, size);
-    return scan_trimmed(text);
+    return list_trim(text);
 }
 
 bool scan_number(struct slice *rest, uint32_t most, uint32_t *number)
@@ -157,7 +139,7 @@ bool scan_number(struct slice *rest, uint32_t most, uint32_t *number)
 
 bool scan_is_number(struct slice text, uint32_t least, uint32_t most, uint32_t *number)
 {
-    return scan_number(&text, most, number) && *number >= least && scan_trimmed(text).size == 0;
+    return scan_number(&text, most, number) && *number >= least && list_trim(text).size == 0;
 }
 
 bool scan_contains(struct slice text, const char *words)
@@ -183,7 +165,7 @@ bool scan_alternative(struct slice line, uint32_t *number, struct slice *name)
         !scan_number(&line, UINT32_MAX, number) || !scan_consume(&line, ":")) {
         return false;
     }
-    *name = scan_trimmed(line);
+    *name = list_trim(line);
     return true;
 }
 

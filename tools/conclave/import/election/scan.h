@@ -6,6 +6,7 @@
 #ifndef CONCLAVE_ELECTION_SCAN_H
 #define CONCLAVE_ELECTION_SCAN_H
 
+#include "client/list/rows.h"
 #include "import/election/election.h"
 
 /* A place in a file. Copy it to look ahead. */
@@ -30,9 +31,6 @@ bool scan_refuse(const struct scan *scan, struct slice text, const char *format,
     __attribute__((format(printf, 3, 4)));
 
 /* --- Within a line --- */
-
-/* Returns the text without spaces at both ends. */
-struct slice scan_trimmed(struct slice text);
 
 /* Returns the next byte after any spaces, or 0 at the end. */
 uint8_t scan_peek(struct slice *rest);
