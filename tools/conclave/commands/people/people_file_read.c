@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "common/codec/saved_text.h"
 #include "shell/arguments/nearest.h"
 #include "shell/frame/warnings.h"
 
@@ -147,17 +146,8 @@ static bool read_text(struct people_file *file, struct slice text)
 
 void people_file_parse(struct people_file *file, struct buffer *contents)
 {
-    struct saved_text_problem problem;
-    if (!saved_text_decode(contents, NULL, &problem)) {
-        problems_add(file->problems, (unsigned)problem.line, "%s", problem.text);
-        return;
-    }
-    enum list_format format = list_format_of(file->problems->file, buffer_slice(contents));
-    if (list_trim(buffer_slice(contents)).size == 0) {
-        problems_add(file->problems, 0, "the file is empty");
-    } else if (format != LIST_CSV) {
-        list_read_tree(&file->list, format, contents, file->problems);
-    } else if (!read_text(file, buffer_slice(contents))) {
+    if (!list_read_tree(&file->list, contents, file->problems) &&
+        !read_text(file, buffer_slice(contents))) {
         return;
     }
     file->people = people_collect(&file->cli->scope, &file->list);
@@ -166,14 +156,10 @@ void people_file_parse(struct people_file *file, struct buffer *contents)
 
 int people_file_read(struct people_file *file, const char *nothing_done)
 {
-    struct buffer contents;
+    [[gnu::cleanup(buffer_close)]] struct buffer contents;
     buffer_init(&contents, LIST_FILE_BYTES + 1);
-    int status = list_load(file->cli, file->problems->file, &contents, nothing_done);
-    if (status == 0) {
-        people_file_parse(file, &contents);
-    }
-    buffer_close(&contents);
-    TRY(status);
+    TRY(list_load(file->cli, file->problems->file, &contents, nothing_done));
+    people_file_parse(file, &contents);
     if (file->list.unused[0] != '\0') {
         warnings_add(file->warnings, "%s: not used: %s", file->problems->file, file->list.unused);
     }

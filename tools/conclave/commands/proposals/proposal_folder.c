@@ -1,11 +1,11 @@
 /* Reads drafts of proposals from folders of Markdown files and from lists. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "client/list/people.h"
 #include "common/base/bounded_file.h"
 #include "common/base/numbers.h"
 #include "common/codec/envelope.h"
@@ -62,7 +62,7 @@ static void set_origin(struct proposal_about *about, enum proposal_field field, 
     scope_clear(&scope);
 }
 
-bool proposal_about_set(struct proposal_about *about, enum proposal_field field, const char *text,
+void proposal_about_set(struct proposal_about *about, enum proposal_field field, const char *text,
                         unsigned line, struct problems *problems)
 {
     const char *damage = list_spreadsheet_damage(text);
@@ -74,33 +74,24 @@ bool proposal_about_set(struct proposal_about *about, enum proposal_field field,
     size_t size = strlen(text);
     if (field == PROPOSAL_REPLACES) {
         proposal_replaces_add(&about->replaces, text, line, problems);
-        return !about->replaces.wrong;
-    }
-    if (field >= PROPOSAL_AUTHOR) {
+    } else if (field >= PROPOSAL_AUTHOR) {
         set_origin(about, field, text);
-    }
-    if (field > PROPOSAL_CATEGORY) {
-        return true;
-    }
-    if (damage != NULL) {
+    } else if (field > PROPOSAL_CATEGORY) {
+        return;
+    } else if (damage != NULL) {
         problems_add(problems, line, "\"%s\": %s", text, damage);
-        return false;
-    }
-    if (field == PROPOSAL_ID && !envelope_id_valid(slice_of_text(text))) {
+    } else if (field == PROPOSAL_ID && !envelope_id_valid(slice_of_text(text))) {
         problems_add(
             problems, line,
             "id \"%s\": use 1 to %u letters, digits and . _ - : + without spaces, a letter "
             "or digit first",
             text, LIMIT_ID_BYTES);
-        return false;
-    }
-    if (field != PROPOSAL_ID && (size > most || has_control(text))) {
+    } else if (field != PROPOSAL_ID && (size > most || has_control(text))) {
         problems_add(problems, line, "%s \"%.60s...\": write one line of at most %zu bytes", name,
                      text, most);
-        return false;
+    } else {
+        memcpy(to, text, size + 1);
     }
-    memcpy(to, text, size + 1);
-    return true;
 }
 
 static const char *base_name(const char *path)
@@ -156,8 +147,8 @@ static void copy_row(const struct list *list, const struct list_row *row,
 {
     const struct list_cell *cells = list_cells(list, row);
     for (size_t i = 0; i < row->cell_count; i++) {
-        (void)proposal_about_set(about, cells[i].field, list_text(list, &cells[i]), cells[i].line,
-                                 problems);
+        proposal_about_set(about, cells[i].field, list_text(list, &cells[i]), cells[i].line,
+                           problems);
     }
 }
 
@@ -198,20 +189,13 @@ static bool apply_metadata(struct drafts *drafts, const char *path, struct propo
 
 static int read_metadata(struct drafts *drafts, const char *path)
 {
-    struct buffer contents;
-    buffer_init(&contents, LIST_FILE_BYTES + 1);
-    int status = list_load(drafts->cli, path, &contents, NOTHING_DONE);
-    if (status == 0) {
-        drafts->metadata_file = path;
-        drafts->problems.file = path;
-        list_read(&drafts->metadata, proposal_list_fields,
-                  proposal_field_count(drafts->is_imported), &contents, &drafts->problems);
-        drafts->metadata_used = scope_allocate(&drafts->cli->scope,
-                                               list_row_count(&drafts->metadata) + 1, sizeof(bool));
-        status = drafts->metadata_used == nullptr ? cli_no_memory(drafts->cli) : 0;
-    }
-    buffer_close(&contents);
-    return status;
+    drafts->metadata_file = path;
+    drafts->problems.file = path;
+    list_open(&drafts->metadata, proposal_list_fields, proposal_field_count(drafts->is_imported));
+    TRY(list_read(drafts->cli, &drafts->metadata, &drafts->problems, NOTHING_DONE));
+    drafts->metadata_used =
+        scope_allocate(&drafts->cli->scope, list_row_count(&drafts->metadata) + 1, sizeof(bool));
+    return drafts->metadata_used == nullptr ? cli_no_memory(drafts->cli) : 0;
 }
 
 /* Reports the entries without a file, because a mistyped id would lose a title or a category. */
@@ -311,13 +295,6 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
     }
 }
 
-/* Returns 0, or the exit status. */
-static int read_text(struct drafts *drafts, const char *path, struct buffer *contents)
-{
-    TRY(input_file_read(drafts->cli, path, FILE_BYTES_MAX, contents));
-    return input_file_decode(drafts->cli, path, contents);
-}
-
 /* Reports what the file leaves unclear, and gives the file's name to a text without a title. */
 static void complete_about(struct drafts *drafts, const char *path, bool has_entry,
                            struct proposal_about *about)
@@ -341,12 +318,12 @@ static int read_markdown(struct drafts *drafts, const char *path)
 {
     struct proposal_about about = {.is_imported = drafts->is_imported,
                                    .file_name = base_name(path)};
-    struct buffer contents;
+    [[gnu::cleanup(buffer_close)]] struct buffer contents;
     drafts->problems.file = path;
     buffer_init(&contents, FILE_BYTES_MAX + 1);
     size_t before = problems_count(&drafts->problems);
-    int status = read_text(drafts, path, &contents);
-    if (status == 0 && check_size(drafts, contents.size, 0)) {
+    TRY(input_file_read_text(drafts->cli, path, FILE_BYTES_MAX, &contents));
+    if (check_size(drafts, contents.size, 0)) {
         proposal_markdown_about(buffer_slice(&contents), &about, &drafts->problems);
         bool has_entry = apply_metadata(drafts, path, &about);
         if (about.id[0] == '\0') {
@@ -358,8 +335,7 @@ static int read_markdown(struct drafts *drafts, const char *path)
             add_draft(drafts, &about, path, 0, buffer_slice(&contents));
         }
     }
-    buffer_close(&contents);
-    return status;
+    return 0;
 }
 
 /* --- Lists --- */
@@ -392,8 +368,7 @@ static int read_row(struct drafts *drafts, const struct list *list, const struct
                     const char *path)
 {
     struct proposal_about about = {.id = ""};
-    struct buffer text;
-    int status = 0;
+    [[gnu::cleanup(buffer_close)]] struct buffer text;
     const struct list_cell *file = list_find(list, row, PROPOSAL_FILE);
     const struct list_cell *body = list_find(list, row, PROPOSAL_BODY);
     const struct list_cell *description = list_find(list, row, PROPOSAL_DESCRIPTION);
@@ -409,7 +384,7 @@ static int read_row(struct drafts *drafts, const struct list *list, const struct
         const char *name = list_text(list, file);
         const char *place = path_beside(&drafts->cli->scope, path, name);
         if (access(place, R_OK) == 0) {
-            status = read_text(drafts, place, &text);
+            TRY(input_file_read_text(drafts->cli, place, FILE_BYTES_MAX, &text));
         } else {
             problems_add(&drafts->problems, file->line,
                          "file \"%s\": there is no such file beside the list%s", name,
@@ -418,59 +393,39 @@ static int read_row(struct drafts *drafts, const struct list *list, const struct
     }
     if (text.size == 0) {
         body = body != NULL ? body : description;
-        const char *first = body == NULL ? "" : list_text(list, body);
-        buffer_append(&text, first, strlen(first));
+        buffer_append_text(&text, body == NULL ? "" : list_text(list, body));
         if (rationale != NULL) {
-            const char *second = list_text(list, rationale);
-            buffer_append(&text, RATIONALE_HEADING,
-                          text.size == 0 ? 0 : sizeof RATIONALE_HEADING - 1);
-            buffer_append(&text, second, strlen(second));
+            buffer_append_text(&text, text.size == 0 ? "" : RATIONALE_HEADING);
+            buffer_append_text(&text, list_text(list, rationale));
         }
     }
     add_draft(drafts, &about, path, row->line, buffer_slice(&text));
-    buffer_close(&text);
-    return status;
+    return 0;
 }
 
 static int read_list(struct drafts *drafts, const char *path)
 {
-    struct buffer contents;
-    struct list list;
+    [[gnu::cleanup(list_close)]] struct list list;
+    list_open(&list, proposal_list_fields, proposal_field_count(drafts->is_imported));
     drafts->problems.file = path;
-    buffer_init(&contents, LIST_FILE_BYTES + 1);
-    int status = list_load(drafts->cli, path, &contents, NOTHING_DONE);
-    if (status != 0) {
-        buffer_close(&contents);
-        return status;
-    }
-    list_read(&list, proposal_list_fields, proposal_field_count(drafts->is_imported), &contents,
-              &drafts->problems);
+    TRY(list_read(drafts->cli, &list, &drafts->problems, NOTHING_DONE));
     if (list.unused[0] != '\0') {
         warnings_add(&drafts->warnings, "%s: not used: %s", path, list.unused);
     }
-    status = check_total(drafts, path, size_of_named_files(&drafts->cli->scope, &list, path));
-    for (size_t i = 0; i < list_row_count(&list) && status == 0; i++) {
+    TRY(check_total(drafts, path, size_of_named_files(&drafts->cli->scope, &list, path)));
+    for (size_t i = 0; i < list_row_count(&list); i++) {
         if (list_row(&list, i)->cell_count > 0) {
-            status = read_row(drafts, &list, list_row(&list, i), path);
+            TRY(read_row(drafts, &list, list_row(&list, i), path));
         }
     }
-    list_close(&list);
-    buffer_close(&contents);
-    return status;
+    return 0;
 }
 
 /* --- Folders --- */
 
-static bool name_ends(const char *name, const char *end)
-{
-    size_t size = strlen(name);
-    size_t end_size = strlen(end);
-    return size > end_size && strcasecmp(name + size - end_size, end) == 0;
-}
-
 static bool is_markdown(const char *name)
 {
-    return name_ends(name, ".md") || name_ends(name, ".markdown");
+    return directory_has_extension(name, ".md") || directory_has_extension(name, ".markdown");
 }
 
 static bool is_proposal(const char *name)
@@ -557,14 +512,6 @@ static int find_metadata(struct drafts *drafts, const char *folder)
 
 /* --- Drafts --- */
 
-static int compare_ids(const void *left, const void *right)
-{
-    const struct draft *const *a = left;
-    const struct draft *const *b = right;
-    int order = strcasecmp((*a)->about.id, (*b)->about.id);
-    return order != 0 ? order : (*a > *b) - (*a < *b);
-}
-
 /* Gives the whole names of their files to drafts that share a number. Neither keeps the number,
  * because minutes that name it could mean either. */
 static void separate_numbers(struct drafts *drafts)
@@ -614,26 +561,34 @@ static void check_headings(struct drafts *drafts)
     }
 }
 
-static void check_duplicates(struct drafts *drafts)
+/* Fills drafts->places, and reports the ids that several drafts have in any letter case. */
+static void index_drafts(struct drafts *drafts)
 {
-    size_t count = drafts_count(drafts);
-    const struct draft **sorted = scope_allocate(&drafts->cli->scope, count + 1, sizeof *sorted);
-    for (size_t i = 0; sorted != NULL && i < count; i++) {
-        sorted[i] = drafts_at(drafts, i);
-    }
-    if (sorted != NULL) {
-        qsort(sorted, count, sizeof *sorted, compare_ids);
-    }
-    for (size_t i = 1; sorted != NULL && i < count; i++) {
-        const struct draft *first = sorted[i - 1];
-        const char *id = sorted[i]->about.id;
-        if (id[0] != '\0' && strcasecmp(id, first->about.id) == 0) {
-            drafts->problems.file = sorted[i]->file;
-            problems_add(&drafts->problems, sorted[i]->line,
-                         "id \"%s\" is also used by %s: each proposal needs a different id", id,
-                         strcmp(first->file, sorted[i]->file) == 0 ? "another entry" : first->file);
+    struct scope *scope = &drafts->cli->scope;
+    drafts->places = answer_own(scope, json_object());
+    for (size_t i = 0; i < drafts_count(drafts); i++) {
+        const struct draft *draft = drafts_at(drafts, i);
+        const char *key = people_fold(scope, "", draft->about.id);
+        const json_t *place = json_object_get(drafts->places.json, key);
+        if (place != nullptr && key[0] != '\0') {
+            const char *other = drafts_at(drafts, (size_t)json_integer_value(place))->file;
+            drafts->problems.file = draft->file;
+            problems_add(&drafts->problems, draft->line,
+                         "id \"%s\" is also used by %s: each proposal needs a different id",
+                         draft->about.id,
+                         strcmp(other, draft->file) == 0 ? "another entry" : other);
+        }
+        if (json_object_set_new(drafts->places.json, key, json_integer((json_int_t)i)) != 0) {
+            scope_fail(scope);
         }
     }
+}
+
+struct draft *proposal_drafts_find(const struct drafts *drafts, struct scope *scope, const char *id)
+{
+    const json_t *place = json_object_get(drafts->places.json, people_fold(scope, "", id));
+    struct draft *draft = drafts_at(drafts, (size_t)json_integer_value(place));
+    return place != nullptr && strcmp(draft->about.id, id) == 0 ? draft : nullptr;
 }
 
 int proposal_drafts_read(struct drafts *drafts, const char *path, const char *metadata)
@@ -644,30 +599,26 @@ int proposal_drafts_read(struct drafts *drafts, const char *path, const char *me
     buffer_init(&drafts->text, SIZE_MAX / 2);
     drafts->problems.file = path;
     bool is_folder = stat(path, &about) == 0 && S_ISDIR(about.st_mode);
-    int status = metadata != NULL ? read_metadata(drafts, metadata)
-                 : is_folder      ? find_metadata(drafts, path)
-                                  : 0;
-    if (status == 0) {
-        status = is_folder           ? read_folder(drafts, path)
-                 : is_markdown(path) ? read_markdown(drafts, path)
-                                     : read_list(drafts, path);
-    }
-    if (status == 0 && drafts_count(drafts) == 0 && problems_count(&drafts->problems) == 0) {
+    TRY(metadata != NULL ? read_metadata(drafts, metadata)
+        : is_folder      ? find_metadata(drafts, path)
+                         : 0);
+    TRY(is_folder           ? read_folder(drafts, path)
+        : is_markdown(path) ? read_markdown(drafts, path)
+                            : read_list(drafts, path));
+    if (drafts_count(drafts) == 0 && problems_count(&drafts->problems) == 0) {
         drafts->problems.file = path;
         problems_add(&drafts->problems, 0, "%s",
                      is_folder ? "there are no Markdown files (*.md) with proposals in it"
                                : "there is no proposal in it");
     }
-    if (status == 0) {
-        separate_numbers(drafts);
-        check_duplicates(drafts);
-        check_headings(drafts);
-    }
-    if (status == 0 && is_folder) {
+    separate_numbers(drafts);
+    index_drafts(drafts);
+    check_headings(drafts);
+    if (is_folder) {
         check_metadata(drafts, path);
     }
     drafts->problems.file = path;
-    return status;
+    return drafts->cli->scope.failed ? cli_no_memory(drafts->cli) : 0;
 }
 
 void proposal_drafts_close(struct drafts *drafts)

@@ -8,7 +8,6 @@
 #include "commands/proposals/proposal_list.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "common/codec/writer.h"
@@ -23,7 +22,6 @@
 
 struct submission {
     struct drafts drafts;
-    struct draft **by_id;   /* all drafts, sorted by id */
     struct draft **missing; /* drafts to submit, in the order of the files */
     size_t count, missing_count;
     json_t *standings; /* status of each proposal in the cluster (proposal_replaces_note) */
@@ -36,27 +34,15 @@ static struct slice body_of(const struct submission *submission, const struct dr
 
 /* --- Existing proposals --- */
 
-static int compare_ids(const void *left, const void *right)
-{
-    return strcmp((*(struct draft *const *)left)->about.id,
-                  (*(struct draft *const *)right)->about.id);
-}
-
-static int compare_with_id(const void *id, const void *draft)
-{
-    return strcmp(id, (*(struct draft *const *)draft)->about.id);
-}
-
 /* Marks the draft of an existing proposal as submitted. Reports a problem if it differs, because
  * the command does not change proposals. */
 static void compare_proposal(struct submission *submission, struct answer proposal)
 {
-    struct draft **found = bsearch(answer_text(proposal, "id"), submission->by_id,
-                                   submission->count, sizeof *submission->by_id, compare_with_id);
-    if (found == NULL) {
+    struct draft *draft =
+        proposal_drafts_find(&submission->drafts, proposal.scope, answer_text(proposal, "id"));
+    if (draft == NULL) {
         return;
     }
-    struct draft *draft = *found;
     uint8_t own[SHA256_BYTES];
     uint8_t submitted[SHA256_BYTES];
     draft->is_submitted = true;
@@ -90,22 +76,6 @@ static int find_proposals(struct submission *submission)
         proposal_replaces_note(submission->standings, proposal);
     }
     return proposals.code == CONCLAVE_OK ? 0 : cli->status;
-}
-
-static bool sort_drafts(struct submission *submission)
-{
-    struct scope *scope = &submission->drafts.cli->scope;
-    submission->count = drafts_count(&submission->drafts);
-    submission->by_id = scope_allocate(scope, submission->count + 1, sizeof(struct draft *));
-    submission->missing = scope_allocate(scope, submission->count + 1, sizeof(struct draft *));
-    if (submission->by_id == NULL || submission->missing == NULL) {
-        return false;
-    }
-    for (size_t i = 0; i < submission->count; i++) {
-        submission->by_id[i] = drafts_at(&submission->drafts, i);
-    }
-    qsort(submission->by_id, submission->count, sizeof(struct draft *), compare_ids);
-    return true;
 }
 
 /* --- Submitting --- */
@@ -313,7 +283,10 @@ static int run(struct submission *submission, const char *path)
     struct cli *cli = submission->drafts.cli;
     TRY(proposal_drafts_read(&submission->drafts, path, args_text(&cli->args, "metadata")));
     TRY(problems_report(cli, &submission->drafts.problems, "nothing was submitted"));
-    if (!sort_drafts(submission)) {
+    submission->count = drafts_count(&submission->drafts);
+    submission->missing =
+        scope_allocate(&cli->scope, submission->count + 1, sizeof(struct draft *));
+    if (submission->missing == NULL) {
         return cli_no_memory(cli);
     }
     TRY(find_proposals(submission));

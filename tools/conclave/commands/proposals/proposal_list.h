@@ -74,6 +74,7 @@ struct drafts {
     uint64_t file_bytes; /* of the Markdown files in all folders so far */
     struct problems problems;
     json_t *warnings;
+    struct answer places; /* by the id in lower case: the position of the draft */
     struct list metadata; /* from --metadata or the folder; read from metadata_file */
     const char *metadata_file;
     bool *metadata_used; /* for each entry: a file has matched it */
@@ -85,6 +86,10 @@ struct drafts {
 int proposal_drafts_read(struct drafts *drafts, const char *path, const char *metadata) MUST_USE;
 void proposal_drafts_close(struct drafts *drafts);
 
+/* Returns the draft with this id, or NULL. */
+struct draft *proposal_drafts_find(const struct drafts *drafts, struct scope *scope,
+                                   const char *id);
+
 static inline size_t drafts_count(const struct drafts *drafts)
 {
     return drafts->all.size / sizeof(struct draft);
@@ -95,9 +100,8 @@ static inline struct draft *drafts_at(const struct drafts *drafts, size_t i)
     return (struct draft *)(void *)drafts->all.data + i;
 }
 
-/* Copies a value to `about`. Reports a problem and returns false if the value is not valid for the
- * field. */
-bool proposal_about_set(struct proposal_about *about, enum proposal_field field, const char *text,
+/* Copies a value to `about`, or reports that it is not valid for the field. */
+void proposal_about_set(struct proposal_about *about, enum proposal_field field, const char *text,
                         unsigned line, struct problems *problems);
 
 /* Fills the empty fields of `about` from a Markdown text: from the front matter, then from lines

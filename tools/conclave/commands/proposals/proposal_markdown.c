@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "commands/proposals/proposal_list.h"
+#include "common/codec/saved_text.h"
 #include "import/origin.h"
 
 /* Limit of expanded aliases. It is low because a folder may have many files. */
@@ -11,23 +12,9 @@ static constexpr size_t ALIAS_BYTES = 1024 * 1024;
 
 /* --- Front matter --- */
 
-/* Returns the size of the line at offset `at`, including its end: LF, CR LF or CR. */
-static size_t line_size(struct slice text, size_t at)
-{
-    for (size_t i = at; i < text.size; i++) {
-        if (text.data[i] == '\n') {
-            return i + 1 - at;
-        }
-        if (text.data[i] == '\r') {
-            return i + 1 - at + (i + 1 < text.size && text.data[i + 1] == '\n');
-        }
-    }
-    return text.size - at;
-}
-
 static bool line_is(struct slice text, size_t at, const char *mark)
 {
-    size_t size = line_size(text, at);
+    size_t size = saved_text_line_size(text, at);
     while (size > 0 && memchr(" \t\r\n", text.data[at + size - 1], 4) != NULL) {
         size--;
     }
@@ -39,7 +26,7 @@ static size_t first_line(struct slice text)
 {
     size_t at = 0;
     while (at < text.size && line_is(text, at, "")) {
-        at += line_size(text, at);
+        at += saved_text_line_size(text, at);
     }
     return at;
 }
@@ -53,9 +40,10 @@ static size_t front_matter_size(struct slice text, const char *mark, size_t *beh
     if (first == text.size || !line_is(text, first, mark)) {
         return 0;
     }
-    for (size_t at = first + line_size(text, first); at < text.size; at += line_size(text, at)) {
+    for (size_t at = first + saved_text_line_size(text, first); at < text.size;
+         at += saved_text_line_size(text, at)) {
         if (line_is(text, at, mark) || line_is(text, at, "...")) {
-            *behind = at + line_size(text, at);
+            *behind = at + saved_text_line_size(text, at);
             return at;
         }
     }
@@ -75,9 +63,9 @@ static void check_front_matter_end(struct slice text, const struct list *names,
                                    struct problems *problems)
 {
     size_t first = first_line(text);
-    size_t at = first == text.size ? first : first + line_size(text, first);
-    const uint8_t *colon = at == text.size ? NULL
-                                           : memchr(text.data + at, ':', line_size(text, at));
+    size_t at = first == text.size ? first : first + saved_text_line_size(text, first);
+    const uint8_t *colon =
+        at == text.size ? NULL : memchr(text.data + at, ':', saved_text_line_size(text, at));
     if (colon != NULL && line_is(text, first, "---") &&
         list_field_named(names, slice_of(text.data + at, (size_t)(colon - text.data) - at)) !=
             LIST_NO_FIELD) {
@@ -117,7 +105,7 @@ static void set_if_empty(struct proposal_about *about, unsigned field, const cha
     if (field == PROPOSAL_ID && origin_is_placeholder(text)) {
         about->has_placeholder = true;
     } else if (!has_value(about, field)) {
-        (void)proposal_about_set(about, (enum proposal_field)field, text, line, problems);
+        proposal_about_set(about, (enum proposal_field)field, text, line, problems);
     }
     scope_clear(&scope);
 }
@@ -173,7 +161,7 @@ static void read_fields(const struct tree *tree, const struct list *names, bool 
 static bool read_front_matter(struct slice yaml, const struct list *names,
                               struct proposal_about *about, struct problems *problems)
 {
-    const struct tree_limits limits = {.bounds = list_limits, .alias_bytes = ALIAS_BYTES};
+    const struct tree_limits limits = {.bounds = list_limits.bounds, .alias_bytes = ALIAS_BYTES};
     struct tree tree;
     tree_init(&tree);
     bool is_valid = tree_read_yaml(&tree, yaml, &limits, problems);

@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -47,6 +48,12 @@ bool directory_read(struct scope *scope, const char *path, bool (*is_wanted)(con
         errno = ENOMEM;
     }
     return is_complete;
+}
+
+bool directory_has_extension(const char *path, const char *extension)
+{
+    const char *dot = strrchr(path, '.');
+    return dot != nullptr && strcasecmp(dot, extension) == 0;
 }
 
 const char *directory_absolute_path(struct scope *scope, const char *path)

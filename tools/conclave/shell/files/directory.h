@@ -14,6 +14,9 @@ struct directory {
 bool directory_read(struct scope *scope, const char *path, bool (*is_wanted)(const char *name),
                     struct directory *directory) MUST_USE;
 
+/* Returns whether a path ends with `extension`, such as ".csv", in any letter case. */
+bool directory_has_extension(const char *path, const char *extension);
+
 /* Returns a copy of a path that also holds in another directory, or NULL for NULL. Keeps symbolic
  * links, whose targets change when a program or a certificate is renewed. */
 const char *directory_absolute_path(struct scope *scope, const char *path);

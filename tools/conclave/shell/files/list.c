@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "shell/arguments/nearest.h"
-#include "common/codec/saved_text.h"
+#include "shell/files/directory.h"
 #include "shell/files/tree.h"
 
 /* Shorter column names are not checked for typos: they resemble too many others. */
@@ -82,13 +82,6 @@ void list_note_unused(struct list *list, struct slice name, uint32_t line,
 
 /* --- Formats --- */
 
-static bool name_ends(const char *file, const char *end)
-{
-    size_t size = strlen(file);
-    size_t end_size = strlen(end);
-    return size >= end_size && strcasecmp(file + size - end_size, end) == 0;
-}
-
 static bool begins_with(struct slice text, const char *start)
 {
     return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
@@ -114,56 +107,30 @@ static bool looks_like_yaml(struct slice text)
            begins_with(value, ": [") || begins_with(value, ": {") || begins_with(value, ": &");
 }
 
-enum list_format list_format_of(const char *file, struct slice start)
+bool list_is_tree(const char *file, struct slice start, enum tree_syntax *syntax)
 {
     struct slice visible = list_trim(start);
-    bool table = name_ends(file, ".csv") || name_ends(file, ".tsv") || name_ends(file, ".txt");
-    switch (tree_syntax_of(file, visible)) {
-    case TREE_JSON:
-        return LIST_JSON;
-    case TREE_YAML:
-        return table ? LIST_CSV : LIST_YAML; /* a CSV file may begin with a title in brackets */
-    case TREE_JSON_OR_YAML:
-        return LIST_JSON_OR_YAML;
-    case TREE_NO_BRACKET:
-        break;
+    bool table = directory_has_extension(file, ".csv") || directory_has_extension(file, ".tsv") ||
+                 directory_has_extension(file, ".txt");
+    *syntax = tree_syntax_of(file, visible);
+    if (*syntax != TREE_NO_BRACKET) {
+        return *syntax != TREE_YAML || !table; /* a CSV file may begin with a title in brackets */
     }
-    if (name_ends(file, ".json")) {
-        return LIST_JSON;
-    }
-    return tree_is_named_yaml(file) || (!table && looks_like_yaml(visible)) ? LIST_YAML : LIST_CSV;
+    *syntax = directory_has_extension(file, ".json") ? TREE_JSON : TREE_YAML;
+    return *syntax == TREE_JSON || tree_is_named_yaml(file) || (!table && looks_like_yaml(visible));
 }
 
-static void read_format(struct list *list, struct buffer *contents, struct problems *problems)
+int list_read(struct cli *cli, struct list *list, struct problems *problems,
+              const char *nothing_done)
 {
-    struct slice text = buffer_slice(contents);
-    enum list_format format = list_format_of(problems->file, text);
-    if (list_trim(text).size == 0) {
-        problems_add(problems, 0, "the file is empty");
-    } else if (format == LIST_CSV) {
-        list_read_csv(list, text, problems);
-    } else {
-        list_read_tree(list, format, contents, problems);
-    }
-}
-
-static void read_contents(struct list *list, struct buffer *contents, struct problems *problems)
-{
-    struct saved_text_problem problem;
-    if (!saved_text_decode(contents, NULL, &problem)) {
-        problems_add(problems, (unsigned)problem.line, "%s", problem.text);
-    } else {
-        read_format(list, contents, problems);
+    [[gnu::cleanup(buffer_close)]] struct buffer contents;
+    buffer_init(&contents, LIST_FILE_BYTES + 1);
+    TRY(list_load(cli, problems->file, &contents, nothing_done));
+    if (!list_read_tree(list, &contents, problems)) {
+        list_read_csv(list, buffer_slice(&contents), problems);
     }
     if (list_is_out_of_memory(list)) {
         problems_add(problems, 0, "out of memory");
     }
-}
-
-void list_read(struct list *list, const struct list_field *fields, size_t field_count,
-               struct buffer *contents, struct problems *problems)
-{
-    ASSERT(list != NULL && fields != NULL && contents != NULL && problems != NULL);
-    list_open(list, fields, field_count);
-    read_contents(list, contents, problems);
+    return 0;
 }

@@ -15,13 +15,10 @@
 /* Rows allowed for titles and the header, beyond the limit of entries. */
 #define TITLE_ROWS_MAX 20u
 
-const struct bounds_limits list_limits = {
-    .value_bytes = LIST_VALUE_BYTES, .items = LIST_ENTRIES_MAX, .values = LIST_VALUES_MAX};
-
-const struct tree_limits list_yaml_limits = {.bounds = {.value_bytes = LIST_VALUE_BYTES,
-                                                        .items = LIST_ENTRIES_MAX,
-                                                        .values = LIST_VALUES_MAX},
-                                             .alias_bytes = LIST_ALIAS_BYTES};
+const struct tree_limits list_limits = {.bounds = {.value_bytes = LIST_VALUE_BYTES,
+                                                   .items = LIST_ENTRIES_MAX,
+                                                   .values = LIST_VALUES_MAX},
+                                        .alias_bytes = LIST_ALIAS_BYTES};
 
 struct outline {
     struct bounded_file *input;
@@ -117,7 +114,7 @@ static void check_csv_or_json(struct outline *outline, bool is_csv)
     char text[BOUNDS_PROBLEM_BYTES];
     struct table table = {.line = 1, .has_cards = begins_card(list_trim(unread(outline)))};
     struct bounds bounds;
-    bounds_init(&bounds, &list_limits);
+    bounds_init(&bounds, &list_limits.bounds);
     for (; bounds.fault == BOUNDS_KEPT && fill(outline); outline->at = outline->size) {
         if (is_csv) {
             count_csv(&table, unread(outline), &bounds);
@@ -141,11 +138,12 @@ static bool check(struct bounded_file *input, void *context)
     if (!fill(outline)) {
         return true;
     }
-    enum list_format format = list_format_of(outline->problems.file, unread(outline));
-    if (format == LIST_YAML || format == LIST_JSON_OR_YAML) {
-        yaml_events_check(&list_yaml_limits, read_yaml, outline, &outline->problems);
+    enum tree_syntax syntax;
+    bool is_tree = list_is_tree(outline->problems.file, unread(outline), &syntax);
+    if (is_tree && syntax != TREE_JSON) {
+        yaml_events_check(&list_limits, read_yaml, outline, &outline->problems);
     } else {
-        check_csv_or_json(outline, format == LIST_CSV);
+        check_csv_or_json(outline, !is_tree);
     }
     return problems_count(&outline->problems) == 0;
 }

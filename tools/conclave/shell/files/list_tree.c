@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "shell/files/list.h"
-#include "common/json/saved_json.h"
+#include "common/codec/saved_text.h"
 #include "shell/files/tree.h"
 
 #define UNKNOWN_NAMES_MAX 1000u /* most unknown names remembered, to report each only once */
@@ -253,43 +253,31 @@ static void read_root(struct rows *rows)
     }
 }
 
-/* --- Formats --- */
-
-/* Builds the tree. Returns false after a problem. */
-static bool read_tree(struct tree *tree, enum list_format format, struct buffer *contents,
-                      struct problems *problems)
+bool list_read_tree(struct list *list, struct buffer *contents, struct problems *problems)
 {
-    if (format != LIST_YAML) {
-        struct saved_text_problem problem;
-        json_t *whole = saved_text_json_within(contents, &list_limits, &problem);
-        if (whole != NULL) {
-            json_decref(whole);
-            tree_read_json(tree, buffer_slice(contents));
-            return true;
-        }
-        if (format == LIST_JSON) {
-            problems_add(problems, (unsigned)problem.line, "%s", problem.text);
-            return false;
-        }
+    enum tree_syntax syntax;
+    struct saved_text_problem problem;
+    if (!saved_text_decode(contents, NULL, &problem)) {
+        problems_add(problems, (unsigned)problem.line, "%s", problem.text);
+        return true;
     }
-    return tree_read_yaml(tree, buffer_slice(contents), &list_yaml_limits, problems);
-}
-
-void list_read_tree(struct list *list, enum list_format format, struct buffer *contents,
-                    struct problems *problems)
-{
-    ASSERT(format != LIST_CSV);
+    if (list_trim(buffer_slice(contents)).size == 0) {
+        problems_add(problems, 0, "the file is empty");
+        return true;
+    }
+    if (!list_is_tree(problems->file, buffer_slice(contents), &syntax)) {
+        return false;
+    }
     struct tree tree;
     struct rows rows = {
         .tree = &tree, .list = list, .problems = problems, .unknown = json_object()};
     tree_init(&tree);
     list->is_tree = true;
-    bool good = read_tree(&tree, format, contents, problems);
-    if (good && tree_is_out_of_memory(&tree)) {
-        problems_add(problems, 0, "out of memory");
-    } else if (good) {
+    bool is_json;
+    if (tree_read(&tree, syntax, contents, &list_limits, &is_json, problems)) {
         read_root(&rows);
     }
     json_decref(rows.unknown);
     tree_close(&tree);
+    return true;
 }

@@ -139,24 +139,9 @@ static bool check_number_signs(const struct tree *tree, struct slice text,
 bool map_file_read_tree(struct tree *tree, struct buffer *text, bool *is_json,
                         struct problems *problems)
 {
-    struct saved_text_problem problem = {.line = 0};
     enum tree_syntax syntax = tree_syntax_of(problems->file, buffer_slice(text));
-    json_t *json = syntax == TREE_JSON || syntax == TREE_JSON_OR_YAML
-                       ? saved_text_json_within(text, &limits.bounds, &problem)
-                       : NULL;
-    *is_json = json != NULL;
-    json_decref(json);
-    if (*is_json) {
-        tree_read_json(tree, buffer_slice(text));
-    } else if (syntax == TREE_JSON) {
-        problems_add(problems, (unsigned)problem.line, "%s", problem.text);
-        return false;
-    } else if (!tree_read_yaml(tree, buffer_slice(text), &limits, problems) ||
-               !check_number_signs(tree, buffer_slice(text), problems)) {
-        return false;
-    }
-    if (tree_is_out_of_memory(tree)) {
-        problems_add(problems, 0, "out of memory");
+    if (!tree_read(tree, syntax, text, &limits, is_json, problems) ||
+        (!*is_json && !check_number_signs(tree, buffer_slice(text), problems))) {
         return false;
     }
     return (tree->nodes.size > 0 && tree_node(tree, 0)->kind == TREE_LIST) ||
@@ -232,10 +217,7 @@ int map_file_open(struct cli *cli, struct map_file *file, const char *path,
     *file = (struct map_file){.path = path};
     tree_init(&file->tree);
     buffer_init(&contents, MAP_FILE_BYTES + 1);
-    int status = input_file_read(cli, path, MAP_FILE_BYTES, &contents);
-    if (status == 0) {
-        status = input_file_decode(cli, path, &contents);
-    }
+    int status = input_file_read_text(cli, path, MAP_FILE_BYTES, &contents);
     if (status == 0) {
         status = read_contents(cli, file, &contents, text_keys);
     }

@@ -125,4 +125,9 @@ struct tree_limits {
 bool tree_read_yaml(struct tree *tree, struct slice text, const struct tree_limits *limits,
                     struct problems *problems) MUST_USE;
 
+/* Parses JSON or YAML into an empty tree (tree_json.c). Returns false after a problem. */
+[[nodiscard]] bool tree_read(struct tree *tree, enum tree_syntax syntax, struct buffer *text,
+                             const struct tree_limits *limits, bool *is_json,
+                             struct problems *problems);
+
 #endif

@@ -4,8 +4,9 @@
  * values, so this second pass over the valid text finds them. Jansson decodes the strings with
  * escapes in this pass too. */
 #include <string.h>
-#include <strings.h>
 
+#include "common/json/saved_json.h"
+#include "shell/files/directory.h"
 #include "shell/files/tree.h"
 
 static const char WHITE[] = " \t\r\n,:";
@@ -75,15 +76,9 @@ void tree_read_json(struct tree *tree, struct slice text)
 
 /* --- JSON or YAML --- */
 
-static bool has_extension(const char *file, const char *extension)
-{
-    const char *dot = strrchr(file, '.');
-    return dot != NULL && strcasecmp(dot, extension) == 0;
-}
-
 bool tree_is_named_yaml(const char *file)
 {
-    return has_extension(file, ".yaml") || has_extension(file, ".yml");
+    return directory_has_extension(file, ".yaml") || directory_has_extension(file, ".yml");
 }
 
 /* Returns the first byte that is not in `skipped`, or a quote if there is none. */
@@ -104,11 +99,34 @@ enum tree_syntax tree_syntax_of(const char *file, struct slice start)
         return TREE_NO_BRACKET;
     }
     uint8_t value = first_other(start, " \t\r\n[{}],");
-    if (has_extension(file, ".json")) {
+    if (directory_has_extension(file, ".json")) {
         return TREE_JSON;
     }
     if (tree_is_named_yaml(file)) {
         return value == '"' ? TREE_JSON_OR_YAML : TREE_YAML;
     }
     return value == '"' || value == '/' ? TREE_JSON : TREE_YAML; /* "/" begins a comment in JSONC */
+}
+
+bool tree_read(struct tree *tree, enum tree_syntax syntax, struct buffer *text,
+               const struct tree_limits *limits, bool *is_json, struct problems *problems)
+{
+    struct saved_text_problem problem = {};
+    json_t *json = syntax == TREE_JSON || syntax == TREE_JSON_OR_YAML
+                       ? saved_text_json_within(text, &limits->bounds, &problem)
+                       : nullptr;
+    *is_json = json != nullptr;
+    json_decref(json);
+    if (*is_json) {
+        tree_read_json(tree, buffer_slice(text));
+    } else if (syntax == TREE_JSON) {
+        problems_add(problems, (unsigned)problem.line, "%s", problem.text);
+        return false;
+    } else if (!tree_read_yaml(tree, buffer_slice(text), limits, problems)) {
+        return false;
+    }
+    if (tree_is_out_of_memory(tree)) {
+        problems_add(problems, 0, "out of memory");
+    }
+    return !tree_is_out_of_memory(tree);
 }

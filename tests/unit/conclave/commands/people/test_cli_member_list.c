@@ -341,7 +341,7 @@ static void an_empty_file_is_yaml(void **state)
     struct problems none = {.file = "a.yaml"};
     tree_init(&tree);
     assert_true(tree_read_yaml(&tree, slice_of(NULL, 0),
-                               &(struct tree_limits){.bounds = list_limits}, &none));
+                               &(struct tree_limits){.bounds = list_limits.bounds}, &none));
     assert_int_equal(tree.nodes.size, 0);
     tree_close(&tree);
     problems_close(&none);

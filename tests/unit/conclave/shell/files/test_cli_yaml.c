@@ -217,22 +217,23 @@ static void the_format_follows_name_and_start(void **state)
     (void)state;
     static const struct {
         const char *file, *start;
-        enum list_format format;
+        enum tree_syntax syntax; /* TREE_NO_BRACKET: a table */
     } cases[] = {
-        {"-", "[{id: a}]", LIST_YAML},
-        {"-", " [\n {\"id\": tru}]", LIST_JSON},
-        {"-", "[ // members\n", LIST_JSON},
-        {"a.json", "[{id: a}]", LIST_JSON},
-        {"a.YML", "[{\"id\": a}]", LIST_JSON_OR_YAML},
-        {"a.csv", "[draft]\nid\n", LIST_CSV},
-        {"a.txt", "[{\"id\": \"a\"}]", LIST_JSON},
-        {"-", "%YAML 1.2\n---\n", LIST_YAML},
-        {"-", "members: [{id: a}]", LIST_YAML},
-        {"-", "Members: 2027\nid\n", LIST_CSV},
+        {"-", "[{id: a}]", TREE_YAML},
+        {"-", " [\n {\"id\": tru}]", TREE_JSON},
+        {"-", "[ // members\n", TREE_JSON},
+        {"a.json", "[{id: a}]", TREE_JSON},
+        {"a.YML", "[{\"id\": a}]", TREE_JSON_OR_YAML},
+        {"a.csv", "[draft]\nid\n", TREE_NO_BRACKET},
+        {"a.txt", "[{\"id\": \"a\"}]", TREE_JSON},
+        {"-", "%YAML 1.2\n---\n", TREE_YAML},
+        {"-", "members: [{id: a}]", TREE_YAML},
+        {"-", "Members: 2027\nid\n", TREE_NO_BRACKET},
     };
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        assert_int_equal(list_format_of(cases[i].file, slice_of_text(cases[i].start)),
-                         cases[i].format);
+        enum tree_syntax syntax;
+        bool is_tree = list_is_tree(cases[i].file, slice_of_text(cases[i].start), &syntax);
+        assert_int_equal(is_tree ? syntax : TREE_NO_BRACKET, cases[i].syntax);
     }
 }
 
