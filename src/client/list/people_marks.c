@@ -86,12 +86,8 @@ static void phrase_of(struct slice text, char phrase[PHRASE_BYTES])
 static bool has_part(const char *phrase, const char *parts)
 {
     while (parts[0] != '\0') {
-        char part[LIST_NAME_BYTES];
         size_t size = strcspn(parts, "|");
-        ASSERT(size < sizeof part);
-        memcpy(part, parts, size);
-        part[size] = '\0';
-        if (strstr(phrase, part) != NULL) {
+        if (memmem(phrase, strlen(phrase), parts, size) != NULL) {
             return true;
         }
         parts += size + (parts[size] == '|');

@@ -9,10 +9,9 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
+#include "client/answer/fields.h"
 #include "common/codec/writer.h"
 #include "shared/session/submit_many.h"
 #include "shell/frame/warnings.h"
@@ -30,33 +29,12 @@ struct admission {
     struct answer weights; /* for weights_change */
     struct problems problems;
     json_t *warnings;
-    struct person **by_id, **by_key; /* the people in the list, sorted by id and by key */
-    size_t count, key_count;
     struct person **missing; /* people to admit, in the order of the list */
     size_t missing_count, keys_made;
     struct answer similar; /* id in the list -> the members who have it in another letter case */
 };
 
 /* --- Existing members --- */
-
-static int compare_ids(const void *left, const void *right)
-{
-    return strcasecmp((*(struct person *const *)left)->id, (*(struct person *const *)right)->id);
-}
-
-static int compare_keys(const void *left, const void *right)
-{
-    return memcmp((*(struct person *const *)left)->key, (*(struct person *const *)right)->key,
-                  AUTH_PUBLIC_KEY_BYTES);
-}
-
-static struct person *find(struct person **sorted, size_t count, const struct person *wanted,
-                           int (*compare)(const void *, const void *))
-{
-    struct person **found = count == 0 ? NULL
-                                       : bsearch(&wanted, sorted, count, sizeof *sorted, compare);
-    return found == NULL ? NULL : *found;
-}
 
 static bool same_labels(const struct admission *admission, size_t at, uint32_t count,
                         struct answer labels)
@@ -126,28 +104,15 @@ static bool had_key(struct admission *admission, const struct person *person, in
     return had;
 }
 
-/* Remembers a member whose id differs from the person's only in letter case. */
-static int add_similar(struct admission *admission, const struct person *person,
-                       struct answer member)
-{
-    if (answer_field(admission->similar, person->id).json == NULL) {
-        (void)json_object_set_new(admission->similar.json, person->id, json_array());
-    }
-    return json_array_append(answer_field(admission->similar, person->id).json, member.json) == 0
-               ? 0
-               : cli_no_memory(admission->cli);
-}
-
 static int match_member(struct admission *admission, struct answer member)
 {
-    struct person wanted;
+    struct person wanted = {};
     int status = 0;
     (void)snprintf(wanted.id, sizeof wanted.id, "%s", answer_text(member, "id"));
     /* An invitee has no key yet. */
     bool has_key = convert_hex_parse(answer_text(member, "key"), wanted.key, sizeof wanted.key);
-    struct person *same_id = find(admission->by_id, admission->count, &wanted, compare_ids);
-    struct person *same_key =
-        has_key ? find(admission->by_key, admission->key_count, &wanted, compare_keys) : NULL;
+    struct person *same_id = member_list_find(&admission->people, &wanted, false);
+    struct person *same_key = has_key ? member_list_find(&admission->people, &wanted, true) : NULL;
     if (same_key != NULL && same_key != same_id) {
         problems_add(&admission->problems, same_key->line,
                      "\"%s\" has the key of the member \"%s\": each member has a key of its own",
@@ -157,7 +122,9 @@ static int match_member(struct admission *admission, struct answer member)
         return 0;
     }
     if (strcmp(same_id->id, wanted.id) != 0) {
-        return add_similar(admission, same_id, member);
+        struct answer similar = answer_field_array(admission->similar, same_id->id);
+        return json_array_append(similar.json, member.json) == 0 ? 0
+                                                                 : cli_no_memory(admission->cli);
     }
     same_id->is_member = true;
     admission->people.present++;
@@ -211,28 +178,6 @@ static int find_members(struct admission *admission)
         TRY(match_similar(admission, people_at(&admission->people, i)));
     }
     return 0;
-}
-
-static bool sort_people(struct admission *admission)
-{
-    struct scope *scope = &admission->cli->scope;
-    size_t count = people_count(&admission->people);
-    admission->by_id = scope_allocate(scope, count + 1, sizeof(struct person *));
-    admission->by_key = scope_allocate(scope, count + 1, sizeof(struct person *));
-    admission->missing = scope_allocate(scope, count + 1, sizeof(struct person *));
-    if (admission->by_id == NULL || admission->by_key == NULL || admission->missing == NULL) {
-        return false;
-    }
-    for (size_t i = 0; i < count; i++) {
-        struct person *person = people_at(&admission->people, i);
-        admission->by_id[admission->count++] = person;
-        if (person->has_key) {
-            admission->by_key[admission->key_count++] = person;
-        }
-    }
-    qsort(admission->by_id, admission->count, sizeof(struct person *), compare_ids);
-    qsort(admission->by_key, admission->key_count, sizeof(struct person *), compare_keys);
-    return true;
 }
 
 /* --- Missing keys --- */
@@ -497,10 +442,12 @@ static int read_list(struct admission *admission, struct people_file *file, cons
 static int check_list(struct admission *admission, const char *path, const char *keys)
 {
     TRY(read_list(admission, &admission->file, path));
-    if (!sort_people(admission)) {
+    size_t count = people_count(&admission->people);
+    admission->missing = scope_allocate(&admission->cli->scope, count + 1, sizeof(struct person *));
+    if (admission->cli->scope.failed) {
         return cli_no_memory(admission->cli);
     }
-    if (people_count(&admission->people) > 0) {
+    if (count > 0) {
         TRY(session_load_key(admission->cli));
         TRY(find_members(admission));
     }

@@ -28,6 +28,8 @@ struct person {
 
 struct people {
     struct buffer all, labels;
+    struct person **by_id, **by_key; /* sorted; `by_key` has only those with a key */
+    size_t key_count;
     size_t present;
 };
 
@@ -39,6 +41,11 @@ void member_list_doubt(struct people_file *file);
 void member_list_check(struct people *people, const struct people_file *file,
                        const char *directory);
 void member_list_close(struct people *people);
+
+/* Returns the person with the key of `wanted`, or with its id in any letter case, or NULL. The line
+ * of `wanted` must be 0. */
+struct person *member_list_find(const struct people *people, const struct person *wanted,
+                                bool by_key);
 
 extern const struct list_field member_list_fields[];
 extern const size_t member_list_field_count;

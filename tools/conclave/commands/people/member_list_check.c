@@ -6,7 +6,6 @@
 #include <strings.h>
 
 #include "common/auth/key_file.h"
-#include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/codec/saved_text.h"
 #include "shell/frame/warnings.h"
@@ -347,12 +346,18 @@ static void check_row(struct checking *checking, const struct list_row *row, str
 
 /* --- Duplicate ids and keys --- */
 
+/* Orders equal people by their lines. One that is searched for has no line, and matches any. */
+static int compare_lines(const struct person *a, const struct person *b)
+{
+    return a->line == 0 ? 0 : (a->line > b->line) - (a->line < b->line);
+}
+
 static int compare_ids(const void *left, const void *right)
 {
     const struct person *const *a = left;
     const struct person *const *b = right;
     int order = strcasecmp((*a)->id, (*b)->id);
-    return order != 0 ? order : ((*a)->line > (*b)->line) - ((*a)->line < (*b)->line);
+    return order != 0 ? order : compare_lines(*a, *b);
 }
 
 static int compare_keys(const void *left, const void *right)
@@ -360,23 +365,34 @@ static int compare_keys(const void *left, const void *right)
     const struct person *const *a = left;
     const struct person *const *b = right;
     int order = memcmp((*a)->key, (*b)->key, AUTH_PUBLIC_KEY_BYTES);
-    return order != 0 ? order : ((*a)->line > (*b)->line) - ((*a)->line < (*b)->line);
+    return order != 0 ? order : compare_lines(*a, *b);
 }
 
-static void check_duplicates(const struct people *people, struct problems *problems)
+struct person *member_list_find(const struct people *people, const struct person *wanted,
+                                bool by_key)
+{
+    struct person **found =
+        by_key ? bsearch(&wanted, people->by_key, people->key_count, sizeof *found, compare_keys)
+               : bsearch(&wanted, people->by_id, people_count(people), sizeof *found, compare_ids);
+    return found == NULL ? NULL : *found;
+}
+
+/* Sorts the people for member_list_find, and reports those who share an id or a key. */
+static void check_duplicates(struct scope *scope, struct people *people, struct problems *problems)
 {
     size_t count = people_count(people);
-    const struct person **sorted = count == 0 ? NULL
-                                              : memory_allocate_zeroed(count, sizeof *sorted);
-    if (sorted == NULL) {
-        if (count > 0) {
-            problems_add(problems, 0, "out of memory");
-        }
+    people->by_id = scope_allocate(scope, count + 1, sizeof *people->by_id);
+    people->by_key = scope_allocate(scope, count + 1, sizeof *people->by_key);
+    if (people->by_id == NULL || people->by_key == NULL) {
         return;
     }
     for (size_t i = 0; i < count; i++) {
-        sorted[i] = people_at(people, i);
+        people->by_id[i] = people_at(people, i);
+        if (people->by_id[i]->has_key) {
+            people->by_key[people->key_count++] = people->by_id[i];
+        }
     }
+    struct person **sorted = people->by_id;
     qsort(sorted, count, sizeof *sorted, compare_ids);
     for (size_t i = 1; i < count; i++) {
         if (strcasecmp(sorted[i - 1]->id, sorted[i]->id) == 0) {
@@ -385,17 +401,16 @@ static void check_duplicates(const struct people *people, struct problems *probl
                          "remove one row, or give each member a different id");
         }
     }
-    qsort(sorted, count, sizeof *sorted, compare_keys);
-    for (size_t i = 1; i < count; i++) {
-        if (sorted[i]->has_key && sorted[i - 1]->has_key &&
-            memcmp(sorted[i - 1]->key, sorted[i]->key, AUTH_PUBLIC_KEY_BYTES) == 0) {
+    sorted = people->by_key;
+    qsort(sorted, people->key_count, sizeof *sorted, compare_keys);
+    for (size_t i = 1; i < people->key_count; i++) {
+        if (memcmp(sorted[i - 1]->key, sorted[i]->key, AUTH_PUBLIC_KEY_BYTES) == 0) {
             problems_add(
                 problems, sorted[i]->line,
                 "\"%s\" has the same key as \"%s\" on line %u: each member needs a different key",
                 sorted[i]->id, sorted[i - 1]->id, sorted[i - 1]->line);
         }
     }
-    memory_free(sorted);
 }
 
 static bool has_field(const struct people_file *file, unsigned field)
@@ -469,5 +484,5 @@ void member_list_check(struct people *people, const struct people_file *file, co
         people->labels.status != CONCLAVE_OK) {
         problems_add(problems, 0, "out of memory");
     }
-    check_duplicates(people, problems);
+    check_duplicates(&file->cli->scope, people, problems);
 }

@@ -77,11 +77,8 @@ static bool has_item(const struct people_file *file, const char *option, const c
 
 static bool has_row(const struct people_file *file, const char *option, const struct listed *person)
 {
-    struct scope scope = {.parent = &file->cli->scope};
-    bool is_found = args_given(&file->cli->args, option) &&
-                    has_item(file, option, row_of(&scope, person));
-    scope_clear(&scope);
-    return is_found;
+    [[gnu::cleanup(scope_clear)]] struct scope scope = {.parent = &file->cli->scope};
+    return args_given(&file->cli->args, option) && has_item(file, option, row_of(&scope, person));
 }
 
 static bool is_named(const struct people_file *file, const char *option,
@@ -469,11 +466,8 @@ static bool is_id_taken(const struct people_file *file, size_t i)
  * the member with this name. */
 static bool is_namesake(const struct people_file *file, const struct listed *person)
 {
-    struct scope scope = {.parent = &file->cli->scope};
-    bool is_found =
-        has_item(file, "new", scope_format(&scope, "namesake-%s", row_of(&scope, person)));
-    scope_clear(&scope);
-    return is_found;
+    [[gnu::cleanup(scope_clear)]] struct scope scope = {.parent = &file->cli->scope};
+    return has_item(file, "new", scope_format(&scope, "namesake-%s", row_of(&scope, person)));
 }
 
 int people_file_match(struct people_file *file, const char *site)
