@@ -15,22 +15,22 @@ static constexpr char NOTHING_DONE[] = "nothing was counted or imported";
 
 /* --- Options --- */
 
-/* Returns the index of the option's value among the words, or `otherwise` without the option.
- * Returns -1 after an error message. */
-static int choose(struct cli *cli, const char *option, const char *const *words, int otherwise)
+/* Sets `chosen` to the index of the option's value among the words, if the option is given. Returns
+ * 0, or the exit status. */
+static int choose(struct cli *cli, const char *option, const char *const *words, int *chosen)
 {
     const char *value = args_text(&cli->args, option);
     if (value == NULL) {
-        return otherwise;
+        return 0;
     }
     for (int i = 0; words[i] != NULL; i++) {
         if (strcmp(value, words[i]) == 0) {
-            return i;
+            *chosen = i;
+            return 0;
         }
     }
-    (void)cli_usage(cli, "--%s %s: not one of %s", option, value,
-                    scope_join_array(&cli->scope, ", ", words));
-    return -1;
+    return cli_usage(cli, "--%s %s: not one of %s", option, value,
+                     scope_join_array(&cli->scope, ", ", words));
 }
 
 static int parse_method(struct cli *cli, struct recount_rules *rules)
@@ -38,11 +38,10 @@ static int parse_method(struct cli *cli, struct recount_rules *rules)
     static const char *const methods[] = {"stv", "ranked", "approval", NULL};
     static const char *const unranked[] = {"last", "skip", NULL};
     static const enum tally_method values[] = {TALLY_STV, TALLY_RANKED, TALLY_APPROVAL};
-    int method = choose(cli, "method", methods, 0);
-    int last = choose(cli, "unranked", unranked, 2);
-    if (method < 0 || last < 0) {
-        return conclave_code_exit_status(CONCLAVE_USAGE);
-    }
+    int method = 0;
+    int last = 2;
+    TRY(choose(cli, "method", methods, &method));
+    TRY(choose(cli, "unranked", unranked, &last));
     bool ranked = values[method] == TALLY_RANKED;
     if (ranked != (last < 2)) {
         return cli_usage(cli, ranked ? "--method ranked: say with --unranked last or --unranked "
@@ -72,10 +71,8 @@ static int parse_rules(struct cli *cli, struct recount_rules *rules)
     bool stv = rules->rule.method == TALLY_STV;
     TRY(cli_number(cli, "seats", 1, CONTEST_OPTIONS_MAX, 0, &seats));
     TRY(cli_number(cli, "gaps", 0, ELECTION_RANKS_MAX, RECOUNT_GAPS_ANY, &gaps));
-    int chosen = choose(cli, "overvotes", overvotes, stv ? RECOUNT_STOP : RECOUNT_EQUAL);
-    if (chosen < 0) {
-        return conclave_code_exit_status(CONCLAVE_USAGE);
-    }
+    int chosen = stv ? RECOUNT_STOP : RECOUNT_EQUAL;
+    TRY(choose(cli, "overvotes", overvotes, &chosen));
     if (stv && chosen == RECOUNT_EQUAL) {
         return cli_usage(cli, "--overvotes equal: --method stv has no equal ranks");
     }
@@ -84,10 +81,8 @@ static int parse_rules(struct cli *cli, struct recount_rules *rules)
                               "the option out");
     }
     rules->seats = (uint32_t)seats;
-    int repeat = choose(cli, "repeats", repeats, 0);
-    if (repeat < 0) {
-        return conclave_code_exit_status(CONCLAVE_USAGE);
-    }
+    int repeat = 0;
+    TRY(choose(cli, "repeats", repeats, &repeat));
     if (rules->rule.method == TALLY_APPROVAL && args_given(&cli->args, "repeats")) {
         return cli_usage(
             cli, "--repeats has no effect, because --method approval has no ranks: leave it out");
@@ -100,9 +95,8 @@ static int parse_rules(struct cli *cli, struct recount_rules *rules)
 
 static int parse_file_options(struct cli *cli, struct election *election)
 {
-    if (choose(cli, "format", election_forms, 0) < 0) {
-        return conclave_code_exit_status(CONCLAVE_USAGE);
-    }
+    int format;
+    TRY(choose(cli, "format", election_forms, &format));
     election->form = args_text(&cli->args, "format");
     election->contest = args_text(&cli->args, "contest");
     for (size_t i = 0; i < args_count(&cli->args, "without"); i++) {

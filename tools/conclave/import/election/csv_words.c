@@ -332,11 +332,7 @@ struct csv_cell csv_cell_read(struct slice text)
     size_t zeros = word[digits] == '.' || word[digits] == ',' ? strspn(word + digits + 1, "0") : 0;
     if (digits > 0 && digits <= DIGITS_MAX &&
         (digits == size || (zeros > 0 && zeros < 3 && digits + 1 + zeros == size))) {
-        uint32_t number = 0;
-        for (size_t i = 0; i < digits; i++) {
-            number = number * 10 + (uint32_t)(word[i] - '0');
-        }
-        return (struct csv_cell){.kind = CSV_NUMBER, .number = number};
+        return (struct csv_cell){.kind = CSV_NUMBER, .number = (uint32_t)strtoul(word, NULL, 10)};
     }
     enum csv_cell_kind kind = kind_of_word(word);
     uint32_t rank = kind == CSV_TEXT ? rank_in_words(word) : 0;
