@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/slice.h"
+
 #define DECIMALS_MAX 6u
 #define DIGITS_MAX   12u
 #define WORD_BYTES   64u
@@ -12,11 +14,6 @@
 
 /* A shorter text is no reason for a veto: it may mean "no" in some language. */
 #define REASON_BYTES_MIN 12u
-
-static char lower(char letter)
-{
-    return letter >= 'A' && letter <= 'Z' ? (char)(letter - 'A' + 'a') : letter;
-}
 
 static bool is_space(char letter)
 {
@@ -42,7 +39,7 @@ static bool key_is(const char *key, const char *name, size_t size)
         while (i < size && is_joint(name[i])) {
             i++;
         }
-        if (i == size || lower(*key) != name[i]) {
+        if (i == size || slice_lower_case((uint8_t)*key) != (uint8_t)name[i]) {
             return false;
         }
         i++;
@@ -87,7 +84,7 @@ bool minutes_key_has(const char *key, const char *words)
     size_t length = 0;
     for (; *key != '\0' && length + 1 < sizeof plain; key++) {
         if (!is_joint(*key)) {
-            plain[length++] = lower(*key);
+            plain[length++] = (char)slice_lower_case((uint8_t)*key);
         }
     }
     while (*words != '\0') {
@@ -179,6 +176,13 @@ bool minutes_number(const json_t *value, struct minutes_number *number)
     return read_number(text, number);
 }
 
+bool minutes_is_one(const json_t *value)
+{
+    struct minutes_number number;
+    return minutes_number(value, &number) && number.digits == 1 && number.decimals == 0 &&
+           !number.percent && number.of == 0;
+}
+
 /* --- Words --- */
 
 /* Copies a text in lower case and without surrounding spaces. Returns false if the text is too long
@@ -190,7 +194,7 @@ static bool plain_word(const char *text, char word[WORD_BYTES])
         if (size + 1 == WORD_BYTES) {
             return false;
         }
-        word[size++] = lower(*text);
+        word[size++] = (char)slice_lower_case((uint8_t)*text);
     }
     while (size > 0 && is_space(word[size - 1])) {
         size--;

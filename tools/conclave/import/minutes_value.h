@@ -36,6 +36,9 @@ struct minutes_number {
  * negative numbers. */
 bool minutes_number(const json_t *value, struct minutes_number *number) MUST_USE;
 
+/* Returns whether a value is the plain number 1, and not "1%" or "1/2". */
+bool minutes_is_one(const json_t *value);
+
 enum minutes_choice {
     MINUTES_UNREAD,   /* not a valid answer */
     MINUTES_LEFT_OUT, /* null or "" */

@@ -18,51 +18,30 @@
 
 /* --- The veto class --- */
 
-/* Returns whether the comma-separated list `names` contains `name`. */
-static bool list_has(const char *names, const char *name)
-{
-    for (struct slice item; commas_next(&names, &item);) {
-        if (slice_is_text(item, name)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Checks that every name in --class is a voter's. Returns 0, or the exit status. */
-static int check_class(struct import *import, const char *names)
-{
-    for (struct slice name; commas_next(&names, &name);) {
-        const char *wanted = scope_copy(&import->cli->scope, name);
-        bool voted = false;
-        for (size_t i = 0; i < import->minutes.ballot_count && !voted; i++) {
-            const struct minutes_ballot *ballot = &import->minutes.ballots[i];
-            voted = strcmp(ballot->voter, wanted) == 0 || strcmp(ballot->name, wanted) == 0;
-        }
-        if (!voted) {
-            return cli_usage(import->cli, "--class: no ballot of these minutes is by %s", wanted);
-        }
-    }
-    return 0;
-}
-
 /* Marks the voters of the class general, who may veto: those in --class general=A,B,..., or all
  * voters without the option. Returns 0, or the exit status. */
 static int mark_veto_class(struct import *import)
 {
     const char *option = args_text(&import->cli->args, "class");
-    const char *names = NULL;
-    if (option != NULL) {
-        if (strncmp(option, "general=", 8) != 0) {
-            return cli_usage(import->cli, "--class %s: not general=VOTER,VOTER,...", option);
-        }
-        names = option + 8;
-        TRY(check_class(import, names));
+    if (option != NULL && strncmp(option, "general=", 8) != 0) {
+        return cli_usage(import->cli, "--class %s: not general=VOTER,VOTER,...", option);
     }
     for (size_t i = 0; i < import->minutes.ballot_count; i++) {
-        struct minutes_ballot *ballot = &import->minutes.ballots[i];
-        ballot->general = names == NULL || list_has(names, ballot->voter) ||
-                          list_has(names, ballot->name);
+        import->minutes.ballots[i].general = option == NULL;
+    }
+    const char *names = option == NULL ? "" : option + 8;
+    for (struct slice name; commas_next(&names, &name);) {
+        bool voted = false;
+        for (size_t i = 0; i < import->minutes.ballot_count; i++) {
+            struct minutes_ballot *ballot = &import->minutes.ballots[i];
+            if (slice_is_text(name, ballot->voter) || slice_is_text(name, ballot->name)) {
+                ballot->general = voted = true;
+            }
+        }
+        if (!voted) {
+            return cli_usage(import->cli, "--class: no ballot of these minutes is by %s",
+                             scope_copy(&import->cli->scope, name));
+        }
     }
     return 0;
 }

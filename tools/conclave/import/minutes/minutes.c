@@ -65,9 +65,15 @@ __attribute__((format(printf, 2, 0))) static const char *message_of(struct scope
     return scope_copy(scope, slice_of(text.data, fitting_size(text, TEXT_BYTES)));
 }
 
-static void add_problem(struct minutes *minutes, const char *file, const char *name,
-                        const struct saved_text_problem *place, const char *text)
+void minutes_add_problem(struct minutes *minutes, const char *file, const char *name,
+                         const struct saved_text_problem *place, const char *format, ...)
 {
+    ASSERT(minutes != NULL && file != NULL && format != NULL);
+    struct scope scope = {.parent = &minutes->scope};
+    va_list arguments;
+    va_start(arguments, format);
+    const char *text = message_of(&scope, format, arguments);
+    va_end(arguments);
     name = name == NULL ? file : name;
     bool skipped = minutes_skips(minutes, name);
     minutes->unread += skipped ? 0 : 1;
@@ -82,18 +88,6 @@ static void add_problem(struct minutes *minutes, const char *file, const char *n
         (void)json_object_set_new(problem, "column", json_integer(place->column));
     }
     (void)json_array_append_new(minutes->problems, problem);
-}
-
-void minutes_add_problem(struct minutes *minutes, const char *file, const char *name,
-                         const struct saved_text_problem *place, const char *format, ...)
-{
-    ASSERT(minutes != NULL && file != NULL && format != NULL);
-    struct scope scope = {.parent = &minutes->scope};
-    va_list arguments;
-    va_start(arguments, format);
-    const char *text = message_of(&scope, format, arguments);
-    va_end(arguments);
-    add_problem(minutes, file, name, place, text);
     scope_clear(&scope);
 }
 

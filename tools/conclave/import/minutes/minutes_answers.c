@@ -23,6 +23,7 @@ struct reading {
     const json_t *list;
     struct scope *scope; /* cleared after the ballot */
     const char **ids;    /* question ids of the answers that are read */
+    const json_t **answers;
     int *places;
     size_t count;
 };
@@ -48,7 +49,8 @@ static enum conclave_code read_ids(struct reading *reading)
     reading->count = json_array_size(reading->list);
     reading->ids = scope_allocate(reading->scope, reading->count, sizeof *reading->ids);
     reading->places = scope_allocate(reading->scope, reading->count, sizeof *reading->places);
-    if (reading->ids == NULL || reading->places == NULL) {
+    reading->answers = scope_allocate(reading->scope, reading->count, sizeof *reading->answers);
+    if (reading->ids == NULL || reading->places == NULL || reading->answers == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     size_t used = 0;
@@ -69,8 +71,7 @@ static enum conclave_code read_ids(struct reading *reading)
             continue;
         }
         reading->ids[used] = id;
-        /* The index in `list`; read_list replaces it by the question's index. */
-        reading->places[used++] = (int)i;
+        reading->answers[used++] = answer;
     }
     reading->count = used;
     return CONCLAVE_OK;
@@ -144,11 +145,8 @@ static bool read_veto(const struct reading *reading, const json_t *answer, const
  * returns false if it has another weight. */
 static bool weighs_one(const struct reading *reading, const json_t *answer, const char *name)
 {
-    struct minutes_number weight;
     const json_t *value = minutes_field(answer, "weight");
-    if (value == NULL || json_is_null(value) ||
-        (minutes_number(value, &weight) && weight.digits == 1 && weight.decimals == 0 &&
-         !weight.percent && weight.of == 0)) {
+    if (value == NULL || json_is_null(value) || minutes_is_one(value)) {
         return true;
     }
     minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
@@ -258,24 +256,19 @@ static enum conclave_code read_list(struct reading *reading)
 {
     struct minutes *minutes = reading->minutes;
     TRY(read_ids(reading));
-    size_t *origins = scope_allocate(reading->scope, reading->count, sizeof *origins);
     reading->ballot->answers = scope_allocate(reading->ballot->scope, minutes->question_count,
                                               sizeof *reading->ballot->answers);
-    if (origins == NULL || reading->ballot->answers == NULL) {
+    if (reading->ballot->answers == NULL) {
         return CONCLAVE_NO_MEMORY;
-    }
-    for (size_t i = 0; i < reading->count; i++) {
-        origins[i] = (size_t)reading->places[i];
     }
     minutes_find_questions(minutes, reading->ballot->file, reading->ids, reading->count,
                            reading->places);
     const char *missing = missing_question(reading);
     for (size_t i = 0; i < reading->count; i++) {
-        const json_t *answer = json_array_get(reading->list, origins[i]);
         if (reading->places[i] < 0) {
-            add_unknown_answer(reading, answer, reading->ids[i], missing);
+            add_unknown_answer(reading, reading->answers[i], reading->ids[i], missing);
         } else {
-            add_answer(reading, answer, reading->ids[i], reading->places[i]);
+            add_answer(reading, reading->answers[i], reading->ids[i], reading->places[i]);
         }
     }
     return CONCLAVE_OK;
@@ -383,15 +376,13 @@ bool minutes_read_answers(struct minutes *minutes, struct minutes_ballot *ballot
                             "\"001\", \"weight\": 8}, ...]");
         return false;
     }
-    struct scope scope = {.parent = &minutes->scope};
+    [[gnu::cleanup(scope_clear)]] struct scope scope = {.parent = &minutes->scope};
     struct reading reading = {.minutes = minutes, .ballot = ballot, .list = list, .scope = &scope};
-    bool is_valid = is_one_voter(minutes, &scope, ballot, list) &&
-                    is_only_list(minutes, ballot, list) && check_method(minutes, ballot, list);
-    enum conclave_code code = is_valid ? read_list(&reading) : CONCLAVE_OK;
-    scope_clear(&scope);
-    if (!is_valid) {
+    if (!is_one_voter(minutes, &scope, ballot, list) || !is_only_list(minutes, ballot, list) ||
+        !check_method(minutes, ballot, list)) {
         return false;
     }
+    enum conclave_code code = read_list(&reading);
     if (code != CONCLAVE_OK) {
         minutes_add_problem(minutes, ballot->file, NULL, NULL, "%s", conclave_code_text(code));
         return false;

@@ -182,7 +182,6 @@ static bool counts_once(struct minutes *minutes, const struct minutes_ballot *ba
                                  "delegations|delegators";
     const char *key = minutes_void_key(ballot->root);
     const json_t *weight = minutes_field(ballot->root, weights);
-    struct minutes_number number;
     if (key != NULL) {
         minutes_add_problem(minutes, ballot->file, NULL, NULL,
                             "by its \"%s\" the ballot does not count: leave it out, or remove "
@@ -196,9 +195,7 @@ static bool counts_once(struct minutes *minutes, const struct minutes_ballot *ba
                             "ballot for each of them, and remove the proxies here");
         return false;
     }
-    if (weight != NULL && !json_is_null(weight) &&
-        (!minutes_number(weight, &number) || number.digits != 1 || number.decimals > 0 ||
-         number.percent || number.of != 0)) {
+    if (weight != NULL && !json_is_null(weight) && !minutes_is_one(weight)) {
         minutes_add_problem(
             minutes, ballot->file, NULL, NULL,
             "it has a \"weight\" other than 1, and imported ballots weigh 1 each: remove "
@@ -241,12 +238,6 @@ static enum conclave_code read_ballot(struct minutes *minutes, const char *name,
     return CONCLAVE_OK;
 }
 
-static bool ends_in_json(const char *name)
-{
-    const char *end = strrchr(name, '.');
-    return end != NULL && strcasecmp(end, ".json") == 0;
-}
-
 static bool is_visible(const char *name)
 {
     return name[0] != '.' && strcasecmp(name, "thumbs.db") != 0 &&
@@ -284,7 +275,7 @@ enum conclave_code minutes_read_ballots(struct minutes *minutes, struct buffer *
     minutes->ballots = scope_allocate(scope, count, sizeof *minutes->ballots);
     enum conclave_code code = minutes->ballots == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
     for (size_t i = 0; i < count && code == CONCLAVE_OK; i++) {
-        if (ends_in_json(votes.names[i])) {
+        if (directory_has_extension(votes.names[i], ".json")) {
             code = read_ballot(minutes, votes.names[i], manifest);
         } else {
             pass_over(minutes, votes.names[i]);

@@ -113,10 +113,9 @@ static bool denies(const char *key, const json_t *value, const struct minutes_an
 {
     static const char objections[] = "block|blocked|blocking|objection|paramount_objection|abstain|"
                                      "abstained";
-    struct minutes_number weight;
     return (minutes_key_is(key, objections) && minutes_is_set(value)) ||
            (minutes_key_is(key, "vote_weight|voting_weight|voting_power") &&
-            (!minutes_number(value, &weight) || weight.digits != 1 || weight.decimals > 0)) ||
+            !minutes_is_one(value)) ||
            (method == MINUTES_SCORE && parsed->choice == MINUTES_SCORED &&
             minutes_key_is(key, "out_of|max|max_score|maximum|scale") &&
             !minutes_scale_fits(value));

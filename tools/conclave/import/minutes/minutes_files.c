@@ -133,9 +133,8 @@ static void examine_file(struct minutes *minutes, const char *file)
 {
     struct buffer text;
     bool missing;
-    const char *end = strrchr(file, '.');
     buffer_init(&text, MINUTES_FILE_BYTES);
-    if (end != nullptr && strcasecmp(end, ".json") == 0 &&
+    if (directory_has_extension(file, ".json") &&
         minutes_read_file(minutes, file, &text, &missing)) {
         examine_json(minutes, file, &text);
     } else {

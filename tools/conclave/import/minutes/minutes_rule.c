@@ -46,7 +46,7 @@ static void plain_category(const char *text, char plain[CATEGORY_BYTES])
     size_t used = 0;
     bool gap = false;
     for (; *text != '\0' && used + 2 < CATEGORY_BYTES; text++) {
-        char letter = *text >= 'A' && *text <= 'Z' ? (char)(*text - 'A' + 'a') : *text;
+        char letter = (char)slice_lower_case((uint8_t)*text);
         bool joint = strchr(" _-&/,.+", letter) != NULL;
         if (!joint) {
             if (gap && used > 0) {
@@ -206,7 +206,6 @@ static bool is_no_rule(const char *key, const json_t *value)
 {
     static const char weights[] = "voterweight|votingweight|voteweight|votingpower";
     const char *text = json_string_value(value);
-    struct minutes_number number;
     if (json_is_true(minutes_field(value, "met|reached"))) { /* "quorum": {"met": true} */
         return true;
     }
@@ -215,9 +214,7 @@ static bool is_no_rule(const char *key, const json_t *value)
         return json_is_true(value) ||
                (text != NULL && (strcasecmp(text, "none") == 0 || strcasecmp(text, "yes") == 0));
     }
-    return !minutes_is_set(value) ||
-           (minutes_key_has(key, weights) && minutes_number(value, &number) && number.digits == 1 &&
-            number.decimals == 0 && !number.percent && number.of == 0);
+    return !minutes_is_set(value) || (minutes_key_has(key, weights) && minutes_is_one(value));
 }
 
 bool minutes_is_rule(const char *key, const json_t *value)
@@ -523,12 +520,11 @@ static void choose(struct rules *rules, struct minutes_question *question, bool 
 
 enum conclave_code minutes_read_rules(struct minutes *minutes)
 {
-    struct scope scope = {.parent = &minutes->scope};
+    [[gnu::cleanup(scope_clear)]] struct scope scope = {.parent = &minutes->scope};
     struct rules rules = {.minutes = minutes, .scope = &scope};
     bool *asked = scope_allocate(&scope, RULES_MAX, sizeof *asked);
     rules.items = scope_allocate(&scope, RULES_MAX, sizeof *rules.items);
     if (rules.items == NULL || asked == NULL) {
-        scope_clear(&scope);
         return CONCLAVE_NO_MEMORY;
     }
     read_own(&rules);
@@ -554,6 +550,5 @@ enum conclave_code minutes_read_rules(struct minutes *minutes)
     for (uint32_t i = 0; i < minutes->question_count; i++) {
         choose(&rules, &minutes->questions[i], asked);
     }
-    scope_clear(&scope);
     return CONCLAVE_OK;
 }
