@@ -164,7 +164,8 @@ async function waitForDebate(club, sinceMs) {
     const last = document.querySelector('.motion')?.lastElementChild;
     if (last?.innerText.startsWith('Open the vote')) return Date.now();
     return (
-      last?.innerText.startsWith('You can open') && Date.parse(last.querySelector('time').dateTime)
+      last?.innerText.includes('the vote can open') &&
+      Date.parse(last.querySelector('time').dateTime)
     );
   });
   const untilMs = await found.jsonValue();
