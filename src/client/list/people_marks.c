@@ -14,6 +14,7 @@
 #define MARKS_MAX     1000u /* different values of a list */
 #define ROW_MARKS_MAX 16u
 #define PHRASE_BYTES  160u
+#define AMOUNT_SIGNS  "$€£ \u00a0\u202f" /* currencies, and the blanks of spreadsheets */
 
 #define VOTING "voting voter votingmember fullmember stimmberechtigt"
 #define ACTIVE                                                                              \
@@ -159,13 +160,16 @@ bool people_may_title_weights(struct slice title)
 
 bool people_is_amount(struct slice value)
 {
-    char text[LIST_NAME_BYTES];
-    (void)snprintf(text, sizeof text, "%.*s", (int)value.size, (const char *)value.data);
+    char whole[LIST_NAME_BYTES];
+    (void)snprintf(whole, sizeof whole, "%.*s", (int)value.size, (const char *)value.data);
+    const char *text = whole + strspn(whole, AMOUNT_SIGNS);
+    const char *point = strchr(text, '.');
     size_t digits = strspn(text, "0123456789");
+    /* 1.200.000 and 45/1000, but no date. */
     return digits > 0 && (text[0] != '0' || digits == 1) && digits < 10 &&
-           text[strspn(text, "0123456789.,/% ")] == '\0' &&
-           strchr(text, '.') == strrchr(text, '.') &&
-           strchr(text, '/') == strrchr(text, '/'); /* 45/1000, but no date */
+           text[strspn(text, "0123456789.,/%'’" AMOUNT_SIGNS)] == '\0' &&
+           (point == strrchr(text, '.') || strspn(point + 1, "0123456789") == 3) &&
+           strchr(text, '/') == strrchr(text, '/');
 }
 
 bool people_heads_no_voters(const char *name)

@@ -169,6 +169,10 @@ static void a_weight_is_read_or_asked_about(void **state)
         {"Units", "3", "1", "the columns are asked about"},
         {"Number of shares", "3", "1", "the columns are asked about"},
         {"Anteil", "45/1000", "30/1000", "the columns are asked about"},
+        {"Aktien", "1.200.000", "2.500.000", "the columns are asked about"},
+        {"Aktien", "1'200", "2’500", "the columns are asked about"},
+        {"Tantièmes", "1\u202f250", "8\u00a0750", "the columns are asked about"},
+        {"Stake", "€ 2.000", "600 €", "the columns are asked about"},
         {"Weight (kg)", "60", "85", "the columns are asked about"},
         {"State", "expired", "dormant", "the columns are asked about"},
     };
