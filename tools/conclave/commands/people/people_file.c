@@ -36,7 +36,7 @@ static const struct {
 } texts[PEOPLE_VERDICTS] = {
     [PEOPLE_NO_PERSON] = {"\"{cause}\" seems to be a total or a title", "take it as a person"},
     [PEOPLE_UNCLEAR] = {"the row has too many values, or a damaged name",
-                        "take it[ as \"{name}\"][ <{address}>]"},
+                        "take it[ as \"{name}\"][ <{address}>][ with the weight {weight}]"},
     [PEOPLE_NO_NAME] = {"the name is missing[ for {cause}], and names stay in the log",
                         "use \"{name}\""},
     [PEOPLE_LONG_NAME] = {"the name \"{cause}\" has more than 128 bytes", NULL},
@@ -123,12 +123,13 @@ static struct answer facts_of(struct scope *scope, const struct listed *person)
         person->member == NULL && person->other != NULL
             ? scope_format(scope, "\"%s\" in line %u", person->other->cause, person->other->line)
             : answer_format(answer_borrow(scope, person->member), "the member {name} ({id})");
-    return answer_own(scope,
-                      json_pack("{s:s?, s:s, s:s, s:s, s:s, s:s, s:O?}", "problem",
-                                mime_address_problem(person->address), "cause",
-                                scope_safe(scope, scope_format(scope, "%.100s", person->cause)),
-                                "name", person->name, "address", person->address, "row",
-                                row_of(scope, person), "other", other, "member", person->member));
+    return answer_own(
+        scope, json_pack("{s:s?, s:s, s:s, s:s, s:s, s:s, s:O?, s:s?}", "problem",
+                         mime_address_problem(person->address), "cause",
+                         scope_safe(scope, scope_format(scope, "%.100s", person->cause)), "name",
+                         person->name, "address", person->address, "row", row_of(scope, person),
+                         "other", other, "member", person->member, "weight",
+                         person->weight > 0 ? scope_number(scope, person->weight) : nullptr));
 }
 
 /* Makes the row new or skipped, or reports it. `option` is the one that makes it new. */

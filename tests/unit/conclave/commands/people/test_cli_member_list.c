@@ -190,6 +190,7 @@ static void every_problem_is_reported(void **state)
           {5, "the key is damaged or incomplete"},
           {3, "\"lea\" has the same key as \"bob\" on line 2"}}},
         {"a.csv", BYTES("id,name\nlea,Lea, Jr.\n"), {{2, "(unclear): give --skip 2"}}},
+        {"a.csv", BYTES("id,name,shares\nlea,Lea,1,200\n"), {{2, "\"Lea\" with the weight 1"}}},
         {"a.csv", BYTES("id,name\nlea,x\nmax,\"M\nbob,\n"), {{3, "a quote is not closed"}}},
         {"a.csv", BYTES("lea,x\nmax,y\n"), {{1, "the names of the columns are missing"}}},
         {"a.csv", BYTES("id,wieght\nlea,2\n"), {{1, "did you mean weight?"}}},
