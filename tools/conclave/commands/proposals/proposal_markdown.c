@@ -10,6 +10,15 @@
 /* Limit of expanded aliases. It is low because a folder may have many files. */
 static constexpr size_t ALIAS_BYTES = 1024 * 1024;
 
+/* Unlike the columns of a list, "name" and "subject" are no title: they may be the author's name or
+ * a keyword, and would replace the heading. */
+static unsigned field_named(const struct list *names, struct slice name)
+{
+    unsigned field = list_field_named(names, name);
+    return field == PROPOSAL_TITLE && !list_is_main_name(names, field, name) ? LIST_NO_FIELD
+                                                                             : field;
+}
+
 /* --- Front matter --- */
 
 static bool line_is(struct slice text, size_t at, const char *mark)
@@ -147,7 +156,7 @@ static void read_fields(const struct tree *tree, const struct list *names, bool 
 {
     for (uint32_t i = tree_node(tree, 0)->first; i != TREE_NONE; i = tree_node(tree, i)->next) {
         struct slice key = tree_key(tree, tree_node(tree, i));
-        unsigned field = list_field_named(names, key);
+        unsigned field = field_named(names, key);
         bool is_text = field >= PROPOSAL_FILE && field <= PROPOSAL_RATIONALE;
         if (field != LIST_NO_FIELD && !is_text && !has_value(about, field) &&
             list_is_main_name(names, field, key) == are_main) {
@@ -221,7 +230,7 @@ static void read_named_lines(cmark_node *paragraph, const struct list *names,
         const char *value = rest.text;
         size_t name_size = strcspn(name, ":");
         const char *text = value + (value[0] == ':');
-        unsigned field = list_field_named(names, slice_of(name, name_size));
+        unsigned field = field_named(names, slice_of(name, name_size));
         text += strspn(text, " ");
         bool named = name[0] != '\0' && (name[name_size] == ':' || value[0] == ':');
         /* A hive gives a proposal a second number when it becomes a BIP. Minutes use the first. */

@@ -34,6 +34,8 @@ static const struct {
     {"# Talk\n\n- **ID:** P-3\n- **Category:** Ops\n- other\n", "P-3", "Talk", "Ops"},
     {"# Talk\n\n**Title** is a word here: no name.\n", "", "Talk", ""},
     {"---\nname: bees\ntitle: Bees\ntitles: 2\nsummary: {a: b}\n---\n", "", "Bees", ""},
+    {"---\nname: Ann Lee\nsubject: garden\n---\n# Bees\n", "", "Bees", ""},
+    {"# Bees\n\n**Name**: Ann Lee\n", "", "Bees", ""},
     {"# Summary\n\nBees.\n", "", "", ""},
     {"# Anlass\n\nBienen.\n\n# Kosten\n\nWenig.\n", "", "", ""},
     {"# Bees\n\n# Summary\n\nTwo hives.\n\n# Costs\n", "", "Bees", ""},
