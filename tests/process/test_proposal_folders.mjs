@@ -64,6 +64,12 @@ test('folders of proposals', async (t) => {
     },
   );
 
+  await t.test('a folder with only a README says how to submit that', async () => {
+    const texts = folder('readme', { 'README.md': '# Bees\n\nText.\n' });
+    assert.match(await refusal('--from', texts), /README or a folder.*give that to --from/);
+    assert.deepEqual(await titles(`${texts}/README.md`), ['Bees']);
+  });
+
   await t.test('every other file is named as left out', async () => {
     const others = ['.draft.md', 'README.md', 'b.pdf', 'c.docx', 'old/d.md', 'proposals.yaml'];
     const texts = folder('others', {

@@ -608,7 +608,8 @@ int proposal_drafts_read(struct drafts *drafts, const char *path, const char *me
     if (drafts_count(drafts) == 0 && problems_count(&drafts->problems) == 0) {
         drafts->problems.file = path;
         problems_add(&drafts->problems, 0, "%s",
-                     is_folder ? "there are no Markdown files (*.md) with proposals in it"
+                     is_folder ? "there are no Markdown files (*.md) with proposals in it: if a "
+                                 "README or a folder in it has some, give that to --from"
                                : "there is no proposal in it");
     }
     separate_numbers(drafts);
