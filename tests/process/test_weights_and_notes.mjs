@@ -14,6 +14,13 @@ test('weights and notes in lists of people', async (t) => {
   const admitFile = (file) => cluster.conclave(['member', 'admit', '--file', file]);
   const member = (id) => cluster.json(['member', 'show', id]);
 
+  await t.test('a row of sums is no member, whatever it is called', async () => {
+    const rows = 'name,shares\nAnn Lee,60\nBo Ray,30\nCy Fox,10\nTotaal,100\n';
+    const { status, error } = await cluster.conclave(['invite', write('sums.csv', rows)]);
+    assert.equal(status, 2);
+    assert.match(error, /sums\.csv:5: .*Totaal/);
+  });
+
   await t.test('a list gives its weights, also changed ones, or changes nothing', async () => {
     const owners = (...rows) => write('owners.csv', `id,name,shares\n${rows.join('\n')}\n`);
     const weights = async () => [(await member('ola')).weight, (await member('pia')).weight];

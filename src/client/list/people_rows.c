@@ -247,6 +247,22 @@ static void read_person(struct scope *scope, const struct list *list, const stru
           address);
 }
 
+/* Doubts a last row that has the sum of all other weights, whatever it is called. As a member it
+ * would hold half of the votes. Among three rows, that is too often a coincidence. */
+static void doubt_total(struct listed *people, size_t count)
+{
+    if (count < 4) {
+        return;
+    }
+    uint64_t sum = 0;
+    for (size_t i = 0; i + 1 < count; i++) {
+        sum += people[i].weight;
+    }
+    struct listed *last = &people[count - 1];
+    doubt(last, sum > 0 && last->weight == sum && last->address[0] == '\0' && last->id[0] == '\0',
+          PEOPLE_NO_PERSON, last->name);
+}
+
 struct listed *people_collect(struct scope *scope, const struct list *list)
 {
     size_t count = list_row_count(list);
@@ -271,6 +287,7 @@ struct listed *people_collect(struct scope *scope, const struct list *list)
         read_person(&round, list, row, has_addresses, &people[i]);
         scope_clear(&round);
     }
+    doubt_total(people, count);
     people_mark_rows(scope, list, people);
     return people;
 }
